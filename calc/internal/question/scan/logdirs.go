@@ -30,7 +30,7 @@ func (m *model) pendingTopics(v *volume) (names []string) {
 	return names
 }
 
-// judgeForecast returns when a volume is full with the given replicas.
+// judgeForecast returns whether and when a volume is full, if its replicas have the usage u.
 func (m *model) judgeForecast(v *volume, u usage) (Verdict, Period) {
 	room := v.room() // the space for replicas: their size today, and the free space
 	switch {
@@ -55,10 +55,11 @@ func (m *model) judgeForecast(v *volume, u usage) (Verdict, Period) {
 	case full.Earliest != nil || m.in.Gaps != nil || m.gapsOf(v) != nil: // only a guess fills it, or missing input could
 		verdict = Unknown
 	}
-	// "It has room for at least 9 days" needs every replica with its throughput. Input that was not read can hide some, and a throughput
-	// that is estimated from a size is too low if the log has not reached its retention.
+	// Without an alarm, the earliest time is shown as a promise: "It has room for at least 9 days". Input that was not read can hide
+	// replicas, and a throughput that is estimated from a size is too low if the log has not reached its retention. Beside an alarm, the
+	// time promises nothing, so these two doubts do not remove it.
 	mayBeFaster := verdict == Unknown && (m.in.Gaps != nil || v.topicsWithPartition((*partition).assumesSteadyState) != nil)
-	if v.unmeasured != nil || m.isPartial(v) || mayBeFaster {
+	if v.unmeasured != nil || m.isPartial(v) || mayBeFaster { // a replica without a throughput could fill the volume at any time
 		full.Earliest = nil
 	}
 	return verdict, full
@@ -69,9 +70,11 @@ func (m *model) logDirResults() []LogDir {
 	all := []LogDir{}
 	for n, v := range m.volumes {
 		verdict, full := m.judge(v, v.usage)
-		// v.lasting is the usage if a rise of the traffic lasts, which brings the earliest time forward. On a volume that fits, it is only an
-		// early notice. A time from the setting disk.growth does not depend on the traffic.
+		// v.lasting is the usage if a rise of the traffic lasts, which brings the earliest time forward. If it has led to an early notice,
+		// the evidence is too weak for an alarm, and only the notice has that time.
 		mayRiseFurther := v.lasting != nil && v.notice == nil
+		// An earliest time that was withheld stays unknown. That of a full volume, or from the setting disk.growth, does not depend on the
+		// traffic.
 		isForecast := full.Earliest != nil && verdict != Full && !m.isByGrowth(full)
 		if mayRiseFurther && isForecast {
 			full.Earliest = new(min(*full.Earliest, *m.reach(v.room(), func(i int) calc.Bytes { return v.lasting[i] })))
@@ -96,10 +99,12 @@ func (m *model) logDirResults() []LogDir {
 			if partial { // the rest may be in replicas that the input does not show
 				r.NotInReplicas = nil
 			}
-			if partial && len(d.replicas) > 0 { // du may show more than the known replicas
+			// The total of du includes the replicas that were not listed. Without any listed replica, the directory may be only a mount
+			// point from df, whose total includes other files.
+			if partial && len(d.replicas) > 0 {
 				r.Used = new(max(d.Replicas, totalOf(d.Broker, path.Clean(d.Path))))
 			}
-			if forecast && v.total > 0 {
+			if forecast && v.total > 0 { // without a capacity, the other data on the volume is unknown too
 				r.EarlyNotice = v.notice
 				mean, high := v.peak()
 				// The data outside the replicas is assumed to keep its size.
@@ -186,7 +191,8 @@ func (m *model) series(d *logDir) *Series {
 	if v.lasting != nil { // the line for a lasting rise shares that past
 		s.Lasting = slices.Clone(s.High)
 	}
-	// A chart needs fewer times than the forecast has, so it gets the fullest of each few.
+	// A chart needs fewer times than the forecast has, so each group of times becomes one point. Its upper end is the peak of the group, so
+	// that no short peak is lost. Its lower end is the size at the last time of the group.
 	for from, every := 0, max(len(m.times)/fewestIntervals, 1); from < len(m.times); {
 		to := min(from+min(from+1, every), len(m.times)) // the groups grow as 1, 2, 4, so that the present stands alone
 		begin := from

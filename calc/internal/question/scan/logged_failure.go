@@ -19,7 +19,7 @@ import (
 // WriteFailed is the ID of the finding for a failed log directory in a broker's log.
 const WriteFailed = "write-failed"
 
-// failedWrites returns the failures of log directories that nothing has ended.
+// failedWrites returns the logged failures of log directories after which the input shows no recovery.
 func (m *model) failedWrites() (failed []observe.Incident) {
 	for _, i := range m.in.Incidents {
 		if i.Kind == observe.DirFailed {
@@ -29,7 +29,7 @@ func (m *model) failedWrites() (failed []observe.Incident) {
 	return failed
 }
 
-// hasFailedWrite reports whether one of the failed writes is known to be a broker's.
+// hasFailedWrite reports whether one of the failed writes is known to be from the broker b.
 func (m *model) hasFailedWrite(b *snapshot.Broker) bool {
 	return slices.ContainsFunc(m.failedWrites(), func(i observe.Incident) bool {
 		if i.Broker == nil || b.ID < 0 { // without both IDs, the log can be matched only with a single broker
@@ -42,8 +42,8 @@ func (m *model) hasFailedWrite(b *snapshot.Broker) bool {
 // logShowsFailure reports whether a log shows a failure that may still last.
 func (m *model) logShowsFailure() bool { return m.failedWrites() != nil || m.logShowsFullDisk() }
 
-// logShowsFullDisk reports whether a log shows a full disk that may still be full. Emptied segments are old news once the
-// input shows the brokers.
+// logShowsFullDisk reports whether a log shows a disk that may still be full. A segment that recovery has emptied shows only that a disk
+// was full at that start, so it counts only if the input has nothing else about the brokers.
 func (m *model) logShowsFullDisk() bool {
 	return slices.ContainsFunc(m.in.Incidents, func(i observe.Incident) bool {
 		return i.NoSpace || i.Kind == observe.Emptied && len(m.Brokers) == 0
@@ -70,9 +70,10 @@ func (m *model) hasFullVolume() bool {
 	return false
 }
 
-// writeFailed returns the finding for a failed log directory, or nil. A volume that was measured as full needs none.
+// writeFailed returns the finding for the first failed log directory in the logs, or nil.
 func (m *model) writeFailed() *Finding {
 	failed := m.failedWrites()
+	// A volume that was measured as full already reports the lack of space. It does not explain another I/O error, which keeps its finding.
 	if failed == nil || m.hasFullVolume() && failed[0].NoSpace {
 		return nil
 	}
@@ -116,7 +117,8 @@ func lineName(p inventory.Place) string {
 	return fmt.Sprintf("%s:%d", p.File, p.Line)
 }
 
-// afterCheck returns the first recovery step, after a check if only a log shows the failure. The log may be old.
+// afterCheck returns the first recovery step. If no full volume confirms a logged failure, the log may be old, so the step begins with a
+// check that the log directory is still offline.
 func (m *model) afterCheck(step Step) Step {
 	failed := m.failedWrites()
 	if failed == nil || m.hasFullVolume() {
@@ -140,7 +142,8 @@ const (
 	mostZonesApart = 14 * calc.Hour
 )
 
-// isWrittenSince reports whether dated listings show later writes in all the log directories that an incident may be about.
+// isWrittenSince reports whether dated listings show later writes in all the log directories that an incident may be about. That dismisses
+// the incident, so every doubt gives false.
 func isWrittenSince(s *snapshot.Snapshot, i observe.Incident) bool {
 	type dirID struct{ broker, dir int32 }
 	// ListedAt is the last write that a listing shows in a log directory.
@@ -155,6 +158,7 @@ func isWrittenSince(s *snapshot.Snapshot, i observe.Incident) bool {
 	seen := map[string]bool{}
 	for _, b := range s.Brokers {
 		mayBeAny := b.ID < 0 && len(s.Brokers) == 1 // the only broker, from a listing without an ID
+		// Another broker's writes prove nothing. A log without a broker ID may be from any broker, so all of them are checked.
 		if i.Broker != nil && b.ID != *i.Broker && !mayBeAny {
 			continue
 		}
@@ -172,7 +176,8 @@ func isWrittenSince(s *snapshot.Snapshot, i observe.Incident) bool {
 			}
 			// The log's times have no zone. They are probably in that of the listing, unless its last write is the failure in another zone.
 			later := written[dirID{b.ID, int32(k)}] + calc.Millis(*b.UTCOffset)*calc.Minute - i.At
-			// For example, a last write 2 h after the failure, to the minute, can be the failure itself.
+			// For example, a last write 2 h after the failure can be the failure itself, in a zone 2 h apart. The match allows a write from
+			// lastWrites before the failure to 10 s after it.
 			mayBeInOtherZone := later <= mostZonesApart && (later+lastWrites)%zoneStep <= lastWrites+10*calc.Second
 			if later <= lastWrites || mayBeInOtherZone {
 				return false

@@ -154,7 +154,8 @@ func newModel(in Input) (*model, error) {
 	}
 	m.findMoves()
 	problems = append(problems, m.changeLogDirs()...)
-	// The caller can give what-ifs a horizon of their own. It is asked only if the settings are valid.
+	// The effect of a what-if can take longer than the horizon of a plain scan, so the caller may set another. With invalid settings, there
+	// is no forecast that needs one.
 	if in.WhatIfHorizon != nil && problems == nil && len(m.whatIf()) > 0 {
 		m.horizon = cmp.Or(in.WhatIfHorizon(), m.horizon)
 	}
@@ -165,7 +166,8 @@ func newModel(in Input) (*model, error) {
 			p := &t.partitions[i]
 			t.largestBytes = sum(t.largestBytes, p.largestBytes())
 			isWritten := p.largest != nil && p.rate.High > 0
-			// The key count is a guess if a partition receives records, and is too young to show whether its keys repeat.
+			// The key count is a guess if a partition is too young to show whether its keys repeat. Without writes, no key is added, so the
+			// count does not matter.
 			t.guessesKeys = t.guessesKeys || isWritten && p.awaitsCompaction(p.largest, &t.planned)
 		}
 	}
@@ -214,6 +216,7 @@ func (m *model) addVolumes() map[dirID]*logDir {
 			isSeveral := observed.MayBeSeveral && m.exceedsOneVolume(observed.Total)
 			if k == 0 || isOfNextBroker || isSeveral {
 				v = &volume{total: observed.Total, usable: observed.Usable, guessed: map[*topic]calc.Bytes{}}
+				// With disk=SIZE, isSeveral has settled the number of volumes, so no doubt remains.
 				v.mayBeSeveral = observed.MayBeSeveral && m.disk == 0
 				m.volumes = append(m.volumes, v)
 				outside = append(outside, 0)

@@ -25,8 +25,8 @@ type Balanced struct {
 // balancedSetting makes "partsize cluster" plan the moves.
 const balancedSetting = "placement=balanced"
 
-// makeRoom returns the first of these steps that is enough. Larger disks always are, but do not count as such, so that the step of
-// any cause comes before them.
+// makeRoom returns the first step that is enough, of balancing, moves and a lower local retention. Otherwise it returns larger disks. That
+// step is not marked as enough, so that a step which removes a cause is preferred to it.
 func (a *adviser) makeRoom() *FirstStep {
 	if a.room == nil {
 		a.room = a.balancing()
@@ -59,7 +59,7 @@ func (a *adviser) makeRoomForPartition(c *cause) *FirstStep {
 	return step
 }
 
-// balance returns balancing even if that does not last.
+// balance returns the step that balances the disks, even if they can still fill up after it. Without one, it is [adviser.makeRoom].
 func (a *adviser) balance(*cause) *FirstStep {
 	if step := a.balancing(); step != nil {
 		return step
@@ -67,12 +67,12 @@ func (a *adviser) balance(*cause) *FirstStep {
 	return a.makeRoom()
 }
 
-// balancing describes the balanced placement. It is nil if that does not help, if its figure is unknown, or while a replica moves
-// between log directories.
+// balancing describes the balanced placement. It is nil if balancing does not help, or if the level after it is unknown.
 func (a *adviser) balancing() *FirstStep {
 	r := a.Result
 	m := a.model
 	w := a.w
+	// The plan counts on retention, which Kafka pauses on a replica that moves between log directories.
 	if !r.balancingHelps() || m.hasMovingReplica() {
 		return nil
 	}
@@ -82,8 +82,9 @@ func (a *adviser) balancing() *FirstStep {
 		b = &Balanced{Fullest: r.spread.balanced, FullIn: calc.Never}
 		level = w.Say("about %s", b.Fullest)
 	}
-	// The figure above comes from today's sizes alone. The planner is slow, so it is asked only if balancing may last. Its figure is
-	// used if it is lower than today's level, and comparable: both have a capacity, or neither has.
+	// The figure above comes from today's sizes alone. The planner is slow, so it is asked only if there is no such figure, or if that
+	// leaves room for the growth. Its own figure must be an improvement on today's level, and comparable: a percentage cannot be compared
+	// with a size.
 	if b == nil || m.lastsFrom(b.Fullest) {
 		now := r.fullestBy((*LogDir).used)
 		if planned := a.plan(); planned != nil && (planned.Fullest.Size > 0) == (now.Capacity != nil) && planned.Fullest.IsBelow(now.levelOf(now.used())) {
@@ -93,7 +94,8 @@ func (a *adviser) balancing() *FirstStep {
 	if b == nil {
 		return nil
 	}
-	// If a disk fills up today, the plan's own forecast must reach the horizon too.
+	// lastsFrom assumes that the growth is spread evenly. If a disk fills up without balancing, the forecast of the plan, where there is
+	// one, must confirm that it no longer does.
 	lasts := m.lastsFrom(b.Fullest) && (!r.LogDirs[0].fillsUp() || b.FullIn > r.Horizon)
 	effect := w.Say("balancing brings the fullest disk to %s", level)
 	if b.Fullest.Size == 0 { // the capacity is unknown
@@ -111,7 +113,7 @@ func (a *adviser) balancing() *FirstStep {
 	return step
 }
 
-// lastsFrom reports whether a disk has room for the growth of all disks, if that is spread by their capacity.
+// lastsFrom reports whether a disk at the level l lasts until the horizon, if the growth of all disks is spread by their capacity.
 func (m *model) lastsFrom(l brief.Level) bool {
 	if l.Size == 0 { // without a capacity, nothing shows that it fills up
 		return true

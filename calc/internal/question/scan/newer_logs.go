@@ -35,7 +35,8 @@ func withNewestEvidence(in Input) Input {
 	}
 	s := *in.Cluster.Snapshot // a copy, because the caller shares the original
 	s.Brokers = slices.Clone(s.Brokers)
-	// in.Now is 0 if the present time is unknown.
+	// A scan that has just run is newer than every log, although a log in a zone ahead of UTC can have later times. in.Now is 0 if the
+	// present time is unknown.
 	isLive := in.Now > 0 && max(in.Now-s.TakenAt, s.TakenAt-in.Now) < justScanned
 	var kept []observe.Incident
 	outdated := false
@@ -48,16 +49,20 @@ func withNewestEvidence(in Input) Input {
 			b = &s.Brokers[0]
 		}
 		switch {
-		case i.Kind == observe.Started: // a start is no failure, so it is not kept; it can only outdate a "stopped"
+		// A start is no failure, so it is not kept. If it follows a scan that found the broker stopped, the recovery steps would be for a
+		// broker that may run again. The state becomes unknown, and a gap prevents an all-clear.
+		case i.Kind == observe.Started:
 			if isNewer && b != nil && b.State == snapshot.Stopped {
 				b.State = ""
 				outdated = true
 				missing := fmt.Sprintf("a scan since %s has started again", brokerName(b))
 				in.Gaps = append(slices.Clip(in.Gaps), gap.Gap{Missing: missing, Next: gap.Advise("a new snapshot of partsize scan")})
 			}
-		case i.Kind != observe.DirFailed: // a scan cannot contradict it
+		// A scan shows only whether a log directory is online, so it cannot contradict other incidents, such as an emptied segment.
+		case i.Kind != observe.DirFailed:
 			kept = append(kept, i)
-		case b != nil && showsFailure(*b), b == nil && slices.ContainsFunc(s.Brokers, showsFailure): // the scan reports that failure itself
+		// The scan reports the failure itself, so the line would repeat it. A log without a known broker may be from any that has failed.
+		case b != nil && showsFailure(*b), b == nil && slices.ContainsFunc(s.Brokers, showsFailure):
 		case isNewer: // the failure came after the scan, so the scan's states and free space no longer hold
 			kept = append(kept, i)
 			outdated = true
@@ -65,7 +70,8 @@ func withNewestEvidence(in Input) Input {
 			if b != nil {
 				forgetFreeSpace(b)
 			}
-		// The order is uncertain if the line has no time, or a local one: 09:00 in a log can be 21:00 UTC, and so after a scan at 15:00 UTC.
+		// Any other failure is dropped, because the scan has found no failure since. It gets a warning if that order is uncertain: the line
+		// has no time, or a local one. 09:00 in a log can be 21:00 UTC, and so after a scan at 15:00 UTC.
 		case !isLive && (i.At == 0 || i.At > s.TakenAt-mostBehindUTC):
 			in.Warnings = append(slices.Clip(in.Warnings),
 				i.Prefix("a log directory failed, possibly after the snapshot; if the broker is down, do not start it, and scan again"))

@@ -10,7 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
-// This file has what happens if a rise lasts, although there is too little evidence to raise an alarm for it: the early
+// This file forecasts a rise of the throughput as if it lasted, although its evidence is too weak for an alarm. That gives the early
 // notice of a volume that fits, and the earliest time of one that does not.
 
 // EarlyNotice says that a volume fills up within the horizon if a change of the traffic lasts. It changes no verdict.
@@ -42,7 +42,8 @@ func (m *model) reach(limit calc.Bytes, at func(int) calc.Bytes) *calc.Millis {
 // room returns the space that the replicas on a volume can use.
 func (v *volume) room() calc.Bytes { return sum(v.replicas, v.usable) }
 
-// lookFurther adds to the forecast of a volume what has too little evidence for its alarm.
+// lookFurther adds the risks that have too little evidence for an alarm: the usage if a rise lasts (v.lasting), the early notice for that,
+// and the topics whose unseen traffic could fill the volume (v.doubtful).
 func (f *forecaster) lookFurther(v *volume) {
 	// A time needs the capacity, and the throughput of every topic on the volume.
 	if v.total == 0 || v.unmeasured != nil {
@@ -55,7 +56,8 @@ func (f *forecaster) lookFurther(v *volume) {
 	}
 	v.doubtful = f.doubtfulTopics(v)
 	lasting, added := f.ifLasting(v, traffic.Lasting, traffic.Mean, (*level).likely)
-	// If the likely usage fills the volume too, that is due to a guessed retention or key count, and not to a rise.
+	// lasting is nil if no topic has risen. If the likely usage fills the volume too, that is due to a guessed retention or key count, and
+	// a notice would wrongly blame the rise.
 	if lasting == nil || f.reach(v.room(), func(i int) calc.Bytes { return v.usage[i].likely() }) != nil {
 		return
 	}
@@ -90,6 +92,7 @@ func (f *forecaster) ifLasting(v *volume, side, other traffic.Side, sizeOf func(
 	for _, d := range v.dirs {
 		for _, r := range d.replicas {
 			t := r.partition.topic
+			// An orphan, or a replica whose throughput or storage is unknown, is not simulated on any side, so it adds nothing.
 			if r.keepsSize() || !t.shape().Exceeds(side, other) {
 				continue
 			}

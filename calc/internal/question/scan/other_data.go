@@ -61,7 +61,9 @@ func (m *model) notInReplicas(v *volume, setAside calc.Bytes) *Finding {
 	normal := v.total / 10
 	most, isBound := m.mostReplicas(v)
 	switch {
-	case isBound && d.Used != nil: // the broker is unknown, so only what no candidate's replicas explain counts
+	// The df may be from several brokers, and most is the largest size of their replicas. The used space beyond that is other data on any
+	// of them.
+	case isBound && d.Used != nil:
 		outside = *d.Used - most - setAside
 		normal = v.total / 20
 	case v.total == 0 && m.isPartial(v): // any entry may hold the replicas that were not listed
@@ -69,10 +71,13 @@ func (m *model) notInReplicas(v *volume, setAside calc.Bytes) *Finding {
 	case v.total == 0: // without df, only the listed files are known, and they are compared with the replicas
 		outside = sizeOf(shown)
 		normal = max(v.replicas/10, calc.GiB)
-	case m.isPartial(v) && v.dirTotals() > 0 && d.Used != nil: // du has a total for each log directory
+	// Some replicas are not listed, and would count as other data. du's total of each log directory includes them, and setAside too.
+	case m.isPartial(v) && v.dirTotals() > 0 && d.Used != nil:
 		outside = *d.Used - v.dirTotals()
 		normal = v.total / 20
-	case m.isPartial(v): // unlisted replicas may be all that du finds, but not what it misses
+	// Without those totals, any file that du finds may be an unlisted replica. Only the space that du does not find is certainly other
+	// data.
+	case m.isPartial(v):
 		outside = v.hiddenFromDu()
 		normal = v.total / 20
 	case d.Used != nil && m.disk == 0: // df's used space excludes the reserved blocks; a typed disk=SIZE replaces df
@@ -95,7 +100,7 @@ func (m *model) notInReplicas(v *volume, setAside calc.Bytes) *Finding {
 		f.short = brief.Words{}.Say("at least %s is not in replicas", size)
 		f.Evidence = m.describeBound(most)
 	}
-	if d.Used == nil && v.total > 0 {
+	if d.Used == nil && v.total > 0 { // the size is from the free space, so it includes the reserved blocks
 		f.Cause = "Common causes are reserved blocks, stray replicas, deleted files that are still open, and other files on the volume."
 	}
 	m.onBroker(f, m.findRest(d.Broker))
@@ -121,7 +126,8 @@ func (m *model) notInReplicas(v *volume, setAside calc.Bytes) *Finding {
 	return f
 }
 
-// explainOtherData returns the evidence for a finding about other data that is to blame, without the files that its step names.
+// explainOtherData returns the evidence for a finding about other data that is to blame. If the first step names the files, the evidence
+// omits them.
 func (m *model) explainOtherData(f *Finding) string {
 	if m.otherDataStep(f.volume, f.bytes) == nil {
 		return f.Evidence
@@ -135,7 +141,7 @@ func (m *model) describeBound(most calc.Bytes) string {
 	return fmt.Sprintf("Replicas use at most %s, whichever broker this is.", m.units.Size(most))
 }
 
-// addOtherData adds the facts about the disks that no finding has. It returns those that must precede the cause.
+// addOtherData adds the facts about the disks that are in no finding. It returns the facts that must precede the cause.
 func (r *Result) addOtherData(d *brief.Draft) (first []brief.Part) {
 	m := r.model
 	d.Gaps = slices.Concat(d.Gaps, m.otherVolumeGaps())

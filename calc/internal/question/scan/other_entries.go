@@ -22,8 +22,8 @@ type otherFiles struct {
 	zooKeepers []snapshot.Entry // they must stay
 }
 
-// otherFiles returns those of a volume. After a partial listing, any may be Kafka's, unless it is beside log directories whose size
-// is known.
+// otherFiles returns the entries on a volume that are not Kafka's. After a partial listing, any entry may contain replicas, so the result
+// has only entries beside log directories of known size.
 func (m *model) otherFiles(v *volume) (files otherFiles) {
 	d, isPartial := v.dirs[0], m.isPartial(v)
 	// The size of the log directories is known from the brokers that a df may belong to, or from the totals of du.
@@ -42,7 +42,8 @@ func (m *model) otherFiles(v *volume) (files otherFiles) {
 // zooKeeperPath matches ZooKeeper's own names, and the usual names of its directories.
 var zooKeeperPath = regexp.MustCompile(`(?i)zookeeper|(?:^|/)(?:version-2|myid|zk[\w-]*)(?:/|$)`) //text:no
 
-// add adds an entry. Only its path below a directory says whether it is ZooKeeper's.
+// add adds an entry as movable or as ZooKeeper's. Only the path after below counts, so a volume that is mounted at /mnt/zk can have movable
+// files.
 func (f *otherFiles) add(e snapshot.Entry, below string) {
 	if zooKeeperPath.MatchString(strings.TrimPrefix(e.Name, below)) {
 		f.zooKeepers = append(f.zooKeepers, e)
@@ -117,7 +118,7 @@ func containsLogDir(b *snapshot.Broker, dir string) bool {
 
 // besideLogDirs returns the entries on the volume of a log directory that neither are in a log directory nor may contain one.
 func (m *model) besideLogDirs(at place) (files otherFiles) {
-	if len(at.broker.Other) == 0 {
+	if len(at.broker.Other) == 0 { // ls and du show nothing outside the log directories
 		return files
 	}
 	sizes, live := m.logDirSizes(at), m.liveNames(at.broker)
@@ -127,17 +128,21 @@ func (m *model) besideLogDirs(at place) (files otherFiles) {
 	if most, ok := m.mostReplicas(m.dirAt(at).volume); ok { // sizes has all brokers that the df may be from, and only one is on this volume
 		replicas = most
 	}
-	exceedsOtherData := func(size calc.Bytes) bool { // du -h rounds up by as much as a tenth
+	// du -h rounds up by as much as a tenth, so without that tolerance a backup that is all of the other data would be excluded.
+	exceedsOtherData := func(size calc.Bytes) bool {
 		return size-max(size, replicas)/10 > valueOf(at.Used)-replicas
 	}
 	entries := slices.DeleteFunc(at.entriesOnVolume(), func(e snapshot.Entry) bool {
-		// Any kind but a total of du is from ls, which has shown its content. Stray replicas and the metadata log have their own kinds.
+		// Any kind but a total of du is from ls, which has shown its content, so no size is needed to judge it. Only KindOther stays: the
+		// other kinds, such as stray replicas and the metadata log, are Kafka's.
 		if e.Kind != snapshot.KindTotal {
 			return e.Kind != snapshot.KindOther
 		}
 		if e.Bytes < calc.MiB { // not worth a step
 			return true
 		}
+		// A step that moved any of these would move live data: the whole volume, a parent of a log directory, a part of a replica, or a
+		// directory whose names show that Kafka or ZooKeeper uses it.
 		includesReplicas := e.Name == at.Mount || containsLogDir(at.broker, e.Name) || exceedsOtherData(e.Bytes)
 		return includesReplicas || at.isInReplica(e.Name) || live.touches(e.Name, at)
 	})
@@ -147,7 +152,8 @@ func (m *model) besideLogDirs(at place) (files otherFiles) {
 		return e.Kind == snapshot.KindTotal && slices.ContainsFunc(sizes, func(dir snapshot.Entry) bool {
 			// The replicas are known to be elsewhere if du has found them there. collect.sh leaves them out of its totals.
 			isApart := m.hasCompleteFile(at.broker) || at.duShowsApart(dir, e)
-			// A total may be the log directory from nine tenths of its size on, because the two sizes need not be exact.
+			// A total may be the log directory from nine tenths of its size on, because the two sizes need not be exact. isApart clears it,
+			// unless the sum above shows that the entries include replicas all the same.
 			mayBeLogDir := e.Bytes >= dir.Bytes-dir.Bytes/10 && (countsReplicas || !isApart)
 			// Behind a link, events-2026-12-10 may be a replica, unless du has found the replicas elsewhere.
 			mayBeReplica := !isApart && partitionDirectory.MatchString(path.Base(e.Name))
@@ -158,14 +164,17 @@ func (m *model) besideLogDirs(at place) (files otherFiles) {
 		files.add(e, at.Mount)
 	}
 	for i, e := range files.movable {
-		if containsLogDir(at.broker, e.Name) { // only ls shows such an entry
+		// Only an entry of ls can still contain a log directory. Its size is that of its own files, and its plain name would tell the user
+		// to move the log directory too.
+		if containsLogDir(at.broker, e.Name) {
 			files.movable[i].Name = fmt.Sprintf("the files directly in %s", e.Name)
 		}
 	}
 	return files
 }
 
-// logDirSizes returns the log directories on the volume of one, or those of each broker that it may be on.
+// logDirSizes returns the paths and sizes of the log directories on the volume of at. If its broker is unknown, they are those of every
+// candidate.
 func (m *model) logDirSizes(at place) (sizes []snapshot.Entry) {
 	candidates := m.candidateDirs(m.dirAt(at).volume)
 	dirs := slices.Concat(candidates...)
@@ -233,8 +242,8 @@ func (live liveNames) touches(name string, at place) bool {
 	return slices.ContainsFunc(live.kafkas, isKafkas) || slices.ContainsFunc(live.zooKeepers, hasZooKeepers)
 }
 
-// shownEntries returns all that ls and du show on a volume beside its log directories and replicas. Some may contain replicas under
-// another path, so they are facts, and nothing to move.
+// shownEntries returns the entries that ls and du show on a volume beside its log directories and replicas. Some may contain replicas under
+// another path, so they serve only as evidence, and no step may move them.
 func (v *volume) shownEntries() []snapshot.Entry {
 	at := place{v.dirs[0].Broker, v.dirs[0].LogDir}
 	all := slices.DeleteFunc(at.entriesOnVolume(), func(e snapshot.Entry) bool {
@@ -250,13 +259,15 @@ func (v *volume) shownEntries() []snapshot.Entry {
 	}
 	for _, d := range v.dirs {
 		for _, e := range d.Other {
-			// A directory without any replica may only be a mount point from df, so all its entries count, whatever their names are.
+			// The metadata log is Kafka's, but is not among the replicas, so it explains a part of the other data. A directory without any
+			// replica may only be a mount point from df, so all its entries count, whatever their names are.
 			if isForeign(e) || e.Kind == snapshot.KindMetadata || e.Kind == snapshot.KindOther && len(d.replicas) == 0 {
 				all = append(all, d.entryOf(e))
 			}
 		}
 	}
-	// A total gives way to an entry below it that has over half of its size: /var/log says more than the /var that it fills.
+	// An entry under 1 MiB explains nothing. A total is replaced by an entry below it that has over half of its size: /var/log says more
+	// than the /var that it fills. The comparison of the lengths keeps a total from replacing itself.
 	return outermost(slices.DeleteFunc(slices.Clone(all), func(e snapshot.Entry) bool {
 		return e.Bytes < calc.MiB || e.Kind == snapshot.KindTotal && slices.ContainsFunc(all, func(below snapshot.Entry) bool {
 			return below.Bytes > e.Bytes/2 && len(below.Name) > len(e.Name) && isWithin(below.Name, e.Name)

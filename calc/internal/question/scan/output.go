@@ -30,7 +30,8 @@ func ProblemsJSON(problems []*calc.FieldError, warnings []string) ([]byte, error
 	return format.IndentedJSON(map[string]any{"format": Format, "problems": all, "warnings": append([]string{}, warnings...)})
 }
 
-// WriteDetails writes what the brief lacks, with at most some rows in each table.
+// WriteDetails writes the details that the brief omits. rows is the maximum number of rows in each table, and of further subjects of a
+// finding.
 func WriteDetails(l layout.Writer, r *Result, rows int) {
 	s := r.summary(0)
 	if text := (brief.Words{Units: r.Units}).Sentences(s.atRisk); text != "" {
@@ -61,13 +62,13 @@ func (r *Result) writeBody(l layout.Writer, rows int) {
 	l.Paragraph(sentences(r.scope(), sizesNote))
 }
 
-// writeOptions writes the ways to free space, if they were asked for.
+// writeOptions writes the ways to free space. r.Target is nil unless the user has asked for them, as with --free.
 func (r *Result) writeOptions(l layout.Writer) {
 	t := r.Target
 	if t == nil {
 		return
 	}
-	if len(t.First) > 0 {
+	if len(t.First) > 0 { // the steps to try before any option
 		l.Heading("Before you delete records")
 	}
 	for _, s := range t.First {
@@ -75,7 +76,7 @@ func (r *Result) writeOptions(l layout.Writer) {
 		writeUndo(l, " ", advice.UndoTitle(true), s.Undo)
 	}
 	heading := fmt.Sprintf("To free %s in %s", r.Units.Size(t.Bytes), t.Name)
-	if len(r.Free) > 1 {
+	if len(r.Free) > 1 { // the options are alternatives, although their numbers could suggest a sequence
 		heading = fmt.Sprintf("%s, choose one", heading)
 	}
 	l.Heading(heading)

@@ -17,7 +17,8 @@ import (
 	"github.com/partsize/partsize/calc/inventory"
 )
 
-// This file shows how the input was read: the list of outputs, and what the skipped and the replaced ones mean for the answer.
+// This file shows how the input was read: the list of outputs, and the effect of skipped and replaced outputs on the answer. An output is
+// the text of one command, such as df, in a file or a paste.
 
 // dispute is the level of a volume in an output that another one contradicts.
 type dispute struct {
@@ -51,19 +52,22 @@ func (m *model) findDisputes() {
 		looksFuller := d.Used > d.volume.used() && format.Share(d.Used, d.volume.total) != format.Share(d.volume.used(), d.volume.total)
 		isWithinLimit := d.Used <= m.limit().Of(d.volume.total)
 		hasHigher := slices.ContainsFunc(m.disputes, func(other dispute) bool { return other.Output == d.Output })
+		// With Counts, the volume already has the size from this output, so it cannot look fuller. The contradiction is with df.
 		isContradiction := d.Counts || looksFuller
+		// A level within the usage limit would raise no alarm, whichever output is right. One level is enough to mark an output, and the
+		// sort has put its highest first.
 		if !isContradiction || isWithinLimit || hasHigher {
 			continue
 		}
 		m.disputes = append(m.disputes, d)
-		if !d.Counts {
+		if !d.Counts { // with Counts, the verdict already rests on the higher level, and needs no gap
 			replaced := scenario.GapOfReplaced(m.whereIs(d.Output), d.volume.dirs[0].name(), d.Used, d.volume.total)
 			m.in.Gaps = slices.Concat(m.in.Gaps, []gap.Gap{replaced}) // the caller's list stays unchanged
 		}
 	}
 }
 
-// whereIs names an output by its lines, or by its file if that has no other.
+// whereIs names an output by its lines, or by its file alone if that contains no other output.
 func (m *model) whereIs(output int) string {
 	all := m.in.Reading.Outputs
 	o := all[output]
@@ -127,8 +131,8 @@ func (m *model) readingObstacle(t *topic) string {
 	return ""
 }
 
-// outputTable lists at most some outputs, with the host and the state of each. It is empty if there is nothing to report: all were
-// read, and each is a whole file. Only a part of a paste has a FirstLine.
+// outputTable lists the outputs with the host and the state of each; most is the maximum number of rows. The table is empty if there is
+// nothing to report: all outputs were read, and each is a whole file. Only a part of a paste has a FirstLine.
 func (r *Result) outputTable(most int) (t layout.Table) {
 	if !slices.ContainsFunc(r.Outputs, func(o inventory.Output) bool { return o.FirstLine > 0 || o.State != inventory.OutputRead }) {
 		return t
@@ -154,7 +158,7 @@ func (r *Result) outputTable(most int) (t layout.Table) {
 		}
 		t.Rows = append(t.Rows, []string{where, cmp.Or(o.Kind, "text"), calc.Printable(host), calc.Printable(state)})
 	}
-	if more := len(r.Outputs) - (len(t.Rows) - 1); more > 0 {
+	if more := len(r.Outputs) - (len(t.Rows) - 1); more > 0 { // the first row is the header
 		t.More = textfmt.Count(more, "more output", "more outputs")
 	}
 	return t

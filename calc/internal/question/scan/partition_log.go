@@ -10,7 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/traffic"
 )
 
-// drawnParts is [topic.parts] for a log whose segments are shown.
+// drawnParts is [topic.parts] for a log whose segments are drawn. It is large, so that [run.coarsen] keeps the segment size of most logs.
 const drawnParts = 50_000
 
 // PartitionLog returns the log of a topic's largest partition, with the plan that continues it under the settings of a
@@ -35,13 +35,16 @@ func PartitionLog(r *Result, name string, s calc.Scenario) *present.Log {
 	replica.partition = &p
 	config := t.configUnder(s)
 	l, history := m.storedLog(&p, replica.standIn())
-	// If the files show only a size, a simulation from the known retention shows the ages of the segments better.
+	// If the files show only a size, a simulation from the known retention shows the ages of the segments better. A listing is drawn even
+	// without dates, because it has the real segments. Without a known retention, the size is all that can be drawn.
 	if l.Undated && l.Basis != present.Listed && config.limitKnown() {
 		return nil
 	}
 
 	p.rediagnose(config)
-	if rate := s.TopicRate(); s.Input().HasThroughput() && !rate.Zero() && !rate.Records() { // a throughput in bytes replaces the observed one
+	// A throughput that the user has set replaces the observed one; without one, the scenario's is only an example. The forecast needs
+	// bytes, so a throughput in records is ignored. So is one of 0.
+	if rate := s.TopicRate(); s.Input().HasThroughput() && !rate.Zero() && !rate.Records() {
 		p.setTopicRate(scaled(estimate.PerDay(rate.Amount()), calc.Day, rate.Per()))
 	}
 	l.Scenario = s
@@ -58,7 +61,7 @@ func PartitionLog(r *Result, name string, s calc.Scenario) *present.Log {
 	return l
 }
 
-// storedLog returns what the files show of a log.
+// storedLog returns the description of a log as the files show it, and its content from the oldest record to the newest.
 func (m *model) storedLog(p *partition, log *snapshot.Log) (l *present.Log, history []piece) {
 	l = &present.Log{Basis: present.Scanned, Stored: true, Partition: fmt.Sprintf("%s-%d", p.topic.Name, p.ID)}
 	switch {
@@ -71,7 +74,7 @@ func (m *model) storedLog(p *partition, log *snapshot.Log) (l *present.Log, hist
 	l.Basis = present.Listed
 	for _, segment := range log.Segments {
 		l.Undated = l.Undated || segment.Modified <= 0
-		if segment.Bytes > 0 {
+		if segment.Bytes > 0 { // the simulation cannot write an empty segment; an empty active one is added below
 			l.Bases = append(l.Bases, segment.Base)
 			history = append(history, piece{bytes: segment.Bytes, rolls: true, closed: true})
 		}
@@ -98,7 +101,8 @@ func (t *topic) shownPartition() (shown partition, found bool) {
 	return shown, found
 }
 
-// configUnder returns the topic's config with the settings of a scenario. A policy that only its logs show stays, unless that sets one.
+// configUnder returns the topic's config with the settings of a scenario. A cleanup.policy that was inferred from the logs stays, unless
+// the scenario sets one.
 func (t *topic) configUnder(s calc.Scenario) config {
 	c, in := t.today, s.Input()
 	c.log = s.Log()

@@ -9,7 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/traffic"
 )
 
-// This file shows what the history of the topics says: in the chart, and in words.
+// This file describes the past throughput of the topics, in the chart and in words.
 
 // pastTime returns the time of an element of [logDir.past].
 func (m *model) pastTime(i int) calc.Millis {
@@ -41,8 +41,8 @@ func (t *topic) oldestRate() (rate estimate.PerDay) {
 
 func (p *partition) largestBytes() calc.Bytes { return valueOf(p.largest).Bytes }
 
-// addPast adds the past of a replica: its size without what has been written since. The records that retention has deleted
-// since are gone, so they are taken to have arrived as fast as the oldest that remain.
+// addPast adds the past sizes of a replica to the chart: today's size, minus the writes since, plus the deletions since. The deleted
+// records cannot be observed, so they are assumed to have arrived as fast as the oldest that remain.
 func (m *model) addPast(r *replica) {
 	p, t := r.partition, r.partition.topic
 	retention, limited := t.today.localTime()
@@ -50,14 +50,18 @@ func (m *model) addPast(r *replica) {
 	// A size limit, a client's deletions and an upload can each shorten a log whose records are still young.
 	onlyTimeDeletes := sizeLimit < 0 && p.estimate.Purged == 0 && !t.today.log.RemoteStorage
 	knowsAge := t.today.timeKnown && p.estimate.Oldest != nil
+	// A log in its steady state has records of about the retention time, so one within a tenth of that does not count as young.
 	isYoung := knowsAge && (!limited || ageOf(p.estimate.Oldest) < retention-retention/10)
-	filling := onlyTimeDeletes && isYoung // it has not reached its retention yet
-	// The deleted records are estimated from the oldest day of the history, which needs a log that keeps a whole day, and no compaction.
+	// The log has not reached its retention, so nothing is being deleted, even if it does not start at offset 0.
+	filling := onlyTimeDeletes && isYoung
+	// The deleted records are estimated from the oldest day of the history. That needs a log that keeps a whole day, and that deletes by
+	// age alone: with a size limit or compaction, the deletions do not repeat the writes of one retention time earlier.
 	keepsDays := limited && sizeLimit < 0 && retention >= calc.Day
 	followsHistory := keepsDays && !t.today.log.Compact && t.estimate.History != nil
 	var floor calc.Bytes        // the least that the replica had at any past time
 	var deleted estimate.PerDay // how fast retention has deleted
-	// Segments that wait for their upload are not deleted. A log that matches no case has only grown.
+	// A log that starts after offset 0 has deleted segments, but local retention stops while segments wait for their upload. A log that
+	// matches no case has only grown.
 	switch deletes := p.hasDeleted(r.Log) && p.notUploaded == 0 && !filling; {
 	case limited && p.blocked() && p.hasDeleted(r.Log):
 		// Retention worked before it was blocked, so the log has grown from the size that its retention keeps.
@@ -65,7 +69,8 @@ func (m *model) addPast(r *replica) {
 	case deletes && followsHistory:
 		deleted = scaled(t.oldestRate(), p.largestBytes(), t.largestBytes)
 	case deletes, t.today.log.Compact && t.keysRepeat() && !r.stalled:
-		// Deletion or compaction offsets the writes, so the log counts as constant.
+		// Deletion or compaction offsets the writes, so the log counts as constant. Compaction removes nothing if every key is new, or if
+		// the log cleaner skips the replica (stalled).
 		floor = r.size()
 	}
 	for i, layer := 0, r.dir.past[t.layer]; i < pastIntervals; i++ {
@@ -80,8 +85,8 @@ func (m *model) addPast(r *replica) {
 // notableGrowth is the daily change of a throughput, in thousandths, from which it is mentioned.
 const notableGrowth = 5
 
-// observation returns a sentence about a change of a topic's traffic that the forecast rests on, or "". A topic with a Doubt may hide
-// traffic, and [topic.doubt] has the sentence for that, so nothing is said here to be assumed about its purges or its silence.
+// observation returns a sentence about a change of a topic's traffic that the forecast rests on, or "". A Doubt means that the log may hide
+// traffic. [topic.doubt] has the sentence for that, and a claim that purges go on, or that the topic has stopped, would contradict it.
 func (t *topic) observation() string {
 	c, growth := t.estimate.Change, t.estimate.Shape.Growth()
 	isPurgedByClient := t.estimate.IsPurged() && !estimate.IsRepartition(t.Name) // for a repartition topic, that is normal
@@ -89,7 +94,7 @@ func (t *topic) observation() string {
 	switch {
 	case t.rate.Source == sourceSetting: // the forecast uses the typed throughput instead
 		return ""
-	case isPurgedByClient && t.rate.Mean > 0 && t.estimate.Doubt == 0:
+	case isPurgedByClient && t.rate.Mean > 0 && t.estimate.Doubt == 0: // without writes, the forecast does not depend on purges
 		return fmt.Sprintf("A client deleted records of %s during the scan, and is assumed to go on doing so.", t.Name)
 	case t.estimate.Repacked > 0: // the producer puts the same data into more or fewer records
 		return fmt.Sprintf("The record size of %s changed %s ago, and its record count changed the other way.", t.Name, lasted)
@@ -128,8 +133,8 @@ func multiple(ratio int64) string {
 	return fmt.Sprintf("%d times", (ratio+500)/1000)
 }
 
-// observations returns the sentences about the topics whose traffic can matter for a disk, the largest first. dips are
-// those that change no forecast noticeably.
+// observations returns the sentences about the topics whose traffic can matter for a disk, the largest first. dips are the sentences that
+// change no forecast noticeably.
 func (m *model) observations() (changes, dips []string) {
 	var total calc.Bytes
 	for _, t := range m.topics {

@@ -27,7 +27,7 @@ type pause struct {
 // skipsRetention reports whether retention cannot be relied on to delete anything from a replica.
 func (p pause) skipsRetention() bool { return p != pause{} }
 
-// skipsRetention reports whether that is so for any replica of a partition.
+// skipsRetention reports whether retention cannot be relied on for some replica of a partition.
 func (p *partition) skipsRetention() bool {
 	return slices.ContainsFunc(p.replicas, func(r replica) bool { return r.skipsRetention() })
 }
@@ -46,7 +46,8 @@ func (m *model) findMoves() {
 	}
 	targets := map[name]*logDir{}
 	for _, d := range m.dirs {
-		if d.Broker.State == snapshot.Stopped { // its recovery comes first
+		// Nothing is copied on a stopped broker, so the advice to await the end of the move would be wrong. Its recovery comes first.
+		if d.Broker.State == snapshot.Stopped {
 			continue
 		}
 		for _, e := range d.Other {
@@ -61,12 +62,14 @@ func (m *model) findMoves() {
 			}
 		}
 	}
-	if len(targets) == 0 {
+	if len(targets) == 0 { // the usual case; this saves building the name of every replica
 		return
 	}
 	for _, d := range m.dirs {
 		for _, r := range d.replicas {
-			if !r.orphan { // an orphan is no longer assigned to its broker
+			// An orphan is no longer assigned to its broker. The forecast keeps it at its size, so no retention is counted on that a move
+			// could pause.
+			if !r.orphan {
 				r.movesTo = targets[name{d.Broker, r.name()}]
 			}
 		}
@@ -91,7 +94,7 @@ func (m *model) findExcess(p *partition) {
 			continue
 		}
 		// Without a measured throughput, the allowance is that of a very fast partition. A replica within it is then only a suspect
-		// (overLimit).
+		// (overLimit), and only if it exceeds the limit by more than the one segment that Kafka always allows.
 		if r.Bytes-limit > m.allowedExcess(r) {
 			r.excess = r.Bytes - limit
 		} else if p.hasUnmeasuredRate() && r.Bytes-limit > r.largestSegment() {

@@ -27,7 +27,8 @@ var (
 	podAddress     = regexp.MustCompile(`\.svc(?:[.:,]|$)`)
 )
 
-// recognizePlatform goes by the brokers' addresses and paths. A stopped broker has neither, so all count.
+// recognizePlatform infers the platform from the brokers' addresses and paths. A stopped broker reports neither, so a match on any broker
+// counts for all.
 func (m *model) recognizePlatform() platform {
 	addresses := []string{m.BootstrapServer}
 	var paths []string
@@ -54,10 +55,10 @@ func (m *model) recognizePlatform() platform {
 
 func (p platform) isKubernetes() bool { return p == inPod || p == inStrimzi }
 
-// The steps for Kubernetes and Amazon MSK are words without commands, because no drill runs there.
+// The steps for Kubernetes and Amazon MSK are words without commands, because the tests against real brokers do not run there.
 
-// stopRestarts keeps brokers from starting, and producers from writing. stopped reports whether all of the brokers are
-// known to be stopped, and full whether anything shows a full disk.
+// stopRestarts returns the step that keeps the brokers named in which from starting, and producers from writing. stopped reports whether
+// all of those brokers are known to be stopped, and full whether anything shows a full disk.
 func (p platform) stopRestarts(which string, stopped, full bool) Step {
 	title := "Stop automatic restarts, and pause the producers"
 	var text string
@@ -87,8 +88,8 @@ func (p platform) stopRestarts(which string, stopped, full bool) Step {
 	return newStep(StepStopRestarts, title, sentences("A start on a full disk can erase records, and producers fill it again.", text))
 }
 
-// enlarge enlarges the volumes of some log directories or brokers. free is the space to reach, or "" if nothing shows that
-// they are full.
+// enlarge returns the step that enlarges the volumes named in where. free is the free space to reach, or "" if nothing shows that they are
+// full.
 func (p platform) enlarge(where, free string) Step {
 	title := fmt.Sprintf("Enlarge the volume of %s, until at least %s is free", where, free)
 	text := "This loses nothing."

@@ -16,7 +16,7 @@ import (
 // only then a deletion. No broker starts before a check has found the room for its recovery. The commands of all steps form one
 // sequence.
 
-// outage is a failure, sorted by what is left to do.
+// outage is a failure, with its brokers and log directories grouped by the steps that they need.
 type outage struct {
 	*model
 	*Failure
@@ -70,18 +70,22 @@ func (m *model) recoverySteps(f *Failure, asked []*plan) []Step {
 	for _, d := range o.short {
 		switch {
 		case slices.ContainsFunc(o.plans, func(p *plan) bool { return p.at.sharesVolume(d) }):
-		case o.plans != nil && isRunning(d.broker): // stopping several at once could take partitions offline
+		// A plan can stop its broker, and stopping several at once could take partitions offline. So after the first plan, a broker that is
+		// known to run gets an empty one, which only enlarges its volume.
+		case o.plans != nil && isRunning(d.broker):
 			o.plans = append(o.plans, m.emptyPlan(d, 0))
 		default:
 			o.plans = append(o.plans, m.newPlan(d, 0))
 		}
 	}
-	// The input does not show the nodes behind a lost quorum, a partition without a leader or a log.
+	// A lost quorum, a partition without a leader and a broker's log each show a failure without showing the node. If a full log directory
+	// is still online (serving), the logged error is attributed to it, and implies no further node.
 	isOnlyLogged := o.serving == nil && m.logShowsFailure()
 	hasSigns := f.NoController || len(f.Leaderless) > 0 || isOnlyLogged
 	hidden := o.failed == nil && hasSigns // some node has failed, but not one that the input shows
 	unknown := hidden || o.unseen != nil  // some volume that a start needs was not measured
 
+	// Lost metadata alone involves no failed broker and no full disk, so it needs no stop of restarts or producers.
 	if o.failed != nil || hidden || o.serving != nil {
 		o.add(m.afterCheck(o.on.stopRestarts(o.which(), o.allStopped(), len(f.Full)+len(o.short) > 0 || m.logShowsFullDisk())))
 	}
@@ -193,6 +197,7 @@ func (o *outage) makeRoomWhileServing() {
 func (o *outage) lookAtDisks() {
 	title := "Check whether the disk is full"
 	// If df already shows that all these brokers lack room, only a listing is missing, and their plans have the step that enlarges them.
+	// Without any such broker, the failed nodes are not in the input, so nothing is known about their disks.
 	isKnownFull := o.unseen != nil && !slices.ContainsFunc(o.unseen, o.mayHaveRoom)
 	if isKnownFull {
 		title = "Find out how much room a start needs"
@@ -222,7 +227,7 @@ func (o *outage) lookAtDisks() {
 	if isKnownFull {
 		return
 	}
-	if o.on != inMSK {
+	if o.on != inMSK { // there, the user has no access to server.log
 		enlarge.Text = sentences(enlarge.Text, "If it is not full, fix the error in server.log.")
 	}
 	o.add(enlarge)
@@ -279,7 +284,7 @@ func (o *outage) stop(brokers []*snapshot.Broker) Step {
 	return newStep(StepStop, title, sentences(o.on.stop(), effect))
 }
 
-// checkRoom returns the check that each of some log directories has a size free.
+// checkRoom returns the step that checks that each of dirs has at least size free.
 func (o *outage) checkRoom(dirs []place, size calc.Bytes) Step {
 	title := fmt.Sprintf("Check that %s is free in %s", o.units.Size(size), placeList(dirs))
 	step := newStep(StepCheckRoom, title, o.on.shell())
@@ -351,7 +356,8 @@ func (o *outage) start() {
 			which = brokerNames(stopped)
 		}
 		var restart string
-		// Files do not show whether a broker runs. With several log directories, it outlives the failure of one.
+		// Files do not show whether a broker runs (State is ""). With several log directories, it outlives the failure of one, and a start
+		// alone would leave that directory offline. No restart is needed if its process is known to have ended, or if a step has stopped it.
 		if i := slices.IndexFunc(stopped, func(b *snapshot.Broker) bool { return b.State == "" && !o.hasEnded(b) && !o.stops(b) }); i >= 0 {
 			effect, _ := o.stopEffect(stopped[i])
 			restart = sentences(textfmt.Plural(len(stopped), "If it still runs, restart it.", "Restart any that still runs, one at a time."), effect)

@@ -12,8 +12,8 @@ import (
 
 // This file turns the plans for all log directories that lack room into one sequence of steps.
 
-// makeRoom adds the ways to make room. The best for a log directory is its plan if that frees enough without a loss, and otherwise
-// a larger volume. A last resort that was asked for follows that.
+// makeRoom adds the ways to make room. The best way for a log directory is its plan if that frees enough without a loss, and otherwise a
+// larger volume. A last resort, which deletes records and which only --free plans, follows the larger volume.
 func (o *outage) makeRoom() {
 	// Amazon MSK gives no access to the files, so only a larger volume helps there.
 	o.enlarge(false, func(p *plan) bool { return !p.isEnough() || o.on == inMSK })
@@ -23,7 +23,7 @@ func (o *outage) makeRoom() {
 	// A larger volume comes before a plan that deletes records, and is only an alternative to one that frees enough without a loss.
 	o.enlarge(false, func(p *plan) bool { return p.lastResort != nil })
 	o.enlarge(true, func(p *plan) bool { return p.lacking == 0 })
-	// These steps work while the broker runs. The lossless ones and the last resort need it to be stopped.
+	// The anytime steps work while the broker runs, so they precede the stop. The lossless ones and the last resort need it to be stopped.
 	o.addOfAll(func(p *plan) []Step { return p.anytime })
 	// Files change only while their broker is stopped. If its plan does not free enough, the stop is an alternative, like the plan.
 	for _, alternative := range []bool{false, true} {
@@ -39,7 +39,8 @@ func (o *outage) makeRoom() {
 	}
 	o.addOfAll(func(p *plan) []Step { return p.lossless })
 	o.addOfAll(func(p *plan) []Step {
-		// A copy is another way to a larger volume, so a plan that lacks nothing needs none. Its instructions are for a host.
+		// A copy is another way to get a larger volume, so a plan that lacks nothing needs none. The instructions need a shell on a host,
+		// and do not fit Kubernetes.
 		if p.lacking == 0 || o.on != onHost {
 			return nil
 		}
@@ -55,7 +56,8 @@ func (o *outage) stops(b *snapshot.Broker) bool {
 	return slices.ContainsFunc(o.plans, func(p *plan) bool { return p.at.broker == b && p.stops() && p.isEnough() })
 }
 
-// enlarge adds one step that enlarges the volumes of some plans. It names a single size, so that is the largest that any of them needs.
+// enlarge adds one step that enlarges the volumes of the plans that selects accepts. The step names a single size, so that is the largest
+// that any of them needs.
 func (o *outage) enlarge(alternative bool, selects func(*plan) bool) {
 	var dirs []place
 	var goal, missed calc.Bytes
@@ -68,10 +70,12 @@ func (o *outage) enlarge(alternative bool, selects func(*plan) bool) {
 		goal = max(goal, p.goal())
 		missed = max(missed, o.roomAt(p.at, nil).missed)
 		switch {
-		case o.on == inMSK: // there is no other way to point to
+		case o.on == inMSK: // the other ways need access to the files
 		case p.lastResort != nil: // the steps that follow delete records
 			next = "Do the following only if you cannot."
-		case p.size == 0 && o.plans[0].size > 0: // --free was for another log directory
+		// --free was for the log directory of the first plan. This one was not searched for other ways, so the step says how to ask for
+		// them.
+		case p.size == 0 && o.plans[0].size > 0:
 			next = otherWays(p.at)
 		}
 	}
@@ -79,9 +83,11 @@ func (o *outage) enlarge(alternative bool, selects func(*plan) bool) {
 		return
 	}
 	step := o.on.enlarge(placeList(dirs), o.units.Size(goal))
+	// After its start, a broker copies the records that it has missed. The files of a single broker do not show its leaders' offsets, so
+	// the size lacks that amount, and the user must add it. The reminder is only for a broker that is not known to run.
 	if missed > 0 {
 		step.Text = sentences(step.Text, fmt.Sprintf("The size includes about %s that the broker has missed.", o.units.Size(missed)))
-	} else if len(o.model.Brokers) == 1 && !isRunning(dirs[0].broker) { // the files of one broker do not show its leaders' offsets
+	} else if len(o.model.Brokers) == 1 && !isRunning(dirs[0].broker) {
 		step.Text = sentences(step.Text, "With replication, add room for what the broker has missed.")
 	}
 	step.Text = sentences(step.Text, next)

@@ -41,12 +41,12 @@ func (m *model) newForecaster() *forecaster {
 	return &forecaster{model: m, usage: make(usage, len(m.times)), shapes: map[shape]*sample{}}
 }
 
-// usageOf returns the forecast for a replica. It is valid until the next call. A replica that is still being copied counts
-// at its full size, and one of unknown throughput or storage keeps its size.
+// usageOf returns the forecast for a replica. It is valid until the next call. A replica that is still being copied counts at its full
+// size. An orphan, or a replica of unknown throughput or storage, keeps its size.
 func (f *forecaster) usageOf(r *replica, c *config) usage {
 	log := r.standIn()
 	u := f.usage
-	if log == f.log && c == f.config { // another replica of the same partition
+	if log == f.log && c == f.config { // another replica of the partition has the same stand-in, so its forecast is still in u
 		return u
 	}
 	f.log, f.config = log, c
@@ -75,7 +75,8 @@ func (f *forecaster) usageOf(r *replica, c *config) usage {
 	return u
 }
 
-// keepsSize reports whether nothing is known of a replica's future, or whether it has none.
+// keepsSize reports whether a replica is forecast at today's size: an orphan receives nothing, and an unknown throughput or storage cannot
+// be simulated.
 func (r *replica) keepsSize() bool {
 	return r.orphan || !r.partition.rate.Known() || r.partition.topic.isUnmodeled()
 }
@@ -111,12 +112,14 @@ func (f *forecaster) combine(next *continuation) {
 		if low != nil {
 			l.low = min(low[i], l.mean)
 		}
-		if next.guessesKeys { // the mean adds no key, so all above it rests on new keys
+		if next.guessesKeys { // the key count is unknown, and the mean adds no key, so any growth above it is a guess
 			l.guess = l.high - l.mean
 		}
 		f.usage[i] = l
 	}
-	if !next.config.limitKnown() && p.estimated { // its throughput is only estimated, so nothing shows that it grows at all
+	// With an unknown retention, the simulation may keep records that Kafka deletes, so its growth alone must raise no alarm. A measured
+	// throughput shows for how long the log has grown. An estimated one does not, so all growth is a guess.
+	if !next.config.limitKnown() && p.estimated {
 		f.markGuess(next.size, 0)
 	} else if !next.config.limitKnown() {
 		f.markGuess(next.size, p.timeFor(next.size))
@@ -144,7 +147,7 @@ func (f *forecaster) shapeOf(r *replica, c *config) (s shape, ok bool) {
 	p := r.partition
 	t := r.partition.topic
 	e := r.partition.estimate
-	if !t.isSmall { // only the smaller topics of a large cluster share simulations
+	if !t.isSmall { // a shared forecast is approximate, so it only saves time on the smaller topics of a large cluster
 		return s, false
 	}
 	// A shape has only a config, a size, an age and a constant throughput. Logs that depend on anything else cannot share one.
@@ -169,7 +172,7 @@ func (f *forecaster) shapeOf(r *replica, c *config) (s shape, ok bool) {
 	if e.Oldest != nil {
 		s.age = rounded(ageOf(e.Oldest), 4)
 	}
-	if e.Keys != nil {
+	if e.Keys != nil { // the log shows compaction, so its size depends on its keys too
 		s.repeat = t.keysRepeat()
 		s.keys = int(scaled(int64(16), e.Keys.Likely, size))
 		s.lowKeys = int(scaled(int64(8), e.Keys.LowBytes, size))

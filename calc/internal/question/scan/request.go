@@ -13,7 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 )
 
-// This file chooses what a scan asks for: the output of collect.sh, and at most one value that the user may know.
+// This file chooses the input that a scan asks for: the output of collect.sh, and at most one value that the user may know.
 
 // RequestOf returns the input that adds most to a result. It is nil if there is none, or if it would hide a step that must stay in view.
 func RequestOf(r *Result) *Request {
@@ -72,7 +72,8 @@ func (r *Result) askForScript(gaps []gap.Gap) *Request {
 	switch {
 	case r.unchecked() != nil: // the disk of the headline has its verdict, and only other brokers lack one
 		return m.scriptOn("How full are the other disks?", unchecked...)
-	// Balancing needs the assignment of the replicas. No topic has a partition count unless the input has that description.
+	// This case and the next ask for the same output, and differ only in their question. If balancing would help, it lacks the assignment
+	// of the replicas. No topic has a partition count unless the input has that description.
 	case len(unchecked) > 0 && r.balancingHelps() && !slices.ContainsFunc(m.topics, func(t *topic) bool { return t.PartitionCount > 0 }):
 		return m.scriptOn("Which replicas can move?", unchecked...)
 	case len(unchecked) > 0:
@@ -173,7 +174,9 @@ func (r *Result) withSetting(request *Request) *Request {
 	case slices.ContainsFunc(m.volumes, lacksCapacity) && m.in.Reading.Collected == nil:
 		// After one output of collect.sh, the same script measures the other disks.
 		return request.with(gap.Set("", m.diskSetting()), "How large are the other disks?")
-	case request == nil && m.total == 0 && len(worst.Unmeasured) > 0: // no segment has rolled, or there is no shell
+	// An output that is asked for anyway may measure the throughput. The user is asked for it only without such a request, as when no
+	// segment has rolled or there is no shell, and only if the setting (m.total) is not set yet.
+	case request == nil && m.total == 0 && len(worst.Unmeasured) > 0:
 		return request.with(gap.Set("", cluster.TotalKey+"=RATE"), "What is the write throughput of all topics, before replication?")
 	}
 	return request

@@ -13,7 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
-// Request is the input to ask for after a fact: some output, a value, or either of them.
+// Request is the input that a result asks for: the output of some commands, a value, or a choice of both.
 type Request struct {
 	Question string // what the output answers, or else the value
 	Help     string // whole sentences; may be ""
@@ -105,7 +105,7 @@ func (r *Request) forScreen() *brief.Request {
 		help := sentences(r.Question, fmt.Sprintf("Run this read-only script %s, and scan its output.", r.On))
 		if r.Help != "" { // the user has run it before
 			help = sentences(r.Help, fmt.Sprintf("Run it again %s, or use a live scan.", r.On))
-		} else if !r.isLive {
+		} else if !r.isLive { // a live scan already has that flag
 			help = sentences(help, "Without a shell, scan with --bootstrap-server.")
 		}
 		// The first command saves the script, and the second runs it.

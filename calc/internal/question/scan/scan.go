@@ -110,10 +110,10 @@ func (r *Result) Decided() bool {
 		!slices.ContainsFunc(r.LogDirs, func(d LogDir) bool { return d.Verdict == Unknown })
 }
 
-// result returns a topic as the result shows it, with the what-ifs. What the input does not show stays nil.
+// result returns a topic as the result shows it, with the what-ifs. A figure that the input does not show stays nil.
 func (t *topic) result() Topic {
 	r := Topic{Name: t.Name, Partitions: max(int(t.PartitionCount), len(t.Partitions)), Replicas: t.logs, Expected: t.expected}
-	if t.logs > 0 {
+	if t.logs > 0 { // without a replica, 0 bytes would claim that the topic is empty
 		r.Bytes = new(t.bytes)
 	}
 	if t.rate.Known() {
@@ -121,7 +121,7 @@ func (t *topic) result() Topic {
 		r.ProduceLow = new(t.rate.Low.PerSecond())
 		r.ProduceHigh = new(t.rate.High.PerSecond())
 		r.Source = new(string(t.rate.Source))
-		if t.estimated {
+		if t.estimated { // the forecast treats an estimate as a setting, but the user has set nothing
 			*r.Source = sourceEstimate
 		}
 	}
@@ -135,7 +135,7 @@ func (t *topic) result() Topic {
 	if e.Oldest != nil {
 		r.Oldest = new(ageOf(e.Oldest))
 	}
-	if n := len(e.History); n > 0 && e.Throughput.Known() {
+	if n := len(e.History); n > 0 && e.Throughput.Known() { // History is shown in bytes per second, which record counts alone do not give
 		r.HistorySpan = e.History[n-1].To - e.History[0].From
 		for _, interval := range e.History {
 			r.History = append(r.History, interval.Rate.PerSecond())

@@ -84,14 +84,16 @@ func (m *model) readSettings() (problems []error) {
 			} else {
 				problems = append(problems, err)
 			}
-		case isUnused(key) && (err == nil || !known): // an invalid value is an error even for an unused key
+		// An invalid value is an error even for an unused key. A key that is not known here is one of "partsize cluster", for which err
+		// says only that the key is unknown.
+		case isUnused(key) && (err == nil || !known):
 			m.warnings = append(m.warnings, p.Key+` is not used by a scan; to try it, save a snapshot, and use "partsize cluster SNAPSHOT"`)
 		case err != nil:
 			for _, e := range calc.Problems(err) {
 				e.Key = p.Key
 				problems = append(problems, e)
 			}
-		case strings.HasSuffix(key, "produce") && rate.Records(): // such as 1000/s
+		case strings.HasSuffix(key, "produce") && rate.Records(): // such as 1000/s; the forecast needs bytes
 			refuse("is in records", "specify bytes, such as 5MB/s")
 		case colon >= 0 && isOfCluster:
 			refuse("applies to the whole cluster", "remove the topic name")
@@ -170,7 +172,9 @@ func (t *topic) setRates(metrics *int64, settings []calc.Pair) {
 			keys, _ = calc.ParseBytes(s.Value)
 		case "record.value":
 			recordBytes, _ = calc.ParseBytes(s.Value)
-			if !given.Known() && !e.Throughput.Known() && e.Records.Known() { // a service that hides sizes still shows records per second
+			// A service that hides sizes still shows records per second, which the record size turns into bytes. That is the weakest
+			// source, so it replaces no other.
+			if !given.Known() && !e.Throughput.Known() && e.Records.Known() {
 				given = estimate.Rate{Mean: scaled(e.Records.Mean, estimate.PerDay(recordBytes), 1), Source: sourceSetting}
 			}
 		}
@@ -181,7 +185,8 @@ func (t *topic) setRates(metrics *int64, settings []calc.Pair) {
 		given.Low, given.High = given.Mean, given.Mean
 		t.rate = given
 	}
-	// A given throughput keeps the observed shares of the partitions, if all were observed for longer than the scan.
+	// A given throughput is divided like the observed one, so that a hot partition stays hot. That needs some observed traffic, for longer
+	// than the seconds of a scan (Readings), and all partitions: otherwise 4 of 12 would get the whole throughput.
 	knowsShares := e.Throughput.Mean > 0 && e.Throughput.Source != estimate.Readings && int(count) == len(t.partitions)
 	for i := range t.partitions {
 		p := &t.partitions[i]
@@ -197,8 +202,10 @@ func (t *topic) setRates(metrics *int64, settings []calc.Pair) {
 			p.rate.Source = estimate.Idle
 		}
 	}
+	// Empty replicas show that a topic is idle, so it need not leave the forecast of its disks open. That does not follow if the topic has
+	// partitions that the input does not show, or if some traffic was measured (AtLeast).
 	isEmpty := t.logs > 0 && t.bytes == 0
-	mayReceiveElsewhere := e.Unmeasured > len(t.partitions) || e.AtLeast != 0 // in a partition that is unseen, or that was measured
+	mayReceiveElsewhere := e.Unmeasured > len(t.partitions) || e.AtLeast != 0
 	if !t.rate.Known() && isEmpty && !mayReceiveElsewhere {
 		t.rate.Source = estimate.Idle
 	}

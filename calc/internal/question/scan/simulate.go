@@ -125,7 +125,9 @@ func (r *run) coarsen(horizon calc.Millis, parts int64) {
 		span = sum(span, p.to-p.from)
 	}
 	most := sum(size, written(r.rate, life))
-	if r.shape.Rises() || r.side > traffic.High { // the sides after High assume a lasting rise, which today's throughput understates
+	// most must include a rise of the throughput, or the log would get more segments than parts allows. The sides after High always assume
+	// a lasting one.
+	if r.shape.Rises() || r.side > traffic.High {
 		most = sum(size, r.writtenUntil(life))
 	}
 	r.batch = max(batchBytes, most>>32) // a segment has at most 2³¹ offsets
@@ -142,10 +144,12 @@ func (r *run) coarsen(horizon calc.Millis, parts int64) {
 		log.IndexIntervalBytes = max(log.IndexIntervalBytes, 4*calc.KiB)
 	}
 	_, limit := r.log.LocalRetention()
-	if limit >= 0 && limit > sum(size, r.writtenUntil(horizon), calc.MiB) { // the log does not reach its limit within the horizon
+	// A size limit makes every retention check a step of the simulation, so a limit that the log does not reach within the horizon is
+	// removed. The MiB is a safety margin.
+	if limit >= 0 && limit > sum(size, r.writtenUntil(horizon), calc.MiB) {
 		r.log.RetentionBytes = -1
 		r.log.LocalRetentionBytes = -2 // as retention.bytes
-		limit = -1                     // the simulation skips checks only without a limit
+		limit = -1
 	}
 	// With a size limit or uploads, each run of those tasks is a step of the simulation, so their number is bounded like that of the
 	// segments.
@@ -162,7 +166,8 @@ func (r *run) appendOf(count int64, num, den int64, shift calc.Millis) calc.Appe
 	}
 }
 
-// replay returns the steps that write today's log, and the time of the snapshot. Nothing is deleted until then.
+// replay returns the steps that write today's log, the config that they start from, and the time of the snapshot. Nothing is deleted until
+// then.
 func (r *run) replay() (steps calc.StepList, open calc.LogConfig, now calc.Millis) {
 	// The past config without all that would remove records, or replace their observed timestamps. Segments still roll by its size and time.
 	open = r.past
@@ -186,6 +191,8 @@ func (r *run) replay() (steps calc.StepList, open calc.LogConfig, now calc.Milli
 
 	pieces := r.history
 	dirty := -1 // the index of the first piece that is not compacted, if any is
+	// The part that Kafka has already compacted must be cleaned in the replay too. Otherwise the whole log would count as dirty, and the
+	// next cleaning would come too early.
 	if r.keys > 0 && r.clean > 0 {
 		pieces, dirty = split(pieces, r.clean)
 		now = r.backoff + 1 // the time that clean, below, waits for the log cleaner
@@ -213,7 +220,7 @@ func (r *run) replay() (steps calc.StepList, open calc.LogConfig, now calc.Milli
 		// Rounding the running total lets no errors add up. A piece with any bytes gets a batch, which carries its timestamp.
 		count := max(int64(bytes/r.batch)-batches, min(int64(p.bytes), 1))
 		batches += count
-		if p.rolls && count > 0 {
+		if p.rolls && count > 0 { // a segment rolls only for a batch, so an empty piece cannot begin one
 			configure(&rolling)
 			// The last argument shifts the timestamps from the time of the replay to those of the piece.
 			steps = append(steps, calc.Step{At: at, Do: r.appendOf(1, 0, 1, now+p.from-at)})
@@ -245,8 +252,10 @@ const epoch = 4 * maxAge
 func (r *run) plan(until calc.Millis, checkInterval calc.Millis) (plan calc.Plan, now calc.Millis) {
 	steps, open, now := r.replay()
 	steps = append(steps, calc.Step{At: now, Do: calc.Configure{Log: r.log}})
-	if r.log.TieredCopy() && !r.noUploads { // today's closed segments count as uploaded
-		uploaded := calc.Offset(r.size()/r.batch) - 2 // never the active segment
+	// The replay has no uploads, and local retention deletes only uploaded segments, so today's closed segments are marked as uploaded.
+	// noUploads simulates uploads that do not run.
+	if r.log.TieredCopy() && !r.noUploads {
+		uploaded := calc.Offset(r.size()/r.batch) - 2 // the offset before the last, so the active segment is never included
 		steps = append(steps, calc.Step{At: now, Do: calc.CopiedTo{Offset: max(uploaded, -1)}},
 			calc.Step{At: now, Do: calc.CopyEvery{Period: r.uploadInterval}})
 	}
@@ -278,10 +287,11 @@ func (r *run) plan(until calc.Millis, checkInterval calc.Millis) (plan calc.Plan
 // maxWritten limits what is written in one simulation, so that no size overflows.
 const maxWritten calc.Bytes = 1 << 60
 
-// simulate writes the series of the log to c. Once the log has settled, it stops and repeats the last cycles.
+// simulate writes the sizes of the log at the given times to c. Once the log has settled, it stops and repeats the last cycles.
 func (r run) simulate(times []calc.Millis, parts int64, c *sizeSeries) {
 	horizon, checkInterval := times[len(times)-1], r.broker.RetentionCheckInterval
 	r.rate = min(r.rate, scaled(estimate.PerDay(maxWritten), calc.Day, max(horizon, calc.Day))) // against an overflow
+	// A cautious limit: the replay adds log.cleaner.backoff.ms to its times, so a longer one counts as a day.
 	r.backoff = min(r.backoff, calc.Day)
 	r.coarsen(horizon, parts)
 	life := r.lifetime()

@@ -29,14 +29,16 @@ type statement struct {
 
 // headlineEntry returns the entry with the headline, and the finding that it names.
 func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brief.Entry, *Finding) {
-	// These are the gaps that the scan has found, such as an unknown throughput, without those from reading the files.
+	// These are the gaps that the scan has found, such as an unknown throughput. A gap from reading the files is left out, because an
+	// output that was skipped or replaced could make the fact itself untrue.
 	scanGaps := slices.DeleteFunc(slices.Clone(d.Gaps), func(g gap.Gap) bool { return slices.Contains(r.model.in.Gaps, g) })
 	entry := brief.Entry{Rank: brief.Answer}
 	var st statement
 	switch deleted := r.loggedDeletion(d); {
 	case deleted != nil: // a pasted log with deletions asks why data is gone, so the disk usage comes second
 		st = statement{Finding: deleted.Headline, losses: deleted.Causes, next: []brief.Part{s.fact()}}
-		if slices.ContainsFunc(r.LogDirs, r.isAboveLimit) { // an alert precedes the headline
+		// A disk above the usage limit must not be buried, so its usage becomes an alert, which precedes the headline.
+		if slices.ContainsFunc(r.LogDirs, r.isAboveLimit) {
 			entry.Alerts = []brief.Part{s.fact()}
 			st.next = nil
 		}
@@ -48,7 +50,8 @@ func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brie
 	// Holds is the part of an answer that is true whatever the gaps hide. A statement claims no more than that.
 	entry.Headline, entry.Holds = st.Finding, st.Finding
 	unchecked := r.unchecked()
-	if unchecked != nil { // it names the brokers without sizes or a forecast, so these two would repeat it
+	// unchecked names the brokers without sizes or a forecast, so these two would repeat it.
+	if unchecked != nil {
 		s.unseen, s.unknown = nil, nil
 	}
 	var growth brief.Part = s.growth
@@ -67,7 +70,8 @@ func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brie
 		entry.Headline.Verdict = brief.AtRisk
 		// An entry has one caveat. What the alarm itself rests on comes before what is unknown about other disks.
 		entry.Caveat = cmp.Or(st.caveat, r.estimate(), unchecked, s.unknown)
-		if r.model.in.Reading.SkipsSizes { // an output that could not be read may have further sizes
+		// An output that could not be read may have a disk that is even fuller, which outweighs the other caveats.
+		if r.model.in.Reading.SkipsSizes {
 			entry.Caveat = brief.Partial{}
 		}
 		return entry, st.finding
@@ -168,6 +172,7 @@ func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st stat
 	switch {
 	case shifts && !r.IsOld(now):
 		st.Fact = shift
+		// This is an all-clear, so it needs input without gaps. The log directories are sorted worst first, so all fit if the first does.
 		if !undecided && worst.Verdict == Fits {
 			st.next = []brief.Part{brief.NoneFullWithin(r.Horizon)}
 		}
@@ -176,13 +181,15 @@ func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st stat
 		st.next = []brief.Part{s.fact()}
 	case r.AtRisk:
 		st = r.atRisk(s, r.IsOld(now))
-	// A disk at 91 % that no longer grows would read like a healthy one, so today's usage leads if any is above the usage limit.
+	// A disk at 91 % that no longer grows would read like a healthy one, so today's usage leads if any is above the usage limit. An
+	// all-clear would also bury a finding that is to blame.
 	case hasAllClear && !r.blamesFinding() && !slices.ContainsFunc(r.LogDirs, r.isAboveLimit):
 		st.Fact = s.allClear
 		if d := r.causeDir(); d != nil { // it will exceed the usage limit
 			st.next = []brief.Part{r.whyRecordsStay(d, false)}
 		}
-	case !undecided && r.IsOld(now): // the fact of the summary has the date
+	// The fact of the summary has the date of the snapshot. With gaps, [Result.today] gives the dated usage instead, with its cause.
+	case !undecided && r.IsOld(now):
 		st.Fact = s.fact()
 	default:
 		st = r.today(s, now)
@@ -191,7 +198,7 @@ func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st stat
 		st.finding = r.causes[0].finding
 		st.next = slices.Concat([]brief.Part{brief.Text(st.finding.Title)}, r.explanation(st.finding), st.next)
 	}
-	// A disk is too full, and no finding is named as its cause.
+	// r.Cause is set if a disk is too full. With a what-if, the next line is about its effect, and names no finding.
 	isUnexplained := st.finding == nil && r.Cause != nil && len(r.WhatIf) == 0
 	// Retention that does not run, and a broker that could take replicas, matter even if they explain little of the disk.
 	isAlwaysShown := func(f Finding) bool { return f.isPause() || f.ID == EmptyBroker }
@@ -211,8 +218,8 @@ func (r *Result) blamesFinding() bool {
 	return r.Cause != nil && blamedOf(r.causes) != nil && len(r.WhatIf) == 0
 }
 
-// atRisk returns when the worst log directory fills up, and why. A time that rests on a typed or an estimated throughput does not
-// displace the measured usage.
+// atRisk returns the statement about when the worst log directory fills up, and why. A time that rests on a typed or an estimated
+// throughput does not displace the measured usage. A time from disk.growth does, and its evidence is on the next line.
 func (r *Result) atRisk(s summary, isOld bool) statement {
 	m, d := r.model, &r.LogDirs[0]
 	v, byGrowth := d.dir.volume, m.isByGrowth(d.FullIn)
@@ -221,6 +228,8 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 	st := statement{Finding: brief.Finding{Fact: s.state}, dir: d}
 	// A throughput that is estimated from a size has sourceSetting too, so this excludes both typed and estimated ones.
 	isMeasured := !s.state.Unmeasured && v.topicsWithPartition(func(p *partition) bool { return p.rate.Source == sourceSetting }) == nil
+	// "In 3 d" counts from the snapshot, so it would be wrong for an old one. A result can also be at risk without a disk that fills up, as
+	// when a finding risks data, and then there is no time to state.
 	if !isOld && d.fillsUp() && (byGrowth || isMeasured) {
 		st.Fact = brief.Due{Disk: r.subject(d), Outlook: s.state.Outlook}
 	}
@@ -239,16 +248,19 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 			st.Reason.Link = brief.And
 			st.Reason.ShortFact = brief.Stored{Disk: shortSubject(d), Level: v.level()}
 			st.next = []brief.Part{brief.Forecast{Outlook: s.state.Outlook, Unmeasured: true}}
+		// ShortFact replaces the fact if the headline is too long for the cause.
 		case d.fillsUp():
 			st.Reason.ShortFact = brief.Due{Disk: shortSubject(d), Outlook: s.state.Outlook}
 		}
 		st.next = append(st.next, r.explanation(c.finding)...)
 	}
-	// The forecast lets topics of unknown retention grow. If only its upper end fills the disk, their retention may prevent that.
+	// The forecast lets topics of unknown retention grow. If only its upper end fills the disk, their retention may prevent that. The
+	// headline says so, unless it already has a finding as its cause, or its time is from disk.growth, which no retention changes.
 	dependsOnRetention := len(v.guessed) > 0 && d.Verdict == MayFill
 	isGuess := st.finding == nil && !byGrowth && dependsOnRetention
 	switch {
-	case isGuess && s.state.Unmeasured && !isOld: // a headline has no room for two conditions
+	// A headline has no room for two conditions, so the outlook moves to the next line. That of an old snapshot stays with its date.
+	case isGuess && s.state.Unmeasured && !isOld:
 		st.Fact = s.state.Usage
 		st.next = []brief.Part{brief.Forecast{Outlook: s.state.Outlook, Unmeasured: true}}
 	case isGuess:
@@ -298,6 +310,7 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 	// With du | tail, the largest listed topic can be a small part of the disk, and its share of the listing would blame it.
 	listed := m.storedOn(d.dir.volume)
 	isMostlyUnlisted := m.isPartial(d.dir.volume) && listed < d.used()/2
+	// With nothing listed on this disk, as with df alone, the sentence would only report 0 bytes.
 	if share != nil && listed > 0 && isMostlyUnlisted {
 		share = brief.Words{Units: r.Units}.Say("the listed replicas use only %s", listed)
 	}
@@ -316,7 +329,9 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 	case hasRoom: // the headline has its answer
 	case timeLeft != nil:
 		st.Reason.Cause, st.next = timeLeft, []brief.Part{share}
-	case isOneDirOfUnknownSize && *d.Used > 0 && !r.IsOld(now): // a listing alone asks what uses the disk
+	// A listing alone has no percentage to report, and no other disk to compare with, so the largest topic is the answer. An empty
+	// directory has no such topic, and an old snapshot must keep the fact with its date.
+	case isOneDirOfUnknownSize && *d.Used > 0 && !r.IsOld(now):
 		st.Fact = r.largestTopic()
 		if r.Topics[0].Name == observe.UnnamedTopic && len(r.Topics) == 1 { // ls inside a partition's directory shows no topic name
 			st.Fact = brief.Stored{Disk: brief.Text("this partition"), Level: d.levelOf(d.used())}
@@ -327,11 +342,13 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 	default:
 		st.Reason.Cause = share
 	}
-	if !hasRoom && r.Decided() { // the verdict comes before the reasons
+	// With hasRoom, the headline already says that the disk fits. Otherwise, an all-clear for all brokers comes before the reasons.
+	// s.allClear is nil unless all disks fit.
+	if !hasRoom && r.Decided() {
 		st.next = slices.Insert(st.next, 0, s.allClear)
 		s.allClear = nil // so that it is not added again below
 	}
-	if main == nil && !hasRoom { // no fault explains the usage, so the retention configs may
+	if main == nil && !hasRoom { // the usage needs an explanation, and no fault gives one, so the retention configs may
 		st.next = append(st.next, r.generousLimit(d), r.whyRecordsStay(d, false), r.pastTypedRetention())
 	}
 	// With df alone, the free space is the only further fact. Beside other volumes above the usage limit, it would seem to be about one of
@@ -423,9 +440,12 @@ func (r *Result) caveat(gaps []gap.Gap, several bool) brief.Part {
 	switch {
 	case slices.ContainsFunc(m.topics, (*topic).isUnmodeled): // no input completes that gap, so no step names it
 		return brief.UnknownWithout(gaps...)
+	// The cases below blame one assumption. That would mislead if replicas are missing from a listing, and a live scan does not estimate a
+	// throughput from the retention time, so both get the general caveat.
 	case m.BootstrapServer != "" || slices.ContainsFunc(m.volumes, isPartlyListed):
 		return brief.Partial{}
-	case r.LogDirs[0].Peak == nil && m.growth > 0 && r.LogDirs[0].Capacity != nil: // there is no forecast but that of disk.growth
+	// Without a simulated peak, the only forecast is the free space divided by disk.growth, which needs a capacity.
+	case r.LogDirs[0].Peak == nil && m.growth > 0 && r.LogDirs[0].Capacity != nil:
 		doubt.Because = brief.OnlyGrowth
 	// The remaining cases blame a throughput that was estimated from a size (steady). They need a forecast with such a topic.
 	case r.LogDirs[0].Peak == nil, !slices.ContainsFunc(m.topics, func(t *topic) bool { return t.steady }):

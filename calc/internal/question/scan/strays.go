@@ -33,7 +33,7 @@ func isAbandoned(e snapshot.Entry, now calc.Millis) bool {
 	return false
 }
 
-// strayDirectory returns the finding for abandoned replicas of one kind.
+// strayDirectory returns the finding for abandoned replicas, which must all be of one kind.
 func (m *model) strayDirectory(d *logDir, strays []snapshot.Entry) Finding {
 	bytes := sizeOf(strays)
 	size, list := m.units.Size(bytes), m.largestEntries(strays)
@@ -49,6 +49,8 @@ func (m *model) strayDirectory(d *logDir, strays []snapshot.Entry) Finding {
 		// Without a capacity, the share is of the replicas on the volume.
 		Minor: millionths(bytes, cmp.Or(d.volume.total, d.volume.replicas)) < minorBelow,
 	}
+	// The command shows whether the topic still exists, and where its replicas are assigned. It is only for the largest directory, which
+	// largestEntries has sorted first.
 	if match := partitionDirectory.FindStringSubmatch(strays[0].Name); match != nil {
 		f.Topic = &match[1]
 		f.Commands = []string{m.tool("kafka-topics.sh", "--describe", "--topic", match[1])}

@@ -11,7 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
-// This file says what the what-ifs free: the difference between the forecasts with and without them, just after the deletion.
+// This file calculates the space that the what-ifs free: the difference between the forecasts with and without them, just after the deletion.
 
 // After is a log directory just after the what-ifs have deleted records.
 type After struct {
@@ -41,7 +41,7 @@ func (t *tried) freedOn(v *volume) (freed calc.Bytes) {
 	return freed
 }
 
-// after returns a log directory with some shares once the records are deleted, or nil if its volume loses none.
+// after returns the shares of a log directory once the records are deleted, or nil if nothing is freed on its volume.
 func (t *tried) after(d *logDir, shares []Share) *After {
 	a := &After{Freed: t.freedOn(d.volume)}
 	if a.Freed == 0 {
@@ -53,7 +53,8 @@ func (t *tried) after(d *logDir, shares []Share) *After {
 	return a
 }
 
-// lowersRetention reports whether the what-ifs tighten a limit of the local log. One that no file shows is only completed.
+// lowersRetention reports whether the what-ifs tighten a limit of the local log. A setting for a limit that no file shows only completes
+// the input, and so lowers nothing.
 func (t *topic) lowersRetention() bool {
 	ms, bytes := t.today.log.LocalRetention()
 	newMs, newBytes := t.planned.log.LocalRetention()
@@ -80,12 +81,16 @@ func (m *model) try() {
 		at = min(at+1, len(m.times)-1) // a usage is the peak since the previous time
 		before, paused := effect.total, pause{}
 		for r := range t.replicas {
+			// Retention does not run on this replica, so a lower one frees nothing there. The reason is kept for the sentence about the
+			// topic.
 			if r.skipsRetention() {
 				paused = r.pause
 				continue
 			}
 			if r.keepsSize() { // an orphan, or a replica whose throughput or storage is unknown
-				mayShrink := t.planned.log.Delete && !r.orphan && r.Bytes > 0 // but it is not simulated
+				// It is not simulated, so "frees nothing" could be untrue. That is certain only without the delete policy, for an orphan,
+				// or for an empty replica.
+				mayShrink := t.planned.log.Delete && !r.orphan && r.Bytes > 0
 				effect.unknown = effect.unknown || mayShrink
 				continue
 			}
@@ -97,7 +102,7 @@ func (m *model) try() {
 			effect.freed[r.dir] = shares
 			effect.total = sum(effect.total, freed)
 		}
-		effect.estimated = effect.estimated || t.estimated && effect.total > before
+		effect.estimated = effect.estimated || t.estimated && effect.total > before // an estimate matters only if this topic frees something
 		effect.obstacle = cmp.Or(effect.obstacle, t.retentionStops(paused, effect.total > before))
 	}
 	m.tried = effect
@@ -193,6 +198,7 @@ func (r *Result) shift() (s brief.Shift, ok bool) {
 	s.To = to.levelOf(after(to))
 	s.Exact = m.tried.total == 0 // a move has a known size, and a deletion is simulated
 	switch {
+	// The outlook in s.Still is that of one disk, so "each broker" is used only without it.
 	case !from.fillsUp() && r.isSameOnEachBroker(before) && r.isSameOnEachBroker(after):
 		s.Disk = brief.EachBroker{}
 	case from == to:
@@ -200,7 +206,8 @@ func (r *Result) shift() (s brief.Shift, ok bool) {
 	default: // another disk is the fullest afterwards
 		s.Disk = brief.FullestDisk{}
 	}
-	// A drop counts only if the two figures differ as they are printed.
+	// A drop counts only if the two figures differ as they are printed: "drops from 80 % to 80 %" says nothing. A move can also make the
+	// fullest disk fuller, which is no drop.
 	if s.Shows(w) && m.fullness(to, after(to)) < m.fullness(from, before(from)) {
 		return s, true
 	}

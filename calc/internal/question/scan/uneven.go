@@ -13,7 +13,7 @@ import (
 
 // This file finds disks that a reassignment would relieve. It needs only today's sizes.
 
-// leastUneven is the size that balancing must take from the fullest disk to be worth a finding.
+// leastUneven is the minimum size by which the fullest disk must exceed the average to be worth a finding.
 const leastUneven = 64 * calc.MiB
 
 // mostBalanced is the largest total size that is balanced, 1 EiB. It leaves room for sums in 64 bits.
@@ -29,7 +29,8 @@ type spread struct {
 // level returns the usage of a volume.
 func (v *volume) level() brief.Level { return brief.Level{Bytes: v.used(), Size: v.total} }
 
-// findSpread returns nil unless several volumes are known with all their replicas, and nothing has failed.
+// findSpread returns the fullest and the emptiest volume, and the effect of balancing. It is nil unless several volumes are known with all
+// their replicas, and nothing has failed.
 func (m *model) findSpread() *spread {
 	spansBrokers := func(v *volume) bool { return v.dirs[0].Broker != v.dirs[len(v.dirs)-1].Broker }
 	volumes := slices.DeleteFunc(slices.Clone(m.volumes), m.isPartial)
@@ -43,7 +44,7 @@ func (m *model) findSpread() *spread {
 		used = sum(used, load)
 		size = sum(size, calc.Bytes(disks[i].Weight))
 	}
-	if used == 0 || max(used, size) > mostBalanced {
+	if used == 0 || max(used, size) > mostBalanced { // there is nothing to balance, or the sums could overflow
 		return nil
 	}
 	const million = int64(1_000_000)
@@ -108,7 +109,8 @@ func balancedDisks(volumes []*volume) (disks []balance.Disk, loads []calc.Bytes)
 	return disks, loads
 }
 
-// balancedCluster returns the input of the planner. A partition counts with its smallest replica, and all other bytes stay.
+// balancedCluster returns the input of the planner. The planner has one size for all replicas of a partition. That is the smallest, so that
+// no move frees more than its replica has, and all other bytes stay on their disks.
 func (m *model) balancedCluster(volumes []*volume, disks []balance.Disk) balance.Cluster {
 	c := balance.Cluster{Disks: slices.Clone(disks)}
 	index, racks := map[*volume]int32{}, map[string]int{}
@@ -132,8 +134,8 @@ func (m *model) balancedCluster(volumes []*volume, disks []balance.Disk) balance
 			for k := range part.replicas {
 				r := &part.replicas[k]
 				disk, known := index[r.dir.volume]
-				// An orphan is not in the assignment, so no reassignment moves it. A broker counts once, although it has two logs while
-				// a replica moves between its log directories.
+				// A volume that is listed only in part is not among the disks. An orphan is not in the assignment, so no reassignment moves
+				// it. A broker counts once, although it has two logs while a replica moves between its log directories.
 				if known && !r.orphan && !slices.ContainsFunc(p.Disks, func(other int32) bool { return disks[other].Broker == disks[disk].Broker }) {
 					p.Disks = append(p.Disks, disk)
 					p.Peak = min(p.Peak, r.size())

@@ -97,9 +97,11 @@ func (m *model) moveReplica(p calc.Pair) (problem, hint string) {
 		r := from.replicas[i]
 		ledger, _ := m.triedLedger()
 		obstacle := ledger.Check(m.permitOf(move{r, to}))
-		// A move that may fill a disk can still be tried. [Changes] then shows no command for it.
+		// These obstacles mean only that a copy could fill a disk, or that the room is unknown. A what-if may show that, so the move is
+		// applied, and [Changes] shows no command for it.
 		isPossible := slices.Contains([]permit.Obstacle{permit.None, permit.NoRoom, permit.Exposes, permit.Unseen}, obstacle)
-		// [model.permitOf] describes a move from the observed assignment, so a partition can have only one.
+		// Kafka's tool cannot move a replica without a leader, or beside a stopped broker (mayReassign). [model.permitOf] describes a move
+		// from the observed assignment, so a partition can have only one.
 		if !m.mayReassign(r) || !isPossible || slices.ContainsFunc(m.moved, func(other move) bool { return other.partition == r.partition }) {
 			return "this replica cannot move there", "move one replica per partition, to a running broker in a free rack"
 		}
@@ -135,7 +137,7 @@ func (m *model) triedLedger() (ledger *permit.Ledger, permitted bool) {
 	return ledger, permitted
 }
 
-// Change is what-ifs that one command carries out, or a single one that no command does.
+// Change is a group of what-ifs that one command carries out, or a single what-if that has no command.
 type Change struct {
 	Settings []calc.Pair
 	Note     string // conditions and side effects
@@ -144,7 +146,7 @@ type Change struct {
 	Undo     []string
 }
 
-// Changes returns the what-ifs of a result. Those that delete records have commands only if these are asked for.
+// Changes returns the what-ifs of a result. Those that delete records have commands only with mayDelete.
 func Changes(r *Result, mayDelete bool) (changes []Change) {
 	m := r.model
 	if m.moved != nil {
@@ -182,7 +184,8 @@ func Changes(r *Result, mayDelete bool) (changes []Change) {
 	return changes
 }
 
-// addCommands adds the change of a topic's config, or the reason why the rules for advice forbid it.
+// addCommands adds the commands that change a topic's config. If the change could delete unknown data or an application's state, it adds
+// only a note.
 func (m *model) addCommands(c *Change, t *topic, p calc.Pair) {
 	var in calc.Input
 	_ = in.Set(p.Key, p.Value) // readSettings has checked it
@@ -200,7 +203,8 @@ func (m *model) addCommands(c *Change, t *topic, p calc.Pair) {
 	printer.MayDelete = !t.holdsState() // an application may need all records of such a topic to restore its state
 	today := m.adviceOn(t.Topic)
 	today.Values = maps.Clone(today.Values) // it is changed below
-	// A topic that was read has this value, even if it is a default.
+	// Unknown is empty only if the topic's retention.ms is known, but Values lacks a default that no file states. Without today's value,
+	// the printer could not tell whether the change lowers or raises it.
 	if today.Unknown == "" {
 		today.Values["retention.ms"] = fmt.Sprint(int64(t.today.log.RetentionMs))
 	}

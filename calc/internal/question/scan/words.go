@@ -97,7 +97,8 @@ func (r *Result) size(b *calc.Bytes) string {
 	return r.Units.Size(*b)
 }
 
-// logDirTable lists the worst log directories, and sums up the others. The figures of a shared volume are in its first row.
+// logDirTable lists the worst log directories, and sums up the others; most is the maximum number of rows. The figures of a shared volume
+// are in its first row.
 func (r *Result) logDirTable(most int) (t layout.Table) {
 	t.Rows = [][]string{{"Broker, log directory", "replicas", "other", "capacity", "used", "peak", "full in"}}
 	seen := map[int]bool{}
@@ -105,7 +106,7 @@ func (r *Result) logDirTable(most int) (t layout.Table) {
 		row := []string{d.Path, r.size(d.Used), "", r.size(d.Capacity), "", "", r.FullInText(d.Verdict, d.FullIn)}
 		if d.Broker != nil {
 			row[0] = fmt.Sprintf("%d %s", *d.Broker, d.Path)
-		} else if r.Brokers > 1 { // without a broker ID, the name has the host or the file
+		} else if r.Brokers > 1 { // several brokers can have the same path, and the name adds the host or the file
 			row[0] = d.Name
 		}
 		switch {
@@ -117,7 +118,7 @@ func (r *Result) logDirTable(most int) (t layout.Table) {
 			row[2] = r.size(d.NotInReplicas)
 			row[4] = brief.UsedShare(*d.VolumeUsed, *d.Capacity)
 			row[5] = "?"
-			if d.VolumePeak != nil && d.Verdict != Unknown {
+			if d.VolumePeak != nil && d.Verdict != Unknown { // an undecided peak rests on a guess or on incomplete input
 				// A forecast can exceed the capacity, but a disk cannot be over 100 % full.
 				row[5] = span(format.Share(min(*d.VolumePeak, *d.Capacity), *d.Capacity),
 					format.Share(min(*d.VolumePeakHigh, *d.Capacity), *d.Capacity))
@@ -252,7 +253,7 @@ func (r *Result) FindingGroups() (first []*Finding, others [][]string) {
 	return first, others
 }
 
-// sentences joins those that are not empty.
+// sentences joins its arguments with spaces, and skips the empty ones.
 func sentences(all ...string) string {
 	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " ")
 }
