@@ -119,8 +119,8 @@ func (r *Request) climbLadder(rule *Rule) *Verdict {
 	return r.checkThresholds(l, &l.Rungs[0])
 }
 
-// canSimulateDisk reports whether the verdict can come from a simulation of the service's cleanup. Without the option disk, that
-// simulation asks for a size, which is wrong if storage gives one, or if no size is enough.
+// canSimulateDisk reports whether the verdict can come from a simulation of the service's cleanup. That simulation reads only the
+// option disk, and asks for a size without it. Asking is wrong if the option storage has the size, or if a topic outgrows any disk.
 func (r *Request) canSimulateDisk(l *Ladder) bool {
 	return r.text("disk") != "" || (r.text("storage") == "" && r.usage(l).growing == nil)
 }
@@ -147,20 +147,22 @@ func (r *Request) full() *Verdict {
 }
 
 // checkThresholds reports the highest threshold that the topics reach, or asks for the input that it lacks. It returns nil if
-// they reach none. Its fixes bring usage below target and max.disk.usage.
+// they reach none. Its fixes bring usage below target, and on a broker's disk of known size also below max.disk.usage.
 func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 	if len(r.Topics) == 0 {
 		return nil
 	}
 	u := r.usage(l)
 	overhead := r.Limits().Overhead // space on each disk that the service uses itself, such as 33 GB on Huawei
-	if overhead > 0 && u.known {
+	if overhead > 0 && u.known {    // for an unknown usage, u.basis is the reason why, and no sum to add to
 		u.bytes = calc.Bytes(intmath.Add(int64(u.bytes), int64(overhead)))
 		u.basis += fmt.Sprintf(", plus %s for the service", r.size(overhead))
 	}
 	disk, hasDisk := r.sizeUnder(u) // after autoscaling, if that is enabled
+	// Fixes aim at the lower of the two thresholds. Comparing them takes a disk size, because target may be an amount of free space.
+	// max.disk.usage is defined for a log directory, so the one disk of an instance (ApsaraMQ) keeps the service's threshold.
 	if limit := r.maxUsage(); hasDisk && l.Whose != "instance" && limit.level(disk) < target.level(disk) {
-		target = limit // max.disk.usage is stricter than the service's threshold; it is applied only to the disks of brokers
+		target = limit
 	}
 	// A compacted topic without a key count is simulated with unique keys, so it only seems to grow forever.
 	needsKeys := u.growing != nil && r.lacksKeys(u.growing)
@@ -188,7 +190,9 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 	if top == nil {
 		return nil
 	}
-	if top.Effect == Advised && used >= disk { // an alert does not keep the disk from filling up
+	// An alert (Advised) does not keep the disk from filling up. The other effects stay: the service blocks writes, deletes data, or
+	// enlarges the disk itself.
+	if top.Effect == Advised && used >= disk {
 		top = &Rung{Percent: 100, Effect: Blocked, Action: "the disk is full"}
 	}
 	v := stating(fmt.Sprintf("%s %s %s of %s (%s %%), and %s %s.",
@@ -250,7 +254,7 @@ func (r *Request) onLargestDisk(l *Ladder, target *Rung) *Verdict {
 }
 
 // fillsEventually returns the verdict for a topic that outgrows any disk: u.growing, whose size nothing limits. It passes every
-// threshold, so the verdict has the effect of the highest.
+// threshold, so the verdict has the effect of the highest, unless the disk size is unknown or the disk lasts for over ten years.
 func (r *Request) fillsEventually(l *Ladder, u load, target *Rung) *Verdict {
 	last := &l.Rungs[len(l.Rungs)-1]
 	v := &Verdict{Effect: last.Effect, Sentence: r.growth(u.growing)}
@@ -284,8 +288,8 @@ func (r *Request) fillsEventually(l *Ladder, u load, target *Rung) *Verdict {
 		v.explain(fmt.Sprintf("A disk of %s is full after about %s.", r.size(disk), format.RoundedDown(full)))
 	}
 	if rate > 0 && full > usage.LongestFill && !u.growing.Config.IsSet("produce.growth") {
-		// The disk lasts for more than ten years (LongestFill), so it is judged by its usage then. That holds only at a known, constant
-		// rate: with produce.growth the disk would be full sooner.
+		// The disk lasts for more than ten years (LongestFill), so it is judged by its usage then. That needs a known, constant
+		// rate. At a rate of 0, full is only the result of the divisor's minimum, and with produce.growth the disk would be full sooner.
 		last = l.highest(calc.Bytes(steady+rate*int64(usage.LongestFill/calc.Second))+r.Limits().Overhead, disk)
 		if last == nil {
 			v.Effect = Noted // no threshold is reached within ten years

@@ -125,7 +125,7 @@ func (l *Limits) addLadder(ladder *Ladder) {
 	}
 	for _, g := range ladder.Rungs {
 		switch {
-		case g.Effect > Advised: // milder than advice: a note does not limit a sizing
+		case g.Effect > Advised: // a higher Effect is milder, and a mere note does not limit a sizing
 		case g.Free > 0:
 			l.MinFree = max(l.MinFree, g.Free)
 		case l.UsagePercent == 0: // the thresholds ascend, so the first is the lowest

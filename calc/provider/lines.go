@@ -22,7 +22,7 @@ func ChartLines(r Request) []ChartLine {
 		return nil
 	}
 	t := &r.Topics[0]
-	alone := len(r.Topics) == 1 // only then do its replicas share the whole limit equally
+	alone := len(r.Topics) == 1 // with other topics on the disk, a limit cannot be divided among this topic's replicas alone
 	var all []ChartLine
 	s, plan := r.service(), r.Plan()
 	for i := range s.Rules {
@@ -31,7 +31,8 @@ func ChartLines(r Request) []ChartLine {
 			continue
 		}
 		switch {
-		case rule.Reservation != nil && rule.Reservation.Retention: // the service reserves the whole retention size
+		case rule.Reservation != nil && rule.Reservation.Retention:
+			// Only a reservation of the whole retention size is meant to cover the replica's peak. One for the active segments gets no line.
 			a := r.account(rule)
 			if each := a.Topics[0].Each; each < calc.Bytes(noMost) { // an unlimited reservation has no line
 				all = append(all, ChartLine{each, "reserved", "storage that the service reserves for this partition", 0, rule.ID}) //text:yes

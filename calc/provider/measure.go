@@ -192,7 +192,8 @@ func (r *Request) simulate(in calc.Input, wanted bool, start func(run func())) (
 	}
 	stored, _ := c.traffic.Load(key)
 	if known, ok := stored.(*Traffic); ok {
-		// A stored worst case is replaced only if a simulation is wanted, and the budget allows it.
+		// A simulated result is final. A worst case (Worst) may come from a plan that did not need the peak, so it is replaced if this
+		// caller does, and if the budget allows the simulation.
 		if !known.Worst || !wanted || known.events > c.events.Load() {
 			return known, nil
 		}
@@ -280,7 +281,7 @@ func (t *Topic) FollowScenario(s calc.Scenario) {
 	if n := s.Partitions(); n > 1 { // 1 may be only the default
 		t.Partitions = n
 	}
-	if _, given := t.Config.Given("replication.factor"); given {
+	if _, given := t.Config.Given("replication.factor"); given { // otherwise Replicas stays, and 0 selects the service's default
 		t.Replicas = s.ReplicationFactor()
 	}
 }
@@ -292,8 +293,9 @@ func trafficOf(s calc.Scenario) *Traffic {
 		events: max(s.EventBound(), leastEvents), fromScenario: true, milliBytesPerRecord: s.Batch().MilliBytesPerRecord, assumed: s.Assumed(),
 		example: !s.Input().HasThroughput(),
 	}
-	// MostBytes counts the appends at both ends of a minute, and up to two more for uneven traffic. These three are subtracted, or a
-	// steady 5 MB/s would exceed a limit of 5 MB/s. With few appends that subtracts too much, so the average is the minimum.
+	// MostBytes includes both ends of its window, so Minute-1 covers exactly 60,000 ms. Its result can be three appends above the
+	// throughput: it rounds up to a whole append, and adds two as a margin of error if the rate varies. They are subtracted, or a steady
+	// 5 MB/s would exceed a limit of 5 MB/s. That can subtract too much, so the average is the minimum.
 	minute := s.MostBytes(calc.Minute-1) - 3*s.LargestAppend()
 	tr.Busiest = max(tr.Mean, calc.ByteRate(minute/60))
 	bound := calc.BoundOf(s)
@@ -313,8 +315,8 @@ func trafficOf(s calc.Scenario) *Traffic {
 		}
 	}
 	if s.Skewed() {
-		// The scenario has validated the skew.
-		// Its rates are those of the hottest partition, and the weights relate the others to it.
+		// The scenario's rates are those of the hottest partition, and the weights relate the other partitions to that one. NewScenario
+		// has validated the skew, so there is no error.
 		skew, _ := calc.ParseSkew(s.Input().Get("skew"))
 		weights, sum, _ := skew.Shares(int(s.Partitions()))
 		tr.hottest, tr.shares, tr.weights = slices.Max(weights), sum, weights
@@ -340,7 +342,7 @@ func withIndexes(s calc.Scenario, batches calc.Bytes) calc.Bytes {
 }
 
 // boundPartitions calculates the worst case of each partition of a skewed topic, so that the cooler ones do not count with the size of
-// the hottest. With bursts, a daily peak, a series or steps, all partitions keep that of the hottest.
+// the hottest. With bursts, a daily peak, a series, steps or compaction, all partitions keep the worst case of the hottest.
 func (tr *Traffic) boundPartitions(s calc.Scenario) {
 	// rate times partitions is the throughput of the whole topic.
 	in := s.Input()
@@ -350,7 +352,8 @@ func (tr *Traffic) boundPartitions(s calc.Scenario) {
 	}
 	rate, err := calc.ParseRate(in.Get(key))
 	if err != nil || tr.shares == 0 || slices.ContainsFunc([]string{"produce.series", "burst.rate", "topic.peak", "steps"}, in.IsSet) {
-		// There is no rate to scale, or no skew (shares is 0), or the traffic has parts that scaling the one rate would not cover.
+		// There is no rate to scale, or no skew (shares is 0). Or a setting has a rate of its own, such as burst.rate, which the loop below
+		// would not scale to each partition's share.
 		return
 	}
 	// Each distinct weight is bounded as a topic without skew, whose partitions have that throughput.

@@ -184,8 +184,8 @@ func (r *Request) brokerCount(rule *Rule) *Verdict {
 // brokerWrites checks the writes of the busiest broker, with replication. Topics without a throughput can only add to them.
 func (r *Request) brokerWrites(rule *Rule) *Verdict {
 	limit, size := rule.Bound.Most, rule.If.Value
-	// An instance type can have a lower maximum than the rule for its size. The note is not about that maximum: it says from where on
-	// provisioned throughput is needed, which is the same for all types.
+	// An instance type can have a lower maximum than the rule for its size. The rule writes.provisioned (Noted) keeps its own limit,
+	// because provisioned storage throughput is needed above 250 MiB/s on every type.
 	if lower, ok := lowerWriteLimits[r.text("broker.size")]; ok && rule.Effect != Noted {
 		limit, size = int64(lower), r.text("broker.size")
 	}

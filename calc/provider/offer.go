@@ -31,7 +31,7 @@ func (r *Request) suggestFixes(t *Topic, rule *Rule, kind calc.Kind, n int64) []
 	}
 	switch key {
 	case "partitions.total", "partitions.compacted", "partitions.uncompacted":
-		// Only with a single topic is the total its own partition count.
+		// n is the total of all topics, so it can be proposed as a partition count only if there is a single topic.
 		if len(r.Topics) == 1 && r.canHavePartitions(&r.Topics[0], n) {
 			all = append(all, count("partitions", n))
 		}
@@ -41,7 +41,7 @@ func (r *Request) suggestFixes(t *Topic, rule *Rule, kind calc.Kind, n int64) []
 		least := intmath.MulDivUp(intmath.Mul(now, r.brokers()), 1, n)
 		all = append(all, count("brokers", r.orderable(least)), count("brokers", r.orderable(intmath.Add(least, least/4+1))))
 	case "traffic.partition":
-		// More partitions help only if they share the topic's throughput.
+		// More partitions help only if they share topic.produce. With produce, each new partition would receive the same throughput.
 		if t.Config.IsSet("topic.produce") {
 			all = append(all, count("partitions", intmath.MulDivUp(intmath.Mul(now, t.partitions()), 1, n)))
 		}
@@ -94,7 +94,7 @@ func (r *Request) largerDisk(least calc.Bytes) []Fix {
 		disk, _ := limits.Purchasable(least)
 		fix = set("disk", cmp.Or(disk, limits.MaxDisk).Text())
 	}
-	if volumes := r.text("volumes"); r.volumes(nil) > 1 { // without it, disk would be the size of all volumes together
+	if volumes := r.text("volumes"); r.volumes(nil) > 1 { // without the option volumes, disk would be the size of all volumes together
 		fix.Text += " per volume"
 		fix.Also = []calc.Pair{{Key: "volumes", Value: volumes}}
 	}
@@ -167,7 +167,7 @@ func (r *Request) limitSize(t *Topic, room int64) []Fix {
 	segment, _ := r.number(t, "segment.bytes")
 	index, _ := r.number(t, "segment.index.bytes")
 	left := room - segment - 2*index
-	if t.Traffic != nil && left > 0 { // the writes can be estimated only with a throughput
+	if t.Traffic != nil && left > 0 { // the writes are known only with a throughput, and matter only if any room is left
 		check, _ := r.number(t, "log.retention.check.interval.ms")
 		delay, _ := r.number(t, "file.delete.delay.ms")
 		// A deleted segment stays on the disk for file.delete.delay.ms, so the writes of that time count too.

@@ -228,8 +228,8 @@ func (r *Request) fullestDisk(l *Ladder) usage.Fullest {
 
 // otherPlacement returns a sentence, with a leading space, about the other value of placement if that matters, or "".
 func (r *Request) otherPlacement(u load) string {
-	// Only a peak from a placement has a Series. Received is above 0 for the peak after a broker failure, which cannot be compared with
-	// the alternative, because that is calculated for normal operation.
+	// A topic that keeps growing has no peak to compare, and only a peak from a placement has a Series. Received is above 0 for the peak
+	// after a broker failure. That peak cannot be compared with the alternative, which is calculated for normal operation.
 	hasPeak := u.known && u.growing == nil && u.dir.Series != nil
 	if !hasPeak || u.dir.Received > 0 {
 		return ""
@@ -296,8 +296,9 @@ func (r *Request) moreBrokers(l *Ladder, room calc.Bytes) (fixes []Fix) {
 		return []Fix{more} // the request is balanced already
 	}
 
-	// Then with Kafka's own placement. That count is proposed beside a mere reassignment, or if balancing does not save enough brokers
-	// to be worth it: if Kafka's placement needs 12, the balanced one must need 10 or fewer (ClearlyFewer).
+	// Then with Kafka's own placement, which needs at least one more broker than today. Its count is the second choice if balancing alone
+	// is enough (fixes != nil). Otherwise it is proposed unless balancing saves enough brokers to be worth the work: if Kafka's placement
+	// needs 12, the balanced one must need 10 or fewer (ClearlyFewer).
 	c.balance(false)
 	if n == r.brokers() {
 		fixes = []Fix{reassign} // today's brokers are enough once they are balanced

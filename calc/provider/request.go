@@ -124,7 +124,8 @@ func (r *Request) Set(key, value string) error {
 		}
 	}
 	if _, _, known := calc.SettingOf(KafkasName(key)); known || err == nil || key == redpandaMode {
-		// The key is known, so an error is about its value. Topic.Set handles redpanda.storage.mode, which is not in the table of settings.
+		// The key is known, so any error is about its value, and another key must not be suggested. redpanda.storage.mode is known to
+		// Topic.Set, although it is not in the table of settings.
 		return err
 	}
 	// An unknown key may be a misspelled option, such as storge. The topic's error stays if the key is close to a setting, which that

@@ -73,7 +73,8 @@ func (r *Request) reserve(rule *Rule) *Verdict {
 	says := account.verdict(r)
 	says.propose = func() []Fix { return account.waysOut(r) }
 	if before := r.Before; before != nil && len(before.Topics) > 0 { // the request is a change of existing topics
-		// The service rejects only operations that reserve more. Its source confirms that only for new topics and partitions.
+		// The service rejects only operations that reserve more. Its documentation confirms the rejection only for new topics and
+		// partitions, so the verdict on a change of settings states that doubt.
 		was := before.account(rule)
 		switch {
 		case account.Reserved <= was.Reserved:

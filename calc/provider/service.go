@@ -94,7 +94,8 @@ func names() iter.Seq[string] {
 
 func ids() string { return strings.Join(slices.Collect(names()), ", ") }
 
-// closest returns the candidate that contains word or shares the longest prefix with it, or "" if none is close.
+// closest returns the candidate with the longest match for word, or "" if none is close. A match is a common prefix, the word within the
+// candidate, or a part of the candidate within the word.
 func closest(word string, candidates iter.Seq[string]) string {
 	const (
 		tooShort     = 2 // a match of this many letters or fewer is no suggestion

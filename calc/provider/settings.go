@@ -96,8 +96,8 @@ func (r *Request) defaultFor(t *Topic, key string) (text string, ok bool) {
 			if d.Key != key {
 				continue
 			}
-			// A cluster with fewer brokers has a lower default: Amazon MSK in two zones uses 2. That does not apply if a rule fixes
-			// the replication factor, as on MSK Express.
+			// A cluster with fewer brokers has a lower default: Amazon MSK in two zones uses 2. Only a specified broker count lowers it,
+			// because an assumed count is raised to the replication factor. A factor that a rule fixes, as on MSK Express, stays too.
 			if key == "replication.factor" && r.text("brokers") != "" && !r.hasFixedRule(key) {
 				n, _ := strconv.ParseInt(d.Value, 10, 64)
 				brokers, _ := r.option("brokers")
@@ -129,7 +129,8 @@ func (r *Request) input(t *Topic) calc.Input {
 		apply(d.Key)
 	}
 	for _, key := range []string{"retention.bytes", "retention.ms"} {
-		// The limits that follow from daily.volume and keep are not in t.Config, and replace a default that was set above.
+		// The limits that follow from daily.volume and keep are not in t.Config, and replace a default that was set above. A limit that
+		// equals Kafka's default is set too, so that it counts as specified.
 		if text, given := r.setting(t, key); given && (text != in.Get(key) || !in.IsSet(key)) {
 			_ = in.Set(key, text)
 		}
@@ -172,6 +173,7 @@ func (r *Request) applyBounds(t *Topic, in *calc.Input) {
 			_ = in.Set(b.Key, strconv.FormatInt(min(max(n, b.Least), b.Most), 10))
 		case b.Key == "segment.bytes" && allowedBelowMiB && !in.IsSet("kafka.version"):
 			// The latest Kafka has a minimum of 1 MiB (KIP-1030), but IBM Event Streams allows 100 KiB. Kafka 3.9 accepts that.
+			// A version that the user has specified stays.
 			_ = in.Set("kafka.version", "3.9")
 		}
 	}

@@ -65,7 +65,7 @@ func (s *Staircase) Climb(disk, stored, most, limit calc.Bytes, rate calc.ByteRa
 		// The next step is at the first check that sees the target reached, but not during the cool-down. Checks are s.Look apart.
 		at := max(next, up(when(calc.Bytes(intmath.MulDivUp(int64(g.Disk), target, 100))), s.Look))
 		if g.Disk >= limit || at > horizon || at >= full {
-			// No further step is possible, is needed, or comes in time.
+			// The disk has its maximum size, or needs no further step within the horizon, or is full before the next step.
 			if full <= horizon {
 				g.Keeps, g.FullAt = false, full
 			}
@@ -107,7 +107,7 @@ type autoscaledDisk struct {
 }
 
 // chase simulates the storage autoscaling of the fullest broker for ten years. If it cannot, ok is false, and why is the
-// verdict that says so, or nil if autoscaling is not enabled.
+// verdict that gives the reason. why is nil if there is no topic, or if autoscaling is not enabled.
 func (r *Request) chase(rule *Rule) (c autoscaledDisk, why *Verdict, ok bool) {
 	s := rule.Staircase
 	if len(r.Topics) == 0 { // nothing is written

@@ -25,7 +25,7 @@ func Table(r Request) []Row { return rowsOf(r.concurrent(), services) }
 // Rows returns the rows of [Table] for one service.
 func Rows(r Request, s *Service) []Row { return rowsOf(r.concurrent(), []*Service{s}) }
 
-// rowsOf checks the plans of some services on all cores. All rows share one budget of simulated events, after which they use
+// rowsOf checks the plans of the given services on all cores. All rows share one budget of simulated events, after which they use
 // the calculated worst case. They spend it in their order, so the result is the same as on one core.
 func rowsOf(r Request, services []*Service) []Row {
 	var all []Row

@@ -59,6 +59,7 @@ func (r *Request) localWithoutTiering(t *Topic) *Verdict {
 		mayBeDefault := slices.Contains(t.Inherited, key) || slices.Contains(t.MaybeInherited, key)
 		return !given || isDefault(key, value) || mayBeDefault
 	})
+	// The keys are allowed if the service has tiered storage, which the broker setting states and a tiered topic implies.
 	if enabled, _ := r.number(t, enable); len(keys) == 0 || enabled == 1 || r.tiered(t) {
 		return nil
 	}

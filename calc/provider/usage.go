@@ -86,7 +86,8 @@ func (r *Request) finalDiskSize() (calc.Bytes, bool) {
 // sizeUnder returns the final size of the disk that has a load. Log directories can differ in size.
 func (r *Request) sizeUnder(u load) (calc.Bytes, bool) {
 	final, known := r.finalDiskSize()
-	// Unless autoscaling has enlarged the disks, the fullest log directory's own size applies, if it is known.
+	// The fullest log directory's own size applies, if it is known (above 0). That size is from before any autoscaling, so it is out of
+	// date once the disks have been enlarged.
 	if initial, _ := r.diskSize(); final == initial && u.dir.Size > 0 {
 		return u.dir.Size, true
 	}

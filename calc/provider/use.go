@@ -15,8 +15,8 @@ type Use struct {
 	Sentence  string
 }
 
-// ReservedUse compares the reservation with the simulation. ok is false for a service that reserves nothing, and while the
-// traffic of a topic is not known.
+// ReservedUse compares the reservation with the simulation. ok is false unless the service reserves the whole retention size, the
+// reservation is finite, and the peak of every topic is known.
 func ReservedUse(r Request) (u Use, ok bool) {
 	a, ok := NewAccount(r)
 	if !ok || !a.Admits() {

@@ -55,8 +55,8 @@ func (d *Disk) Why(topic string, record, at calc.Millis) (Stay, error) {
 	s.Still = at < s.Gone
 	s.Between = calc.Range[calc.Millis]{Low: 1} // empty
 	if d.zoneAssumed && by == Daily && s.Gone-s.Expires <= calc.Day {
-		// The time zone of 04:00 is assumed, so the deletion can be at any time in the day after the expiry. A deletion that came
-		// later than that has missed a daily cleanup, and this range would not contain it.
+		// Only the daily cleanup at 04:00 depends on the time zone. If the zone is assumed, that cleanup can be at any time in the day
+		// after the expiry. No range is given for a later deletion, which has missed a daily cleanup and would lie outside the range.
 		s.Between = calc.Range[calc.Millis]{Low: s.Expires, High: s.Expires + calc.Day}
 	}
 	// The cases follow a segment's life: deleted already, still active, within retention, or expired and waiting.
@@ -99,6 +99,7 @@ func ExplainRecord(r Request, topic string, record, at calc.Millis) (Stay, error
 	}
 	horizon := max(r.Horizon(), at)
 	s, err := explain(horizon)
+	// A longer simulation adds nothing if the deletion is known, or if the record does not expire within the longest one.
 	if err != nil || s.Gone != calc.Never || s.Expires >= longest {
 		return s, err
 	}

@@ -93,7 +93,8 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 		r.Sentence = format.Sentence(r.Problems[0].Text)
 		r.misfit = s.nothingFits(r, a)
 	}
-	if s.skipsSteps && r.Fits { // the input has steps that move replicas, which the answer does not follow
+	// The input has steps that move replicas, which the solver does not follow. The sentence qualifies an answer, so it needs one.
+	if s.skipsSteps && r.Fits {
 		r.say(cluster.SkippedSteps)
 	}
 	s.explainThroughputs(r, a)
@@ -171,7 +172,9 @@ func (s *solver) addTopics(r *Solution, a *attempt) {
 	w := a.workload
 	next := 0 // index in w.Topics, where a described topic with a Count has that many entries
 	for i, described := range a.topics.Topics {
-		varied := a.fits && slices.Contains(s.varied, i) // the answer has settings for this topic
+		// s.varied lists the topics whose retention or size limit is solved for. If nothing fits, their values are only those of the last
+		// attempt, and must not be offered as settings.
+		varied := a.fits && slices.Contains(s.varied, i)
 		for _, t := range w.Topics[next : next+max(described.Count, 1)] {
 			row := TopicResult{Name: t.Name, Partitions: len(t.Profiles), Replication: t.Replication}
 			hottest := &w.Profiles[t.Profiles[0]]
@@ -243,7 +246,8 @@ func retentionConfig(r *Solution, hottest calc.Scenario) map[string]int64 {
 func (s *solver) addAssumptions(r *Solution, a *attempt) {
 	w := a.workload
 	r.Assumed = append(r.Assumed, cluster.MergeAssumptions(cluster.CountAssumptions(a.topics), w.Assumed)...)
-	if s.target == SizeLimit || s.ordersReservation() { // neither needs a throughput
+	// An empty Value says that a topic has no throughput. A size limit and a reservation are solved without one, so that is no assumption.
+	if s.target == SizeLimit || s.ordersReservation() {
 		r.Assumed = slices.DeleteFunc(r.Assumed, func(a calc.Assumption) bool { return a.Key == "topic.produce" && a.Value == "" })
 	}
 	for _, d := range s.assumed {
@@ -264,11 +268,12 @@ func (s *solver) addAssumptions(r *Solution, a *attempt) {
 		r.Warnings = append(r.Warnings, "uploads to remote storage fall behind, so the disks keep filling; add partitions or raise remote.upload.rate")
 	}
 	if s.topics.Horizon > 0 && !cluster.HorizonAssumed(s.topics) && a.topics.Horizon > s.topics.Horizon {
-		// The search has extended the user's horizon; see [retentionSearch.try].
+		// The search has extended the horizon; see [retentionSearch.try]. That needs a warning only if the user has specified the horizon.
 		r.Warnings = append(r.Warnings, fmt.Sprintf("horizon=%s ends before any data expires, so the simulation, with any growth, continues until %s",
 			s.topics.Horizon.Text(), format.Duration(a.topics.Horizon)))
 	}
-	// An answer for topics that still grow depends on the horizon. A Horizon of 0 means that none was specified.
+	// An answer for topics that still grow depends on the horizon. If none was specified (0), the simulation has chosen one, which is
+	// listed as an assumption. Any other growth on the disks gets a warning.
 	switch {
 	case a.topics.Horizon == 0 && hasGrowth(w):
 		r.Assumed = append(r.Assumed, calc.Assumption{Key: "horizon", Value: w.Horizon.Text(),

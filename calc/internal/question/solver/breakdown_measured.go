@@ -53,8 +53,8 @@ func (s *solver) measuredLines(r *Solution, a *attempt, sum *format.Sum) []Line 
 	if r.diskCases[0].Fullest.Peak < m.used { // the peak in normal operation is below today's usage
 		label = "Deleted records"
 	}
-	// If the log directory has several topics at its peak (Filling), the one that grows most gets a line of its own, unless its growth
-	// is too small to show in the printed sizes.
+	// The topic that grows most gets a line of its own, unless its growth is too small to show in the printed sizes. If it is the only
+	// topic in the log directory at the peak (Filling), there are no "other topics" to set it apart from, and one line has all growth.
 	if today := m.byTopic[most.Topic]; len(m.Filling) > 1 && most.Bytes > today && s.size(most.Bytes) != s.size(today) {
 		label, note = "Other topics", "their change at the peak"
 		growth := s.growthNote(a, most, today)

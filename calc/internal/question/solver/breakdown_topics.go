@@ -55,12 +55,14 @@ func loadOf(p *cluster.Profile, horizon calc.Millis) replicaLoad {
 
 	idle := l.rate.Zero() && !l.varies()
 	atLimit, _ := limit.OfReplica(log)
+	// A figure can be the basis only if the peak reaches it. Otherwise the sum would start above the peak, as with a log that has not
+	// received all its keys, or has not grown to its limit, by the horizon.
 	switch k, _ := p.Scenario.Compaction(); {
-	case idle && l.limit >= 0 && p.Peak == atLimit: // without a throughput, it counts at its limit
+	case idle && l.limit >= 0 && p.Peak == atLimit: // without a throughput, the replica was counted at its limit
 		l.basis = bySizeLimit
-	case idle: // without a throughput or a limit, only what it stores today is known
+	case idle: // any other peak without a throughput is what the replica stores today
 		l.basis = byMeasuredSize
-	case log.Compact && 0 < k.LiveBytes && k.LiveBytes <= p.Peak: // the log grows to at least one record per key
+	case log.Compact && 0 < k.LiveBytes && k.LiveBytes <= p.Peak: // LiveBytes is one record per key, and 0 for unique keys
 		l.basis = byKeys
 	case l.limit >= 0 && l.limit < l.stored(l.rate, l.retention) && l.limit <= p.Peak: // the limit deletes before the time does
 		l.basis = bySizeLimit
@@ -93,12 +95,12 @@ func (l *replicaLoad) varies() bool {
 	return slices.ContainsFunc(cluster.CurveKeys, l.Scenario.Input().IsSet)
 }
 
-// during returns the bytes or records that a rate gives in some time.
+// during returns rate × time, in bytes or records.
 func during(rate calc.Rate, time calc.Millis) int64 {
 	return intmath.MulDiv(rate.Amount(), int64(time), int64(max(rate.Per(), 1)))
 }
 
-// payload returns what a rate writes in some time, without the overhead of its records.
+// payload returns rate × time in bytes, without the overhead of the records.
 func (l *replicaLoad) payload(rate calc.Rate, time calc.Millis) calc.Bytes {
 	if rate.Records() {
 		return l.record.Payload(during(rate, time))
@@ -120,7 +122,8 @@ func (l *replicaLoad) timeAtPeak() calc.Millis {
 	return l.retention/calc.Day*l.peakTime + min(l.retention%calc.Day, l.peakTime)
 }
 
-// withinRetention returns the most that the throughput and its daily peak write within the retention time, by some measure.
+// withinRetention returns the most that the throughput and its daily peak write within the retention time. written converts
+// a rate and a time to bytes, and is [replicaLoad.payload] or [replicaLoad.stored].
 func (l *replicaLoad) withinRetention(written func(calc.Rate, calc.Millis) calc.Bytes) calc.Bytes {
 	atPeak := l.timeAtPeak()
 	// Unless the throughput is the average of the whole day (IncludesPeak), it is the rate outside the peak.
@@ -159,7 +162,8 @@ func (l *replicaLoad) divide(from basis, add func(kind string, b calc.Bytes)) (p
 		product = l.payload(l.rate, l.retention)
 		retained = l.divideWrites(data, add)
 	}
-	// What is stored beyond that, or less than that, gets the name of its cause.
+	// rest is what the log stores beyond retained, or less than it. It is named after a cause that can have its sign: late uploads only
+	// add data, and a size limit or a short horizon only leaves data out.
 	switch log, rest := l.Scenario.Log(), data-retained; {
 	case log.Compact:
 		add("compaction", rest)
@@ -169,7 +173,8 @@ func (l *replicaLoad) divide(from basis, add func(kind string, b calc.Bytes)) (p
 		add("size_limit", rest)
 	case rest < 0 && l.Growing: // the simulation ends before the log has its full size
 		add("horizon", rest)
-	case from == byThroughput && !limit.Expires(log): // nothing is past an unlimited retention
+	case from == byThroughput && !limit.Expires(log):
+		// No data is past an unlimited retention time. With bySizeLimit, the limit deletes whole segments, so the default applies.
 		add("stored", rest)
 	default:
 		add("segments", rest)
@@ -204,7 +209,9 @@ func (l *replicaLoad) divideWrites(data calc.Bytes, add func(kind string, b calc
 		add("growth", written-steady)
 	case slices.ContainsFunc(cluster.CurveKeys, otherPattern):
 		add("traffic", written-steady)
-	case l.peak.Records() && l.retention <= l.Scenario.Horizon(): // batches are larger at the peak
+	case l.peak.Records() && l.retention <= l.Scenario.Horizon():
+		// Batches are larger at the peak, which changes the bytes per record. A rate in bytes does not depend on that. MostBytes stops at
+		// the horizon, so with a longer retention the difference would be missing time, and not overhead.
 		add("overhead", written-steady)
 	default: // only a daily peak varies, and steady includes it
 		return steady
@@ -282,7 +289,7 @@ func (c *clusterSum) rates(t topicSum) (rates, peaks calc.Rate) {
 	return rates, peaks
 }
 
-// topicLines returns a line for each topic. Beyond some number of lines, the last has all the smaller topics.
+// topicLines returns a line for each topic, up to most lines. If there are more topics, the last line has all the smaller ones.
 func (s *solver) topicLines(c *clusterSum, sum *format.Sum, most int) (lines []Line) {
 	for i, t := range c.topics {
 		if rest := len(c.topics) - i; i == most-1 && rest > 1 { // a single remaining topic keeps its name
@@ -303,7 +310,8 @@ func (s *solver) topicLines(c *clusterSum, sum *format.Sum, most int) (lines []L
 func (s *solver) loadLines(c *clusterSum, sum *format.Sum) (lines []Line) {
 	if b := c.additions["daily_peak"]; b > 0 {
 		line := Line{"term", "+", "Daily peak", "the writes above the usual throughput", sum.AddResult(b, b), b}
-		// The note has factors for a single topic whose peak comes on top of its throughput, and is not part of an average.
+		// The note shows (peak − throughput) × time × replicas where that product gives b. Several topics have different factors. If the
+		// throughput is an average that includes the peak, the hours outside the peak are below it, and the product would be too high.
 		if t := c.topics[0]; len(c.topics) == 1 && !fit.IncludesPeak(c.first(t).Scenario.Input()) {
 			rate, peak := c.rates(t)
 			more := calc.RateOf(calc.Bytes(during(peak, calc.Day)-during(rate, calc.Day)), calc.Day).Counting(peak.Records())
@@ -314,9 +322,11 @@ func (s *solver) loadLines(c *clusterSum, sum *format.Sum) (lines []Line) {
 	}
 	if b := c.additions["overhead"]; b != 0 {
 		note := "Kafka adds headers to records and batches"
+		// Only a single topic has one record size to show. A negative b is a saving, which headers do not explain.
 		if l := c.first(c.topics[0]); len(c.topics) == 1 && b > 0 {
 			payload := c.product + c.additions["daily_peak"]
 			// The stored size of a record is its payload, scaled as the total is. It is calculated for 1,000 records, and rounded.
+			// The note writes the size in bytes, so for very large records it stays general. That is only a choice of presentation.
 			const largestShown = 100_000
 			ofThousand := intmath.MulDiv(int64(l.record.Payload(1000)), int64(payload+b), int64(max(payload, 1)))
 			if each := calc.Bytes(ofThousand+500) / 1000; each > 0 && each < largestShown {

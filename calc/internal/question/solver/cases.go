@@ -97,7 +97,9 @@ func (s *solver) addFailures(r *Solution, a *attempt) error {
 		r.diskCases = append(r.diskCases, c)
 	}
 	doubled, err := s.doubledCase(a)
-	if doubled.Bytes != nil && *doubled.Bytes < r.FullestBrokerBytes/2 { // the answer is for the upper end of a surge
+	// Twice the throughput cannot need far less than normal operation. If it seems to, the answer rests on a surge that the constant
+	// throughput of this case does not have, and the figure is withheld. Bytes is nil if the case was not calculated.
+	if doubled.Bytes != nil && *doubled.Bytes < r.FullestBrokerBytes/2 {
 		doubled = caseOf(TrafficDoubled, "This case needs a throughput that has settled.")
 	}
 	r.diskCases = append(r.diskCases, doubled)
@@ -147,8 +149,10 @@ func (s *solver) newCase(a *attempt, e *usage.Evaluation, o outcome) (DiskCase, 
 
 // lossCase evaluates the loss of the worst broker or rack, and describes what it does to the disks and to availability.
 func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) {
-	decides := s.survive == kind || a.limiting.kind == kind      // the user has asked to survive it, or it limits the answer
-	isOptional := kind == RackLost || len(a.workload.Topics) > 1 // a lost broker is always evaluated for a single topic
+	decides := s.survive == kind || a.limiting.kind == kind // the user has asked to survive this failure, or it limits the answer
+	// isOptional only trades detail for speed, and never changes the answer. The smallest question, a lost broker with a single topic,
+	// gets its figures at once. The others stay pending until the caller asks for the whole solution.
+	isOptional := kind == RackLost || len(a.workload.Topics) > 1
 	switch {
 	case kind == RackLost && s.racks < 2:
 		return caseOf(kind, "Set racks to simulate the loss of a rack."), nil
@@ -193,7 +197,9 @@ func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) 
 	if !c.Moves { // the usual label speaks of moved replicas
 		c.Label = map[Kind]string{BrokerLost: "Broker lost", RackLost: "Rack lost"}[kind]
 	}
-	hasPlan := kind == BrokerLost && o.Moved && a.disk > 0 // the plan's peak is given as a share of the disk, so it needs a size
+	// The generated plan is modelled only for the loss of one broker whose replicas can move. Its peak is given as a share of the disk, so
+	// it needs a size. It takes another evaluation, which a caller that wants only the answer does not wait for.
+	hasPlan := kind == BrokerLost && o.Moved && a.disk > 0
 	if hasPlan && !s.question.AnswerOnly {
 		// Kafka's own tool moves all replicas, and can need much more space meanwhile.
 		text, err := s.generatedPlan(r, a, e, o)
@@ -206,7 +212,8 @@ func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) 
 		// With 3 racks and 3 replicas, only 2 racks remain for them.
 		c.Sentence += " Two replicas of a partition then share a rack, which Cruise Control's RackAwareGoal refuses."
 	}
-	// On a service that sells the disk of a whole instance, the replication factor only counts the copies on that disk.
+	// On a service that sells the disk of a whole instance, the replication factor only counts the copies on that disk. A factor of 1
+	// does not mean that a lost broker loses data there, so no risk is stated.
 	if risk := availabilityRisk(a, e, kind); risk != "" && s.service.Limits.Scope != provider.InstanceStorage {
 		c.Sentence += " " + risk
 		if s.survive == kind { // room on the disks does not prevent this, although the user has asked to survive the failure

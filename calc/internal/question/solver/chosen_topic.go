@@ -24,10 +24,11 @@ func (s *solver) chooseTopic() error {
 	t := &s.topics.Topics[i]
 	key := retentionKey(s.topics.TopicInput(t))
 	switch {
-	// The key is empty for a topic that is only compacted.
+	// The key is empty for a topic that is only compacted. On a repartition topic, a limit would delete records that Kafka Streams has
+	// not processed yet.
 	case key == "" || estimate.IsRepartition(name):
 		return scenario.InputError("topic", "topic %q is only compacted, or is purged by Kafka Streams; choose a topic with a retention", name)
-	case s.target == Retention && !s.written(t): // without writes, any retention time fits
+	case s.target == Retention && !s.written(t): // without writes, any retention time fits; a size limit needs no throughput
 		return scenario.InputError(name+":topic.produce", "topic %q has no write throughput; set one, or choose another topic", name)
 	case s.target == SizeLimit:
 		key = sizeKey(s.topics.TopicInput(t))
@@ -41,7 +42,7 @@ func (s *solver) chooseTopic() error {
 	if s.limitsByTime() { // without a disk, the size limit follows from the retention time
 		return s.chooseTimed()
 	}
-	if s.target == Retention {
+	if s.target == Retention { // for a size limit, [solver.withSizeLimits] does the same in each attempt
 		t.Present = nil // the answer is for the steady state, not for today's data
 	}
 	return nil

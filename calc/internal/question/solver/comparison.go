@@ -98,7 +98,7 @@ func (s *solver) addComparison(r *Solution, a *attempt) {
 		rest -= t.Bytes
 	}
 	if len(all) > 0 && magnitude(rest) <= negligible {
-		c.Differences[0].Bytes += rest // a negligible remainder gets no line, but the differences must add up
+		c.Differences[0].Bytes += rest // the differences must add up, so the largest, if there is one, takes a negligible remainder
 	} else if rest != 0 {
 		c.Differences = append(c.Differences, Term{"other", "Other", "Smaller effects, and peaks that do not coincide.", rest})
 	}
@@ -107,7 +107,7 @@ func (s *solver) addComparison(r *Solution, a *attempt) {
 	r.RuleOfThumb = c
 }
 
-// productOf returns throughput × retention for some replicas of a partition. Without a retention
+// productOf returns throughput × retention × replicas for one partition. Without a retention
 // time, it uses the size limit or else the horizon.
 func productOf(p *cluster.Profile, horizon calc.Millis, replicas int64) calc.Bytes {
 	const most = 1 << 61 // 2 EiB, the limit of a workload
