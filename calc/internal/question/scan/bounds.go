@@ -48,13 +48,15 @@ func (m *model) runs(p *partition, log *snapshot.Log, stalled bool, c *config) (
 	low.side = traffic.Low
 	low.rate, high.rate = m.widened(t, p.rate)
 	high.lateCheck = true // the next retention check is a whole interval away
-	// Uploads that lag today may never resume, and Kafka deletes a local segment only after its upload.
+	// Uploads that lag today may never resume, and Kafka deletes a local segment only after its upload. A what-if in c may have turned
+	// the uploads off, and retention then no longer waits for them.
 	high.noUploads = p.notUploaded > 0 && c.log.TieredCopy()
 	if behind := p.behind(); behind > 0 { // records with old timestamps expire sooner, but the producer may catch up
 		low.shift = -min(behind, maxAge)
 	}
-	// Nothing shows for how long retention is blocked. At best, it resumes now and stays as late; at worst, it never does,
-	// which a record of the far future in the oldest segment simulates. If the future timestamp was seen (p.ahead), the history has it.
+	// Retention is overdue, and nothing shows for how long it stays blocked. At best, it resumes now and keeps today's delay. At worst, it
+	// never resumes, which a far-future timestamp in the oldest segment simulates. If the scan has seen the future timestamp (p.ahead),
+	// the history has it already, and the simulation knows when the block ends.
 	if overdue := min(p.overdue, maxAge); overdue > 0 && p.ahead == 0 {
 		low.history = shifted(low.history, overdue)
 		low.shift = overdue
@@ -63,7 +65,8 @@ func (m *model) runs(p *partition, log *snapshot.Log, stalled bool, c *config) (
 	if !c.timeKnown { // the input does not show retention.ms
 		low.log.RetentionMs, high.log.RetentionMs = p.observedRetention(log)
 	}
-	// Without the log cleaner, not even retention applies to a compacted log. A what-if can turn it on or off.
+	// Without the log cleaner, not even retention applies to a compacted log, so a stalled log gets no keys and only grows. stalled
+	// describes today, and a what-if that turns the log cleaner on or off overrides it.
 	if c.cleanerOn != t.today.cleanerOn {
 		stalled = !c.cleanerOn
 	}
@@ -122,7 +125,7 @@ func (p *partition) setKeys(log *snapshot.Log, low, high *run) {
 	case keys != nil && t.keysRepeat(): // at least 1 byte, because 0 means that compaction removes nothing
 		low.keys = max(keys.LowBytes, 1)
 		high.keys = max(keys.Likely, 1)
-	case keys != nil: // high.keys stays 0
+	case keys != nil: // every key may be new, so high.keys stays 0 and the upper bound keeps all records
 		low.keys = max(keys.LowBytes, 1)
 	}
 	for _, r := range []*run{low, high} {

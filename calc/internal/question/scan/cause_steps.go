@@ -12,7 +12,7 @@ import (
 
 // This file has the steps that remove a cause. Each is one cell of [causeTable].
 
-// removes returns a step that frees all that a cause explains.
+// removes returns a step that is expected to free all the bytes that a cause explains.
 func (a *adviser) removes(c *cause, kind, text string, notes ...string) *FirstStep {
 	return &FirstStep{Kind: kind, Text: format.SpellOut(text), Note: format.SpellOut(sentences(notes...)), enough: c.peak >= a.need, within: byHand}
 }
@@ -54,7 +54,7 @@ func (a *adviser) deleteExpired(c *cause) *FirstStep {
 		step := a.fromOption(&o, FirstExpire)
 		step.Loss = format.SpellOut(o.Loss)
 		step.enough = o.Freed >= a.need-(c.peak-c.today) // the change also stops the growth that the need includes
-		if c.id == RetentionBlocked && !hasFuture {      // a retention that was just lowered looks the same
+		if c.id == RetentionBlocked && !hasFuture {      // without that proof, the retention may just have been lowered
 			step.Text = sentences(mayBePending, fmt.Sprintf("Otherwise, %s.", brief.Title(step.Text).Phrase(a.w)))
 		}
 		if c.id == RetentionBlocked { // its change is a retention.bytes that just holds the unexpired records
@@ -66,8 +66,8 @@ func (a *adviser) deleteExpired(c *cause) *FirstStep {
 	f := c.finding
 	step := a.removes(c, FirstCheck, f.Next)
 	switch {
-	case c.id == SegmentNotRolled: // the finding's own text applies
-	case hasFuture:
+	case c.id == SegmentNotRolled: // the finding's own advice applies, because no timestamp is to blame
+	case hasFuture: // the reason is known, so there is nothing to look for
 		step.Text = fmt.Sprintf("Fix the timestamps of the producers of %s.", t.Name)
 		step.Note = "The blocked segments stay."
 	default: // the reason is unknown; if it is a pending deletion, the space is freed, so the step may be enough

@@ -103,7 +103,7 @@ type cause struct {
 	today   calc.Bytes // that they explain
 	bytes   calc.Bytes // the same, with the growth that is certain within the horizon
 	peak    calc.Bytes // the same, with the growth at the highest throughput
-	blamed  bool       // it is the first, and large enough
+	blamed  bool       // it explains most on its volume, and at least [blamedFrom] of the disk
 }
 
 // explained is the part of a volume that a finding explains.
@@ -136,7 +136,9 @@ func (r *Result) causesOn(v *volume) (all []cause) {
 			c.today = sum(c.today, part.today)
 			c.bytes = sum(c.bytes, part.bytes)
 			c.peak = sum(c.peak, part.peak)
-			if part.finding.volume != nil { // it is about other files, which the usage of a volume without a capacity lacks
+			// A finding about the volume is about files outside the replicas. Without a capacity, v.used() counts only replicas, so the
+			// files are added, or their share of the disk would be overstated.
+			if part.finding.volume != nil {
 				size = sum(size, part.today)
 			}
 		}
@@ -185,15 +187,16 @@ func (r *Result) explain(v *volume, withGrowth bool) (parts []explained) {
 			grows := withGrowth
 			for _, row := range table {
 				f := ofTopics[key{row.id, t.Name}]
-				// A replica that is not assigned to its broker belongs to the finding about stray directories.
+				// A row without explains does not measure replicas. A replica that is not assigned to its broker (orphan) belongs to the
+				// finding about stray directories.
 				if f == nil || row.explains == nil || replica.orphan {
 					continue
 				}
 				today := min(row.explains(m, replica), left)
 				switch {
-				case today <= 0:
+				case today <= 0: // the finding is about other replicas of the topic, or earlier rows have explained this one
 					continue
-				case grows: // the growth counts for the earliest row too
+				case grows: // only the first row that explains any of the replica gets its growth, so that it is counted once
 					u := forecaster.usageOf(replica, &t.planned)
 					add(f, t, today, u[len(u)-1].low-replica.size(), u.certainPeak()-replica.size())
 				default:
@@ -220,7 +223,7 @@ func (r *Result) explain(v *volume, withGrowth bool) (parts []explained) {
 // own are those causes on the volume. Of two equal disks with 900 GB and 100 GB, the placement explains 400 GB of the first.
 func (r *Result) misplaced(v *volume, own []explained) (*Finding, calc.Bytes) {
 	i := slices.IndexFunc(r.Findings, func(f Finding) bool { return f.isOfPlacement() && !f.Minor })
-	if i < 0 {
+	if i < 0 { // a minor finding cannot affect a disk, so it must not be blamed
 		return nil, 0
 	}
 	// rest returns the usage of a volume without some parts.
@@ -233,7 +236,8 @@ func (r *Result) misplaced(v *volume, own []explained) (*Finding, calc.Bytes) {
 		}
 		return max(used, 0)
 	}
-	// A disk needs no reassignment if the next retention check brings it within the usage limit.
+	// A disk needs no reassignment if the next retention check brings it within the usage limit, which needs a capacity. With nothing
+	// pending, the test would also excuse a disk that is within the limit today and fills up later.
 	pending := slices.DeleteFunc(slices.Clone(own), func(part explained) bool { return !part.finding.isPending() })
 	if v.total > 0 && len(pending) > 0 && rest(v, pending) <= r.model.limit().Of(v.total) {
 		return nil, 0
@@ -241,7 +245,8 @@ func (r *Result) misplaced(v *volume, own []explained) (*Finding, calc.Bytes) {
 	var used, capacity calc.Bytes
 	weight := cmp.Or(v.total, calc.TiB) // volumes of unknown capacity count as equal to this one
 	for _, other := range r.model.volumes {
-		if other == v || !r.model.isPartial(other) { // a volume with unseen replicas would lower the average
+		// A volume with unseen replicas would lower the average. v always counts, so that there is at least one volume to average.
+		if other == v || !r.model.isPartial(other) {
 			used = sum(used, rest(other, r.explain(other, false)))
 			capacity = sum(capacity, cmp.Or(other.total, weight))
 		}
@@ -361,7 +366,8 @@ func (*model) bytesBehindTransaction(r *replica) calc.Bytes {
 	return r.size()
 }
 
-// bytesNotCleaned returns the size of a replica that the log cleaner skips. If a stall is only suspected, that can be any.
+// bytesNotCleaned returns the size of a replica that the log cleaner skips. If no replica of the topic is known to be stalled
+// (t.stalls), the stall is only suspected, and every replica counts.
 func (*model) bytesNotCleaned(r *replica) calc.Bytes {
 	if t := r.partition.topic; !r.stalled && t.stalls {
 		return 0

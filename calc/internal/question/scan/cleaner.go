@@ -12,8 +12,8 @@ import (
 
 // This file has the failures of the log cleaner that a broker's log shows.
 
-// cleanerFailure returns the logged failure that keeps the log cleaner from a replica, or nil. If the log does not show its
-// broker, that can be any.
+// cleanerFailure returns the logged failure that keeps the log cleaner from a replica, or nil. If the broker of the log or
+// of the replica is unknown, the two are taken to be the same.
 func (m *model) cleanerFailure(r *replica) *observe.Incident {
 	for k := range m.in.Incidents {
 		i := &m.in.Incidents[k]
@@ -77,6 +77,8 @@ const cleanerErrors = "grep -hE 'ERROR|WARN' log-cleaner.log*" //text:no
 // suspectedStall returns the finding for a huge partition of one of Kafka's own compacted topics, or nil. It needs only sizes.
 func (m *model) suspectedStall(t *topic) *Finding {
 	c := &t.today
+	// Only these two topics are known to stay small. Any other compacted topic may be huge because it has many keys. Kafka creates both
+	// as compacted, so a cleanup.policy that the input does not show counts as compact.
 	isKafkasOwn := t.Name == "__consumer_offsets" || t.Name == "__transaction_state"
 	mayBeCompacted := c.log.Compact || !c.policyKnown
 	if !isKafkasOwn || !mayBeCompacted || c.log.MinCompactionLagMs > 0 { // a lag keeps records from the log cleaner on purpose
@@ -97,12 +99,14 @@ func (m *model) suspectedStall(t *topic) *Finding {
 	if largest == nil || largest.Bytes < hugeInternalLog {
 		return nil
 	}
-	// With a larger segment.bytes, the size can be normal: 5 GiB are only 5 segments of 1 GiB, and the active one is never cleaned.
+	// With a larger segment.bytes, the size can be normal: 5 GiB are only 5 segments of 1 GiB, and the active one is never cleaned. An
+	// unknown segment.bytes must not excuse the size: it may hold the general default of 1 GiB, and these topics default to 100 MiB.
 	const manySegments = 10
 	if hasFewSegments := c.segmentKnown && largest.Bytes/manySegments < c.log.SegmentBytes; hasFewSegments {
 		return nil
 	}
-	// An open transaction has its own finding, and a listing can show that the log cleaner keeps up.
+	// An open transaction has its own finding. And a listing of the segments (Cleaned) can show that the log cleaner keeps up. Without a
+	// listing, leavesDirty is always false, which proves nothing.
 	if largest.partition.openTransaction || largest.Cleaned != nil && !c.leavesDirty(largest.Log) {
 		return nil
 	}
@@ -113,7 +117,8 @@ func (m *model) suspectedStall(t *topic) *Finding {
 		Evidence: "Compaction normally keeps this topic small.",
 	}
 	f.fact = brief.Title(f.Title)
-	if smallest.Bytes < hugeInternalLog/5 && smallest.partition != largest.partition { // a normal partition, for comparison
+	// Name a partition of normal size, for comparison. Another replica of the same partition would give that partition two sizes.
+	if smallest.Bytes < hugeInternalLog/5 && smallest.partition != largest.partition {
 		f.Evidence = fmt.Sprintf("Compaction normally keeps this topic small: partition %d uses %s.",
 			smallest.partition.ID, m.units.Size(smallest.Bytes))
 	}

@@ -62,7 +62,7 @@ func (c *config) deletionTime() calc.Millis {
 	return sum(c.broker.RetentionCheckInterval, c.log.FileDeleteDelayMs)
 }
 
-// resolver resolves configs. Most topics share theirs with others.
+// resolver resolves the configs of topics. It caches them, because most topics have the same settings as others.
 type resolver struct {
 	inv    *inventory.Inventory
 	topics map[string]*inventory.Topic

@@ -25,12 +25,14 @@ func (s *solver) doubledCase(a *attempt) (DiskCase, error) {
 	}
 	d := flattened(a, s.progress.alive)
 	at, horizon := cluster.DoublingTime(a.workload.settled())
-	// If every log reaches the same peak with twice the throughput from the start, that simpler scenario is simulated.
+	// If every log reaches the same peak with twice the throughput from the start, that is simulated instead (fromEmpty). It saves
+	// simulating the time up to today's steady state.
 	fromEmpty := !slices.ContainsFunc(a.workload.Profiles, func(p cluster.Profile) bool { return !cluster.DoublesFromEmpty(p.Scenario) })
 	// The topics are unsettled if they take the whole horizon to reach their steady state, or never do.
 	switch unsettled := a.workload.settled() == a.workload.Horizon; {
 	case unsettled && (a.topics.Horizon > 0 || a.workload.growing()):
-		// There is no steady state to start from, and all cases must be for the same time.
+		// A specified horizon ends before the steady state, or there is none. A later doubling would describe a later time than the other
+		// cases do, so the throughput doubles at the start.
 		at = 0
 		horizon = a.workload.Horizon
 		fromEmpty = false
@@ -54,7 +56,7 @@ func (s *solver) doubledCase(a *attempt) (DiskCase, error) {
 		return c, err // without a disk size, there are no times to find
 	}
 	if fromEmpty && (c.Full || !c.WithinLimit) {
-		// The times must count from today's steady state, not from an empty log.
+		// The times must count from today's steady state, not from an empty log. Within the limit, there is no time to find.
 		e = usage.AfterDoubling(s.evaluate(a), e)
 	}
 	// after returns the time from the doubling until usage reaches a mark, or nil if it does not.
@@ -80,7 +82,7 @@ func (s *solver) doubledCase(a *attempt) (DiskCase, error) {
 		e = longer
 	}
 	if behind && !c.Full {
-		// The disk fills up sooner or later, whatever the simulated peak is.
+		// The first simulation ended before the disk was full, but it fills up sooner or later. Its peak would be a false all-clear.
 		if o, err = worst(e, TrafficDoubled); err != nil {
 			return c, err
 		}

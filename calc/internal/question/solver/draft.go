@@ -24,12 +24,13 @@ const heavyWrites calc.ByteRate = 50_000_000
 // itself, with its conditions, fixes and next steps. The others are warnings and notes.
 func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if r.both.isOnlyBalanced() && !s.template.Balanced {
-		// Kafka's own placement needs far more brokers, so the verdict is that for the balanced count.
+		// Kafka's own placement needs far more brokers, so the verdict is that for the balanced count. balancedDraft calls this function
+		// again with a balanced solver, which must not recurse.
 		if d, err := s.balancedDraft(r, a); err == nil { // otherwise the question was canceled
 			return d
 		}
 	}
-	leading := a // the attempt whose figure is first in the headline
+	leading := a // the attempt whose figure is first in the headline; a headline that nothing fits is always about a
 	if r.Fits && s.leadsWithOther(r.both) {
 		leading = r.both.balanced
 	}
@@ -50,7 +51,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		return d
 	}
 	d.Sum = s.leadingSum(r, a)
-	if s.target == Brokers {
+	if s.target == Brokers { // a broker count can be mistaken for a full sizing, which also covers the network and the CPU
 		d.Footnote = s.luckNote(a)
 		d.Say(brief.Detail, brief.OnlyDiskSized)
 	}
@@ -60,7 +61,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	}
 
 	// More partitions are an alternative to balancing, so a user who has chosen to balance needs them only if nothing fits.
-	choseBalanced := s.template.Balanced && !s.leadsUnchosen
+	choseBalanced := s.template.Balanced && !s.leadsUnchosen // with leadsUnchosen, the solver has switched to balancing by itself
 	var morePartitions []brief.Fix
 	if offer := r.MorePartitions; offer != nil && (!choseBalanced || !r.Fits) {
 		morePartitions = []brief.Fix{offer.fix}
@@ -83,7 +84,8 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		return d
 	}
 
-	// record.keys is per partition, which a user may have taken for a total. A count that a scan has estimated needs no such warning.
+	// record.keys is per partition, which a user may have taken for a total. If a running cluster was observed and the user has entered
+	// no count, the count is an estimate per partition, and needs no such warning.
 	keysAreEstimated := cluster.Observed(s.scenario.Inventory) != nil && s.scenario.Given("record.keys") == nil
 	if !keysAreEstimated {
 		d.Add(brief.Entry{Rank: brief.Warning, Says: keysInAll(s.sum(r, a))})
@@ -92,7 +94,8 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	own.Headline = r.finding()
 	d.Gist = r.gist
 
-	// How the answer depends on balancing. If one search takes seconds (costly), the first screen does not compare the placements.
+	// How the answer depends on balancing. If one search takes seconds (costly), the first screen does not wait for the balanced answer.
+	// A finding then compares only the peaks of the two placements, in place of this fix.
 	if s.balancingHelps(r) && !choseBalanced && !a.costly {
 		own.Fixes = []brief.Fix{s.balancingFix(r.both.balanced)}
 	}
@@ -110,14 +113,15 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if r.both.isOnlyBalanced() {
 		own.Headline.Fact = brief.OnlyBalanced{Balanced: r.value}
 		s.addUnbalanced(&d, r.both)
-	} else if !s.reassigns && s.template.Balanced && !r.showsBoth() {
+	} else if !s.reassigns && s.template.Balanced && !r.showsBoth() { // a headline with both figures says "if balanced" already
 		own.Headline.Fact = brief.IfBalanced{Balanced: own.Headline.Fact}
 	}
 
 	// What limits the answer, and what it would delete.
 	solvedUnasked := s.target == Throughput && s.question.For == ""
 	if solvedUnasked && s.unknownRates.Others && a.traffic < factorOne {
-		// Nobody has asked for a throughput, so the measured one is judged. A factor below 1 means that it is too high.
+		// Nobody has asked for a throughput, so today's is judged. If some topic has one (Others), a.traffic is the factor by which it
+		// can grow, and a factor below 1 means that it is too high. Otherwise a.traffic is a rate, and there is nothing to judge.
 		peak := calc.Bytes(intmath.MulDiv(int64(a.limiting.Scaled), factorOne, a.traffic))
 		own.Status = d.Limit.Status(peak, a.disk)
 		own.Alerts = []brief.Part{brief.TooSmallToday{}}
@@ -145,7 +149,8 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		own.Says = brief.Text(r.order)
 	}
 
-	// The next step sets the solved configs, if they are those of one topic.
+	// The next step sets the solved configs. It names no topic, so they must be those of one topic. An unlimited retention means that
+	// the user's size limits fit as they are, which leaves nothing to set.
 	solved := slices.IndexFunc(r.Topics, func(t TopicResult) bool { return t.Config != nil })
 	ofOneTopic := solved >= 0 && (len(r.Topics) == 1 || s.question.Topic != "")
 	if ofOneTopic && a.retention != calc.Unlimited && r.Paused == nil {
@@ -156,7 +161,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		}
 		own.Next = append(own.Next, step)
 	}
-	if s.target == Retention && len(s.varied) > 1 {
+	if s.target == Retention && len(s.varied) > 1 { // --topic works for a size limit too, but is suggested only for a shared time
 		own.Next = append(own.Next, brief.Step{Type: "--topic NAME", For: "solve one topic, and keep the others as they are"})
 	}
 
@@ -169,9 +174,12 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	} else if r.Cost != nil {
 		own.Headline.Fact = brief.Priced{Fact: own.Headline.Fact, Cents: r.cents}
 	}
-	if growing && cluster.HorizonAssumed(a.topics) { // a scan may stop there, but a disk is bought for longer
+	// Growing topics fit only until the horizon. If the user has not chosen it, the disks may have to last longer, so it is asked for.
+	if growing && cluster.HorizonAssumed(a.topics) {
 		own.Despite = []brief.Open{{Gap: fit.HorizonGap}}
 	}
+	// A solved broker count is the smallest for the disk space alone, and may be too small for the writes. The headline states them if they
+	// are heavy, or if they rise beyond what the user has entered (Grown). With two counts in the headline, one rate would be true of only one.
 	load := a.load()
 	writesMayLimit := load.Grown || load.Rate >= heavyWrites
 	if s.target == Brokers && !r.showsBoth() && writesMayLimit {
@@ -181,7 +189,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		own.Headline.Fact = brief.InTotal{Data: r.ClusterBytes, Brokers: a.brokers, Fact: own.Headline.Fact}
 	}
 	own.Holds = own.Headline
-	if !r.noDisks {
+	if !r.noDisks { // these describe the disk of a broker, which some services do not sell
 		s.addBars(&d, r, a)
 		s.addTodaysDisks(&d, a)
 		s.addLostBroker(&d, &own, r, leading)
@@ -190,7 +198,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if assumed := s.decidingAssumptions(r, s.sum(r, a)); assumed != nil {
 		own.Headline.Only = append(own.Headline.Only, brief.Assuming{Values: assumed})
 	}
-	if len(own.Headline.Only) > 2 { // the bars and the sum show the log directories too
+	if len(own.Headline.Only) > 2 { // shorten a long headline by the one condition that the bars and the sum show too
 		own.Headline.Only = slices.DeleteFunc(slices.Clone(own.Headline.Only), isInLogDirs)
 	}
 	d.Say(brief.Note, s.volumeLimit(r, a))
@@ -319,11 +327,11 @@ func (s *solver) words(a *attempt, topics []calc.Input) string {
 		solvedKey = retentionKey(topics[0])
 	}
 	text := fit.TopicsWithout(solvedKey, s.units, fit.TypedNames(s.scenario, a.topics), topics...)
-	if solvedKey == "local.retention.ms" { // no other setting need show that
+	if solvedKey == "local.retention.ms" { // with this key left out, nothing else may show that the topic is tiered
 		text += ", " + "with tiered storage"
 	}
 	brokers := a.placement.WithDisk(0)
-	if s.target != Disk {
+	if s.target != Disk { // the question names the disks only if they are given; today's would contradict a solved size
 		brokers = a.placement.Cluster
 	}
 	switch {
@@ -379,12 +387,12 @@ func (s *solver) namedFailure(r *Solution, a *attempt) Kind {
 	return a.limiting.kind
 }
 
-// addLostBroker says whether the answer has room for the replicas of a lost broker. It offers the opposite choice of survive as
-// a next step, with its disk size if that is what is solved for.
+// addLostBroker says if the answer has room for the replicas of a lost broker, and offers survive=broker if it lacks that room. For the
+// disk of self-managed brokers (ordersVolumes), a next step has the size for the opposite choice. A service may not sell that size.
 func (s *solver) addLostBroker(d *brief.Draft, own *brief.Entry, r *Solution, a *attempt) {
 	if a.limiting.kind != Normal { // a failure decides the answer, so it has that room
 		own.Headline.Only = append(own.Headline.Only, brief.WithRoomFor(failures[s.namedFailure(r, a)]))
-		if s.ordersVolumes() && !r.showsBoth() {
+		if s.ordersVolumes() && !r.showsBoth() { // beside two figures, the step would not say which placement its size is for
 			without := s.sizeUp(s.smallestDisk(a, s.evaluate(a).WithMargin(r.diskCases[0].Fullest)))
 			own.Next = append(own.Next, brief.Step{Type: "survive=none", For: fmt.Sprintf("%s, without that room", without)})
 		}
@@ -413,12 +421,13 @@ func (s *solver) addLostBroker(d *brief.Draft, own *brief.Entry, r *Solution, a 
 	own.Next = append(own.Next, step)
 }
 
-// keysInAll returns the keys of the largest topic whose size a count per partition decides, or nil.
+// keysInAll returns the total keys of the largest topic whose size is decided by record.keys, a count per partition, or nil.
 func keysInAll(c *clusterSum) brief.Part {
 	for _, t := range c.topics {
 		s := &c.first(t).Scenario
 		k, _ := s.Compaction()
 		keysArePerPartition := t.basis == byKeys && c.growsWithPartitions(t)
+		// With one partition, the count is the total. If the keys fit in one segment, segment.bytes matters more than a misread count.
 		if keysArePerPartition && len(t.Profiles) > 1 && k.LiveBytes > s.Log().SegmentBytes {
 			return brief.KeysInAll{Topic: cluster.TopicList([]string{t.Name}), Keys: intmath.Mul(k.Keys, int64(len(t.Profiles)))}
 		}

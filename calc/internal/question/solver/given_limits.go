@@ -21,8 +21,8 @@ type givenLimits struct {
 
 // judgeLimits makes the size limits the verdict of a solution, if that is the question.
 func (s *solver) judgeLimits(r *Solution, solved *attempt) error {
-	solvedUnasked := s.target == Throughput && s.question.For == ""       // the solver has chosen the target itself
-	onlyLimits := !s.unknownRates.Others && s.unknownRates.Limited != nil // no topic has a throughput
+	solvedUnasked := s.target == Throughput && s.question.For == ""       // a user who asks for the throughput gets that as the verdict
+	onlyLimits := !s.unknownRates.Others && s.unknownRates.Limited != nil // with a throughput, the limits may never be reached
 	if !solvedUnasked || !onlyLimits {
 		return nil
 	}
@@ -136,7 +136,7 @@ func (s *solver) withLargerDisk(fix brief.Fix, a *attempt) brief.Fix {
 // limitsSegmentFix returns smaller segments for the limits that are below segment.bytes, with a larger disk if they still need one.
 func (s *solver) limitsSegmentFix(l *givenLimits) (fix brief.Fix, ok bool) {
 	settings := s.segmentsForLimits(l.attempt, s.unknownRates.Limited)
-	if settings == nil || s.question.AnswerOnly {
+	if settings == nil || s.question.AnswerOnly { // no limit is below its segments, or the caller does not wait for another simulation
 		return fix, false
 	}
 	o, err := s.withScenario(s.scenario.With(nil, settings))
@@ -156,8 +156,8 @@ func (s *solver) limitsSegmentFix(l *givenLimits) (fix brief.Fix, ok bool) {
 		fix.Effect = fmt.Sprintf("the limits allow %s", format.Share(a.limiting.Scaled, a.disk))
 		return fix, true
 	}
-	// Smaller segments need a larger disk too. That is offered only for self-managed brokers, if the first screen can list all
-	// the settings (no Short form replaces them), and if today's segments need over 25 % more space.
+	// Smaller segments need a larger disk too, which a service may not sell. A Short form replaces a long list of settings on the first
+	// screen, and would hide the disk. And unless today's segments need over 25 % more space, the larger disk alone is the simpler fix.
 	isWorthOffering := s.service.Offer == nil && fix.Short == "" && withinQuarter(int64(a.needs)) < int64(l.needs)
 	return o.withLargerDisk(fix, a), isWorthOffering
 }

@@ -51,7 +51,7 @@ func (s *solver) losses(a *attempt) (all []topicLoss) {
 		if !shown || loss.clause == "" {
 			continue // nothing shows that the topic has records, or the new settings delete none
 		}
-		// A lower size limit deletes records only if a partition reaches it.
+		// A shorter retention time always counts as a loss. A lower size limit deletes records only if a partition reaches it.
 		if _, limit := cluster.LogOf(a.topics, &a.topics.Topics[i]).LocalRetention(); s.limitsByTime() {
 			// This limit holds all that is written within the retention time, so only a partition that is larger today loses
 			// records. Kafka deletes a segment only if the log exceeds the limit by that whole segment.
@@ -65,7 +65,8 @@ func (s *solver) losses(a *attempt) (all []topicLoss) {
 				loss.clause = brief.KeptOnly{Kept: kept, Wanted: today.RetentionMs}.Phrase(brief.Words{}).String()
 				loss.share = intmath.MulDiv(int64(kept), 1000, int64(today.RetentionMs))
 			} else if !reached && today.RetentionMs >= 0 && !measuredAbove(t, a.sizeLimit) {
-				continue // no partition exceeds the limit, in the simulation or today
+				// No partition exceeds the limit, in the simulation or today. Without a retention time, one would reach it in the end.
+				continue
 			}
 		}
 		loss.today, _ = fit.ShortenedSettings(t.Name, today, cluster.LogOf(a.topics, &a.topics.Topics[i]))

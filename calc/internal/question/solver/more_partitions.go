@@ -70,7 +70,8 @@ func (s *solver) splitOversized(a *attempt) *MorePartitions {
 	return s.firstOffer(a, withinQuarter(even)+1, 2*even+s.racks, fits) // a lost broker or a small cluster needs more
 }
 
-// isOversized reports whether a partition of a topic is too large for any number of brokers.
+// isOversized reports whether a partition of a topic is too large for any number of brokers. It is false unless the brokers are solved
+// for, because every other target adapts the disk or the size of the partition.
 func (s *solver) isOversized(a *attempt, t *usage.Topic) bool {
 	room := s.limit(a) / calc.Bytes(s.template.FewestDirs())
 	return s.target == Brokers && slices.ContainsFunc(t.Profiles, func(i int) bool { return a.workload.Profiles[i].Peak > room })
@@ -101,14 +102,15 @@ func (s *solver) isWorthTrying(a *attempt, name string, count int) bool {
 // firstOffer returns the first offer that isGood accepts, or nil. For numbers of brokers in the range from..to, it rounds the partition
 // counts of the largest new topics up to a multiple of that number, and solves the question again.
 func (s *solver) firstOffer(sized *attempt, from, to int, isGood func(*attempt) bool) *MorePartitions {
-	// The offer needs brokers that the user chooses, and a caller that wants more than the answer.
+	// On a service that sells no disk per broker, the broker count is only assumed, so a multiple of it would not spread a topic evenly.
+	// Each count costs a simulation, which a caller that wants only the answer does not wait for.
 	if !s.service.PerBroker() || s.question.AnswerOnly {
 		return nil
 	}
 	const mostTries = 8
 	largest := s.largestNewTopics(sized)
 	group := 1
-	if s.target == Brokers {
+	if s.target == Brokers { // a given count must be tried as it is, even if the racks do not divide it
 		group = s.racks // only equal racks are filled evenly
 	}
 	step := ((to-from)/group/mostTries + 1) * group // whole groups, and at most mostTries counts
@@ -173,7 +175,7 @@ func roundedCounts(d *cluster.Description, topics []*cluster.Topic, brokers int)
 	return settings
 }
 
-// solveWithCounts returns the answer with some partition counts, or nil unless they fit on the brokers that they are meant for.
+// solveWithCounts returns the answer with the partition counts in settings, or nil unless they fit on the given number of brokers.
 func (s *solver) solveWithCounts(settings []calc.Pair, brokers int) *attempt {
 	if settings == nil {
 		return nil

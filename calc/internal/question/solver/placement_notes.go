@@ -10,7 +10,8 @@ import (
 
 // addPlacementNotes says which placement and which reassignment the figures of a solution are for.
 func (s *solver) addPlacementNotes(d *brief.Draft, r *Solution, a *attempt) {
-	// Explain a deciding case that the user would not expect: a replaced broker, or a lost broker that needs more than a rack.
+	// Explain a deciding case that the user would not expect: a replaced broker, or a lost broker that needs more than a rack. If the
+	// fullest disk receives no replica after a lost rack, that case has only the normal peak, and its being lower is no surprise.
 	if broker := r.deciding(); broker.Fullest.Returned() {
 		d.Say(brief.Risk, fit.ReturnDecides)
 	} else if broker.Kind == BrokerLost && slices.ContainsFunc(r.diskCases, func(c DiskCase) bool {
@@ -25,7 +26,7 @@ func (s *solver) addPlacementNotes(d *brief.Draft, r *Solution, a *attempt) {
 	// The room for a failure assumes that only the lost replicas move. The plan of Kafka's own tool moves all of them.
 	if plan := r.GeneratedPlan; plan != nil && s.survive != Normal {
 		size := r.deciding().Fullest.Size
-		if s.target == Disk { // compare with the disk to buy, as it is printed
+		if s.target == Disk { // the warning quotes the size, which must be the rounded one of the headline
 			size = s.neededDisk(a, r.deciding())
 		}
 		d.Add(fit.OnlyLostReplicas(plan.DirBytes, size, s.units))
@@ -57,8 +58,8 @@ func unevenTakeover(c DiskCase) string {
 	if c.Bytes == nil || (!c.Full && !c.Limiting) {
 		return "" // the case does not apply, or decides nothing
 	}
-	// Scaled is the usage of a whole broker that is as full as this log directory, and Bytes that of the fullest broker. The
-	// sentence needs several received replicas, and a log directory that is at least 1.5 times as full.
+	// Scaled is the usage of a whole broker that is as full as this log directory, and Bytes that of the fullest broker. A single received
+	// replica cannot be spread over log directories. The factor of 1.5 only limits the sentence to cases in which spreading gains much.
 	if dir.Received < 2 || dir.Scaled < *c.Bytes+*c.Bytes/2 {
 		return ""
 	}

@@ -62,11 +62,14 @@ func (s *solver) under(balanced bool) *solver {
 func (s *solver) solveOtherPlacement(a *attempt, o *solver) (*attempt, error) {
 	switch {
 	case s.service.Limits.Scope == provider.ReservedStorage, a.costly && a.fits && s.question.FirstScreen:
-		// A reservation does not depend on the placement. And the first screen does not wait for a second search of seconds.
+		// A reservation does not depend on the placement. And the first screen does not wait for a second search of seconds (costly),
+		// unless nothing fits: the other placement may then be the fix. The shortcuts below need a.fits for the same reason.
 		return nil, nil
 	case !s.template.Balanced && a.fits && s.isLevel(a): // Kafka's placement is even already
 		return nil, nil
-	case s.target == Disk && s.reassigns && !s.template.Balanced: // unlike this answer, balancing starts from today's replicas
+	case s.target == Disk && s.reassigns && !s.template.Balanced:
+		// This solver has dropped today's assignment (reassigns), but placement=balanced would start from it. The input is read again, so
+		// that the disk is the one that the user gets with that setting. The other targets balance without today's assignment.
 		fromToday, err := s.with("placement", "balanced")
 		if err != nil {
 			return nil, err
@@ -75,10 +78,10 @@ func (s *solver) solveOtherPlacement(a *attempt, o *solver) (*attempt, error) {
 		return o.search()
 	case s.target == Disk: // the topics are the same, so their simulation is reused
 		return o.searchWith(a.workload)
-	case s.target == Brokers:
+	case s.target == Brokers: // the test of the peaks below is for one broker count, and this search changes the count
 		return o.search()
 	case s.question.AnswerOnly && a.fits && s.target != Retention:
-		// The headline of a throughput or a size limit never has both figures; see [solver.comparePlacements].
+		// Only the headline is wanted. That of a retention time can have both figures, but that of a throughput or a size limit never has.
 		return nil, nil
 	}
 	// A second search is worth its time only if the peaks of the two placements differ by more than 10 %.
@@ -97,7 +100,8 @@ func (s *solver) isLevel(a *attempt) bool {
 		return followsBrokers || a.brokers <= max(s.fewestBrokers(), a.workload.sizes.EvenBrokers(s.limit(a)))
 	}
 	average := slices.Max(s.evaluate(a).Total()) / calc.Bytes(a.brokers)
-	return s.target == Disk && a.limiting.Scaled <= average+average/200 // within 0.5 % of the average
+	// Within 0.5 % of the average. The remaining targets have their own test in [solver.solveOtherPlacement].
+	return s.target == Disk && a.limiting.Scaled <= average+average/200
 }
 
 // comparePlacements returns an attempt together with that for the other value of placement, or nil.
@@ -113,7 +117,8 @@ func (s *solver) comparePlacements(a *attempt) *placements {
 	}
 	bothFit := a.fits && other.fits
 	switch balanced, kafka := s.solved(both.balanced), s.solved(both.kafka); {
-	case !s.service.PerBroker() || !bothFit || a.costly: // the headline keeps one figure
+	case !s.service.PerBroker() || !bothFit || a.costly:
+		// The headline keeps one figure: the user has no brokers to balance, or there is no second figure, or the first screen skips its search.
 	case s.buysHardware():
 		both.farApart = kafka > withinQuarter(balanced)
 	case s.target == Retention && both.balanced.retention != calc.Unlimited: // an unlimited time has no ratio

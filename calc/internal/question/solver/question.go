@@ -108,8 +108,8 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 		return s, err
 	}
 
-	// If the user has chosen no service and the files name a managed one, the question is asked again for that service. That does not
-	// apply to a plan (Document).
+	// If the user has chosen no service and the files name a managed one, the question is asked again for that service. A plan (Document)
+	// has its own setting for the service, which its files must not override.
 	if in.ServiceID == "" && in.Document == nil && suitsServiceOfFiles(c, q) {
 		return newSolver(in.Edited(func(in *scenario.Input) { in.ServiceID = c.Service.Offer.ID }), q, p)
 	}
@@ -134,7 +134,7 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 	s.unknownRates = cluster.UnknownRatesOf(s.topics)
 
 	if s.target == "" && s.disk == 0 && s.service.Limits.Scope == provider.ReservedStorage {
-		s.target = Disk // such a service sells only storage, so nothing else can be solved for
+		s.target = Disk // such a service sells only storage, so that is the open value unless the input has a disk
 	}
 	if s.ordersReservation() && len(s.topics.Topics) == 0 {
 		return s, scenario.InputError("partitions", "no topic is specified; set partitions and retention.bytes, or pass a file with topics")
@@ -144,7 +144,9 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 	if targetErr == nil && s.ordersReservation() {
 		s.omitUnreserved() // a reservation needs no throughput
 	} else if targetErr != nil || s.checkThroughput() != nil {
-		if s.target == Brokers && s.checkService() != nil { // the service sells no disks per broker, so no further input would help
+		// If the service sells no disks per broker, no further input makes the brokers solvable, so none is asked for. For the other
+		// targets, the service is checked at the end, once the input is complete.
+		if s.target == Brokers && s.checkService() != nil {
 			return s, s.checkService()
 		}
 		return s, errors.Join(s.checkThroughput(), targetErr)
@@ -196,14 +198,16 @@ func (s *solver) takeBrokers(typed []calc.Pair) {
 	s.disk = s.template.Disk()
 	s.units = cluster.UnitChoice(d).For(s.disk, format.Decimal)
 	if text, given := typedValue(typed, "disk"); given {
-		// The typed size was divided among the log directories, which drops a remainder. Restore it.
+		// The typed size was divided among the log directories, which drops a remainder, so it is restored.
+		// s.disk is 0 if the disk is solved for, and the typed size must then not come back.
 		if size, err := calc.ParseBytes(text); err == nil && 0 < s.disk && s.disk < size {
 			s.disk = size
 		}
 	} else if s.disk == 0 && s.service.Limits.DiskStep > 0 {
 		s.units = format.UnitsOf(s.service.Limits.DiskStep, format.Decimal) // as the service sells it
 	}
-	// The solver chooses the broker count, the partition counts and any missing racks itself, and lists its own assumptions.
+	// The solver chooses the broker count, the partition counts and any missing racks itself, and lists its own assumptions. Those of the
+	// input would repeat or contradict them.
 	for _, a := range cluster.Assumed(d) {
 		choosesItself := a.Key == "brokers" || cluster.IsCountAssumption(a)
 		if !choosesItself && (a.Key != "racks" || s.racks > 0) {
@@ -254,7 +258,7 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 
 	d.Brokers = nil
 	d.Changes = steps
-	// Topics with a measured size exist already, and Kafka does not move their replicas to another number of brokers by itself.
+	// Topics with a measured size exist already, and Kafka does not move their replicas to a solved number of brokers by itself.
 	s.reassigns = dropped || (s.target == Brokers && cluster.Sizes(d) != nil)
 	if s.target == SizeLimit || (s.target == Throughput && !s.unknownRates.Others) {
 		// An assumed partition count spreads a topic over all disks only if the topic has a load. Here the load is the answer (no topic

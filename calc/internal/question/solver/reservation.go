@@ -57,7 +57,7 @@ func (s *solver) reservationDraft(r *Solution, a *attempt, misfit func() brief.D
 	// The findings are about disk usage, which does not decide a reservation. They go to the details, also if nothing fits.
 	aboutUsage := r.findings
 	if !r.Fits {
-		r.findings = nil
+		r.findings = nil // misfit would put them on the first screen
 		d = misfit()
 		r.findings = aboutUsage
 	}
@@ -77,7 +77,7 @@ func (s *solver) reservationDraft(r *Solution, a *attempt, misfit func() brief.D
 	if !account.Endless { // an unlimited retention.bytes has no sum
 		d.Sum = ReservationSum(*r.request, units, true)
 	}
-	if !r.Fits {
+	if !r.Fits { // d has the headline and the fixes from misfit
 		return d
 	}
 	d.Add(s.faults(r, a)...)
@@ -130,8 +130,8 @@ func ReservationSum(r provider.Request, units format.Units, withStorage bool) br
 	}
 }
 
-// ReservationLines returns what a service reserves for a partition of the topic with an index, then for all topics, and the
-// storage that they need. With a negative index, the partition is one of the topic that reserves most.
+// ReservationLines returns what a service reserves for a partition of r.Topics[topic], then for all topics, and the
+// storage that they need. If topic is negative, the partition is one of the topic that reserves most.
 func ReservationLines(r provider.Request, units format.Units, topic int) []Line {
 	const mostTopics = 6
 	return reservationLines(r, units, topic, mostTopics)
@@ -168,7 +168,7 @@ func (s *runningSum) conclude(label, note string) []Line {
 	return append(s.lines, Line{Kind: "subtotal", Sign: "=", Label: label, Note: note, Value: s.String(), Bytes: s.Bytes})
 }
 
-// partitionLines returns the terms of the service's formula for the topic with an index.
+// partitionLines returns the terms of the service's formula for one partition of r.Topics[topic].
 func partitionLines(r provider.Request, topic int, units format.Units) []Line {
 	terms := render.ReservedTerms(r, topic)
 	head, total := "One partition", "Reserved per partition"
@@ -187,7 +187,7 @@ func partitionLines(r provider.Request, topic int, units format.Units) []Line {
 	return sum.conclude(total, "replicas do not count")
 }
 
-// totalLines adds up the reservations of the topics, in at most some lines. A single partition needs none.
+// totalLines adds up the reservations of the topics. most is the maximum number of lines for topics. A single partition needs no sum.
 func totalLines(account *provider.Account, units format.Units, most int) []Line {
 	sum := runningSum{Sum: format.Sum{Unit: units.UnitFor(account.Reserved)}, lines: []Line{{Kind: "head", Label: "Partitions × reservation"}}}
 	topics := account.Topics

@@ -32,7 +32,8 @@ func (s *solver) longestRetention() (*attempt, error) {
 	// A service narrows the range with its minimum, maximum and step, each of which is 0 if it has none.
 	q := &retentionSearch{solver: s, least: max(shortestRetention, l.MinRetention, l.RetentionStep)}
 	q.most = max(q.least, min(longestRetention, cmp.Or(l.MaxRetention, longestRetention), s.remoteRetention()))
-	// If nothing caps the time and every topic has a size limit, those limits alone may keep the topics within the disks.
+	// If every topic has a size limit, those limits alone may keep the topics within the disks. An unlimited time is no answer if the
+	// service or a tiered topic's retention.ms has lowered q.most.
 	if q.most == longestRetention && s.limitedBySize() {
 		if a, err := q.try(calc.Unlimited); err != nil || a.fits {
 			return a, err
@@ -51,7 +52,7 @@ func (s *solver) longestRetention() (*attempt, error) {
 		if a, err = q.try(retention); err != nil {
 			return a, err
 		}
-		a.costly = slices.ContainsFunc(a.workload.Profiles, isStepped)
+		a.costly = slices.ContainsFunc(a.workload.Profiles, isStepped) // callers then skip optional searches
 		if a.fits || retention == q.least {
 			return a, nil
 		}
@@ -86,7 +87,7 @@ func (q *retentionSearch) bracket() (*attempt, error) {
 		case !a.fits:
 			q.over = a
 		case q.over != nil && a.retention > q.over.retention:
-			// A longer retention fits than one that did not, so the upper end must be found again.
+			// This only keeps the two ends in order. [retentionSearch.nextProbe] stays below q.over, so no probe is expected here.
 			q.fits, q.over = a, nil
 		default:
 			q.fits = a
@@ -113,7 +114,7 @@ func (q *retentionSearch) bracket() (*attempt, error) {
 func (q *retentionSearch) beyond() (*attempt, error) {
 	more := q.fits.retention + q.fits.retention/50
 	isSlow := len(q.fits.workload.Profiles) > manyProfiles || q.shortened
-	// The extra probe is skipped if it is out of range, if the service accepts only whole steps, or if it takes too long.
+	// The extra probe is skipped if it is out of range, or if it takes too long. A service with a step would reject a time 2 % longer.
 	if more > q.most || q.service.Limits.RetentionStep > 0 || isSlow {
 		return nil, nil
 	}
@@ -195,7 +196,7 @@ func (q *retentionSearch) try(retention calc.Millis) (*attempt, error) {
 	w, err := q.simulate(d)
 	if err == nil && d.Horizon > 0 {
 		// A horizon that ends before anything is deleted would let every retention fit. So a specified one is extended to
-		// the steady state.
+		// the steady state. With a horizon of 0, the simulation runs until then by itself.
 		for _, p := range w.Profiles {
 			if p.Settles != calc.Never { // a topic without any limit never settles, and cannot extend the horizon
 				d.Horizon = max(d.Horizon, p.Settles)

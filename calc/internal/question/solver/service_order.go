@@ -110,12 +110,13 @@ func (s *solver) checkAgainstService(r *Solution, a *attempt) {
 		switch {
 		case v.Breach() && len(v.Fixes) > 0:
 			r.problem("service", "%s: %s To fix it, %s.", v.Effect.Label(), v.Sentence, v.Fixes[0].Text)
-		case v.Breach() && len(svc.Offer.Plans) > 1:
+		case v.Breach() && len(svc.Offer.Plans) > 1: // the rule has no fix, but the limits differ by plan
 			r.problem("service", "%s: %s Another plan may accept it.", v.Effect.Label(), v.Sentence)
 		case v.Breach():
 			r.problem("service", "%s: %s", v.Effect.Label(), v.Sentence)
 		case svc.PerBroker() && slices.ContainsFunc(svc.Offer.Rules, func(rule provider.Rule) bool { return rule.ID == v.Rule && rule.Ladder != nil }):
-			// A Ladder is the service's usage thresholds. The answer stays below them already, for the real placement.
+			// A Ladder is the service's usage thresholds. The search has kept each broker below them already, for the real placement. For
+			// a whole instance, the service's own calculation of the usage decides, so its finding stays.
 		case v.Effect == provider.Unknown && s.ordersReservation(): // the storage does not depend on what is missing
 			r.Notes = append(r.Notes, v.Sentence)
 		case v.Rule != "": // the summary and Kafka's own limits have no rule ID
@@ -215,11 +216,12 @@ func (s *solver) orderSentence(r *Solution, a *attempt, req *provider.Request) s
 		return ""
 	}
 	brokers := textfmt.Count(a.brokers, "broker", "brokers")
-	if limits.Zones > 0 && s.racks > 1 {
+	if limits.Zones > 0 && s.racks > 1 { // the racks are zones only on a service that spreads its brokers over zones
 		brokers += " " + fmt.Sprintf("in %d zones", s.racks)
 	}
 	sentence := fmt.Sprintf("On %s, use %s with %s each.", name, brokers, s.diskText(a.disk))
-	// Say so if the count is set by the limit on replicas, which one broker less in each zone would exceed.
+	// Explain a solved count that is set by the limit on replicas, because the disks alone would suggest fewer brokers. One broker less
+	// in each zone would exceed that limit. most is 0 without a limit, and fewer is 0 if each zone has only one broker.
 	most, fewer := limits.MaxReplicasPerBroker, a.brokers-s.racks
 	replicasDecide := most > 0 && fewer > 0 && int64(replicasOf(a.topics)) > most*int64(fewer)
 	if s.target == Brokers && replicasDecide {

@@ -38,8 +38,8 @@ func (s *solver) chooseTimed() error {
 	return scenario.InputError(key, "%[1]s is missing; set it, such as %[1]s=2TB, or set topic.produce and retention.ms for the limit that keeps that time", key)
 }
 
-// sizeLimitsForTime gives each varied topic the most that its busiest partition receives within its retention time, and then finds
-// the disk. The limit of the attempt is the largest.
+// sizeLimitsForTime sets the size limit of each varied topic to the maximum bytes that one of its partitions receives within the
+// retention time, and then solves for the disk. The sizeLimit of the attempt is the largest of those limits.
 func (s *solver) sizeLimitsForTime() (*attempt, error) {
 	w, err := s.simulate(s.topics)
 	if err != nil {
@@ -60,7 +60,7 @@ func (s *solver) sizeLimitsForTime() (*attempt, error) {
 				written := partition.MostBytes(retention)
 				// MostBytes includes one more batch, which must not round 100MB up to 101MB.
 				written -= written / 10_000
-				size, _ := calc.ParseBytes(s.units.SettingUp(max(written, 1))) // it is a valid size
+				size, _ := calc.ParseBytes(s.units.SettingUp(max(written, 1))) // SettingUp prints a valid size
 				limits[i] = max(limits[i], size)
 			}
 		}

@@ -44,7 +44,7 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	if r.LogDirs > 1 {
 		size := cmp.Or(a.limiting.Size, s.units.Up(a.disk/calc.Bytes(r.LogDirs))) // Size is 0 if the disk is solved for
 		result = fmt.Sprintf("fullest log directory peaks at %s, which is %s of its %s", peak, used, s.size(size))
-		if s.target == Disk {
+		if s.target == Disk { // the solved size holds only if it is divided like this; a given disk is divided already
 			r.only = append(r.only, brief.InLogDirs{Count: r.LogDirs, Size: size})
 		}
 	}
@@ -65,19 +65,19 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	r.gist = r.Sentence
 
 	// The notes say what the figure includes, and what it assumes.
-	// A failure decides the size, so the note gives the size without it. With several log directories, a replaced broker may fill them
-	// unevenly, so the normal peak would not be enough.
+	// If a failure decides a solved disk, the note gives the size without it, which follows from the normal peak. Another target would need
+	// a second search. With several log directories, a replaced broker may fill them unevenly, so the normal peak would not be enough.
 	if s.target == Disk && a.limiting.kind != Normal && r.LogDirs == 1 {
 		r.Notes = append(r.Notes, fmt.Sprintf("If you replace lost brokers instead of moving their replicas, %s per broker is enough.", s.sizeUp(s.smallestDisk(a, r.FullestDirBytes))))
 	}
 	s.explainInternal(r, a)
-	if s.ordersVolumes() {
+	if s.ordersVolumes() { // the user will buy and format volumes of this size
 		r.Notes = append(r.Notes, "Disk sizes are usable space. With its defaults, ext4 keeps about 7 % of a volume for itself.")
 	}
 	if s.maxUsage() < s.usage { // the service's threshold is below the user's limit
 		r.Notes = append(r.Notes, fmt.Sprintf("The maximum disk usage is %s, because %s has a threshold there.", format.Percent(r.MaxUsagePermille), s.service.Offer.Name))
 	}
-	// The size of a compacted topic with a number of keys depends on the log cleaner.
+	// Only with record.keys does the simulated log cleaner remove records. Without it, the size does not rest on a cleaner that keeps up.
 	if slices.ContainsFunc(a.workload.Profiles, func(p cluster.Profile) bool {
 		return p.Scenario.Log().Compact && p.Scenario.Input().IsSet("record.keys")
 	}) {
@@ -171,7 +171,7 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 			break
 		}
 	}
-	// Say so if something else than the disk has ended the search.
+	// Say so if something other than the disk has ended the search.
 	switch a.retention {
 	case calc.Unlimited: // the size limits alone fit, so there is no time to set
 		if kept := s.keptBySize(a); kept.Time != calc.Never {
@@ -209,7 +209,7 @@ func (s *solver) keptBySize(a *attempt) brief.Keeps {
 			p := &a.workload.Profiles[k]
 			if ms, size := p.Scenario.Log().LocalRetention(); size >= 0 && p.Rate > 0 {
 				kept := keptAt(size, p.Rate)
-				// A size limit that cuts a retention time short counts only if that limit is the answer.
+				// Without a retention time (ms < 0), the size limit always decides. One that cuts a time short counts only if it is the answer.
 				sizeDecides := ms < 0 || (kept < ms && s.target == SizeLimit)
 				if sizeDecides && kept < shortest.Time {
 					shortest = brief.Keeps{Time: kept, Topic: textfmt.Clip(t.Name, longestTopicName)}

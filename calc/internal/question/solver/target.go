@@ -48,9 +48,12 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 	switch {
 	case s.target != "": // the question names the target
 	case noLoad && !canSolveLimit && !running:
-		return nil // only the load is missing, which [solver.checkThroughput] asks for
-	// The files of a running cluster have all three values, so only typed ones are fixed. The disk is solved for unless it is
-	// typed, and then the brokers are, unless a retention time is open.
+		// [solver.checkThroughput] asks for the load, and errors about the hardware would only distract from that. A running cluster
+		// still gets a target below, which decides what that check asks for.
+		return nil
+	// The files of a running cluster can have all three values, so only typed ones are fixed. The disk is solved for unless it is typed,
+	// and then the brokers are, unless a retention time is open. If the files show no retention setting at all (!limited), a solved disk
+	// would rest on Kafka's default, so the later cases prefer to solve for the retention.
 	case running && !diskTyped && limited:
 		s.target = Disk
 	case running && !open && !brokersTyped:
@@ -65,7 +68,8 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 	case hasHardware:
 		return scenario.InputError("for", "disk, brokers and retention are all specified, so there is nothing to solve for; "+
 			"remove one of them, or name the value to solve for. To check whether the disks fit, use \"partsize cluster\", or answer.Cluster in Go")
-	// The other half of the hardware can be solved for if the topics have a throughput or a retention setting.
+	// Only one of disk and brokers is given. The other is solved for if something can size the topics: a throughput, or a retention
+	// setting such as retention.bytes.
 	case s.brokers > 0 && (limited || !idle):
 		s.target = Disk
 	case s.disk > 0 && (limited || !idle):
@@ -152,7 +156,7 @@ func (s *solver) chooseVaried() error {
 		t := &s.topics.Topics[i]
 		in := s.topics.TopicInput(t)
 		key := retentionKey(in)
-		isSpared := cluster.IsCreatedByKafka(t.Name) && len(s.topics.Topics) > 1 // Kafka's own topics change only if the question names them
+		isSpared := cluster.IsCreatedByKafka(t.Name) && len(s.topics.Topics) > 1 // Kafka's own topics keep their retention beside others
 		// Retention does not size a topic that is only compacted (no key), that is idle, or that Kafka Streams purges.
 		retentionMatters := key != "" && s.written(t) && !estimate.IsRepartition(t.Name)
 		if !retentionMatters || isSpared {
@@ -188,7 +192,8 @@ func (s *solver) chooseVaried() error {
 		replaced = replaced || (in.IsSet(retentionKey(in)) && !s.service.IsDefault(t, retentionKey(in)))
 		t.Present = nil // the answer is for the steady state, not for today's data
 	}
-	if replaced && !s.question.IgnoreSolved && !s.inferred() { // in those two cases, the value is expected, as above
+	// A form always sends the value, and an inferred throughput does use it, so neither gets the warning.
+	if replaced && !s.question.IgnoreSolved && !s.inferred() {
 		s.warn("the retention time in the input is not used, because it is solved for")
 	}
 	if kept := len(deleting) - len(s.varied); kept > 0 {

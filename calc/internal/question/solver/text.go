@@ -67,16 +67,19 @@ func (r *Result) cases() []Case { return append([]Case{r.Normal}, r.Failures...)
 func (r *Solution) caseTable() layout.Table {
 	t := layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"Case", "peak", "used", ""}}} //text:yes
 	t.Title = fmt.Sprintf("Fullest of %s with %s each", textfmt.Count(*r.Brokers, "broker", "brokers"), r.Size(r.units().Up(*r.DiskBytes)))
-	if r.limits != nil && r.Fits { // the bars above the table are at the size limits, and the table is at the solved throughput
+	// With a verdict on the size limits, the bars above the table are at those limits, and the table is at the solved throughput. If
+	// nothing fits, there is no solved value to name.
+	if r.limits != nil && r.Fits {
 		t.Title += ", " + fmt.Sprintf("at the solved %s", r.value.Value)
 	}
-	// With several random placements, the title says which of them the figures are for.
+	// With several random placements, the title says which of them the figures are for: a percentile (odds.Most), or the worst.
 	if r.Seeds > 1 && r.odds.Most {
 		t.Title += " " + fmt.Sprintf("(for 95 of 100 placements; %d were drawn)", r.Seeds)
 	} else if r.Seeds > 1 {
 		t.Title += " " + fmt.Sprintf("(worst of %d random placements)", r.Seeds)
 	}
-	perDir := r.LogDirs > 1 && r.diskCases != nil // the share is then that of a log directory, which gets a column
+	// With several log directories, the share is that of one of them, which gets a column. [Result.Text] has no diskCases to fill it from.
+	perDir := r.LogDirs > 1 && r.diskCases != nil
 	if perDir {
 		t.Rows[0] = []string{"Case", "broker", "directory", "used", ""} //text:yes
 	}
