@@ -22,13 +22,14 @@ type appendRun struct {
 	uniform uniformRun
 }
 
-// newAppendRun returns the run a, starting at a time. It decides whether the run is plain, which allows appends in bulk.
+// newAppendRun returns the run a, whose first call is at the time at. It decides whether the run is plain, which allows
+// appends in bulk. Any other run is appended call by call, with the same result.
 func (l *log) newAppendRun(at Millis, a Append) appendRun {
 	f := appendRun{Append: a, at: at, due: at}
 	f.bytes = a.Batch * Bytes(a.Batches)
 	spread := a.Spread * Millis(a.Records-1) // from the first record of a batch to its last
 	f.stamps = runTimestamps{num: a.IntervalNum, den: a.IntervalDen}
-	equalBatches := len(a.Cycle) == 0 && !f.hasTombstones()
+	equalBatches := len(a.Cycle) == 0 && !f.hasTombstones()   // Cycle lists batch sizes that take turns
 	startsAtLogEnd := a.Offset < 0                            // otherwise a follower's first batch has an offset of its own
 	f.plain = equalBatches && startsAtLogEnd && a.Spread >= 0 // with a negative spread, the last record is not the newest
 	switch t := a.Timestamp; {
@@ -42,7 +43,7 @@ func (l *log) newAppendRun(at Millis, a Append) appendRun {
 	case t.Kind == FixedTimestamp: // timestamps advance at their own rate, as in a backfill
 		f.stamps.from = l.epoch + t.From + spread
 		f.stamps.num, f.stamps.den = int64(t.Step), 1
-		// Step is per batch, and stamps counts calls.
+		// Step is per batch, but stamps gives all batches of a call one timestamp. A negative Step makes timestamps decrease.
 		stepIsPerCall := a.Batches == 1 || t.Step == 0
 		f.plain = f.plain && t.Step >= 0 && stepIsPerCall
 	default:
@@ -50,6 +51,7 @@ func (l *log) newAppendRun(at Millis, a Append) appendRun {
 	}
 	if f.stamps.from < spread && !f.stamps.absent {
 		// The first record's timestamp is negative. Such a batch gets no spread, so stamps does not describe it.
+		// A run without any timestamps can stay plain, because stamps.absent describes it.
 		f.plain = false
 	}
 	f.plain = f.plain && f.accepted(l) // each rejected call needs its own event
@@ -76,7 +78,7 @@ func (f *appendRun) stamp(i int64, at Millis) Millis {
 	return f.stamps.at(i)
 }
 
-// accepted reports whether a leader accepts the size and the timestamps of every call of the run.
+// accepted reports whether the log is certain to accept every call of the run. If not, [log.refusal] decides call by call.
 func (f *appendRun) accepted(l *log) bool {
 	if f.bytes > l.config.SegmentBytes {
 		return false // a call is never split between segments, not even on a follower
@@ -90,8 +92,8 @@ func (f *appendRun) accepted(l *log) bool {
 	if f.stamps.absent || l.config.LogAppendTime {
 		return true // there is no producer's timestamp to validate
 	}
-	// A timestamp's distance from the clock changes linearly from the first call to the last. If timestamps advance at
-	// their own rate, rounding can add to it.
+	// A timestamp's distance from the clock changes linearly, so only the first and the last call are checked. If timestamps
+	// advance at their own rate, 1 ms is a cautious margin for the rounding of the calls' times.
 	rounding := Millis(0)
 	if f.Timestamp.Kind == FixedTimestamp && f.Timestamp.Step != 0 {
 		rounding = 1
@@ -204,7 +206,8 @@ type failure struct{ what string }
 func (f failure) Error() string { return f.what }
 
 // appendCall makes the next call of the run, batch by batch: it validates the call, rolls if necessary, and then writes
-// and indexes the batches. rolled is true if the log has already rolled for it.
+// and indexes the batches. rolled is true if the log has already rolled for this call. It must not roll again, even if
+// the new segment counts as full, as it does with segment.index.bytes=12.
 //
 // Kafka: UnifiedLog.append, LogSegment.append.
 func (l *log) appendCall(f *appendRun, rolled bool) error {
@@ -252,7 +255,7 @@ func (l *log) appendCall(f *appendRun, rolled bool) error {
 		if s.empty() {
 			_, _, last := f.batch(i*f.Batches, l.epoch, l.now)
 			s.firstTs = newest
-			s.batchTs = l.stored(f, last)
+			s.batchTs = l.stored(f, last) // of the first batch alone, which the cleaner and a restart read from the file
 		}
 		s.maxTs = max(s.maxTs, newest)
 		if err := s.indexEntry(); err != nil {
@@ -343,13 +346,12 @@ func (s *segment) indexEntry() error {
 	return nil
 }
 
-// appendMany makes as many calls of a plain run as fit in the active segment before a time, and at
-// least one. It rolls first if necessary. It stops after a call that rolled if alone is true, or if
-// the new segment preallocates less than the old one, so that the caller sees the minimum.
+// appendMany makes as many calls of a plain run as fit in the active segment and precede the time before, and at least one.
+// It rolls first if necessary. If alone is true, it stops after a call that rolled, so that the caller can react to the roll.
 func (l *log) appendMany(f *appendRun, before Millis, alone bool) error {
 	l.now = f.due
 	if !l.hasEpoch || l.logEnd < l.epochStart {
-		// Only appendCall assigns the leader epoch.
+		// The log has no leader epoch, or only one that a rejected call left beyond the log end. Only appendCall assigns it.
 		return l.appendCall(f, false)
 	}
 	if l.appendUniform(f, before) {
@@ -365,12 +367,14 @@ func (l *log) appendMany(f *appendRun, before Millis, alone bool) error {
 		l.roll(l.logEnd, rollReasons[cause])
 		l.openIndexes()
 		before = min(before, l.nextRemoval()) // a replaced empty segment schedules a removal
+		// With file.delete.delay.ms=0, that removal is due now, and precedes the second call. If the new segment preallocates
+		// less than the old one, disk usage is at a minimum, which further calls would hide from the caller.
 		if alone || before <= l.now || l.active().preallocatesLess(prealloc, capacity) {
 			limit = 1
 		}
 	}
 
-	// The calls end at the next roll, or at the time before.
+	// The calls end at the next roll, or at the time before. The first call is always made, so a single one needs no limit.
 	s := l.active()
 	calls := min(limit, f.Count-f.done)
 	if calls > 1 {
@@ -426,14 +430,14 @@ func (l *log) appendMany(f *appendRun, before Millis, alone bool) error {
 	s.entries += entries.count
 	s.acc = entries.acc
 	s.times += times.count
-	if times.count > 0 {
+	if times.count > 0 { // otherwise times.last is not set
 		s.lastTime = times.last
 	}
 	l.addCalls(s, f, calls)
 	return nil
 }
 
-// addCalls completes the bulk append of some calls to the active segment s, whose indexes have them already.
+// addCalls completes a bulk append to the active segment s. The caller has already added the calls to its indexes.
 func (l *log) addCalls(s *segment, f *appendRun, calls int64) {
 	s.size += f.bytes * Bytes(calls)
 	s.abort(f, calls)
@@ -479,6 +483,7 @@ func (l *log) appendsBeforeRoll(s *segment, f *appendRun, newest Millis) int64 {
 	}
 
 	// Each batch adds at most one index entry, so fewer batches than free entries cannot fill the offset index.
+	// As above, factors from 2^31 on could overflow the product, so they always get the exact calculation.
 	free := int64(s.capacity/OffsetIndexEntry) - s.entries
 	if calls > math.MaxInt32 || f.Batches > math.MaxInt32 || calls*f.Batches >= free {
 		unit, each := f.Batch, f.Batches
@@ -486,7 +491,7 @@ func (l *log) appendsBeforeRoll(s *segment, f *appendRun, newest Millis) int64 {
 			unit, each = f.bytes, 1
 		}
 		head, gap := s.indexGaps(unit) // batches before the next entry, and from one entry to the next
-		if free > 1 {
+		if free > 1 {                  // otherwise the next entry, at head, fills the index
 			head += (free - 1) * gap // the batch that gets the last free entry
 		}
 		calls = min(calls, head/each+1) // the call with that batch still fits

@@ -78,7 +78,8 @@ func (s *segment) timeGain(f *appendRun, head, gap, count, each int64) (g timeGa
 	last := s.lastTime
 	from := int64(0) // the first entry that has a new timestamp of its own
 	if s.maxTs > last {
-		// The first entry has at least the largest timestamp so far. Entries that do not exceed it add nothing.
+		// The segment's largest timestamp is not indexed yet, so the first entry always adds to the time index. It is counted
+		// here only if it has no later timestamp of its own (from > 0), because the other entries are counted below.
 		from = firstAbove(s.maxTs)
 		if from > 0 {
 			g = timeGain{1, s.maxTs}
@@ -98,6 +99,8 @@ func (s *segment) timeGain(f *appendRun, head, gap, count, each int64) (g timeGa
 	if each > 1 { // entries that are 5 batches apart, at 2 batches per call, are 2 or 3 calls apart
 		least, most = gap/each, (gap+each-1)/each
 	}
+	// The first three cases are formulas for what the default case counts one by one. num ≥ den means that each call has its
+	// own millisecond. With least = 0, two entries can belong to one call, and share its timestamp however slow the calls are.
 	switch {
 	case least > 0 && (num >= den || intmath.MulDiv(least, num, den) >= 1):
 		g.count += count - from // every entry has a later timestamp than the one before

@@ -156,11 +156,14 @@ func (d *dirtyRange) reset() { *d = dirtyRange{oldest: Never} }
 
 // scan brings the cleaner's division of the log up to date.
 //
+// As a simplification, the high watermark limits the cleanable range, where Kafka uses the last stable offset. The two differ
+// while a transaction is open. So a hanging transaction stops compaction in Kafka, but a [LastStable] step stops only uploads.
+//
 // Kafka: LogCleanerManager.cleanableOffsets, findFirstUncleanableSegment, maxCompactionDelay.
 func (l *log) scan() *dirtyRange {
 	d, all, firstDirty := &l.cleaner.dirty, l.segments.all(), l.firstDirty()
 	active := len(all) - 1
-	// A segment is clean once it lies wholly below the first dirty offset.
+	// A segment is clean once it lies wholly below the first dirty offset. The active segment can still grow, so it stays dirty.
 	for d.first < active && all[d.first+1].base <= firstDirty {
 		d.before += all[d.first].size
 		if d.limit > d.first { // it was counted as cleanable
@@ -184,7 +187,8 @@ func (l *log) scan() *dirtyRange {
 	return d
 }
 
-// cleanableAt returns the time from which min.compaction.lag.ms allows cleaning a segment.
+// cleanableAt returns the time from which min.compaction.lag.ms allows cleaning a segment. Without a lag, Kafka ignores the
+// timestamps, so even one in the future delays nothing.
 func (l *log) cleanableAt(s *segment) Millis {
 	if l.config.MinCompactionLagMs <= 0 {
 		return 0
@@ -273,7 +277,8 @@ func (l *log) clean(reason Reason) {
 	}
 	l.swap(skipped, c.groups, c.rewrites, gone)
 	if skipped > 0 {
-		// Such a log is too long to scan from its start again, so the next scan begins at the last new segment.
+		// Such a log is too long to scan from its start again, so the next scan begins at the last new segment. That segment
+		// counts as cleanable until the scan passes it, and the limit moves down by the number of segments that were merged away.
 		last := int(run.NewSegments) - 1
 		size := c.groups[len(c.groups)-1].After
 		c.dirty = dirtyRange{
@@ -285,7 +290,7 @@ func (l *log) clean(reason Reason) {
 	if c.uncleanable {
 		l.event(Uncleanable, run.FirstDirty, IllegalArgument)
 	} else {
-		c.checkpoint = run.End
+		c.checkpoint = run.End // a failed cleaning leaves the checkpoint, so its range stays dirty
 		l.extendSettled()
 		l.event(Cleaned, run.FirstDirty, reason)
 	}
@@ -344,7 +349,8 @@ func (l *log) groupSize(segments []segment, limit Offset) (n int, size Bytes) {
 }
 
 // swap replaces groups of segments, from index at on, by their rewrites. The old files wait for
-// removal, except the snapshot at each group's base offset, and the oldest segments of up to gone bytes.
+// removal, except the snapshot at each group's base offset, and the oldest segments of up to gone bytes in total,
+// which are removed at once.
 //
 // Kafka: LocalLog.replaceSegments, UnifiedLog.replaceSegments.
 func (l *log) swap(at int, groups []CleanedGroup, rewrites []segment, gone Bytes) {
@@ -359,7 +365,7 @@ func (l *log) swap(at int, groups []CleanedGroup, rewrites []segment, gone Bytes
 				rewrites[i].snapshot = snapshot
 				snapshot = noFile
 			}
-			if gone > 0 && gone >= old.size { // with gone = 0, an empty segment waits like any other
+			if gone > 0 && gone >= old.size { // without gone > 0, an empty segment would never wait for removal
 				// Its file.delete.delay.ms passed while later groups were cleaned; see [log.removedWhileCleaning].
 				gone -= old.size
 				l.event(Remove, old.base, ByCleaning)

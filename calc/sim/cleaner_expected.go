@@ -190,8 +190,8 @@ func (e *expectedContents) rewrite(l *log, c *Cleaning, group []segment, next Of
 		e.before += p.records
 		left := e.cleanSpan(l, c, p, &group[old])
 		if all.records < halfRecord && all.records+left.records >= halfRecord {
-			// The new segment's first record is expected in this span. Its timestamp is as much later than the old
-			// segment's first as its append was.
+			// The new segment's first record is expected in this span. If it was appended 10 s after the old segment's
+			// first record, its timestamp is assumed to be 10 s later too, but not above the old segment's largest.
 			into.firstAt = e.oldestSurvivor(p, c.End, halfRecord-all.records)
 			into.batchTs = group[old].batchTs
 			if into.batchTs >= 0 { // a negative one means that the records have no timestamps
@@ -246,7 +246,7 @@ func (e *expectedContents) keep(p *recordSpan, first int, end Offset) {
 // cleanSpan returns what a cleaning leaves of a span in the segment s, and updates the state of its
 // tombstones.
 func (e *expectedContents) cleanSpan(l *log, c *Cleaning, p *recordSpan, s *segment) (left survivors) {
-	firstCleaning := p.horizon == Never
+	firstCleaning := p.horizon == Never // must be read before ageTombstones sets the horizon
 	if e.tombstones > 0 {
 		e.ageTombstones(l, c, p, s)
 	}
@@ -287,9 +287,9 @@ func (e *expectedContents) cleanSpan(l *log, c *Cleaning, p *recordSpan, s *segm
 				left.records += mul(records, e.tombstones)
 			}
 		}
-		// Once a batch rarely has two survivors, surviving batches are proportional to surviving records. That also holds
-		// for all older records, so the rest of the span is one step. A step with to ≤ 0 lies beyond the end of the
-		// cleaning, where all records survive, and says nothing about older ones.
+		// If a batch has only one record, or rarely two survivors, surviving batches are proportional to surviving records.
+		// That also holds for all older records, so the rest of the span is one step. A step with to ≤ 0 lies beyond the end
+		// of the cleaning, where all records survive, and says nothing about older ones.
 		const fewSurvivorsPerBatch = 0.02
 		linear = to > 0 && (perBatch <= 1 || mul(chance, perBatch) < fewSurvivorsPerBatch)
 		near, unseen = to, following
@@ -299,8 +299,10 @@ func (e *expectedContents) cleanSpan(l *log, c *Cleaning, p *recordSpan, s *segm
 		*remembered = left // find has reserved this place for the result
 		return left
 	}
+	// Only the first cleaning sets delete horizons, and a batch keeps its horizon after its tombstones are gone. So later
+	// cleanings must not recalculate the share. Without surviving values there is no share.
 	if firstCleaning && values > 0 {
-		p.stamped = stamped / values // only the first cleaning sets delete horizons
+		p.stamped = stamped / values
 	}
 	// A delete horizon lengthens every record of its batch: all tombstones, and the values that share a batch with one.
 	value, tombstone := e.recordSizes(perRecord)

@@ -96,8 +96,9 @@ func (l *log) findDeleted(base Offset, guess int) (i int, found bool) {
 	return i, i < len(all) && all[i].base == base
 }
 
-// removeRetired runs the removals that are due and were scheduled before the given time. Each closes its own .log, and
-// removes whichever files now have its names.
+// removeRetired runs the removals that are due and were scheduled before the time scheduledBefore. That limit lets a
+// retention check run between the removals of one millisecond; see [log.retainAmongRemovals]. Each removal closes its own
+// .log, and removes whichever files now have its names.
 func (l *log) removeRetired(scheduledBefore Millis) {
 	r := &l.cleaner.files
 	tasks := r.removals.all()
@@ -125,7 +126,7 @@ func (l *log) removeRetired(scheduledBefore Millis) {
 		}
 		d.snap = noFile
 		emptied++
-		if d.replaced {
+		if d.replaced { // a cleaning retired the segment; if retention did, its Delete event has the reason
 			l.event(Remove, d.base, ByCleaning)
 		} else {
 			l.event(Remove, d.base, "")
@@ -163,8 +164,8 @@ func (l *log) retainAmongRemovals() {
 	// l.armed is when this check was scheduled.
 	l.removeRetired(l.armed)
 	l.retain()
-	// A removal is not reported if files with its base offset are still there after the check. Removals at the start of the
-	// broker are always reported.
+	// As in the recorded traces, a removal is reported only when the last .deleted file of its base offset is gone. The check may
+	// have just deleted that base offset again. Removals at the start of the broker are always reported.
 	l.events = slices.DeleteFunc(l.events, func(e Event) bool {
 		if e.Kind != Remove || e.Reason == ByStart {
 			return false

@@ -168,7 +168,8 @@ func (c *keyCurve) recordsFor(distinct float64) int64 {
 	const most = 1 << 62
 	target := c.unseen(0) - distinct
 	if c.unseen(most) > target || target == 0 && c.distribution != CycleKeys {
-		// There are too few keys, or every key is needed. Random keys only approach that, although their table ends at 0.
+		// There are too few keys, or every key is needed. Keys in turn all occur within one cycle. With random keys, the
+		// expected number of unseen keys never reaches 0, although the table ends with 0.
 		return math.MaxInt64
 	}
 	return searchInt64(most, func(n int64) bool { return c.unseen(float64(n)) <= target })

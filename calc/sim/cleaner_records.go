@@ -244,6 +244,7 @@ func (e *exactContents) filter(l *log, c *Cleaning, b *storedBatch) bool {
 		b.records, b.horizon, b.size = nil, Never, BatchHeader
 		return e.keepsEmpty(l, c, b)
 	}
+	// A horizon is set only once. If each cleaning renewed it, a tombstone in a busy log would never expire.
 	if horizon == Never && slices.ContainsFunc(kept, func(r int32) bool { return b.shape(r).Value == Null }) {
 		horizon = min(intmath.Add(now, l.config.DeleteRetentionMs), Never-1) // Never stands for a batch without a horizon
 	}
@@ -264,8 +265,8 @@ func (e *exactContents) filter(l *log, c *Cleaning, b *storedBatch) bool {
 	return true
 }
 
-// keepsEmpty reports whether a batch without records stays as a header: the last batch of an active
-// producer does, and so does the last batch of the cleaning (from 4.4 on, of the committed log).
+// keepsEmpty reports whether a batch without records stays as a header. The last batch of an active producer stays, to
+// preserve its sequence number. The last batch of the cleaning (from 4.4 on, of the committed log) stays, to preserve its offset.
 //
 // Kafka: Cleaner.cleanInto, UnifiedLog.lastRecordsOfActiveProducers.
 func (e *exactContents) keepsEmpty(l *log, c *Cleaning, b *storedBatch) bool {

@@ -61,11 +61,11 @@ func (s *Simulation) deletionReady() Millis {
 	case l.highWatermark < upper:
 		return Never // Kafka deletes only segments that are wholly below the high watermark
 	case !alone && upper <= l.logStart:
-		return 0 // it is below the log start offset, which deletes it under any cleanup.policy
+		return 0 // a segment below the log start offset is deleted under any cleanup.policy, unless it is the active one
 	case !l.config.Delete || (ms < 0 && bytes < 0):
 		return Never // no retention limit applies
 	case ms >= 0 && !oldest.hasTimes:
-		return 0 // reading the segment's age creates its time index
+		return 0 // retention.ms makes the pass read the segment's age, which creates its time index and changes the disk usage
 	case alone && oldest.empty():
 		return s.nextStep() // an empty active segment is never deleted
 	}
@@ -74,7 +74,8 @@ func (s *Simulation) deletionReady() Millis {
 		// The limit is strict: with retention.ms=1000, a timestamp of 0 expires at 1001.
 		ready = intmath.Add(l.newest(oldest)-l.epoch+1, ms)
 		if alone && oldest.maxTs < 0 && slices.ContainsFunc(s.runs, func(f appendRun) bool { return !f.stamps.absent }) {
-			// The segment has no timestamp yet, and ages by modification time. A run may append an old one at any call.
+			// The segment has no timestamp yet, and ages by modification time. It is the active one, so a run with timestamps
+			// may append an old one, which expires it at once. If it had a timestamp, appends could only delay its expiry.
 			ready = min(ready, s.nextStep())
 		}
 	}

@@ -91,8 +91,8 @@ func DefaultBrokerConfig() BrokerConfig {
 	}
 }
 
-// Set parses the value of a topic setting as Kafka does. It does not check bounds; [NewScenario]
-// does. known is false, and c unchanged, for a key that has no effect on a log's files.
+// Set parses the value of a topic setting in Kafka's notation, in which numbers have no units. It does not check bounds;
+// calc.NewScenario does. known is false, and c unchanged, for a key that has no field in LogConfig.
 func (c *LogConfig) Set(key, text string) (known bool, err error) {
 	number := func(to *int64) { *to, err = strconv.ParseInt(text, 10, 64) }
 	flag := func(to *bool) { *to, err = strconv.ParseBool(text) }

@@ -6,7 +6,7 @@ import "github.com/partsize/partsize/calc/internal/base/intmath"
 // reports whether it did anything. It covers one uniform run, retention by time and by size, and the
 // removal of files. It returns before anything else, which [runner.step] then handles: a step of the
 // plan, an expiring producer, a roll for another reason than size, the first deletion, or a check
-// that reaches the active segment. If cut is true, it also makes the appends up to stop.
+// that reaches the active segment. If cut is true, it also makes the appends between the last task and stop.
 //
 // It jumps from one retention check, removal or bucket end to the next, however many segments fill
 // in between. Disk usage only grows between two of them, so the rolls need not be visited.
@@ -37,6 +37,7 @@ func (r *runner) fastForward(stop Millis, cut bool) bool {
 	}
 	if cut {
 		// The loop must visit the instant stop itself to make the appends before it, unless the state ends earlier.
+		// It does not halt at r.mark, so a checkpoint that is due meanwhile is considered afterwards.
 		f.end = stop
 		f.halt = w.halt
 		if w.halt >= stop {
@@ -80,6 +81,8 @@ func (r *runner) leap() bool {
 	if skipsIdleChecks && l.segments.at(0).base < e.since {
 		// The oldest segment precedes the run's equal ones. Idle checks are skipped, so the next task may well delete it,
 		// which ends a fast-forward. e.ends is the end of the run, and e.lasts the time in which a segment fills.
+		// A step of the plan would end the fast-forward before those rolls. Where every check runs, most delete nothing, so
+		// an ordinary fast-forward gets further. These conditions affect only the speed.
 		task, _ := s.Due()
 		task = min(task, e.ends)
 		severalRolls := (task-l.now)/fewestRolls >= e.lasts
@@ -106,13 +109,13 @@ type forwarder struct {
 }
 
 // run handles one instant after the other: the next retention check, removal, producer expiry check or end of a bucket.
-// Whenever a rare call changes the thresholds or the totals, it starts the same instant again.
+// After a method has changed the thresholds or the totals, as recordHigh and fill do, the loop starts the same instant again.
 func (f *forwarder) run() {
 	r, w := f.r, f.w
 	for {
 		next := min(f.check, f.removal, f.expiry, f.bucket.To, f.end)
 		if next >= f.halt {
-			// The halt may be only the mark for a checkpoint that is not worth making, and then moves on.
+			// If f.halt is only the time of a checkpoint that is not worth making, passMark postpones it and the loop continues.
 			f.halt = r.passMark(next, f.halt, f.stop)
 			if next >= f.halt {
 				return
@@ -127,7 +130,7 @@ func (f *forwarder) run() {
 			}
 			continue
 		}
-		if w.filled < next {
+		if w.filled < next { // w.filled is Never if all segments have equal time indexes
 			w.fill(next) // the time indexes differ in size, so those of the new segments are added one by one
 			continue
 		}
@@ -191,12 +194,13 @@ func (f *forwarder) checkRetention(now Millis, log, index, apparent, allocated B
 	keep := min(max(w.firstLive+bySize, int64(uint64(max(expired-w.first, 0))/uint64(w.full))), w.ceiling)
 	deleted := keep - w.firstLive
 	if deleted > 0 && !w.mayDelete(keep, now) {
-		return false // this deletion changes more than the counts, as the first one does
+		return false // the counts cannot describe this deletion, for example because it reaches the active segment
 	}
 	queue := &w.groups
 	last := len(queue.items)
 	if last == cap(queue.items) || w.dropped < keep {
-		// Prepare: the queue needs room, or time indexes of unequal size must move to the waiting files.
+		// Prepare: the queue needs room, or time indexes of unequal size must move to the waiting files. w.dropped is
+		// the segment number up to which they have moved, and is never below keep if the time indexes are equal.
 		w.recordGrowth(r, b, log, index, apparent, allocated)
 		w.drop(keep)
 		return true
@@ -231,6 +235,7 @@ func (f *forwarder) checkRetention(now Millis, log, index, apparent, allocated B
 	tasks.scheduled++
 	// Before quiet, the oldest segment does not expire by time. The limit is strict, so it expires 1 ms after retention.ms.
 	quiet := min(w.newest-w.shift+1, w.skipUntil)
+	// retention.bytes can only make quiet earlier, so it need not be considered if no check is skipped anyway.
 	if quiet > f.scheduledAt && w.log.config.RetentionBytes >= 0 {
 		// The oldest segment is deleted by size once the segments after it reach retention.bytes. If it is off the
 		// pattern, the smaller of the two sizes is assumed, which can only make the next check earlier.
@@ -264,7 +269,8 @@ func (f *forwarder) removeFiles(now Millis, log, index, apparent, allocated Byte
 	r, w, b := f.r, f.w, f.bucket
 	g := w.groups.at(0)
 	if w.removed < g.upTo {
-		// Prepare: time indexes of unequal size are subtracted one by one.
+		// Prepare: time indexes of unequal size are subtracted one by one. w.removed is the segment number up to which that
+		// is done, and is never below g.upTo if the time indexes are equal.
 		w.recordGrowth(r, b, log, index, apparent, allocated)
 		w.remove(g.upTo)
 		return

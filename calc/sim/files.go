@@ -64,8 +64,8 @@ type Usage struct {
 	RemoteSegments int64 // segments in remote storage, including those being deleted and failed uploads that still have metadata
 }
 
-// use sets all fields of u except those of remote storage. The log has running totals for all other segments, so only the
-// active one is measured here.
+// use sets all fields of u except those of remote storage. Only the active segment is measured here, because the log has
+// running totals for the closed segments (closedSum) and for the files that wait for removal (waitSum).
 func (l *log) use(u *Usage) {
 	n := l.segments.len()
 	if n == 0 {
@@ -102,7 +102,7 @@ func (l *log) use(u *Usage) {
 	u.AwaitingLog = l.waitSum.log
 	u.AwaitingAllocated = l.waitSum.allocated
 	u.Segments = int64(n)
-	u.OpenFiles = int64(n + len(l.deleted.items) - l.deleted.head - l.alone) // a snapshot that waits alone is not open
+	u.OpenFiles = int64(n + len(l.deleted.items) - l.deleted.head - l.alone) // l.alone counts entries with only a snapshot, which is not open
 	u.MemoryMaps = 2 * u.OpenFiles
 	for _, s := range l.producers.strays { // snapshots without a segment, as a clean stop leaves at the log end
 		u.Apparent += s.size
@@ -173,8 +173,8 @@ func (s *Simulation) Parts() (p Parts) {
 	return p
 }
 
-// directory lists the files of the first oldest and the last newest segments, both of the log and of those that wait for
-// removal. It counts the segments in between.
+// directory lists the files of the live segments, and of those that wait for removal. first and last are how many of the
+// oldest and of the newest segments each list has. The segments in between are only counted.
 func (l *log) directory(first, last int) (d Directory) {
 	if l.segments.len() == 0 {
 		return Directory{Gone: true}

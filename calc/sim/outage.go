@@ -21,7 +21,8 @@ func (t *Timeline) OutageEffect(o Outage) OutageEffect {
 // now and then. If it returns false, the result is incomplete.
 func (t *Timeline) OutageEffectWith(o Outage, wanted func(at Millis) bool) OutageEffect {
 	e := OutageEffect{Outage: o, Back: Never}
-	// The healthy peak is that of the buckets that end before the outage, and of its first instant.
+	// The healthy peak is that of the buckets that end before the outage, and of the outage's first instant. The bucket in
+	// which the outage begins is left out, because its peak may already include the backlog.
 	for _, b := range t.envelope {
 		if b.To > o.From {
 			break
@@ -44,6 +45,7 @@ func (t *Timeline) OutageEffectWith(o Outage, wanted func(at Millis) bool) Outag
 		sim.StepBefore(limit, false)
 		now, used := sim.Now(), sim.Usage().Allocated
 		e.Peak.reach(now, used)
+		// Usage is usually below Healthy early in the outage too, which must not count as the recovery.
 		if now >= o.To && used <= e.Healthy {
 			e.Back = now
 			return e

@@ -63,7 +63,7 @@ func AppendedAt(s *Simulation, o Offset, until Millis, yield func() bool) (at Mi
 	return high, before.Played(high), true
 }
 
-// cancels calls yield, which may be nil, after every few steps of a search, and reports whether it returned false.
+// cancels calls yield, which may be nil, after every yieldSteps steps of a search, and reports whether it returned false.
 func cancels(yield func() bool, steps int) bool {
 	const yieldSteps = 64
 	return steps%yieldSteps == 0 && yield != nil && !yield()
@@ -104,7 +104,7 @@ func (s *Simulation) Configure(at Millis, c LogConfig) {
 	s.configure(c)
 	s.known = false
 	if cleaner := s.log.cleaner; cleaner != nil {
-		cleaner.passed = s.log.now
+		cleaner.passed = s.log.now // a pass precedes the steps of its millisecond, so the next pass is a later one
 	}
 	// Checks that were skipped may have something to do under the new settings.
 	// Move the next check back by whole periods, to the first one after now, but not before the broker's first check.

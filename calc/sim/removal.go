@@ -118,7 +118,7 @@ func (l *log) nextRemoval() Millis {
 
 // remove removes the files that are due. With the reason [ByStart] it removes all, as a broker does when it loads the log.
 func (l *log) remove(reason Reason) {
-	if l.cleaner != nil {
+	if l.cleaner != nil { // cleanings can delete one base offset repeatedly, so such a log has its own list; see [retiredFiles]
 		if reason == ByStart {
 			l.removeAllRetired()
 		} else {
@@ -131,11 +131,11 @@ func (l *log) remove(reason Reason) {
 		d := l.deleted.at(n)
 		l.waitSum.addDeleted(d, -1)
 		if d.snap != noFile && d.snapDue > l.now && reason != ByStart {
-			// The snapshot has a later removal task than the other files; see [log.overwrite].
+			// The snapshot has a later removal task than the other files; see [log.overwrite]. A start does not wait for it.
 			l.leaveSnapshot(n)
 			continue
 		}
-		if d.log == noFile { // only the snapshot was left
+		if d.log == noFile { // only the snapshot was left, and l.alone counts such entries
 			l.alone--
 		}
 		l.event(Remove, d.base, reason)

@@ -20,7 +20,7 @@ func (l *log) stop() {
 func (l *log) start() error {
 	l.event(Start, -1, Clean)
 	l.remove(ByStart) // Kafka removes all .deleted files when it loads a log
-	l.replaced = nil
+	l.replaced = nil  // so no files of a replaced empty segment wait any longer
 	if l.cleaner != nil {
 		l.cleaner.restart(l.now) // it tries an uncleanable log again, and its passes count from now
 	}
@@ -59,8 +59,8 @@ func (l *log) loadProducers() {
 	segments := l.segments.all()
 	base := l.active().base
 
-	// Of the stray snapshots, only the newest is kept, and only if it is not below the active segment's base offset.
-	// A stray snapshot has no segment with its offset, as the one that a clean stop takes at the log end.
+	// A stray snapshot has no segment with its offset. Kafka keeps only the newest, which a clean stop takes at the log end.
+	// If that lies below the active segment's base offset, the log has rolled since, and Kafka deletes it too.
 	kept := p.strays[:0]
 	if n := len(p.strays); n > 0 {
 		newest := p.strays[0]
@@ -88,7 +88,8 @@ func (l *log) loadProducers() {
 		return
 	}
 
-	// Kafka deletes the snapshots at or below the log start offset, and those beyond the log end.
+	// Kafka deletes the snapshots at or below the log start offset, and those beyond the log end. Only a truncation, which
+	// is not simulated, would leave one there.
 	for i := range segments {
 		if s := &segments[i]; s.snapshot != noFile && (s.base <= l.logStart || s.base > l.logEnd) {
 			l.resize(s, func() { s.snapshot = noFile })

@@ -5,7 +5,8 @@ package sim
 type expired func(s, next *segment) bool
 
 // deletable returns how many of the oldest segments a rule deletes. They must be below the high
-// watermark. breached is true if the rule reached the active segment of a tiered log.
+// watermark, so that the log start offset never passes it. breached is true if the caller must roll the active
+// segment of a tiered log, because the rule has reached it.
 //
 // Kafka: UnifiedLog.deletableSegments, isSegmentEligibleForDeletion.
 func (l *log) deletable(rule expired) (n int, breached bool) {
@@ -25,10 +26,13 @@ func (l *log) deletable(rule expired) (n int, breached bool) {
 			return n, breached // an empty active segment is never deleted
 		}
 		if l.config.RemoteStorage && next == nil && l.version >= V3_7 {
-			breached = true // from 3.7 on, Kafka rolls the expired active segment, so that it can be uploaded and deleted later
+			// From 3.7 on, Kafka rolls the expired active segment, because only closed segments are uploaded, and only uploaded
+			// ones deleted. It does so even with remote.log.copy.disable.
+			breached = true
 		}
 		if l.config.TieredCopy() {
-			// The local copy stays until it is uploaded, unless the log start offset has passed it.
+			// The local copy stays until it is uploaded, unless the log start offset has passed it. Kafka's upper > 0 keeps
+			// an empty log from counting as uploaded. It is always true here, because an empty log has returned above.
 			uploaded := upper > 0 && upper-1 <= l.copied // l.copied is the last uploaded offset, or −1 for none
 			belowLogStart := next != nil && l.logStart >= next.base
 			if !uploaded && !belowLogStart {

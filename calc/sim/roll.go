@@ -69,6 +69,7 @@ func (l *log) rollCauses(bytes Bytes, timestamp Millis, last Offset) rollCause {
 	if cause == 0 {
 		limit = l.config.MaxSegmentMs()
 	}
+	// Kafka never rolls an empty segment by time, however long ago it was created.
 	if !s.empty() && s.timeWaitedForRoll(l.now, timestamp) > limit-s.jitter {
 		cause |= oldSegment
 	}

@@ -15,7 +15,7 @@ func RunPlan(p Plan, regular Regular, progress func(at Millis) bool) *Timeline {
 // nil.
 func Survey(p Plan, spent *Timeline) *Timeline { return SurveyUntil(p, spent, 0, nil) }
 
-// SurveyUntil is [Survey] with buckets of at least some width. enough, which may be nil, is called between two buckets with
+// SurveyUntil is [Survey] with buckets of at least width. enough, which may be nil, is called between two buckets with
 // the usage at the peak so far. If it returns true, the timeline ends there.
 func SurveyUntil(p Plan, spent *Timeline, width Millis, enough func(now Millis, peak *Usage) bool) *Timeline {
 	t, _ := SurveyWhile(p, spent, width, enough, nil)
@@ -68,7 +68,7 @@ type runner struct {
 	front       Millis // when the oldest record of the local log was appended; Never if it is empty
 	readable    Millis // the same for the oldest readable record, including remote storage
 	expired     bool   // remote retention has deleted something
-	onDisk      Millis // the same for the oldest in any file
+	onDisk      Millis // when the oldest record in any local file was appended
 	watch       cleanerWatch
 	cancelled   bool
 	endsEarly   bool // the rest of the plan is not needed
@@ -84,7 +84,7 @@ type runner struct {
 // pollWork is the steps and events after which a runner asks whether it is still wanted. One bucket can have millions.
 const pollWork = 1024
 
-// poll adds some work, and reports the progress if enough has been done.
+// poll adds work to r.work, and reports the progress once the sum reaches pollWork.
 func (r *runner) poll(now Millis, work int) {
 	if r.work += work; r.work >= pollWork {
 		r.work = 0
@@ -117,7 +117,7 @@ func (r *runner) run() {
 	r.observe()
 	t.checkpoints = append(t.checkpoints, r.sim.Clone())
 	r.mark = t.spacing
-	r.sim.skipsBySize = t.spacing == Never // without further checkpoints, nobody else sees its steps
+	r.sim.skipsBySize = t.spacing == Never // only in a survey, which has no checkpoints that could pass the longer steps on
 	r.sim.hurries = !r.stepByStep
 
 	for !r.hasEnded() {
@@ -126,7 +126,7 @@ func (r *runner) run() {
 			break // the plan is over, or Kafka has failed
 		}
 		bucket := &t.envelope[len(t.envelope)-1]
-		if at >= bucket.To {
+		if at >= bucket.To { // the step belongs to a later bucket, which must begin with the usage before the step
 			r.open(bucket.To)
 			continue
 		}
@@ -265,12 +265,14 @@ func (r *runner) age(at Millis) Millis {
 	return r.sim.Now() - at
 }
 
-// keepsOldest reports whether a step has only added to the log. The oldest record of a compacted one can lie behind thousands of
-// empty segments. waiting is the number of deleted segments before the step.
+// keepsOldest reports whether a step has certainly only added to the log, so that findOldest can be skipped. That saves time,
+// because the oldest record of a compacted log can lie behind thousands of empty segments. waiting is the number of deleted
+// segments before the step.
 func (r *runner) keepsOldest(events []Event, waiting int) bool {
 	l := r.sim.log
 	// Appends only add. In a local log with a cleaner, so does any other step that has no event but rolls and leaves the
-	// waiting files as they are. An empty log (Never) gets its oldest record from the step.
+	// waiting files as they are. An empty log (Never) gets its oldest record from the step. For other logs, findOldest
+	// does not search behind empty segments, so it is cheap, and only their appends skip it.
 	onlyAdds := r.sim.turn == CallTurn || l.cleaner != nil && r.sim.remote == nil
 	if !onlyAdds || r.front == Never || l.deleted.len() != waiting {
 		return false
@@ -282,7 +284,8 @@ func (r *runner) keepsOldest(events []Event, waiting int) bool {
 func (r *runner) findOldest() {
 	l := r.sim.log
 	if l.cleaner != nil && r.sim.remote == nil {
-		// A cleaning can leave empty segments, so the oldest record need not be in the oldest segment.
+		// A cleaning can leave empty segments, so the oldest record need not be in the oldest segment. A plan that also
+		// has remote storage needs the readable age below, and then looks only at the oldest segment.
 		r.front, r.onDisk = l.oldestCleaned()
 		r.readable = r.front
 		r.onDisk = min(r.front, r.onDisk)
@@ -323,7 +326,8 @@ func (r *runner) deletion(now Millis) {
 		t.band.cycles++
 		return
 	}
-	// The steady state begins once all remaining records were written by regular traffic.
+	// The steady state begins once all remaining records were written by regular traffic. Older records, such as those of
+	// a backfill, would distort its range. If the traffic never becomes regular (OK is false), there is no steady state.
 	oldest := now // if retention has deleted every record
 	if s := r.sim.log.segments.at(0); !s.empty() {
 		oldest = s.firstAt
@@ -478,7 +482,7 @@ func (r *runner) finish() {
 		r.finishCleaner(until)
 	}
 	if t.counts.FirstDeletion == Never && t.band == nil {
-		t.ages.read(0, 0) // the ages cover the whole run, which began with an empty log
+		t.ages.read(0, 0) // neither a deletion nor a steady state has reset the ages, so they include the empty log at time 0
 	}
 	// The remaining records have aged since the last step.
 	if r.readable != Never {
@@ -487,8 +491,8 @@ func (r *runner) finish() {
 	if r.onDisk != Never {
 		t.ages.OnDisk.include(until - r.onDisk)
 	}
-	// A steady state needs two more deletions or cleanings, and one period of the traffic. Otherwise it is withdrawn,
-	// and the ages from before it count again.
+	// A steady state needs two more deletions or cleanings, and one period of the traffic. A shorter range could miss
+	// the maximum or the minimum, so it is withdrawn, and the ages from before it count again.
 	const minCycles = 2
 	if t.band != nil && (t.band.cycles < minCycles || until-t.band.Since < r.regular.Period) {
 		t.band = nil

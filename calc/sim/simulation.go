@@ -149,8 +149,8 @@ func (s *Simulation) Due() (task, step Millis) {
 // batches. The slice is valid until the next call.
 func (s *Simulation) Step() []Event { return s.StepBefore(Never, false) }
 
-// StepBefore is like Step, but makes no append at or after limit. If alone is true, it returns
-// right after an append that rolls a segment.
+// StepBefore is like Step, but its appends end before limit. The call that is due next is made even if it is not before
+// limit. If alone is true, it returns right after an append that rolls a segment.
 func (s *Simulation) StepBefore(limit Millis, alone bool) []Event {
 	s.log.events = s.buffer[:0]
 	s.sorted = 0
@@ -163,6 +163,7 @@ func (s *Simulation) StepBefore(limit Millis, alone bool) []Event {
 		s.runCleaner(task)
 	case task <= step, s.hurries && s.remote != nil && s.defersAppends(task, limit):
 		// In the second case, a task of remote storage runs before earlier appends, so that one later step makes them all.
+		// The log then lacks those appends for a while, which only a caller that hurries accepts.
 		s.runTasks(task)
 	default:
 		continues := s.hurries && s.continuesSegment() // must be asked before the step changes the log
@@ -174,6 +175,7 @@ func (s *Simulation) StepBefore(limit Millis, alone bool) []Event {
 		if s.remote != nil {
 			s.remote.after = s.log.now // so do the remote tasks
 		}
+		// After an event, such as a roll, a task may be due sooner. After the end of the run, more checks may be skipped.
 		onlyAppended := len(s.runs) == 1 && len(s.log.events) == 0 && s.err == nil
 		if continues && onlyAppended {
 			// No task has become due sooner, so s.task stays valid.
@@ -294,13 +296,15 @@ func (s *Simulation) skipRetention() {
 	}
 	ms, bytes := l.config.localRetention()
 	if bytes >= 0 && (!s.skipsBySize || l.cleaner != nil) {
-		return // under a size limit, checks are skipped only on request, and without a cleaner; see [Simulation.skipsBySize]
+		// Under a size limit, checks are skipped only on request; see [Simulation.skipsBySize]. Leaving out a log with a cleaner,
+		// which is compacted at another time of the plan, is only a cautious limit. Running every check costs only time.
+		return
 	}
 	if l.config.RemoteStorage && !s.expiresLater(ms) {
 		return // remote retention may move the log start offset past a local segment
 	}
 	if l.segments.len() == 0 || !l.active().hasTimes {
-		return // after a roll by retention, a check can create the active segment's time index
+		return // the directory is removed, or a check can create the active segment's time index, as after a roll by retention
 	}
 	start := l.logStart
 	if l.config.RemoteStorage {
@@ -311,6 +315,7 @@ func (s *Simulation) skipRetention() {
 	if l.segments.len() > 1 {
 		next = l.segments.at(1).base
 	}
+	// In an empty log, the base offset, next and start are equal. The first term lets its checks be skipped.
 	if oldest.base < start && next <= start {
 		return // the log start offset has passed the oldest segment, so the next check may delete it
 	}
@@ -324,7 +329,7 @@ func (s *Simulation) skipRetention() {
 		// A segment without timestamps ages from its file's modification time.
 		quiet = intmath.Add(oldest.mtime+1, ms)
 		if l.segments.len() == 1 {
-			quiet = min(quiet, s.nextStep()) // the step may append an old timestamp
+			quiet = min(quiet, s.nextStep()) // it is the active segment, so the step may append an old timestamp to it
 		}
 	}
 	if s.more {
@@ -336,7 +341,7 @@ func (s *Simulation) skipRetention() {
 	s.tasks.skip(&s.tasks.retention, quiet)
 }
 
-// appendedBy returns a time before which the runs in progress append less than some bytes.
+// appendedBy returns a time before which the runs in progress append less than the amount bytes.
 func (s *Simulation) appendedBy(bytes Bytes) Millis {
 	if bytes <= 0 {
 		return s.log.now // the limit is reached already
@@ -502,7 +507,7 @@ func (s *Simulation) runStep(limit Millis, alone bool) {
 		} else if s.remote != nil {
 			s.remote.goUp(l)
 		}
-	case LastStable:
+	case LastStable: // only simulated uploads observe the last stable offset; the cleaner does not, see [log.scan]
 		if s.remote != nil {
 			s.remote.hold(l, do.Offset)
 		}
@@ -601,7 +606,8 @@ func (s *Simulation) dropFinished() {
 	s.runs = slices.DeleteFunc(s.runs, func(f appendRun) bool { return f.done >= f.Count })
 }
 
-// continueRun makes the calls of one run that precede the limit, the next task and the calls of other runs.
+// continueRun makes the next call of s.runs[which]. For a plain run, it also makes the further calls that precede limit, the
+// next step of the plan and the calls of other runs.
 func (s *Simulation) continueRun(which int, limit Millis, alone bool) {
 	s.turn = CallTurn
 	l := s.log
@@ -628,7 +634,7 @@ func (s *Simulation) continueRun(which int, limit Millis, alone bool) {
 	if f.plain && before > at { // a plain run has equal batches whose timestamps do not decrease
 		s.err = l.appendMany(f, before, alone)
 	} else {
-		// The calls differ, or there is no time for more than one.
+		// The calls differ, or the caller's limit is not after the call that is due, which leaves no time for a second one.
 		l.now = at
 		s.err = l.appendCall(f, false)
 	}

@@ -119,7 +119,9 @@ func (s *Simulation) canFastForward() bool {
 		return false // the next append assigns the leader epoch
 	}
 	if l.version < V3_0 || l.segments.len() < 2 {
-		return false // older versions delete by time before size, and the counts need a closed segment
+		// Older versions delete by time before size, so the deletions would be counted under the wrong reasons. The oldest
+		// segment must be closed, because its size and its largest timestamp are read only once, on entry.
+		return false
 	}
 	c, p, f, g := &l.config, &l.producers, &s.runs[0], l.segments.last()
 	unlimited := c.RetentionMs < 0 && c.RetentionBytes < 0
@@ -138,7 +140,8 @@ func (s *Simulation) canFastForward() bool {
 	if c.Preallocate && g.prealloc != c.SegmentBytes {
 		return false // the next segment preallocates another length
 	}
-	// The next roll takes a snapshot, and the log start offset has not passed the oldest segment.
+	// Each future segment is counted with a snapshot, and a roll takes one only if the log has grown since the last snapshot.
+	// A segment below the log start offset is deleted for that reason, and the counts know only deletions by size and by time.
 	return l.logEnd > p.lastSnap && l.segments.at(1).base > l.logStart
 }
 
@@ -171,6 +174,7 @@ func (w *steadyState) enter(r *runner, stop Millis) bool {
 	}
 
 	// The loop adds to times, and multiplies times and call numbers by the run's ratio, without checking for overflow.
+	// It also divides by the period.
 	period := s.tasks.retention.period
 	reach := max(stop-f.at, stop+w.shift-w.firstStamp) // the longest time that is converted to calls
 	sumOverflows := period > Never-stop || w.delay > Never-stop
@@ -215,6 +219,8 @@ func (w *steadyState) numberSegments(g *segment) {
 	n := int64(l.segments.len())
 	w.first, w.base = e.from, e.base
 	equal := int64(0) // segments that equal the future ones, including the active one
+	// e.snapshot is the snapshot size of the run's segments so far, including g, so the second term is only a safeguard. If
+	// the size is another, as after a producer has expired, all present segments are off the pattern.
 	if e.snapshot == w.snapshot && g.snapshot == w.snapshot {
 		// The segments since the offset e.since have the future snapshot size, so the first of them is segment 0.
 		// Retention may have deleted some, so there can be fewer than their numbers suggest.
@@ -244,13 +250,14 @@ func (w *steadyState) measure(g *segment) {
 	tail := w.full - 1 - e.entries*e.gap // calls after the last entry of the offset index
 	w.times = e.entries
 	if e.entries == 0 || tail > 0 {
-		w.times++ // the entry that is added at the roll
+		w.times++ // the roll adds an entry for the largest timestamp, unless the last call already has one
 	}
 	// At these values, time indexes are never added up separately. enter lowers them if the indexes differ in size.
 	w.filled, w.dropped, w.removed = Never, math.MaxInt64, math.MaxInt64
 	// The time index gets an entry only for a new timestamp. If its entries can be less than a millisecond apart, their
 	// number depends on when the segment began, so they are left out of unit. That applies to the entries that accompany
 	// the offset index unless e.stepped, and to the entry of the roll if the tail takes less than a millisecond.
+	// Without offset index entries, every time index has exactly the entry of the roll.
 	tailWithinMillisecond := tail > 0 && uint64(tail)*w.num < w.den
 	if e.entries > 0 && (!e.stepped || tailWithinMillisecond) {
 		w.uneven = true
@@ -294,7 +301,8 @@ func (w *steadyState) queueRemovals() {
 	from := w.firstLive - n // number of the oldest waiting segment, if they all fit the pattern
 	for i := range all {
 		d := &all[i]
-		// The waiting segments must be numbered ones that directly precede the oldest live segment.
+		// The waiting segments must be numbered ones that directly precede the oldest live segment. Numbers begin at 0,
+		// and a live segment that is off the pattern would lie in between.
 		inSequence := from >= 0 && w.offPattern <= 0 && d.base == w.base+w.span*Offset(from+int64(i))
 		// A snapshot that waits alone, is removed later than its .log, or has another size is not covered by unit.
 		hasUsualFiles := d.log != noFile && d.snapDue <= d.due && d.snap == w.snapshot
@@ -336,13 +344,14 @@ func (w *steadyState) setLimits(r *runner) {
 		w.skipUntil = 0 // no check is skipped
 	}
 	if (r.regular.OK && t.band == nil) || t.counts.FirstDeletion == Never {
-		// The next deletion is the first of the run, or may begin the band of regular traffic. Only stepping records
-		// that, so steppedFrom stays 0.
+		// The next deletion may begin the band, which only regular traffic has, or is the first of the simulation. Both reset
+		// the recorded ages, which only stepping does. So steppedFrom stays 0, and every deletion is stepped.
 		return
 	}
 	w.steppedFrom = math.MaxInt64
 	// leader-epoch-checkpoint holds the log start offset as text, so it grows by a byte when that passes from 999 to 1000.
 	// Find the first segment whose base offset has more digits. powers holds the powers of ten that fit an offset.
+	// The counts assume a constant size for that file, so the deletion that reaches this segment is stepped.
 	if startDigits := int(l.epochFile - epochFileText); startDigits < len(powers) {
 		w.steppedFrom = int64((powers[startDigits] - w.base + w.span - 1) / w.span)
 	}

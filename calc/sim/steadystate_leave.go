@@ -33,7 +33,8 @@ func (w *steadyState) leave(r *runner) {
 		l.epochStart = max(l.epochStart, l.logStart)
 	}
 	if w.firstLive > w.was.firstLive || w.active > w.was.active {
-		l.producers.lastSnap = g.base // the newest snapshot is that of the last roll
+		// A roll takes a snapshot, and a deletion makes [log.startAt] look up the newest one. Either way it is the active segment's.
+		l.producers.lastSnap = g.base
 	}
 	r.front, r.readable, r.onDisk = w.front, w.front, w.onDisk
 	t.counts.count(w.active-w.was.active, w.firstOnDisk-w.was.firstOnDisk, &w.tally)
@@ -112,7 +113,7 @@ func (w *steadyState) listSegments() {
 		return // nothing rolled, so the run still fills the same segment
 	}
 	// The run remembers from which offset on its segments are equal (since). If the snapshot size has changed, that is the
-	// first segment that was created here.
+	// first segment that was created here. w.base is never below e.since, so the second term is only a safeguard.
 	if e.snapshot != w.snapshot || e.since > w.base {
 		e.since, e.snapshot = w.base+w.span*Offset(w.was.active+1), w.snapshot
 	}
@@ -123,12 +124,13 @@ func (w *steadyState) listSegments() {
 func (w *steadyState) append(k int64) {
 	l, c := w.log, &w.log.config
 	if k > w.active {
-		return
+		return // nothing rolled, and listSegments has already updated the active segment
 	}
-	// Many equal closed segments are stored as one [pattern]. With jitter they are not equal, because each draws its own.
+	// From minPatternSegments on, equal closed segments are stored as one [pattern], which makes the log faster to copy. With
+	// jitter they are not equal, because each draws its own.
 	jitters := min(c.SegmentJitterMs, c.SegmentMs) > 0
 	// A log has only one pattern, and replacing it copies all segments. That is worthwhile only if the new closed segments are
-	// at least as many as those. Nothing is replaced if the log has no pattern, or if all its segments fit the new one.
+	// at least as many as the listed ones. Nothing is replaced if the log has no pattern, or if all its segments fit the new one.
 	n := int(w.active - k)
 	hasNoPattern := l.segments.older == 0
 	allFitPattern := w.offPattern == 0

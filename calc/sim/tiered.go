@@ -204,7 +204,7 @@ func (s *Simulation) nextRemote() Millis {
 func (s *Simulation) runRemote() {
 	r, l := s.remote, s.log
 	r.after = max(r.after, l.now-1)              // the runs before now were skipped, because they had nothing to do
-	if r.downUntil == l.now && r.downUntil > 0 { // an outage ends
+	if r.downUntil == l.now && r.downUntil > 0 { // an outage ends; 0 means no outage, and must not end one at time 0
 		r.downUntil = 0
 		l.event(RemoteUp, -1, "")
 	}
