@@ -105,8 +105,8 @@ fuzz:
 	.ci/fuzz.sh $(FUZZTIME)
 
 test-quick:
-	@go $(TEST) -run '^Test(Decisions|Guards)' ./calc/answer ./calc/internal/question/scan
-	@go $(TEST) $(addprefix ./calc/internal/,question/why question/remedy question/fit question/solver question/diff \
+	@go $(TEST) -run '^Test(Decisions|Guards)' ./calc/answer
+	@go $(TEST) $(addprefix ./calc/internal/,question/scan question/why question/remedy question/fit question/solver question/diff \
 	  load/observe load/scenario model/permit parse/shell wording/brief)
 
 # The tests of collect.sh also run it in dash and BusyBox, on Linux.
