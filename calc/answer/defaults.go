@@ -11,17 +11,23 @@ import (
 // addDefaults lists the defaults that the line below the headline shows for a single topic. A broker config shows the defaults that
 // apply, and the questions about all topics of some files list their own.
 func (a *Answer) addDefaults(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions) {
-	topic := o.Selected
-	if topic < 0 && len(o.Topics) == 1 {
-		topic = 0
-	}
-	if topic < 0 || len(s.Files) > 0 && (s.Inventory.HasBroker || o.Selected < 0) {
-		return
-	}
 	result, isSize := a.Detail.(*sizing.Result)
 	solvesRetention := isSize && result.SolvedFor == sizing.Retention
-	in := cluster.InputOf(o.Description, &o.Topics[topic])
-	partitions, replication := cluster.Specified(&o.Topics[topic])
+	if len(s.Files) > 0 && (s.Inventory.HasBroker || o.Selected < 0) {
+		return
+	}
+	var topic cluster.Topic
+	partitions, replication := true, true
+	switch {
+	case o.Selected >= 0 || len(o.Topics) == 1:
+		topic = o.Topics[max(o.Selected, 0)]
+		partitions, replication = cluster.Specified(&topic)
+	case len(o.Topics) == 0 && isSize && len(result.Topics) == 1:
+		// For "--for retention.bytes disk=2TB", the solver adds a topic with the common settings, and lists its counts itself.
+	default:
+		return
+	}
+	in := cluster.InputOf(o.Description, &topic)
 	fit.ListDefaults(d, in, func(key string) bool {
 		switch key {
 		case "partitions":

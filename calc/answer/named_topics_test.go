@@ -98,6 +98,21 @@ var shownInWords = map[string]*regexp.Regexp{
 
 var shownWithKey = regexp.MustCompile(`([a-z.]+)=`)
 
+func TestTheTopicThatASizeLimitImpliesListsItsDefaults(t *testing.T) {
+	for settings, want := range map[string][]string{
+		"disk=2TB":                                {"partitions", "replication.factor", "retention.ms"},
+		"disk=2TB replication.factor=2":           {"partitions", "retention.ms"},
+		"disk=2TB retention.ms=2d":                {"partitions", "replication.factor"},
+		"disk=2TB replication.factor=2 brokers=3": {"partitions", "retention.ms"},
+	} {
+		a, err := answer.Ask(t.Context(), answer.Load(answer.Input{Settings: pairs(settings)}), answer.Size{For: "retention.bytes"})
+		require.NoError(t, err)
+		for _, key := range []string{"partitions", "replication.factor", "retention.ms"} {
+			assert.Equal(t, slices.Contains(want, key), slices.Contains(answer.AssumedKeys(a), key), "%s in %s", key, settings)
+		}
+	}
+}
+
 func TestEachSettingOfAQuestionWasGivenReadOrAssumed(t *testing.T) {
 	questions := []answer.Question{
 		answer.Partition{}, answer.Cluster{AnswerOnly: true}, answer.Size{AnswerOnly: true}, answer.Size{For: "retention.bytes", AnswerOnly: true},
