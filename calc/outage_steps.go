@@ -21,7 +21,8 @@ func GivenOutages(steps string) (all []Outage) {
 
 // WithOutage returns a value of the steps setting in which outage i, as counted by [GivenOutages],
 // is replaced. If i is out of range the outage is added, and if to.To ≤ to.From it is removed. A
-// remote-up that ended the old outage, or that would shorten the new one, is removed too.
+// remote-up that ended the old outage, or that would shorten the new one, is removed too. Any other outage
+// that it ended gets a duration of its own.
 func WithOutage(steps string, i int, to Outage) string {
 	entries := outageEntries(steps)
 	at := -1                              // the entry of outage i
@@ -31,17 +32,24 @@ func WithOutage(steps string, i int, to Outage) string {
 			at, old = n, entries.outage(n)
 		}
 	}
+	// The new step has its own duration, so a remote-up at such a time is obsolete, or would end it early.
+	dropsUpAt := func(at Millis) bool {
+		shortensNew := to.From < to.To && at >= to.From && at <= to.To
+		return at == old.To || shortensNew
+	}
 	var parts []string
 	written := outageStep(to) // the new step; cleared once it has replaced the old entry
 	for k := range entries {
 		e := &entries[k]
-		endsOld := e.at == old.To
-		shortensNew := e.at > to.From && e.at <= to.To
+		own := entries.outage(k)
+		endsAtUp := e.down && own.To < intmath.Add(e.at, e.lasts)
 		switch {
 		case k == at:
 			parts = append(parts, written)
 			written = ""
-		case e.up && (endsOld || shortensNew): // the new step has its own duration, so this remote-up is obsolete or would end it early
+		case e.up && dropsUpAt(e.at):
+		case endsAtUp && dropsUpAt(own.To): // without its remote-up, it would last longer
+			parts = append(parts, outageStep(own))
 		default:
 			parts = append(parts, e.text)
 		}

@@ -1,6 +1,10 @@
 package calc
 
 import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -95,6 +99,38 @@ func TestOutageInTheSteps(t *testing.T) {
 		assert.Equal(t, c.want, got, c.steps)
 		if all := GivenOutages(got); c.to.To > c.to.From && assert.Greater(t, len(all), c.i) {
 			assert.Equal(t, c.to, all[c.i], c.steps)
+		}
+	}
+}
+
+func TestChangingAnOutageKeepsTheOthers(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 200 {
+		var steps []string
+		for hour := 1; hour < 12; hour += 1 + random.IntN(3) {
+			steps = append(steps, fmt.Sprintf("%dh %s", hour, []string{"remote-down", "remote-down 3h", "remote-up"}[random.IntN(3)]))
+		}
+		text := strings.Join(steps, "; ")
+		before := GivenOutages(text)
+		for i := range before {
+			from := Millis(1+random.IntN(12)) * Hour
+			want := slices.Clone(before)
+			want[i] = Outage{From: from, To: from + Millis(1+random.IntN(4))*Hour}
+			changed := WithOutage(text, i, want[i])
+			assert.Equal(t, want, GivenOutages(changed), "%s became %s", text, changed)
+		}
+	}
+}
+
+// Without a simulated copy task, an outage would stop nothing, and the disk usage would be far too low.
+func TestAnOutageBesideCopiesByHandIsRefusedInAnyOrder(t *testing.T) {
+	for _, byHand := range []string{"copy-every 1min", "copied-to 100"} {
+		for _, steps := range []string{"1h " + byHand + "; 2h remote-down", "1h remote-down; 2h " + byHand} {
+			in := Defaults()
+			require.NoError(t, in.Set("remote.storage.enable", "true"))
+			require.NoError(t, in.Set("steps", steps))
+			_, err := NewScenario(in)
+			assert.ErrorContains(t, err, "cannot be combined with copied-to or copy-every", steps)
 		}
 	}
 }

@@ -43,15 +43,15 @@ func (r *resolver) remoteHalf(s *Scenario) {
 	var needRemote []stepText // outages and held last stable offsets, which need simulated remote storage
 	// byHand is true if the user's steps say when segments count as uploaded. No copy task is simulated then, so an outage or a held
 	// last stable offset would have no task to stop.
-	byHand := slices.ContainsFunc(r.stepTexts(), func(t stepText) bool {
+	byHand := false
+	for _, t := range r.stepTexts() {
 		switch t.do.(type) {
 		case RemoteStore, LastStable:
 			needRemote = append(needRemote, t)
 		case CopiedTo, CopyEvery:
-			return true
+			byHand = true
 		}
-		return false
-	})
+	}
 	switch {
 	case byHand && len(needRemote) > 0:
 		r.inStep(needRemote[0], bad("", "cannot be combined with copied-to or copy-every").WithHint("remove one of them"))
