@@ -48,6 +48,32 @@ func BenchmarkAllServices(b *testing.B) {
 	}
 }
 
+func csvOf(rows ...string) []inventory.Source {
+	return []inventory.Source{{Name: "topics.csv", Data: []byte(strings.Join(rows, "\n") + "\n")}}
+}
+
+// A rule that lacks input gives one verdict per topic, so their number says nothing about the other rules.
+func TestTheStatusOfAServiceDoesNotDependOnTheNumberOfSmallTopics(t *testing.T) {
+	rows := []string{"Topic,Partitions,retention.ms"}
+	for n := range 9 {
+		rows = append(rows, fmt.Sprintf("t%d,1,2d", n))
+		a := ask(t, answer.Load(answer.Input{Files: csvOf(rows...), Read: formats.ReadFiles}), answer.Service{ID: "oci-streaming"})
+		assert.Equal(t, answer.StatusOK, a.Brief().Status, "%d topics", n+1)
+	}
+}
+
+func TestAnUnlimitedTopicGetsTheRoomThatTheOthersLeave(t *testing.T) {
+	files := csvOf("Topic,Partitions,retention.bytes", "a,10,-1", "b,10,20GB")
+	a := ask(t, answer.Load(answer.Input{Files: files, Read: formats.ReadFiles, Settings: pairs("storage=2TB")}), answer.Service{ID: "ibm-event-streams"})
+	assert.Contains(t, serviceText(t, a), "set retention.bytes to 152GB on topic a")
+
+	for limit, fails := range map[string]bool{"152GB": false, "154GB": true} {
+		in := answer.Input{Files: files, Read: formats.ReadFiles, Settings: pairs("storage=2TB a:retention.bytes=" + limit)}
+		limited := ask(t, answer.Load(in), answer.Service{ID: "ibm-event-streams"})
+		assert.Equal(t, fails, limited.Brief().Status == answer.StatusFails, serviceText(t, limited))
+	}
+}
+
 func serviceText(t *testing.T, a *answer.Answer) string {
 	var b strings.Builder
 	require.NoError(t, a.Write(&b, answer.Text))

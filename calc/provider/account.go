@@ -272,7 +272,11 @@ func (a *Account) shrink(r *Request) []Fix {
 		return nil // its reservation does not depend on its settings
 	}
 	// Find the largest value with which each partition fits into its share of what the other topics leave.
-	room := int64(a.Limit-(a.Reserved-a.Topics[i].Total)) / t.partitions()
+	var others calc.Bytes // not Reserved minus this topic, because an unlimited topic saturates that sum
+	for _, other := range order[1:] {
+		others = intmath.Add(others, a.Topics[other].Total)
+	}
+	room := int64(a.Limit-others) / t.partitions()
 	now, _ := r.number(t, "retention.bytes")
 	if now < 0 {
 		now = hugeRetentionBytes

@@ -63,7 +63,7 @@ const mostVerdicts = 20
 // Check checks a request against the rules of its service, in order, and then against Kafka's own limits. Call
 // [Request.Measure] first. A rule that needs more input yields an [Unknown] verdict.
 //
-// If there are no findings, the first verdict is a summary, unless there are as many [Unknown] verdicts as rules. The summary is
+// If there are no findings, the first verdict is a summary, unless every rule has an [Unknown] verdict. The summary is
 // [Accepted] and names the [Assumptions], or it is [Unknown] if an unchecked rule could be violated.
 func Check(r Request) []Verdict {
 	r.prepare()
@@ -113,9 +113,11 @@ const (
 func (r *Request) summarize(all []Verdict) []Verdict {
 	rules := len(r.rules())
 	hasFinding := slices.ContainsFunc(all, func(v Verdict) bool { return v.Effect < Accepted })
-	// Without a finding, each verdict is an Unknown one, and one per rule is taken to mean that no rule was checked. That is inexact,
-	// because a rule on topics gives one verdict per topic. A service without rules has 0 of both, and still gets a summary.
-	nothingChecked := len(all) > 0 && len(all) == rules
+	// Without a finding, each verdict is an Unknown one. A service without rules has none, and still gets a summary.
+	wasChecked := func(rule *Rule) bool {
+		return !slices.ContainsFunc(all, func(v Verdict) bool { return v.Rule == rule.ID })
+	}
+	nothingChecked := rules > 0 && !slices.ContainsFunc(r.rules(), wasChecked)
 	if hasFinding || nothingChecked {
 		return all // a finding is the answer itself, and without any checked rule there is nothing to accept
 	}
