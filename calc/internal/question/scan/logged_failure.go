@@ -74,7 +74,10 @@ func (m *model) hasFullVolume() bool {
 func (m *model) writeFailed() *Finding {
 	failed := m.failedWrites()
 	// A volume that was measured as full already reports the lack of space. It does not explain another I/O error, which keeps its finding.
-	if failed == nil || m.hasFullVolume() && failed[0].NoSpace {
+	if m.hasFullVolume() {
+		failed = slices.DeleteFunc(failed, func(i observe.Incident) bool { return i.NoSpace })
+	}
+	if len(failed) == 0 {
 		return nil
 	}
 	first := failed[0]

@@ -518,6 +518,11 @@ func TestFailedWriteInABrokersLog(t *testing.T) {
 	assert.Equal(t, "stop-restarts enlarge-volume copy-log-directory check-room "+last, kinds(with(failed, withFree(50e6))))
 	assert.Equal(t, "stop-restarts repair check-room "+last, kinds(with(failed, withFree(90e9))))
 	assert.NotContains(t, found(with(failed, withFree(0))), scan.WriteFailed, "df says it already")
+	broken := inventory.Source{Name: "broker-2.log", Data: []byte(strings.NewReplacer("No space left on device", "Input/output error",
+		"/data/a", "/data/b", "14:10:01", "14:20:01").Replace(failed))}
+	assert.Contains(t, found(with(failed, withFree(0), broken)), scan.WriteFailed, "df does not explain another error")
+	late := inventory.Source{Name: "server-2.log", Data: broken.Data}
+	assert.Contains(t, found(ask(t, answer.Scan{}, []inventory.Source{withFree(0), {Name: "server-1.log", Data: []byte(failed)}, late})), scan.WriteFailed)
 
 	for why, r := range map[string]*scan.Result{
 		"the log may be in another time zone":  with(strings.ReplaceAll(failed, " 14:10", " 09:10"), withFree(90e9)),
