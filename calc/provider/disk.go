@@ -171,7 +171,7 @@ type stopped string
 func (s stopped) Error() string { return string(s) }
 
 // assume lists what the simulation had to assume because the service's documents leave it open. It lists only what applies to
-// the plan, and what the user did not specify.
+// the plan and its topics, and no option that the user has specified.
 func (d *Disk) assume(r *Request, plan string) {
 	for _, key := range []string{"time.zone", "cleanup.period"} {
 		hasDailyCleanup := plan != "serverless" && plan != "local-storage"

@@ -101,8 +101,8 @@ func (r *Request) amountOf(t *Topic, key string) amount {
 	return amount{n: n, text: show(row.Kind, n), given: given, known: known, kind: row.Kind}
 }
 
-// fact returns the value of a fact. t matters only for facts about one topic. known is false if an input is missing, such as a
-// throughput. onFullestDisk with wholeBroker sums a quantity over the replicas of each broker, and returns the highest sum.
+// fact returns the value of a fact. t matters only for facts about one topic. known is false if an input that it needs is
+// missing. onFullestDisk with wholeBroker sums a quantity over the replicas of each broker, and returns the highest sum.
 func (r *Request) fact(t *Topic, key string) (n int64, known bool) {
 	switch key {
 	case "partitions.broker": // each replica counts as 1

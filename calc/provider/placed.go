@@ -153,7 +153,7 @@ var wholeBroker = Ladder{Whose: "broker"}
 
 // onFullestDisk returns the largest sum of a quantity on the disk that a ladder watches. amount returns the quantity for
 // one replica of a partition.
-// A ladder whose Whose is "instance" watches one disk for the whole instance (ApsaraMQ), so it needs no placement.
+// A ladder whose Whose is "instance" watches one disk for the whole instance (ApsaraMQ), so the placement does not matter.
 func (r *Request) onFullestDisk(l *Ladder, amount func(t *Topic, partition int) int64) int64 {
 	if e := r.placed(); e != nil && l.Whose != "instance" {
 		var amounts []int64 // of every partition, in the order of the placement
@@ -169,7 +169,7 @@ func (r *Request) onFullestDisk(l *Ladder, amount func(t *Topic, partition int) 
 		}
 		most, err := e.Most(l.scope(), func(partition int32) int64 {
 			if int(partition) >= len(amounts) {
-				return 0 // of the site's other topics
+				return 0 // a topic that shares the disks, but is not in this request, so amount is not defined for it
 			}
 			return amounts[partition]
 		})

@@ -122,7 +122,7 @@ func (l *log) remove(reason Reason) {
 		if reason == ByStart {
 			l.removeAllRetired()
 		} else {
-			l.removeRetired(Never)
+			l.removeRetired(Never) // all that are due, whenever they were scheduled
 		}
 		return
 	}

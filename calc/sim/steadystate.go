@@ -337,8 +337,9 @@ func (w *steadyState) setLimits(r *runner) {
 		w.skipUntil = s.ahead.At // the next step of the plan may change the retention settings
 	}
 	tasks := &s.tasks
-	// The same checks are skipped as in stepping. Under retention.bytes, that needs the caller's consent (skipsBySize). Tasks
-	// with the same period are never skipped, because their order depends on their last runs; see [tasks.skip].
+	// The same checks are skipped as in stepping. Under retention.bytes, the longer steps would move the figures of a caller that
+	// interpolates between them, so it must allow that (skipsBySize). Tasks with the same period are never skipped, because their
+	// order depends on their last runs; see [tasks.skip].
 	checksEverySize := l.config.RetentionBytes >= 0 && !s.skipsBySize
 	if checksEverySize || tasks.sharePeriod() {
 		w.skipUntil = 0 // no check is skipped

@@ -161,12 +161,12 @@ func (r *Result) addFindings(d *brief.Draft, named *Finding) {
 			text = ""
 		case f == named: // the headline has only the title
 			text = evidence
-		case f.fact != nil && f.ID == CleanerStalled: // a suspected stall, whose title gives only the size of a partition
+		case f.fact != nil && f.ID == CleanerStalled: // only a suspected stall has a fact, and its title gives only the size of a partition
 			text = sentences(f.Title+".", f.Cause, f.Evidence)
 		}
-		// Where to suggest balancing is a choice of presentation, and the finding has its line either way. An empty broker always gets the
-		// suggestion. Uneven disks get it only if the screen has no more urgent subject. A result at risk leaves the fix to its first step (see
-		// [WithFirstStep]), and a what-if asks for the effect of the user's own change.
+		// Where balancing is suggested is a choice of presentation. An empty broker stays empty until replicas are moved to it, whatever
+		// else is done. Uneven disks get the suggestion only if the screen has no more urgent subject: a result at risk has its first
+		// step (see [WithFirstStep]), and a what-if has its effect.
 		isOnlyUneven := f.ID == UnevenDisks && !r.AtRisk && len(r.WhatIf) == 0
 		// After a failure, the recovery comes first. A plan for balancing also counts on retention, which does not run on a replica
 		// that moves between log directories.

@@ -43,7 +43,8 @@ func PartitionLog(r *Result, name string, s calc.Scenario) *present.Log {
 
 	p.rediagnose(config)
 	// A throughput that the user has set replaces the observed one; without one, the scenario's is only an example. The forecast needs
-	// bytes, so a throughput in records is ignored. So is one of 0.
+	// bytes, so a throughput in records is ignored. A throughput of 0 is ignored too, which is the
+	// cautious side: the drawn log keeps growing as it was observed to.
 	if rate := s.TopicRate(); s.Input().HasThroughput() && !rate.Zero() && !rate.Records() {
 		p.setTopicRate(scaled(estimate.PerDay(rate.Amount()), calc.Day, rate.Per()))
 	}

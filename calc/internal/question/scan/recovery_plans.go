@@ -83,11 +83,11 @@ func (o *outage) enlarge(alternative bool, selects func(*plan) bool) {
 		return
 	}
 	step := o.on.enlarge(placeList(dirs), o.units.Size(goal))
-	// After its start, a broker copies the records that it has missed. The files of a single broker do not show its leaders' offsets, so
-	// the size lacks that amount, and the user must add it. The reminder is only for a broker that is not known to run.
+	// After its start, a broker copies the records that it has missed, and needs room for them.
 	if missed > 0 {
 		step.Text = sentences(step.Text, fmt.Sprintf("The size includes about %s that the broker has missed.", o.units.Size(missed)))
 	} else if len(o.model.Brokers) == 1 && !isRunning(dirs[0].broker) {
+		// The files of a single broker do not show the leaders' offsets, so the size lacks that amount.
 		step.Text = sentences(step.Text, "With replication, add room for what the broker has missed.")
 	}
 	step.Text = sentences(step.Text, next)

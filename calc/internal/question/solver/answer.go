@@ -246,7 +246,8 @@ func retentionConfig(r *Solution, hottest calc.Scenario) map[string]int64 {
 func (s *solver) addAssumptions(r *Solution, a *attempt) {
 	w := a.workload
 	r.Assumed = append(r.Assumed, cluster.MergeAssumptions(cluster.CountAssumptions(a.topics), w.Assumed)...)
-	// An empty Value says that a topic has no throughput. A size limit and a reservation are solved without one, so that is no assumption.
+	// An empty Value says that a topic has no throughput. A size limit is solved without one, and so is the storage that a service
+	// reserves by the size limits. It is no assumption then.
 	if s.target == SizeLimit || s.ordersReservation() {
 		r.Assumed = slices.DeleteFunc(r.Assumed, func(a calc.Assumption) bool { return a.Key == "topic.produce" && a.Value == "" })
 	}
