@@ -74,6 +74,14 @@ func TestAnUnlimitedTopicGetsTheRoomThatTheOthersLeave(t *testing.T) {
 	}
 }
 
+// Huawei uses 33 GB of each disk itself. A broker that receives 1 GB per day fills the other 67 GB in 67 days.
+func TestTheTimeUntilFullLeavesOutTheSpaceOfTheService(t *testing.T) {
+	for disk, want := range map[string]string{"100.5GB": "67 d", "200.5GB": "167 d"} {
+		in := answer.InputOf("produce=1GB/d", "record.value=1MB", "partitions=3", "retention.ms=-1", "disk="+disk)
+		assert.Contains(t, strings.Join(strings.Fields(serviceText(t, ask(t, answer.Load(in), answer.Service{ID: "huawei-dms"}))), " "), "is full after about "+want)
+	}
+}
+
 func serviceText(t *testing.T, a *answer.Answer) string {
 	var b strings.Builder
 	require.NoError(t, a.Write(&b, answer.Text))

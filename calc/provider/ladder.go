@@ -283,7 +283,8 @@ func (r *Request) fillsEventually(l *Ladder, u load, target *Rung) *Verdict {
 		}
 		return t.rateOf(n)
 	})
-	full := calc.Millis(intmath.MulDivUp(max(int64(disk)-steady, 0), 1000, max(rate, 1)))
+	room := int64(disk-r.Limits().Overhead) - steady // Overhead is the space that the service uses itself
+	full := calc.Millis(intmath.MulDivUp(max(room, 0), 1000, max(rate, 1)))
 	if full > 0 { // 0 means that the limited topics alone fill the disk
 		v.explain(fmt.Sprintf("A disk of %s is full after about %s.", r.size(disk), format.RoundedDown(full)))
 	}
