@@ -2,11 +2,13 @@ package cluster
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/growth"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/sim"
 )
 
 // A log that soon forgets its past has its peak where its throughput is highest. So a search simulates only the first and the
@@ -67,7 +69,7 @@ func (r *runner) simulateSampled(c *class, logs *surveyor) bool {
 		return false
 	}
 	t := logs.survey(last.Plan())
-	margin, known := sampleMargin(last, t.AtPeak())
+	margin, known := sampleMargin(first, last, t.AtPeak())
 	if !known || t.Err() != nil {
 		return false
 	}
@@ -83,14 +85,21 @@ func (r *runner) simulateSampled(c *class, logs *surveyor) bool {
 	return true
 }
 
-// sampleMargin returns by how much a full simulation may exceed the peak of a sample. known is false if that is too much.
-func sampleMargin(s calc.Scenario, peak calc.Usage) (margin calc.Bytes, known bool) {
+// sampleMargin returns by how much a full simulation may exceed the peak of a sample of the last weeks, s. first has the first weeks.
+// known is false if the margin is too large.
+func sampleMargin(first, s calc.Scenario, peak calc.Usage) (margin calc.Bytes, known bool) {
 	if s.Log().Compact {
 		hasPattern := slices.ContainsFunc(CurveKeys, s.Input().IsSet)
 		return peak.Allocated / sampleTolerance, !hasPattern || s.MostBytes(calc.Day)/fewestTurnovers >= peak.Allocated
 	}
 	worst := calc.BoundOf(s)
 	margin = shortfall(worst.OnDisk, peak)
+	// A log at its size limit stops growing, but its batches do not. Their size decides how many index entries the same bytes get:
+	// one per batch of 4.2 kB, but only one per two batches of 4 kB. So the peak may be in an earlier month, with denser indexes.
+	if strings.HasSuffix(worst.Limit, ".bytes") && first.LargestBatch() != s.LargestBatch() {
+		densest := worst.OnDisk / (s.Log().IndexIntervalBytes + 1) * (sim.OffsetIndexEntry + sim.TimeIndexEntry)
+		margin += max(densest-(peak.Allocated-peak.Log-peak.AwaitingLog), 0)
+	}
 	return margin, worst.OK && margin <= peak.Allocated/sampleTolerance
 }
 

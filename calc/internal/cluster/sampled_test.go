@@ -67,6 +67,8 @@ func TestTheEndsOfAGrowingLogHaveItsPeak(t *testing.T) {
 	}
 	r, _ := sampledClass(t, 5000, 4, sampledKinds[1]) // its peak has such a step
 	assertNearFullSeries(t, r)
+	r, _ = sampledClass(t, 631, 13, sampledKinds[4]) // its indexes are largest two weeks before the end
+	assertNearFullSeries(t, r)
 	testseed.CheckFew(t, 3, func(t *rapid.T) {
 		kind := rapid.SampledFrom(sampledKinds).Draw(t, "kind")
 		if r, sampled := sampledClass(t, rapid.IntRange(200, 5000).Draw(t, "kB/s"), rapid.IntRange(1, 15).Draw(t, "growth"), kind); sampled {
