@@ -84,6 +84,10 @@ func (l *loader) settingsWhenMeasured(t *Topic, now calc.Input) calc.Input {
 			t.tried = true
 		}
 	}
+	// Changed leaves out retention.ms=7d, because it is Kafka's default. But the retention is then known, and no longer assumed.
+	if value, given := now.Given("retention.ms"); given && !in.IsSet("retention.ms") && value == in.Get("retention.ms") {
+		_ = in.Set("retention.ms", value) // it changes no figure
+	}
 	return l.withoutPlannedCells(t, in)
 }
 
