@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -96,12 +97,17 @@ func sawtoothOf(s calc.Scenario, settles calc.Millis) *sawtooth {
 		window := max(retention, 0)%w.period + limit.Window(log, check)
 		w.wave = max(s.MostBytes(window)-s.MeanBytes(window), 0) + max(w.tooth-s.MeanBytes(w.cycle), 0)
 		// Under a size limit, the same data can be in more segments on another day, and each of them ends in partly used blocks.
-		if sizeLimit >= 0 && calc.Bytes(settles/log.MaxSegmentMs())*segmentSlack > w.size/nearWorstCase {
+		blocksVary := sizeLimit >= 0 && calc.Bytes(settles/log.MaxSegmentMs())*segmentSlack > w.size/nearWorstCase
+		// A log at its size limit can also peak at another hour. It then holds batches of other sizes, with more or fewer index entries.
+		if blocksVary || isLimitedBySize(worst) {
 			w.knownFrom = max(settles, mostPeriods*w.period)
 		}
 	}
 	return w
 }
+
+// isLimitedBySize reports whether retention.bytes or local.retention.bytes decides the worst case.
+func isLimitedBySize(worst calc.Bound) bool { return strings.HasSuffix(worst.Limit, ".bytes") }
 
 // isPeak reports whether the highest usage so far is close enough to the worst case.
 func (w *sawtooth) isPeak(u *sim.Usage) bool {

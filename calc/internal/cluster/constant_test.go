@@ -130,6 +130,16 @@ func TestSomeLogsPeakLate(t *testing.T) {
 	}
 }
 
+// Its batches come close to their worst case on the third day. They do so again in the fourth week, with 2 MB more of indexes.
+func TestALogAtItsSizeLimitPeaksLateWithDenserIndexes(t *testing.T) {
+	t.Parallel()
+	for _, horizon := range []calc.Millis{30 * calc.Day, 120 * calc.Day} {
+		assertNearFullSimulation(t, simulatedTopics(t, horizon, busyTopic, `{"name":"large","partitions":12,"produce":"20MB/s"}`,
+			`{"name":"limited","partitions":4,"produce":"824000B/s","settings":{"retention.ms":"3d","retention.bytes":"1GiB",
+			"segment.bytes":"256MiB","segment.ms":"1h","produce.daily":"50,100,150,100","disk.sparse.files":"false"}}`))
+	}
+}
+
 func TestBusyCompactedLogsStopNearTheirFullPeak(t *testing.T) {
 	t.Parallel()
 	testseed.CheckFew(t, 4, func(t *rapid.T) {

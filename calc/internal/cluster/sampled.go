@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -96,7 +95,7 @@ func sampleMargin(first, s calc.Scenario, peak calc.Usage) (margin calc.Bytes, k
 	margin = shortfall(worst.OnDisk, peak)
 	// A log at its size limit stops growing, but its batches do not. Their size decides how many index entries the same bytes get:
 	// one per batch of 4.2 kB, but only one per two batches of 4 kB. So the peak may be in an earlier month, with denser indexes.
-	if strings.HasSuffix(worst.Limit, ".bytes") && first.LargestBatch() != s.LargestBatch() {
+	if isLimitedBySize(worst) && first.LargestBatch() != s.LargestBatch() {
 		densest := worst.OnDisk / (s.Log().IndexIntervalBytes + 1) * (sim.OffsetIndexEntry + sim.TimeIndexEntry)
 		margin += max(densest-(peak.Allocated-peak.Log-peak.AwaitingLog), 0)
 	}
