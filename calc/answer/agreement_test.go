@@ -113,6 +113,21 @@ func TestTheMainTopicOfALinkIsLikeAnyOther(t *testing.T) {
 	checkSameFullestLogDirectory(t, c, ask(t, c.load(""), answer.Size{}))
 }
 
+// A broker orders the new replicas of a topic by a hash of its name, so the name decides which of them share a log directory.
+func TestTheNameOfALoneTopicReachesItsPlacementInEveryView(t *testing.T) {
+	t.Parallel()
+	const unnamed = "v=1&c-source=scenario&service=apache-kafka&brokers=6&racks=2&log.dirs=2&disk=34.5GB" +
+		"&partitions=5&replication.factor=3&topic.produce=300kB/s&skew=zipf&retention.ms=24h"
+	for name, want := range map[string]chart.Status{"": chart.Warning, "&topic.name=orders": chart.Error} {
+		state, _ := link.Parse(unnamed + name)
+		for _, view := range []card.View{card.Service, card.Cluster} {
+			drawn, err := card.New(card.Source{State: state, View: view})
+			require.NoError(t, err)
+			assert.Equal(t, want, drawn.Status, "%s card of %q", view, name)
+		}
+	}
+}
+
 func checkSameFullestLogDirectory(t require.TestingT, c cluster, sized *answer.Answer) {
 	disk := "disk=" + strconv.FormatInt(int64(*sized.Detail.(*sizing.Result).DiskBytes), 10)
 	s := c.load(disk)

@@ -35,8 +35,13 @@ func (c *ServiceCheck) addLink(l *linkInput) {
 		names[t.Name] = true
 	}
 	if len(l.topics) == 1 {
-		delete(names, r.Topics[0].Name)
-		r.Topics[0].Name = ""
+		// A verdict need not name a lone topic. Its placement still needs the name, whose hash orders its replicas on a broker.
+		lone := &r.Topics[0]
+		if lone.Name != "" && lone.Name != lone.Config.Get("topic.name") {
+			_ = lone.Config.Set("topic.name", lone.Name) // the merge reports an invalid one
+		}
+		delete(names, lone.Name)
+		lone.Name = ""
 	}
 	listed, problems := provider.ParseTopics(link.ServiceLines(l.options.Get(link.ServiceTopics)))
 	listed, internal := provider.Apart(listed)
