@@ -264,7 +264,9 @@ func solvedRetentions(d planfile.Document) (keys []string) {
 	}
 	for _, row := range d.Topics {
 		in, key := link.Input(row.Settings), LocalRetentionKey(row)
-		explainsSize := !in.HasThroughput() && !in.IsSet(cluster.MeasuredRetention)
+		// The page writes out the retention that a link's size was measured with. That must not change the answer.
+		measuredWith, isWrittenOut := in.Given(cluster.MeasuredRetention)
+		explainsSize := !in.HasThroughput() && (!isWrittenOut || measuredWith == row.Settings.Get(key))
 		switch {
 		case in.Get("cleanup.policy") == "compact":
 		case !in.IsSet(key) || explainsSize || len(row.Today) > 0 || row.Origins.Get(link.Today) != "":
