@@ -493,6 +493,9 @@ func (s *Simulation) runStep(limit Millis, alone bool) {
 		s.holdHighWatermark(do.Offset)
 	case CopiedTo:
 		l.copiedTo(do.Offset)
+		if s.remote != nil {
+			s.remote.hasGaps = true
+		}
 	case CopyEvery:
 		// Without simulated remote storage, a periodic task marks the closed segments as uploaded.
 		if s.remote == nil {

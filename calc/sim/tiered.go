@@ -105,6 +105,8 @@ type remote struct {
 	stable    Offset // the held last stable offset
 	attempts  int
 
+	hasGaps bool // a [CopiedTo] step may have marked segments as uploaded that have no remote copy
+
 	closedAfter onlyLocal
 	history     *RemoteHistory // may be nil; see [Simulation.RecordRemoteHistory]
 }

@@ -66,6 +66,9 @@ func (s *Simulation) expiresLater(ms Millis) bool {
 	if s.remote == nil || !c.TieredCopy() || c.RetentionBytes >= 0 {
 		return false // the local limit does not apply, or remote retention by size can delete at any time
 	}
+	if s.remote.hasGaps {
+		return false // if the oldest segment has no remote copy, nothing keeps that of a later one from expiring first
+	}
 	return ms >= 0 && (c.RetentionMs < 0 || c.RetentionMs >= ms)
 }
 

@@ -18,3 +18,18 @@ func TestASurveyOfATieredLogMissesNothing(t *testing.T) {
 		require.Equal(t, all.envelope, surveyed.envelope, describe(p))
 	})
 }
+
+// The oldest segment has a timestamp in the future, and is marked as uploaded without a remote copy. The copy of the next one
+// expires first, and moves the log start offset past both.
+func TestASurveyMissesNoDeletionOfASegmentWithoutARemoteCopy(t *testing.T) {
+	ahead := one300
+	ahead.Timestamp.Shift = Hour
+	p := small(func(p *Plan) {
+		p.Log.RetentionMs, p.Log.LocalRetentionBytes, p.Log.TimestampAfterMax = Minute, GiB, Day
+		p.Until, p.Remote = 2*Hour, &RemoteConfig{TaskInterval: 30 * Second, CopyQuota: 1<<63 - 1}
+		p.Steps = &StepList{{1, ahead}, {1, one300}, {1, one300}, {1, CopiedTo{0}}}
+	}).plan
+	all, surveyed := RunPlan(p, Regular{}, nil), Survey(p, nil)
+	require.Zero(t, all.envelope[len(all.envelope)/4].Log.High, "everything is deleted after half an hour")
+	require.Equal(t, all.envelope, surveyed.envelope)
+}
