@@ -16,6 +16,12 @@ type Collected struct {
 	// IsOutdated reports that another output contradicts the file, and is not known to be older.
 	IsOutdated bool
 
+	// NoProcess reports that the script found no Kafka process for the broker, and that no output of the same age shows it running.
+	NoProcess bool
+	// UnusedFile is the properties file that the script has read, if it found neither a process nor a replica with it. Otherwise it is "".
+	UnusedFile string
+	Mounts     []string // of the rows of df
+
 	Failures []Failure
 	Open     []OpenFile // each once
 }
