@@ -1,0 +1,26 @@
+package scenario
+
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// DiskSetting returns the value of the setting disk that gives each broker at least some space. Beside the setting volumes, that is the
+// size of each volume. total is what a broker then has. The scenario may be nil.
+func (s *Scenario) DiskSetting(perBroker calc.Bytes, u format.Units) (value string, total calc.Bytes) {
+	volumes := s.Volumes()
+	value = u.SettingUp(calc.Bytes(intmath.MulDivUp(int64(perBroker), 1, volumes)))
+	each, _ := calc.ParseBytes(value) // 0 if it is too large to be a setting
+	return value, calc.Bytes(intmath.Mul(int64(each), volumes))
+}
+
+// Volumes returns the value of the setting volumes, by which the setting disk is multiplied, or 1. The scenario may be nil.
+func (s *Scenario) Volumes() int64 {
+	if s == nil {
+		return 1
+	}
+	n, _ := units.ParseCount(valueOf(s.Settings, "volumes")) // the merge reports an invalid count
+	return max(n, 1)
+}
