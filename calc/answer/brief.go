@@ -37,6 +37,8 @@ type Brief struct {
 	Gist string `json:"-"`
 	// Shortened has today's value, in Kafka's notation, of each setting whose planned value deletes records. Its keys are TOPIC:key.
 	Shortened []calc.Pair `json:"-"`
+	// LargeCauses is the number of leading Findings that name a large cause of a scanned disk. A first screen always shows them.
+	LargeCauses int `json:"-"`
 	// Folded is the number of trailing Findings that are true of most answers. A first screen leaves them out.
 	Folded int `json:"-"`
 	// Request, if not nil, is the one input that a first screen asks for in place of the Gaps.
@@ -150,7 +152,7 @@ func (a *Answer) Brief() Brief {
 		Status: b.Status, Headline: b.Headline, Question: b.Question, WhatIf: append([]string{}, b.WhatIf...), Bars: []Bar{},
 		Cause: b.Cause, Findings: append([]string{}, b.AllFindings()...), Fixes: []Fix{}, Gaps: []Gap{}, Unused: append([]string{}, b.Unused...),
 		Shortened:  a.shortened,
-		WhatIfLead: b.WhatIfLead, Lead: b.Lead, Gist: cmp.Or(b.Gist, a.Summary), Folded: b.Folded,
+		WhatIfLead: b.WhatIfLead, Lead: b.Lead, Gist: cmp.Or(b.Gist, a.Summary), LargeCauses: b.LargeCauses, Folded: b.Folded,
 	}
 	if r := b.Remedy; r != nil {
 		out.Remedy = &Remedy{Text: r.Text, Loss: r.Loss, Note: r.Note, Balances: r.Balances, Free: r.Free, On: r.On, InFree: r.InFree, Command: r.Command, Check: r.Check}

@@ -108,6 +108,7 @@ type Brief struct {
 	Cause            string
 	Hypotheses       []Item
 	Findings         []string
+	LargeCauses      int      // the number of leading findings that are from [Draft.CauseLines]
 	Folded           int      // the number of trailing findings that have the rank [Detail]
 	Request          *Request // may be nil
 	Fixes            []Fix

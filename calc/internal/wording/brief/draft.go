@@ -28,6 +28,8 @@ type Draft struct {
 	When   Part    // as in [Finding], for whichever fact leads
 	Remedy *Remedy // may be nil
 	Tried  *Tried  // may be nil
+	// CauseLines are the large causes that the headline does not name. They become the first findings, and no screen leaves them out.
+	CauseLines []Part
 
 	Gaps []gap.Gap
 	// Ignores are the subjects that the verdict does not depend on, such as the capacity if the question is to find it.

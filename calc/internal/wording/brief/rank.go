@@ -86,6 +86,10 @@ func (b *Brief) collect() (causes []Part) {
 	if refuted&ItsFindings != 0 {
 		b.Extra = ""
 	}
+	for _, line := range b.CauseLines {
+		b.addFinding(line)
+	}
+	b.LargeCauses = len(b.Findings)
 	var next []Step
 	var otherFixes []Fix
 	for i, e := range b.entries {

@@ -107,8 +107,14 @@ func (b *Brief) fitted(style Style) (text string) {
 			return text
 		}
 	}
+	last := tried[len(tried)-1]
 	if b.Recovery != "" {
-		return (&screen{b, style, room{}}).text()
+		last = room{}
+		text = (&screen{b, style, last}).text()
+	}
+	if b.LargeCauses > 0 && strings.Count(text, "\n") > Lines { // they stay, so the pointers and the empty lines make room
+		last.density = fewerEmptyLines
+		return (&screen{b, style, last}).text()
 	}
 	return text
 }
@@ -227,11 +233,18 @@ func (s *screen) crowdedFirst(bars []Bar) {
 	slices.SortStableFunc(bars[first:], func(a, b Bar) int { return rank(a) - rank(b) })
 }
 
-func (s *screen) recovery() string {
-	if s.style.Details { // they have all ways
+// showsRecovery reports whether the screen has the recovery steps. Before the details it does not, because they have all ways.
+func (s *screen) showsRecovery() bool { return s.Recovery != "" && !s.style.Details }
+
+// recovery returns the recovery steps, below the causes that their last step asks to remove.
+func (s *screen) recovery() (text string) {
+	if !s.showsRecovery() {
 		return ""
 	}
-	return s.Recovery
+	for _, cause := range s.Findings[:s.LargeCauses] {
+		text += s.finding(cause, findingLines)
+	}
+	return text + s.Recovery
 }
 
 func (s *screen) hypotheses() string {
@@ -364,7 +377,10 @@ func (s *screen) figures() string {
 func (s *screen) findings() (text string) {
 	all := s.Findings
 	if !s.style.Details {
-		all = all[:min(len(all)-s.Folded, s.room.findings)]
+		all = all[:min(len(all)-s.Folded, s.LargeCauses+s.room.findings)]
+	}
+	if s.showsRecovery() {
+		all = all[s.LargeCauses:]
 	}
 	cause := s.Cause
 	sumNamesTopics := s.Sum != nil && s.room.topics > 1
@@ -375,16 +391,23 @@ func (s *screen) findings() (text string) {
 		all = append([]string{cause}, all...)
 	}
 	for i, finding := range all {
-		lines := 4
+		lines := findingLines
 		if i == 0 && cause != "" { // it may end with a caveat
 			lines = 7
 		}
-		if !s.style.Details {
-			finding = within(finding, lines)
-		}
-		text += s.paint("1", "!") + wrap(plain(finding), "  ", "  ")[1:]
+		text += s.finding(finding, lines)
 	}
 	return text
+}
+
+// findingLines is the height of a finding on a first screen.
+const findingLines = 4
+
+func (s *screen) finding(text string, lines int) string {
+	if !s.style.Details {
+		text = within(text, lines)
+	}
+	return s.paint("1", "!") + wrap(plain(text), "  ", "  ")[1:]
 }
 
 // effect returns what a fix does, and what it costs.
