@@ -20,11 +20,6 @@ func (b *Brief) rank() {
 	if !slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Rank == Answer }) {
 		b.Add(Entry{Rank: Answer})
 	}
-	for i, e := range b.entries {
-		if b.OfSample && e.OfThroughput {
-			b.entries[i].Rank, b.entries[i].Clause = Detail, nil
-		}
-	}
 	slices.SortStableFunc(b.entries, func(x, y Entry) int { return cmp.Compare(x.Rank, y.Rank) })
 	if slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Refutes&ItsFigures != 0 }) {
 		b.Bars, b.Sum = nil, nil
