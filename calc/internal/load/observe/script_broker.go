@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/collected"
@@ -15,6 +16,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/parse/shell"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file adds what an output of collect.sh says about its broker, beyond its volumes and its listing.
@@ -24,6 +26,9 @@ var cleanerKeys = []string{"log.cleaner.enable", "log.cleaner.threads"} //text:n
 
 // settingsSource returns the file whose settings stand for the cluster, as those of the first broker do in a snapshot, or nil.
 func (f *Files) settingsSource() *script {
+	if i := slices.IndexFunc(f.scripts, func(s *script) bool { return s.Settings != nil && !s.MayBeUnused() }); i >= 0 {
+		return f.scripts[i]
+	}
 	if i := slices.IndexFunc(f.scripts, func(s *script) bool { return s.Settings != nil }); i >= 0 {
 		return f.scripts[i]
 	}
@@ -80,7 +85,13 @@ func (r *reading) addScripts(b *builder, m *matcher, inv *inventory.Inventory) e
 		problem := s.whyIncomplete()
 		c := Collected{
 			Broker: id, Host: s.Host, Output: s.row, TakenAt: s.TakenAt, HasEnd: s.HasEnd, IsComplete: problem == "", Failures: s.failures,
-			Open: s.openFiles(),
+			Open: s.openFiles(), NoProcess: s.NoProcess && !r.hasAnswered(id, s.TakenAt, b),
+		}
+		if s.MayBeUnused() {
+			c.UnusedFile = s.Properties
+		}
+		for _, v := range s.out.volumes {
+			c.Mounts = append(c.Mounts, v.mount)
 		}
 		if isPlaced {
 			broker := b.broker(id)
@@ -99,10 +110,44 @@ func (r *reading) addScripts(b *builder, m *matcher, inv *inventory.Inventory) e
 		}
 		r.found.Collected = append(r.found.Collected, c)
 	}
+	r.addRacks(b)
 	if slices.ContainsFunc(r.scripts, func(s *script) bool { return s.Configs != nil }) {
 		inv.Warnings = slices.DeleteFunc(inv.Warnings, r.isAboutShortPaste)
 	}
 	return nil
+}
+
+// hasAnswered reports whether a scan or Kafka's tools have seen a broker running at some time, or after it.
+func (r *reading) hasAnswered(id int32, since units.Millis, b *builder) bool {
+	if broker := b.brokers[id]; b.scanned && broker != nil && broker.State == snapshot.Running && b.TakenAt >= since {
+		return true
+	}
+	return slices.ContainsFunc(r.scripts, func(s *script) bool { return s.TakenAt >= since && s.Running()[id] })
+}
+
+// describeUnusedFile returns the problem of a file for which [collected.File.MayBeUnused] holds.
+func (s *script) describeUnusedFile() string {
+	return fmt.Sprintf("collect.sh found no Kafka process, and no replica in the log directories of %s; "+
+		`to name another properties file, replace "sh" with "sh -s -- FILE"`, calc.Printable(textfmt.Clip(s.Properties, 300)))
+}
+
+// addRacks gives the brokers their racks, if the files show all of them. A broker without one would count as being in a rack of its own.
+func (r *reading) addRacks(b *builder) {
+	racks := map[int32]string{}
+	for i, s := range r.scripts {
+		// A config provider, as in Strimzi's "${strimzidir:/opt/kafka/init:rack.id}", has the same text on all brokers.
+		if rack := s.Setting("broker.rack"); rack != "" && !strings.Contains(rack, "${") && !s.MayBeUnused() { //text:no
+			racks[r.found.Collected[i].Broker] = rack
+		}
+	}
+	for id := range b.brokers {
+		if b.scanned || id < 0 || racks[id] == "" { // a snapshot has the racks that Kafka reports
+			return
+		}
+	}
+	for id, broker := range b.brokers {
+		broker.Rack = racks[id]
+	}
 }
 
 // isAboutShortPaste reports whether a notice says that a pasted description of the topics is incomplete, as it is after "| head".

@@ -26,8 +26,12 @@ type File struct {
 	TakenAt    units.Millis // 0 without a date
 	ID         *int32
 	ClusterIDs []string // each once
+	Properties string   // the path of the broker's properties file; may be ""
+	// NoProcess reports that the script found no Kafka process with that file. It cannot see every process, so the broker may still run.
+	NoProcess bool
 
 	Df       []shell.Row // without the header; the unit is KiB
+	NoInodes []string    // the mount points of the volumes that have almost no free inodes
 	Du       []Entry
 	Dirs     []*Dir // every log directory that the file names
 	Open     []Open // as they were printed
@@ -92,20 +96,50 @@ func (f *File) Brokers() map[int32]bool {
 			lists[rest[:len(rest)-len(strings.TrimLeft(rest, "0123456789,"))]] = true
 		}
 	}
+	ids := f.Running()
+	for list := range lists {
+		addIDs(ids, list)
+	}
+	return ids
+}
+
+// Running returns the brokers that have answered kafka-log-dirs.sh.
+//
+//text:no
+func (f *File) Running() map[int32]bool {
+	ids := map[int32]bool{}
 	for _, r := range f.LogDirs {
 		if list, ok := strings.CutPrefix(r.Text, "Received log directory information from brokers "); ok {
-			lists[list] = true
-		}
-	}
-	ids := map[int32]bool{}
-	for list := range lists {
-		for text := range textfmt.SplitList(list) {
-			if id, err := strconv.ParseInt(text, 10, 32); err == nil {
-				ids[int32(id)] = true
-			}
+			addIDs(ids, list)
 		}
 	}
 	return ids
+}
+
+func addIDs(ids map[int32]bool, list string) {
+	for text := range textfmt.SplitList(list) {
+		if id, err := strconv.ParseInt(text, 10, 32); err == nil {
+			ids[int32(id)] = true
+		}
+	}
+}
+
+// MayBeUnused reports whether the properties file may be one that no broker uses, such as Kafka's example. Without a process, the script
+// takes the first file in a usual place. Its log directories are then missing, or have no replica.
+//
+//text:no
+func (f *File) MayBeUnused() bool {
+	mayHideReplicas := func(failure Failure) bool { // as missing rights or a failed disk do
+		return strings.HasPrefix(failure.What, "ls ") && failure.Reason != "No such file"
+	}
+	hasReplica := func(d *Dir) bool {
+		return slices.ContainsFunc(d.Listing, func(r shell.Row) bool {
+			name, isHeader := strings.CutSuffix(r.Text, ":")
+			return isHeader && path.Dir(name) == d.Path && !slices.Contains([]string{"__cluster_metadata-0", "lost+found"}, path.Base(name)) ||
+				strings.HasPrefix(r.Text, "lrw") // ls does not follow a link to a replica
+		})
+	}
+	return f.NoProcess && f.HasEnd && !slices.ContainsFunc(f.Failures, mayHideReplicas) && !slices.ContainsFunc(f.Dirs, hasReplica)
 }
 
 // reader fills a file from its lines.
@@ -158,7 +192,14 @@ func (r *reader) add(l line) {
 		if failure := (Failure{what, reason}); !slices.Contains(r.Failures, failure) {
 			r.Failures = append(r.Failures, failure)
 		}
+		r.NoProcess = r.NoProcess || reason == NoBroker // the only sign in a file of 0.11.0
 	case l.kind == endLine:
+	case l.kind == absentLine:
+		r.NoProcess = true
+	case l.kind == inodesLine: // "# inodes: 100% used on /data"
+		if _, mount, ok := strings.Cut(l.bare, " used on "); ok {
+			r.NoInodes = append(r.NoInodes, path.Clean(mount))
+		}
 	case r.part == headPart && l.kind == hostLine:
 		r.Host = strings.TrimPrefix(l.bare, "== ")
 	case r.part == headPart && l.kind == dateLine:
@@ -181,6 +222,7 @@ func (r *reader) add(l line) {
 			r.Open = append(r.Open, Open{Entry{m[4], units.Bytes(bytes)}, pid, m[3]})
 		}
 	case l.kind == fromLine:
+		r.Properties = strings.TrimPrefix(l.bare, fromMark)
 		r.Settings = []Setting{}
 		r.settingsLine = l.Number
 	case r.part == settingsPart && (l.kind == settingLine || l.kind == idLine):
@@ -280,7 +322,7 @@ func (r *reader) addConfiguredDirs() {
 }
 
 // SharedSettings returns the settings that may hold for the whole cluster as the text of server.properties, or nil if they are
-// unknown. It leaves out the broker's ID, its directories, and some other keys.
+// unknown. It leaves out the broker's ID, its rack, its directories, and some other keys.
 //
 //text:no
 func (f *File) SharedSettings(without ...string) *shell.Output {
@@ -303,9 +345,9 @@ func (f *File) SharedSettings(without ...string) *shell.Output {
 	return Output(shell.Text, rows)
 }
 
-// IsIdentity reports whether a key has the ID or the directories of a broker.
+// IsIdentity reports whether a key has the ID, the rack or the directories of a broker.
 //
 //text:no
 func IsIdentity(key string) bool {
-	return slices.Contains([]string{"node.id", "broker.id", "log.dirs", "log.dir", "metadata.log.dir"}, key)
+	return slices.Contains([]string{"node.id", "broker.id", "broker.rack", "log.dirs", "log.dir", "metadata.log.dir"}, key)
 }

@@ -15,6 +15,15 @@ import (
 
 // This file finds the outputs of the script in a text, and gives each of their lines its kind.
 
+// These reasons of a [Failure] are the script's own words.
+//
+//text:no
+const (
+	NoBroker     = "no running broker found"
+	NotInstalled = "a program is missing"
+	NotAsRoot    = "not run as root" // the start of the reason
+)
+
 // Format is the name in the first line of a file.
 const Format = formatPrefix + "1"
 
@@ -25,6 +34,9 @@ const (
 	endMark      = "# " + name + " end"
 	failedMark   = "# failed: "
 	linkMark     = "# link: "
+	fromMark     = "# From "
+	inodesMark   = "# inodes: "
+	absentMark   = "# no Kafka process"
 )
 
 // part is a section of a file. They are in this order, and any may be missing.
@@ -52,8 +64,10 @@ const (
 	failedLine
 	hostLine
 	dateLine
+	absentLine
 	dfHeader
 	dfRow
+	inodesLine
 	duHeader
 	duRow
 	idLine
@@ -109,7 +123,8 @@ var starts = []struct {
 	{"-r", lsRow}, {"drw", lsRow}, {"lrw", lsRow}, {"total ", lsRow}, {"Topic:", topicLine}, {"All configs for ", configsHeader},
 	{"Querying brokers for ", logDirsLine}, {"Received log directory ", logDirsLine}, {`{"`, logDirsLine},
 	{failedMark, failedLine}, {"== ", hostLine}, {"Filesystem ", dfHeader}, {"# du ", duHeader}, {linkMark, linkLine},
-	{"node.id=", idLine}, {"broker.id=", idLine}, {"cluster.id=", clusterLine}, {"# open: ", openFile}, {"# From ", fromLine},
+	{"node.id=", idLine}, {"broker.id=", idLine}, {"cluster.id=", clusterLine}, {"# open: ", openFile}, {fromMark, fromLine},
+	{absentMark, absentLine}, {inodesMark, inodesLine},
 }
 
 //text:no
