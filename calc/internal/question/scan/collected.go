@@ -65,7 +65,7 @@ func (m *model) brokenFiles() (gaps []gap.Gap) {
 
 // sourceOf names the broker of a file, or else its host or the file itself.
 func (m *model) sourceOf(file *observe.Collected) string {
-	if file.Broker >= 0 { // negative if the file does not show the ID
+	if file.Broker >= 0 && file.UnusedFile == "" { // negative if the file does not show the ID
 		return brokerList([]int32{file.Broker})
 	}
 	return calc.Printable(cmp.Or(file.Host, scenario.InFile("", m.in.Reading.Outputs[file.Output].File)))
@@ -76,6 +76,8 @@ func describeBreak(file *observe.Collected, from string) string {
 	// Only these steps can leave out a volume or a listing. OtherStep is one that this release does not know, so anything may be missing.
 	f := failureOf(file, observe.PropertiesStep, observe.DfStep, observe.ListingStep, observe.OtherStep)
 	switch {
+	case file.UnusedFile != "": // the headline names that file
+		return fmt.Sprintf("The output of collect.sh from %s may describe an unused properties file.", from)
 	case f == nil && !file.HasEnd: // the script's last line is missing
 		return fmt.Sprintf("The output of collect.sh from %s is cut off, so this answer is partial.", from)
 	case f == nil: // a volume or a listing is missing, and no line says why
@@ -85,31 +87,6 @@ func describeBreak(file *observe.Collected, from string) string {
 	}
 	subject := calc.Printable(cmp.Or(f.Subject, "everything")) //text:yes
 	return fmt.Sprintf("On %s, collect.sh could not read %s (%s), so this answer is partial.", from, subject, calc.Printable(f.Detail))
-}
-
-// whatToChange returns the sentences that say how the next run of collect.sh can avoid the failures of a file, or "". It names
-// one change: missing rights can make any step fail, so they come first. The file may be nil.
-func whatToChange(file *observe.Collected) string {
-	if file == nil {
-		return ""
-	}
-	if slices.ContainsFunc(file.Failures, func(f observe.Failure) bool { return f.Reason == observe.PermissionDenied }) {
-		return "The script needs root's rights, or those of Kafka's user."
-	}
-	if failureOf(file, observe.PropertiesStep) != nil {
-		return `To name the broker's properties file, replace "sh" with "sh -s -- FILE".`
-	}
-	switch f := failureOf(file, observe.ToolsStep); {
-	case f == nil:
-		return ""
-	case f.Reason == observe.BrokerNotRunning:
-		return "The script found no running Kafka process, so it skipped Kafka's tools."
-	case f.Reason == observe.ToolNotFound:
-		return `The script did not find Kafka's tools. Replace "sh" with "env PATH=KAFKA_DIR/bin:/usr/bin:/bin sh".`
-	default: // the tools ran, and reported an error such as a TimeoutException
-		return fmt.Sprintf(`Kafka's tools failed (%s). Replace "sh" with "sh -s -- --command-config FILE" for TLS or SASL, `+
-			"or pass another --bootstrap-server.", calc.Printable(f.Detail))
-	}
 }
 
 // toCollect returns the step that asks for the output of collect.sh, or for that of one of Kafka's tools where the script cannot run.

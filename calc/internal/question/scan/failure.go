@@ -60,9 +60,9 @@ func (m *model) isFull(d place) bool {
 }
 
 // isDown reports whether Kafka does not serve a log directory, and so runs no retention check in it. If only files
-// show a full volume or a failed write, it has stopped the directory.
+// show a full volume, a failed write, or a nearly full volume without a Kafka process, it has stopped the directory.
 func (m *model) isDown(d place) bool {
-	if d.Error != "" || d.broker.State == snapshot.Stopped {
+	if d.Error != "" || d.broker.State == snapshot.Stopped || m.mayHaveStoppedIn(d) {
 		return true
 	}
 	if d.isServed() {
@@ -159,7 +159,7 @@ func (m *model) failure() *Failure {
 	f.NoController = m.lacksController(len(f.Unreachable) > 0)
 	// An unreachable broker alone is no failure: it is in the metadata, and only the scan's connection to it has failed.
 	showsFailure := len(f.Stopped)+len(f.Offline)+len(f.Full)+len(f.Leaderless) > 0 || f.NoController || f.LostMetadata
-	if !showsFailure && !m.logShowsFailure() { // a broker's log can be the only input
+	if !showsFailure && !m.anyMayHaveStopped() && !m.logShowsFailure() { // a broker's log can be the only input
 		return nil
 	}
 	f.Steps = m.recoverySteps(f, nil)

@@ -70,6 +70,11 @@ func (m *model) logDirResults() []LogDir {
 	all := []LogDir{}
 	for n, v := range m.volumes {
 		verdict, full := m.judge(v, v.usage)
+		// Nothing is written without a broker, so the recovery steps replace the forecast.
+		mayHaveStopped := verdict != Full && m.mayHaveStoppedIn(place{v.dirs[0].Broker, v.dirs[0].LogDir})
+		if mayHaveStopped {
+			verdict, full = Unknown, Period{}
+		}
 		// v.lasting is the usage if a rise of the traffic lasts, which brings the earliest time forward. If it has led to an early notice,
 		// the evidence is too weak for an alarm, and only the notice has that time.
 		mayRiseFurther := v.lasting != nil && v.notice == nil
@@ -82,7 +87,7 @@ func (m *model) logDirResults() []LogDir {
 		partial := m.isPartial(v) // it may have replicas that no file shows
 		knowsAllRates := v.unmeasured == nil && !partial
 		// A peak needs a simulation of every replica: its throughput must be known, and its storage must follow Apache Kafka's rules.
-		forecast := m.times != nil && knowsAllRates && v.topicsWhere((*topic).isUnmodeled) == nil
+		forecast := m.times != nil && !mayHaveStopped && knowsAllRates && v.topicsWhere((*topic).isUnmodeled) == nil
 		for _, d := range v.dirs {
 			r := LogDir{
 				Broker: idOf(d.Broker), Path: d.Path, Name: d.name(), Verdict: verdict, Replicas: len(d.replicas), Used: new(d.Replicas),
@@ -135,9 +140,15 @@ func (m *model) logDirResults() []LogDir {
 	}
 	// Fills and MayFill share a rank, so that the time decides between them.
 	rank := map[Verdict]int{Offline: 0, Full: 1, Fills: 2, MayFill: 2, Unknown: 3, Fits: 4}
+	rankOf := func(d *LogDir) int {
+		if d.Verdict == Unknown && m.mayHaveStoppedIn(d.at) { // it has no forecast, but is more urgent than any
+			return rank[Full]
+		}
+		return rank[d.Verdict]
+	}
 	soonest := func(d *LogDir) calc.Millis { return *cmp.Or(d.FullIn.Earliest, d.FullIn.Latest, &m.horizon) }
 	slices.SortStableFunc(all, func(a, b LogDir) int {
-		return cmp.Or(cmp.Compare(rank[a.Verdict], rank[b.Verdict]), cmp.Compare(soonest(&a), soonest(&b)),
+		return cmp.Or(cmp.Compare(rankOf(&a), rankOf(&b)), cmp.Compare(soonest(&a), soonest(&b)),
 			descending(a.permille(), b.permille()), descending(valueOf(a.PeakHigh), valueOf(b.PeakHigh)), descending(valueOf(a.Used), valueOf(b.Used)))
 	})
 	return all

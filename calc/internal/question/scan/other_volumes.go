@@ -23,7 +23,11 @@ func (r *Result) aboutOtherVolumes(own *brief.Entry) (only, causes []brief.Part)
 	readsHealthy := len(others) > 0 && r.Failure == nil && r.pressed() == nil
 	if readsHealthy && own.Headline.Fact != nil && isNearlyFull(others[0]) {
 		only = append(only, w.Say("but %s is %s full", m.volumeName(others[0]), format.Share(others[0].Used, others[0].Size)))
-		causes = append(causes, w.Say("no log directory is known on %s", calc.Printable(others[0].Mount)))
+		if mount := calc.Printable(others[0].Mount); m.isFromScript(others[0]) {
+			causes = append(causes, w.Say("there is no log directory on %s, but Kafka may write its own logs or other files there", mount))
+		} else {
+			causes = append(causes, w.Say("no log directory is known on %s", mount))
+		}
 		others = others[1:]
 	}
 	causes = append(causes, brief.Text(m.describeOthers(others)))
@@ -34,6 +38,13 @@ func isNearlyFull(v observe.OtherVolume) bool {
 	return scaled(int64(1000), v.Used, v.Size) >= nearlyFull
 }
 
+// isFromScript reports whether a complete output of collect.sh shows a volume. The script prints only those that Kafka writes to.
+func (m *model) isFromScript(v observe.OtherVolume) bool {
+	return slices.ContainsFunc(m.in.Reading.Collected, func(file observe.Collected) bool {
+		return file.Broker == v.Broker && file.IsComplete && slices.Contains(file.Mounts, v.Mount)
+	})
+}
+
 // otherVolumeGaps returns a gap for the fullest volume, if it is nearly full. It may hold the metadata log, or a log directory behind
 // a link.
 func (m *model) otherVolumeGaps() []gap.Gap {
@@ -42,6 +53,12 @@ func (m *model) otherVolumeGaps() []gap.Gap {
 		return nil
 	}
 	name := m.volumeName(others[0])
+	if m.isFromScript(others[0]) {
+		return []gap.Gap{{
+			Missing: fmt.Sprintf("free space on %s", name), Of: name, About: gap.Usage, Aside: true,
+			Next: gap.Do(fmt.Sprintf("free space on %s, and run collect.sh again", calc.Printable(others[0].Mount))),
+		}}
+	}
 	return []gap.Gap{{
 		Missing: fmt.Sprintf("proof that Kafka does not write to %s", name), Of: name, About: gap.Usage, Aside: true,
 		Next: gap.Do(fmt.Sprintf("free space on %s, or leave it out of df if Kafka does not use it", calc.Printable(others[0].Mount))),

@@ -129,15 +129,19 @@ func (p platform) shell() string {
 // collectCommand returns the command that runs collect.sh on a broker. Its file has a name that the user's own files are unlikely to have.
 //
 //text:no
-func (p platform) collectCommand(b *snapshot.Broker) string {
+func (p platform) collectCommand(b *snapshot.Broker, again retry) string {
 	file := "collected.txt"
 	if b.ID >= 0 {
 		file = fmt.Sprintf("collected-%d.txt", b.ID)
 	}
 	if p.isKubernetes() {
-		return "kubectl exec -i POD -- sh < collect.sh > " + file
+		return fmt.Sprintf("kubectl exec -i POD -- %s < collect.sh > %s", again.shell(), file)
 	}
-	return "ssh HOST sudo sh < collect.sh > " + file
+	sudo := "sudo"
+	if again.asKafka {
+		sudo = "sudo -u KAFKA_USER"
+	}
+	return fmt.Sprintf("ssh HOST %s %s < collect.sh > %s", sudo, again.shell(), file)
 }
 
 // stop says how to stop a running broker.

@@ -106,8 +106,7 @@ func (m *model) recoverySteps(f *Failure, asked []*plan) []Step {
 	}
 	o.makeRoom()
 	if o.plans == nil && !unknown { // every volume was measured and has room, so the cause is not space
-		o.add(newStep(StepRepair, "Fix the error in the broker's server.log",
-			"The volume has room for a start. If you have just made that room, skip this step."))
+		o.add(o.repair())
 		for _, b := range o.failed {
 			for _, d := range placesOf(b) {
 				if o.isDown(d) {
@@ -129,6 +128,15 @@ func (m *model) recoverySteps(f *Failure, asked []*plan) []Step {
 }
 
 func (o *outage) add(steps ...Step) { o.steps = append(o.steps, steps...) }
+
+// repair returns the step for brokers that have room for a start.
+func (o *outage) repair() Step {
+	if o.anyMayHaveStopped() && !o.logShowsFailure() && len(o.Offline) == 0 { // nothing shows an error, and the stop may be planned
+		return newStep(StepRepair, "Look for an error in the broker's server.log",
+			`The volume has room for a start. After "No space left on device", make more room first, or the error returns.`)
+	}
+	return newStep(StepRepair, "Fix the error in the broker's server.log", "The volume has room for a start. If you have just made that room, skip this step.")
+}
 
 // which names the nodes that must not start yet.
 func (o *outage) which() string {
@@ -243,7 +251,7 @@ func (o *outage) listFiles(title, text string, b *snapshot.Broker) Step {
 	if o.on.isKubernetes() { // collect.sh needs the broker's properties file, which a temporary pod does not have
 		return newStep(StepListFiles, title, sentences(text, o.on.shell()), listingCommand(b))
 	}
-	return newStep(StepListFiles, title, text, gap.Collect().Text, o.on.collectCommand(b))
+	return newStep(StepListFiles, title, text, gap.Collect().Text, o.on.collectCommand(b, retry{}))
 }
 
 // listingCommand returns the command that lists a broker's log directories and volumes.

@@ -1,6 +1,7 @@
 package scan
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -26,7 +27,7 @@ func RequestOf(r *Result) *Request {
 	case slices.ContainsFunc(m.in.Gaps, r.staysInView), len(r.LogDirs) == 0 && len(r.Findings) > 0: // without sizes, a finding is the answer
 		return nil
 	}
-	if request := r.askForCleanerLog(); request != nil {
+	if request := cmp.Or(m.askForPropertiesFile(), r.askForCleanerLog()); request != nil {
 		return request
 	}
 	request := r.askForScript(gaps)
@@ -49,6 +50,21 @@ func (r *Result) staysInView(g gap.Gap) bool {
 	isPartial := len(r.LogDirs) > 0 && r.LogDirs[0].dir != nil && r.model.isPartial(r.LogDirs[0].dir.volume)
 	closedByScript := isPartial && g.About == gap.Usage
 	return !g.Aside && !closedByScript // an aside is an output beside those that were read, and leaves the headline alone
+}
+
+// askForPropertiesFile asks for another run of collect.sh if it may have read an unused properties file, and otherwise returns nil.
+func (m *model) askForPropertiesFile() *Request {
+	i := slices.IndexFunc(m.in.Reading.Collected, func(f observe.Collected) bool { return f.UnusedFile != "" })
+	if i < 0 {
+		return nil
+	}
+	file := &m.in.Reading.Collected[i]
+	again := retryOf(file)
+	command := m.platform.collectCommand(&snapshot.Broker{ID: -1}, again) // the ID in that file may be wrong
+	return &Request{
+		Question: "Which properties file does the broker use?", Help: again.why, instead: again.instead,
+		Script: true, Commands: []gap.Next{gap.Collect(), gap.Run(command)}, On: fmt.Sprintf("on %s", m.sourceOf(file)),
+	}
 }
 
 // askForScript asks for collect.sh where it would show the cause of a full disk, or close a gap. Otherwise it returns nil.
@@ -82,9 +98,9 @@ func (r *Result) askForScript(gaps []gap.Gap) *Request {
 	// Every disk has its forecast, so the gap is in the output of Kafka's tools. Any running broker gives that.
 	// If the tools have failed because that broker was down, another run on it would fail again.
 	if f := failureOf(m.fileOf(worst), observe.ToolsStep); f != nil && f.Reason == observe.BrokerNotRunning {
-		request := m.scriptOn("What do the other brokers store?", worst)
-		request.On = "on a running broker"
-		return request
+		// The command names no broker, or it would overwrite the output of this one.
+		commands := []gap.Next{gap.Collect(), gap.Run(m.platform.collectCommand(&snapshot.Broker{ID: -1}, retry{}))}
+		return &Request{Question: "What do the other brokers store?", Help: skippedTools, Script: true, Commands: commands, On: "on a running broker"}
 	}
 	return m.scriptOn("What does the whole cluster store?", worst)
 }

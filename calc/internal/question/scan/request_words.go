@@ -22,6 +22,7 @@ type Request struct {
 	Commands []gap.Next // their output is read as one file; with Script, they save and run it
 	On       string     // where they run, such as "on broker 2"; "" for anywhere
 	isLive   bool       // the scan is a live one, so that is no alternative to the script
+	instead  string     // see [retry]; Commands already have it
 
 	Value    gap.Next // a setting, or advice to name a broker; may be the zero value
 	asksWhat string   // the question that Value answers
@@ -45,17 +46,19 @@ func (r *Request) with(value gap.Next, question string) *Request {
 func (m *model) scriptOn(question string, brokers ...*snapshot.Broker) *Request {
 	request := &Request{Question: question, Script: true, On: onBrokers(brokers), isLive: m.BootstrapServer != ""}
 	first := &snapshot.Broker{ID: -1} // the broker that the example command is for; -1 is one without an ID
+	var again retry
 	if len(brokers) > 0 {
 		first = brokers[0]
-		request.Help = whatToChange(m.fileOf(first))
+		again = retryOf(m.fileOf(first))
 	} else if files := m.in.Reading.Collected; files != nil { // the script has failed before it found a log directory
-		request.Help = whatToChange(&files[0])
+		again = retryOf(&files[0])
 	}
+	request.Help, request.instead = again.why, again.instead
 	// The text lists the brokers by ID, so the example is for the lowest. Help about a failed run keeps the broker that it is about.
 	if len(brokers) > 1 && request.Help == "" {
 		first = slices.MinFunc(brokers, func(a, b *snapshot.Broker) int { return cmp.Compare(a.ID, b.ID) })
 	}
-	request.Commands = []gap.Next{gap.Collect(), gap.Run(m.platform.collectCommand(first))}
+	request.Commands = []gap.Next{gap.Collect(), gap.Run(m.platform.collectCommand(first, again))}
 	return request
 }
 
@@ -81,6 +84,8 @@ func onBrokers(brokers []*snapshot.Broker) string {
 // Instruction returns the help with what to do on the page, which shows its own commands for the script.
 func (r *Request) Instruction() string {
 	switch {
+	case r.Script && r.instead != "":
+		return sentences(r.Help, fmt.Sprintf(`Run the script %s with "%s" in place of "sh", and add its output.`, r.On, r.instead))
 	case r.Script:
 		return sentences(r.Help, fmt.Sprintf("Run the script %s, and add its output.", r.On))
 	case r.Commands == nil && r.Value.Kind == gap.Advice:
