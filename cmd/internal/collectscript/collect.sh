@@ -13,8 +13,11 @@ usage='sh -s -- [PROPERTIES_FILE] [--bootstrap-server HOST:PORT] [--command-conf
 usual_files='/tmp/strimzi.properties /etc/kafka/kafka.properties /etc/kafka/server.properties
 	/opt/bitnami/kafka/config/server.properties /opt/kafka/config/server.properties'
 usual_tool_folders='/opt/kafka/bin /opt/bitnami/kafka/bin /opt/confluent/bin /usr/local/kafka/bin'
+usual_log_folders='/var/log/kafka /opt/kafka/logs /opt/bitnami/kafka/logs'
+# Without du or find, only their own steps fail.
+needed_programs='awk date df env grep head id ls readlink sed stat timeout tr uname'
 # No other setting is kept. All but the listeners are printed.
-kept_settings='^(log[.](dir|retention|roll|segment|clean)[a-z.]*|metadata[.]log[.]dir|(node|broker)[.]id|listeners)$'
+kept_settings='^(log[.](dir|retention|roll|segment|clean)[a-z.]*|metadata[.]log[.]dir|(node|broker)[.]id|broker[.]rack|listeners)$'
 in_container='runs in a container; use docker exec or kubectl exec'
 
 # ---- Output and failures
@@ -33,6 +36,16 @@ give_up() {
 	exit 1
 }
 
+# Without one of these programs, the output would look complete and be wrong.
+require_programs() {
+	for program in $needed_programs; do
+		command -v "$program" >/dev/null && continue
+		say '# partsize-collect/1'
+		failed "$program" 'not installed; install it, or use partsize scan --bootstrap-server'
+		exit 1
+	done
+}
+
 # try WHAT COMMAND... runs a command for up to two minutes, and reports its failure.
 try() {
 	what=$1
@@ -42,6 +55,7 @@ try() {
 	case $? in
 	0) return 0 ;;
 	124 | 143) failed "$what" 'timed out' ;;
+	127) failed "$what" 'a program is missing' ;;
 	*)
 		only_vanished_files "$errors" && return 0
 		failed "$what" "$(kind_of_error "$errors")"
@@ -207,12 +221,55 @@ require_shared_dirs() {
 
 # ---- The disks
 
-# volumes prints the heading of df, and one row for each volume of the broker.
-volumes() {
-	say "$kafka_dirs" | while read -r dir; do try "df $dir" df -Pk "$dir"; done | awk '
+# each_volume_once reads the output of df, and keeps the first heading and the first row of each volume.
+each_volume_once() {
+	awk '
 		{ mount = $0; sub(/^[^%]*% +/, "", mount) }
 		/^Filesystem/ { mount = "heading" }
-		!(mount in seen) { seen[mount]; print }'
+		NF > 0 && !(mount in seen) { seen[mount]; print }'
+}
+
+mount_points() { sed -n 's|^[^%]*% *\(/.*\)|\1|p'; }
+
+# data_volumes prints the heading of df, and one row for each volume with a log directory or the metadata log.
+data_volumes() {
+	say "$kafka_dirs" | while read -r dir; do try "df $dir" df -Pk "$dir"; done | each_volume_once
+}
+
+# own_log_folders prints where Kafka writes server.log: the folder that the broker was started with, or else the usual ones.
+own_log_folders() {
+	folder=''
+	[ -z "$broker" ] || folder=$(tr '\0' '\n' 2>/dev/null <"$broker/cmdline" | sed -n 's/^-Dkafka[.]logs[.]dir=//p' | sed '$!d')
+	if [ -n "$folder" ]; then
+		real_path "$folder" "$start_folder"
+	else
+		for folder in "${file%/config/*}/logs" $usual_log_folders; do say "$folder"; done
+	fi
+}
+
+# is_read_only MOUNT_POINT succeeds if the last volume that was mounted there is read-only.
+is_read_only() {
+	mount=$1 awk '
+		{ gsub(/\\040/, " ", $2) }
+		$2 == ENVIRON["mount"] { options = $4 }
+		END { exit options !~ /^ro(,|$)/ }' /proc/self/mounts
+}
+
+# full_side_volumes prints the rows of df for the root volume and that of Kafka's own logs, from 95 %.
+# A read-only volume is left out, because the root of an immutable system is always full.
+full_side_volumes() {
+	# A log directory that has no row of its own would seem to be on the root volume.
+	say "$kafka_dirs" | while read -r dir; do timeout 120 df -Pk "$dir" >/dev/null 2>&1 || exit 1; done || return 0
+	{ say /; own_log_folders; } | while read -r folder; do
+		row=$(timeout 120 df -Pk "$folder" 2>/dev/null | grep -E ' (9[5-9]|1[0-9][0-9])% +/') || continue
+		is_read_only "$(say "$row" | mount_points)" || say "$row"
+	done
+}
+
+# Without free inodes, Kafka cannot create a segment, however much space is free.
+print_exhausted_inodes() {
+	say "$mounts" | grep . | while read -r mount; do timeout 120 df -Pi "$mount" 2>/dev/null; done |
+		sed -nE 's/^[^%]* (99|100)% +(\/.*)/# inodes: \1% used on \2/p'
 }
 
 # beside_log_dirs reads the rows of "du -a", and keeps the entries of at least 1 MiB that branch off the path to a log directory.
@@ -284,8 +341,9 @@ print_open_files() {
 # ---- Kafka's tools
 
 # own_listener prints the port of a listener for clients, if possible a plain one, with a name of this host.
+# Strimzi's listener for replication accepts only the certificates of brokers.
 own_listener() {
-	listener=$({ setting listeners | grep ^PLAIN || setting listeners | grep -v ^CONTROL || say ://:9092; } | head -n 1)
+	listener=$({ setting listeners | grep ^PLAIN || setting listeners | grep -vE '^(CONTROL|REPLICATION)' || say ://:9092; } | head -n 1)
 	case ${listener#*://} in
 	:* | 0.0.0.0:* | 127.0.0.1:* | localhost:* | '[::]':* | '[::1]':*) say "localhost:${listener##*:}" ;;
 	*) say "$(uname -n):${listener##*:}" ;;
@@ -357,6 +415,7 @@ print_tools() {
 main() {
 	export LC_ALL=C
 	unset BLOCK_SIZE BLOCKSIZE LS_BLOCK_SIZE QUOTING_STYLE # They change the output of ls.
+	require_programs
 	read_arguments "$@"
 	start_folder=$PWD
 	cd / || exit 1 # After sudo -u, the current folder is often unreadable.
@@ -367,10 +426,12 @@ main() {
 	find_broker
 	read_settings
 	require_shared_dirs
+	[ -n "$broker" ] || say '# no Kafka process was found with the properties file'
 
-	df_rows=$(volumes)
-	say "$df_rows"
-	mounts=$(say "$df_rows" | sed -n 's|^[^%]*% *\(/.*\)|\1|p')
+	df_rows=$(data_volumes)
+	mounts=$(say "$df_rows" | mount_points)
+	{ say "$df_rows"; full_side_volumes; } | each_volume_once
+	print_exhausted_inodes
 	say "$mounts" | grep . | while read -r mount; do print_other_entries "$mount"; done
 	say "$log_dirs" | while read -r dir; do print_log_dir "$dir"; done
 	print_open_files
