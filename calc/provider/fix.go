@@ -201,11 +201,11 @@ func (t *trial) verify(f Fix, repairs int) (Fix, bool) {
 		return f, false // it does not help, or it makes the request invalid
 	}
 	// Retaining less is acceptable only as the stated purpose of a fix, never as a side effect, as when a default changes with
-	// the plan. shortens reports that a retention limit or the cleanup policy deletes records that were kept before.
-	loss, shortens := t.request.lossIn(&r)
+	// the plan.
+	loss, shortened := t.request.lossIn(&r)
 	f.Loses = loss != effect.NoLoss
 	f.OnlyExpired = loss == effect.Expired
-	if shortens && !shortensRetention(f) {
+	if len(shortened) > 0 && !shortensRetention(f) || slices.ContainsFunc(shortened, (*Topic).protected) {
 		return f, false
 	}
 	i := slices.IndexFunc(after, t.caused)
@@ -253,9 +253,12 @@ func shortensRetention(f Fix) bool { return isRetention(f.Key[strings.LastIndexB
 
 func isRetention(key string) bool { return key == "retention.ms" || key == "retention.bytes" }
 
-// lossIn returns the worst loss of any topic in the other request, which has the same topics. shortens reports whether a
-// retention limit or the cleanup policy causes a loss.
-func (r *Request) lossIn(other *Request) (loss effect.Loss, shortens bool) {
+// protected reports whether no fix may shorten the topic's retention.
+func (t *Topic) protected() bool { return !effect.MayCut(t.Name, t.Config) }
+
+// lossIn returns the worst loss of any topic in the other request, which has the same topics. shortened are the topics in which a
+// retention limit or the cleanup policy deletes records that were kept before.
+func (r *Request) lossIn(other *Request) (loss effect.Loss, shortened []*Topic) {
 	for i := range r.Topics {
 		before, after := &r.Topics[i], &other.Topics[i]
 		if before.memo != nil && before.memo == after.memo {
@@ -263,12 +266,12 @@ func (r *Request) lossIn(other *Request) (loss effect.Loss, shortens bool) {
 		}
 		for _, c := range effect.Of(r.config(before), other.config(after)).Changes {
 			if c.Loss == effect.Retained && (isRetention(c.Key) || c.Key == "cleanup.policy") {
-				return effect.Retained, true
+				shortened = append(shortened, before)
 			}
 			loss = max(loss, c.Loss)
 		}
 	}
-	return loss, false
+	return loss, shortened
 }
 
 // config returns the settings of a topic whose change can delete records, with the service's defaults.
