@@ -59,12 +59,15 @@ func (q Service) check(j *job, c *scenario.ServiceCheck) (*Answer, error) {
 	if c.Request.Service == nil {
 		c.Request.VerdictsOnly = q.FirstScreen
 		r.Rows = provider.Table(c.Request)
+		for i := range r.Rows {
+			r.Rows[i].Verdict.Fixes = c.AsSettings(r.Rows[i].Verdict.Fixes)
+		}
 		r.Assumed = sharedAssumptions(r.Rows)
 		a.Detail = r.Rows
 		violations := slices.DeleteFunc(slices.Clone(r.Rows), func(row provider.Row) bool { return !row.Verdict.Breach() })
 		a.Summary = fmt.Sprintf("A limit is exceeded on %d of %d plans.", len(violations), len(r.Rows))
 	} else {
-		checkOne(r)
+		checkOne(r, c)
 		a.Summary = r.Summary()
 		a.Detail = r.Verdicts
 		if r.Usage != nil {
@@ -129,8 +132,11 @@ func (q Service) request(j *job) *scenario.ServiceCheck {
 }
 
 // checkOne checks a request against the rules of its service.
-func checkOne(r *render.Service) {
+func checkOne(r *render.Service, c *scenario.ServiceCheck) {
 	r.Verdicts, r.Disk, _ = provider.CheckAndPlay(r.Request) // a verdict asks for what the disk simulation lacks
+	for i := range r.Verdicts {
+		r.Verdicts[i].Fixes = c.AsSettings(r.Verdicts[i].Fixes)
+	}
 	r.Decides = provider.Decide(r.Verdicts)
 	r.Assumed = provider.Assumptions(r.Request)
 	if account, ok := provider.NewAccount(r.Request); ok {

@@ -21,6 +21,9 @@ type ServiceCheck struct {
 	Request  provider.Request
 	Internal []string          // internal topics in the files, which are not checked
 	Assumed  []calc.Assumption // by the merge
+
+	settings   []calc.Pair // the user's
+	inheriting int         // the number of topics, from the first, that settings without a name reach
 }
 
 // Service returns the scenario as a request to a service, or to all of them if service is nil. before is the state before
@@ -51,6 +54,7 @@ func (s *Scenario) Service(service *provider.Service, before *Scenario) *Service
 		c.requireReplicas()
 	}
 	sizePerReplica(&c.Request, m.Description)
+	c.settings, c.inheriting = s.Settings, len(c.Request.Topics)
 	if s.link != nil {
 		c.addLink(s.link)
 	}
