@@ -73,9 +73,6 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 	case r.Judged():
 		worst := usage.Case{Fullest: usage.Fullest{Peak: r.Usage.Used, Size: r.Usage.Size}, Failure: r.PerBroker.Lost}
 		verdict = disks.Finding(worst)
-		if len(disks.Cluster.Brokers) > 0 && c.Request.Service.Fills {
-			r.Volumes = disks.Cluster.FewestDirs()
-		}
 	default:
 		d.Unused = append(c.Unused, s.Given("survive", "max.disk.usage", "disk.price")...)
 	}

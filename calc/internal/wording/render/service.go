@@ -14,7 +14,6 @@ import (
 type Service struct {
 	Request   provider.Request
 	Internal  []string    // internal topics, which are not checked
-	Volumes   int         // log directories per broker, which share the disk that the user specifies
 	PerBroker brief.Usage // the conditions of a broker's usage, such as a lost broker; it has no amount
 	Assumed   []calc.Assumption
 	Warnings  []string

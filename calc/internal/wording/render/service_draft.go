@@ -272,10 +272,6 @@ func (c *Service) breachesOther(changed provider.Request) bool {
 func (c *Service) fix(f provider.Fix) brief.Fix {
 	fix, changed := brief.Fix{Settings: []string{}, Change: effectOf(f)}, c.Request
 	for _, p := range append([]calc.Pair{{Key: f.Key, Value: f.Value}}, f.Also...) {
-		if p.Key == "disk" && c.Volumes > 1 { // the request's is per log directory
-			size, _ := calc.ParseBytes(p.Value)
-			p.Value = c.Units().SettingUp(size * calc.Bytes(c.Volumes))
-		}
 		if p.Key != "" {
 			fix.Settings = append(fix.Settings, p.Key+"="+p.Value)
 		}
