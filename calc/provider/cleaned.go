@@ -108,6 +108,7 @@ func (r *Request) cleaned(rule *Rule) *Verdict {
 		v.explain(fmt.Sprintf("%s deleted early. Records of %s are kept for as little as %s %s.",
 			textfmt.Count(early, "segment is", "segments are"), named(worst.Topic), worst.Least, of))
 	}
+	v.explain(r.internalShare(rule.Ladder, d.Peak.Bytes))
 	// The fixes need further simulations, so they are calculated only on demand.
 	v.propose = func() []Fix { return r.cleanedFixes(d) }
 	return v

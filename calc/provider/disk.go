@@ -153,6 +153,7 @@ func playDisk(r Request, horizon calc.Millis, needsSize bool) (*Disk, error) {
 	if !d.sizeless {                              // thresholds are percentages of the size, so without one they would all be at 0 bytes
 		d.lines(r.service(), p.plan)
 	}
+	p.internal = r.bytesOnFullestDisk(&Ladder{Whose: "instance"}, noBytes)
 	p.goOn = r.goOn
 	if !p.play() { // it returns false if Request.Yield asks it to stop
 		return nil, errStopped

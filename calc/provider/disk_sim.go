@@ -61,6 +61,7 @@ func (t *diskTopic) newest() calc.Millis {
 type diskSim struct {
 	d            *Disk
 	size         int64 // of the disk; 0: no thresholds apply
+	internal     int64 // bytes of Kafka's internal topics, which no cleanup deletes
 	plan         string
 	zone         calc.Millis // UTC offset of the daily cleanup
 	period       calc.Millis // cleanup.period
@@ -110,7 +111,7 @@ func (p *diskSim) sum() bool {
 		instants = instants[:n]
 	}
 	points := make([]Arrived, len(instants))
-	start := int64(0) // bytes that are stored at time 0
+	start := p.internal // bytes that are stored at time 0
 	for i := range p.d.topics {
 		t := &p.d.topics[i]
 		weight := intmath.Mul(t.parts, t.copies) // a topic's traffic is that of one copy of one partition

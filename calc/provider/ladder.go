@@ -220,7 +220,7 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 		v.Missing = ask.Missing
 		return v
 	}
-	v.explain(u.caveat() + r.otherPlacement(u) + r.largestShare(u))
+	v.explain(u.caveat() + r.otherPlacement(u) + r.largestShare(l, u))
 	v.propose = func() []Fix {
 		room := target.level(disk) - overhead // what the topics may use
 		return slices.Concat(r.largerDisk(target.least(u.bytes)), r.moreBrokers(l, room), r.retainLess(l, u, room))
@@ -271,7 +271,7 @@ func (r *Request) fillsEventually(l *Ladder, u load, target *Rung) *Verdict {
 		return v
 	}
 	// The limited topics take a fixed part of the disk, and the unlimited ones fill the rest at their throughput.
-	steady := r.onFullestDisk(l, func(t *Topic, n int) int64 {
+	steady := r.bytesOnFullestDisk(l, func(t *Topic, n int) int64 {
 		if t.unbounded() {
 			return 0
 		}
@@ -312,7 +312,7 @@ func (r *Request) afterTrimming(l *Ladder, used, disk calc.Bytes) calc.Bytes {
 	if i < 0 || !l.Rungs[i].reached(used, disk) {
 		return used
 	}
-	least := r.onFullestDisk(l, func(t *Topic, n int) int64 {
+	least := r.bytesOnFullestDisk(l, func(t *Topic, n int) int64 {
 		if !r.tiered(t) {
 			return r.occupiedAt(t, n)
 		}

@@ -136,7 +136,7 @@ func (r *Request) retainLess(l *Ladder, u load, room calc.Bytes) []Fix {
 	if t == nil {
 		return nil
 	}
-	others := r.onFullestDisk(l, func(other *Topic, partition int) int64 {
+	others := r.bytesOnFullestDisk(l, func(other *Topic, partition int) int64 {
 		if other == t {
 			return 0
 		}

@@ -96,7 +96,14 @@ func (r *Request) placed() *usage.Evaluation {
 		s.Assign(&workloads[i].Topics[0], &c) // an existing topic keeps its replica assignment
 	}
 	if s.Others != nil {
-		workloads = append(workloads, s.Others) // the cluster's other topics use the same disks
+		others := *s.Others // the cluster's other topics use the same disks
+		others.Topics = slices.Clone(others.Topics)
+		for i := range others.Topics {
+			t := &others.Topics[i]
+			t.Replication = min(t.Replication, int(key.brokers))
+			s.Assign(t, &c)
+		}
+		workloads = append(workloads, &others)
 	}
 	w := usage.Join(workloads...)
 	e := usage.Evaluate(w, usage.NewPlacement(c, w.Topics))
@@ -155,6 +162,22 @@ var wholeBroker = Ladder{Whose: "broker"}
 // one replica of a partition.
 // A ladder whose Whose is "instance" watches one disk for the whole instance (ApsaraMQ), so the placement does not matter.
 func (r *Request) onFullestDisk(l *Ladder, amount func(t *Topic, partition int) int64) int64 {
+	return r.largestSum(l, amount, nil)
+}
+
+// bytesOnFullestDisk is [Request.onFullestDisk] for sizes. It adds the topics that share the disks and are not in the request.
+func (r *Request) bytesOnFullestDisk(l *Ladder, size func(t *Topic, partition int) int64) int64 {
+	return r.largestSum(l, size, r.surroundings().Others)
+}
+
+// noBytes leaves a request's own topics out of a sum.
+func noBytes(*Topic, int) int64 { return 0 }
+
+// largestSum implements [Request.onFullestDisk], and adds the peak sizes of others, which may be nil.
+func (r *Request) largestSum(l *Ladder, amount func(t *Topic, partition int) int64, others *usage.Workload) int64 {
+	if others == nil {
+		others = &usage.Workload{}
+	}
 	if e := r.placed(); e != nil && l.Whose != "instance" {
 		var amounts []int64 // of every partition, in the order of the placement
 		for i := range r.Topics {
@@ -167,9 +190,14 @@ func (r *Request) onFullestDisk(l *Ladder, amount func(t *Topic, partition int) 
 				amounts = append(amounts, amount(t, n))
 			}
 		}
+		for _, t := range others.Topics {
+			for _, profile := range t.Profiles {
+				amounts = append(amounts, int64(others.Profiles[profile].Peak))
+			}
+		}
 		most, err := e.Most(l.scope(), func(partition int32) int64 {
 			if int(partition) >= len(amounts) {
-				return 0 // a topic that shares the disks, but is not in this request, so amount is not defined for it
+				return 0 // a topic that shares the disks, and does not count in this sum
 			}
 			return amounts[partition]
 		})
@@ -180,6 +208,19 @@ func (r *Request) onFullestDisk(l *Ladder, amount func(t *Topic, partition int) 
 	// One disk has all partitions, or the replicas could not be placed, and are assumed to be spread evenly.
 	sum := int64(0)
 	copies, _ := r.option("copies")
+	add := func(all, replicas int64) {
+		if l.Whose == "instance" {
+			sum = intmath.Add(sum, intmath.Mul(all, max(copies, 1))) // the service decides how often a record counts
+		} else {
+			// A broker has at most one replica of a partition, and all volumes share the replicas equally.
+			sum = intmath.Add(sum, intmath.MulDivUp(all, min(replicas, r.brokers()), r.brokers()*r.volumes(l)))
+		}
+	}
+	for _, t := range others.Topics {
+		for _, profile := range t.Profiles {
+			add(int64(others.Profiles[profile].Peak), int64(t.Replication))
+		}
+	}
 	for i := range r.Topics {
 		t := &r.Topics[i]
 		all := intmath.Mul(amount(t, 0), t.partitions())
@@ -189,12 +230,7 @@ func (r *Request) onFullestDisk(l *Ladder, amount func(t *Topic, partition int) 
 				all = intmath.Add(all, amount(t, n))
 			}
 		}
-		if l.Whose == "instance" {
-			sum = intmath.Add(sum, intmath.Mul(all, max(copies, 1))) // the service decides how often a record counts
-		} else {
-			// A broker has at most one replica of a partition, and all volumes share the replicas equally.
-			sum = intmath.Add(sum, intmath.MulDivUp(all, min(r.replicas(t), r.brokers()), r.brokers()*r.volumes(l)))
-		}
+		add(all, r.replicas(t))
 	}
 	return sum
 }
@@ -223,7 +259,7 @@ func (r *Request) fullestDisk(l *Ladder) usage.Fullest {
 			return worst.Fullest
 		}
 	}
-	return usage.Fullest{Peak: calc.Bytes(r.onFullestDisk(l, r.occupiedAt))}
+	return usage.Fullest{Peak: calc.Bytes(r.bytesOnFullestDisk(l, r.occupiedAt))}
 }
 
 // otherPlacement returns a sentence, with a leading space, about the other value of placement if that matters, or "".

@@ -231,12 +231,20 @@ func (r *Request) growth(t *Topic) string {
 	return textfmt.Capital(named(t.Name)) + " never stops growing, because nothing limits its size."
 }
 
-// largestShare names the largest of several topics.
-func (r *Request) largestShare(u load) string {
-	if len(r.Topics) < 2 || u.largest == nil || u.largest.Name == "" {
-		return ""
+// largestShare names the largest of several topics, and Kafka's internal topics if they use a tenth or more.
+func (r *Request) largestShare(l *Ladder, u load) (text string) {
+	if len(r.Topics) > 1 && u.largest != nil && u.largest.Name != "" {
+		text = fmt.Sprintf(" The largest topic is %s.", u.largest.Name)
 	}
-	return fmt.Sprintf(" The largest topic is %s.", u.largest.Name)
+	return text + r.internalShare(l, u.bytes)
+}
+
+// internalShare returns a sentence, with a leading space, if Kafka's internal topics are a tenth or more of a disk's usage, or "".
+func (r *Request) internalShare(l *Ladder, used calc.Bytes) string {
+	if internal := calc.Bytes(r.bytesOnFullestDisk(l, noBytes)); internal > 0 && internal >= used/10 {
+		return fmt.Sprintf(" Kafka's internal topics use up to %s of the disk.", r.size(internal))
+	}
+	return ""
 }
 
 // volumes returns the number of disks per broker that a ladder distinguishes.

@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/provider"
@@ -179,8 +180,48 @@ func (s *Scenario) requestOf(m *cluster.Merged, service *provider.Service) (r pr
 	}
 	others, internal := provider.Apart(topics[main:])
 	r.Service, r.Topics = service, append(topics[:main:main], others...)
-	*private.Of(&r) = s.site(m.Description)
+	site := s.site(m.Description)
+	if site != nil {
+		site.Others = s.internalSizes(m.Description, internal)
+	}
+	*private.Of(&r) = site
 	return r, internal
+}
+
+// internalSizes returns the named internal topics whose size is known, or nil. No rule of a service applies to them, but they use
+// its disks. Each counts with its measured size, or with what its own throughput and retention allow if that is more.
+func (s *Scenario) internalSizes(d *cluster.Description, names []string) *usage.Workload {
+	var w usage.Workload
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		if !slices.Contains(names, t.Name) {
+			continue
+		}
+		in, least := cluster.InputOf(d, t), calc.Bytes(0)
+		// A throughput for all topics is meant for the user's, and an inferred one only repeats the measured size.
+		if t.HasThroughput() && !hasKey(s.Settings, "produce", "topic.produce") && !cluster.SizeOf(t).Applies() {
+			if one, err := calc.NewScenario(in); err == nil && calc.BoundOf(one).OK {
+				least = calc.BoundOf(one).OnDisk
+			}
+		}
+		if least == 0 && !slices.ContainsFunc(t.Present, func(size calc.Bytes) bool { return size > 0 }) {
+			continue
+		}
+		topic := usage.Topic{Name: t.Name, Replication: t.Replication}
+		for n := range t.Partitions {
+			size := least
+			if n < len(t.Present) {
+				size = max(size, t.Present[n])
+			}
+			topic.Profiles = append(topic.Profiles, len(w.Profiles))
+			w.Profiles = append(w.Profiles, usage.Profile{Peak: usage.OverheadOf(in.Given).On(size)})
+		}
+		w.Topics = append(w.Topics, topic)
+	}
+	if w.Topics == nil {
+		return nil
+	}
+	return &w
 }
 
 // sizePerReplica replaces topic.size by partition.size, because a request simulates one replica without the replication
@@ -239,6 +280,8 @@ func (c *ServiceCheck) set(p calc.Pair, seriesScaled bool) {
 			c.add(problem, inventory.Place{})
 		}
 		return // only the metadata check uses it
+	case scoped && slices.Contains(c.Internal, name) && (key == "topic.size" || key == "partition.size"):
+		return // the merge has applied it, and the size counts towards the disks
 	case scoped && slices.Contains(c.Internal, name):
 		c.add(&calc.FieldError{Key: p.Key, Value: p.Value, Problem: name + " is an internal topic and is not checked", Hint: "remove this setting"}, inventory.Place{})
 		return

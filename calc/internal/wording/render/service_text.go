@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
@@ -105,7 +106,11 @@ func (c *Service) subjectText() string {
 	s := c.subject()
 	text := textfmt.Count(s.Topics, "topic", "topics") + ", " + textfmt.Count(s.Partitions, "partition", "partitions")
 	if len(s.Internal) > 0 {
-		text += ". " + fmt.Sprintf("Internal topics, not checked or counted: %s", strings.Join(s.Internal, ", "))
+		internal := fmt.Sprintf("Internal topics, not checked or counted: %s", strings.Join(s.Internal, ", "))
+		if site := *private.Of(&c.Request); site != nil && site.Others != nil && c.Usage != nil {
+			internal = fmt.Sprintf("Internal topics, of which only the known sizes count towards the disk: %s", strings.Join(s.Internal, ", "))
+		}
+		text += ". " + internal
 	}
 	return text
 }
