@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // Limits of [PlayDisk].
@@ -142,10 +143,11 @@ func playDisk(r Request, horizon calc.Millis, needsSize bool) (*Disk, error) {
 			return nil, &calc.FieldError{Key: "cleanup.policy", Value: t.Config.Get("cleanup.policy"), Problem: "the service's cleanup is not simulated for compacted topics"}
 		}
 		segment, _ := r.number(t, "segment.bytes")
+		overhead := usage.OverheadOf(t.Config.Given)
 		retention, _ := r.number(t, "retention.ms")
 		// The simulation treats all partitions of a topic as equal, so a skewed topic counts with its average partition.
 		d.topics = append(d.topics, diskTopic{
-			written: newWritten(t.averagePartition(), stored), name: t.Name, parts: t.partitions(), copies: copies, segment: max(segment, 1),
+			written: newWritten(t.averagePartition(), stored), name: t.Name, parts: t.partitions(), copies: copies, overhead: overhead, segment: max(segment, 1),
 			retention: calc.Millis(retention), kept: Kept{Topic: t.Name, Configured: calc.Millis(retention), Least: calc.Never},
 		})
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // diskTopic is a topic on the disk. Its partitions are identical. deleted counts the segments of all partitions, which
@@ -14,8 +15,9 @@ import (
 type diskTopic struct {
 	written
 	name      string
-	parts     int64       // partition count
-	copies    int64       // how often a record counts towards the disk
+	parts     int64 // partition count
+	copies    int64 // how often a record counts towards the disk
+	overhead  usage.Overhead
 	segment   int64       // segment.bytes
 	retention calc.Millis // negative: no limit
 	deleted   int64
@@ -32,6 +34,11 @@ type deletion struct {
 	at      calc.Millis
 	deleted int64
 	kind    Cleaning
+}
+
+// onDisk returns the disk space that some bytes of the log use, with their copies and the overhead.
+func (t *diskTopic) onDisk(bytes int64) int64 {
+	return int64(t.overhead.On(calc.Bytes(intmath.Mul(bytes, t.copies))))
 }
 
 // closed returns the number of rolled segments in all partitions, including deleted ones.
@@ -114,16 +121,17 @@ func (p *diskSim) sum() bool {
 	start := p.internal // bytes that are stored at time 0
 	for i := range p.d.topics {
 		t := &p.d.topics[i]
-		weight := intmath.Mul(t.parts, t.copies) // a topic's traffic is that of one copy of one partition
-		if !p.goOn() {                           // the caller can stop between topics, each of which costs up to mostPoints lookups
+		// A topic's traffic is that of one copy of one partition.
+		whole := func(bytes int64) int64 { return t.onDisk(intmath.Mul(t.parts, bytes)) }
+		if !p.goOn() { // the caller can stop between topics, each of which costs up to mostPoints lookups
 			return false
 		}
 		for j, at := range instants {
 			points[j].At = at
-			points[j].Bytes = calc.Bytes(intmath.Add(int64(points[j].Bytes), intmath.Mul(weight, t.source.by(at))))
+			points[j].Bytes = calc.Bytes(intmath.Add(int64(points[j].Bytes), whole(t.source.by(at))))
 		}
-		p.total.source.rate = intmath.Add(p.total.source.rate, intmath.Mul(weight, t.source.rate))
-		start = intmath.Add(start, intmath.Mul(weight, t.by(0)))
+		p.total.source.rate = intmath.Add(p.total.source.rate, whole(t.source.rate))
+		start = intmath.Add(start, whole(t.by(0)))
 	}
 	p.total.source.points = points
 	p.total.played.points = []Arrived{{Bytes: calc.Bytes(start)}}
@@ -362,7 +370,7 @@ func (p *diskSim) drop(t *diskTopic, to int64, kind Cleaning) (segments, freed i
 	newest := t.when((to + t.parts - 1) / t.parts * t.segment)
 	t.kept.Least = min(t.kept.Least, p.now-newest)
 	t.history = append(t.history, deletion{p.now, to, kind})
-	freed = intmath.Mul(segments*t.segment, t.copies)
+	freed = t.onDisk(segments * t.segment)
 	p.gone += freed
 	return segments, freed
 }
@@ -426,7 +434,7 @@ func (p *diskSim) oldest(kind Cleaning, below int64) (segments, freed int64) {
 		// Delete as many segments as are needed: 3 if usage is 2.5 segments too high. Stop when every partition has lost this segment,
 		// because another topic's segment may be older than their next one.
 		t := &p.d.topics[h.topic]
-		n := min((used-freed-below)/max(intmath.Mul(t.segment, t.copies), 1)+1, (t.next()+1)*t.parts-t.deleted)
+		n := min((used-freed-below)/max(t.onDisk(t.segment), 1)+1, (t.next()+1)*t.parts-t.deleted)
 		s, b := p.drop(t, t.deleted+n, kind)
 		segments += s
 		freed += b
@@ -465,7 +473,7 @@ func (p *diskSim) purge() {
 		t := &p.d.topics[i]
 		// held is the size of one partition. With 25 segments, a tenth is 2.5 segments (most), and 2 are deleted.
 		held := t.by(p.now) - t.next()*t.segment
-		most = intmath.Add(most, intmath.Mul(held/10, intmath.Mul(t.parts, t.copies)))
+		most = intmath.Add(most, t.onDisk(intmath.Mul(held/10, t.parts)))
 		n := held / 10 / t.segment * t.parts
 		s, b := p.drop(t, min(t.deleted+n, t.closed(p.now)), Purge)
 		segments, freed = segments+s, freed+b

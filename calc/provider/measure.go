@@ -382,25 +382,29 @@ func (tr *Traffic) boundPartitions(s calc.Scenario) {
 	tr.sizes, tr.simulatedPeak = w, tr.Peak
 }
 
-// cumulativeOf samples the cumulative bytes of a scenario, and drops the points that lie on a straight line.
+// cumulativeOf samples the cumulative bytes of a scenario, and joins the intervals that have the same throughput.
 func cumulativeOf(s calc.Scenario) []Arrived {
 	const points = 1000
 	every := max(calc.Hour, (s.Horizon()+points-1)/points) // hourly, or less often above 1,000 hours
 	var cumulative []Arrived
+	// Each interval is compared with the first of those that it would join. Compared with its neighbour, a smooth growth would never
+	// differ, and would become its average.
+	var first calc.Bytes
 	for i, b := range s.Arrivals(every) {
-		p := Arrived{min(calc.Millis(i)*every, s.Horizon()), b}
-		if n := len(cumulative); n >= 2 && straight(cumulative[n-2], cumulative[n-1], p) {
+		p, n := Arrived{min(calc.Millis(i)*every, s.Horizon()), b}, len(cumulative)
+		if n == 0 {
+			cumulative = append(cumulative, p)
+			continue
+		}
+		last := cumulative[n-1]
+		written := p.Bytes - last.Bytes
+		expected := calc.Bytes(intmath.MulDiv(int64(first), int64(p.At-last.At), int64(every))) // the last interval can be shorter
+		// The tolerance is 0.1 %, and an append at each end of the interval.
+		if off := written - expected; n >= 2 && max(off, -off) <= expected/1000+2*s.LargestAppend() {
 			cumulative[n-1] = p
 		} else {
-			cumulative = append(cumulative, p)
+			cumulative, first = append(cumulative, p), written
 		}
 	}
 	return cumulative
-}
-
-// straight reports whether b lies on the line from a to c. The tolerance of 0.1 % allows for batching.
-func straight(a, b, c Arrived) bool {
-	line := int64(a.Bytes) + intmath.MulDiv(int64(c.Bytes-a.Bytes), int64(b.At-a.At), max(int64(c.At-a.At), 1))
-	off := int64(b.Bytes) - line
-	return max(off, -off) <= int64(c.Bytes-a.Bytes)/1000
 }
