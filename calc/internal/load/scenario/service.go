@@ -118,6 +118,15 @@ func (svc *Service) apply(id string, d *cluster.Description) (err error) {
 		}
 	}
 	svc.Limits = req.Limits()
+	// The retention that is solved for a tiered topic is its local one, to which a service's minimum of retention.ms does not apply.
+	onDisk := *req
+	onDisk.Topics = nil
+	for i := range d.Topics {
+		if log := cluster.LogOf(d, &d.Topics[i]); !log.TieredCopy() {
+			onDisk.Topics = append(onDisk.Topics, req.Topics[i])
+		}
+	}
+	svc.Limits.MinRetention = onDisk.Limits().MinRetention
 	if len(svc.Offer.Plans) > 1 && svc.Option("plan") == "" {
 		svc.assumed = append(svc.assumed, calc.Assumption{Key: "plan", Value: req.Plan().ID, Why: "No plan was specified."})
 	}
