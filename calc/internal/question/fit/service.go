@@ -73,6 +73,8 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 	case r.Judged():
 		worst := usage.Case{Fullest: usage.Fullest{Peak: r.Usage.Used, Size: r.Usage.Size}, Failure: r.PerBroker.Lost}
 		verdict = disks.Finding(worst)
+	case r.Usage != nil && r.Usage.Scope == provider.BrokerStorage && len(r.Decides.Fixes) > 0: // the fixes stay below max.disk.usage
+		d.Unused = append(c.Unused, s.Given("survive", "disk.price")...)
 	default:
 		d.Unused = append(c.Unused, s.Given("survive", "max.disk.usage", "disk.price")...)
 	}

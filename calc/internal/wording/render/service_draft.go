@@ -235,7 +235,8 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 	}
 	tooFull := c.Judged() && d.Limit.Status(c.Usage.Used, c.Usage.Size) != brief.OK
 	ownTarget := c.aboutDisk(c.Decides) && 0 < threshold && threshold*100 < int64(d.Limit)
-	if tooFull && (ownTarget || c.Decides.Effect >= provider.Noted) {
+	hasDisk := c.Decides.Effect != provider.Unknown && slices.ContainsFunc(fixes, func(f provider.Fix) bool { return f.Key == "disk" })
+	if tooFull && (ownTarget || c.Decides.Effect >= provider.Noted && !hasDisk) {
 		size, sold := c.Request.Limits().Purchasable(d.Limit.Disk(c.Usage.Used))
 		disk, changed := provider.Fix{Key: "disk", Value: d.Units.SettingUp(size)}, c.Request
 		if sold && changed.Apply(disk) == nil && !provider.Decide(provider.Check(changed)).Breach() {
