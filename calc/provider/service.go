@@ -60,14 +60,20 @@ var services = []*Service{
 // apacheKafka is the default service. It has no rules beyond Kafka's own.
 var apacheKafka = Service{ID: "apache-kafka", Name: "Self-managed Apache Kafka", Fills: true}
 
-// ServiceOf finds a service by its ID, ignoring case. The error is a [*calc.FieldError] that suggests the closest ID.
+// ServiceOf finds a service by its ID, or by the first words of its ID or name if no other service starts with them. It ignores case.
+// The error is a [*calc.FieldError] that suggests the closest ID.
 func ServiceOf(id string) (*Service, error) {
-	low := strings.ToLower(strings.TrimSpace(id))
-	low = strings.NewReplacer(" ", "-", "_", "-").Replace(low)
+	low := asID(id)
 	for _, s := range services {
 		if s.ID == low || s.ID == shortNames[low] {
 			return s, nil
 		}
+	}
+	starting := slices.DeleteFunc(Services(), func(s *Service) bool {
+		return !strings.HasPrefix(s.ID, low+"-") && !strings.HasPrefix(asID(s.Name)+"-", low+"-")
+	})
+	if len(starting) == 1 {
+		return starting[0], nil
 	}
 	e := &calc.FieldError{Key: "service", Value: id, Problem: "unknown service", Hint: "the services are " + ids()}
 	if near := closest(low, names()); near != "" {
@@ -76,10 +82,16 @@ func ServiceOf(id string) (*Service, error) {
 	return nil, e
 }
 
-// shortNames maps the usual names of services to their IDs.
+// asID writes a name in the form of an ID.
+func asID(name string) string {
+	return strings.ReplaceAll(strings.ReplaceAll(strings.ToLower(strings.TrimSpace(name)), " ", "-"), "_", "-")
+}
+
+// shortNames maps the usual names of services and their vendors to their IDs.
 var shortNames = map[string]string{
 	"msk": "amazon-msk", "aws-msk": "amazon-msk", "ibm": "ibm-event-streams", "event-streams": "ibm-event-streams",
 	"event-hubs": "azure-event-hubs", "eventhubs": "azure-event-hubs",
+	"aws": "amazon-msk", "gcp": "google-managed-kafka", "oracle": "oci-streaming", "alibaba": "apsaramq", "apsara": "apsaramq",
 }
 
 func names() iter.Seq[string] {

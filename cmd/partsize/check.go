@@ -75,7 +75,7 @@ func check(t *terminal, args []string) error {
 	if err != nil {
 		return err
 	}
-	if *service == "" {
+	if others = source.takeService(others); *service == "" {
 		named := false
 		flags.Visit(func(f *flag.Flag) { named = named || f.Name == "service" })
 		switch {

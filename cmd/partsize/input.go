@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/provider"
 )
 
 // inputFlags holds the flags that add to a command's files and settings.
@@ -51,8 +52,28 @@ func (f *inputFlags) withService() *inputFlags {
 	return f
 }
 
+// takeService moves service=NAME from a command's arguments to its flag --service. A name that contradicts the flag stays.
+func (f *inputFlags) takeService(args []string) []string {
+	service := f.flags.Lookup("service")
+	return slices.DeleteFunc(slices.Clone(args), func(arg string) bool {
+		settings, _ := splitArguments([]string{arg})
+		if service == nil || len(settings) == 0 || settings[0].Key != "service" {
+			return false
+		}
+		name, earlier := settings[0].Value, service.Value.String()
+		return (earlier == "" || sameService(earlier, name)) && f.flags.Set("service", name) == nil
+	})
+}
+
+func sameService(a, b string) bool {
+	first, _ := provider.ServiceOf(a) // the question reports an unknown name
+	second, _ := provider.ServiceOf(b)
+	return a == b || first != nil && first == second
+}
+
 // input opens the files among a command's arguments, and collects its settings.
 func (t *terminal) input(f *inputFlags, args []string) answer.Input {
+	args = f.takeService(args)
 	in := answer.Input{Read: f.dirs.readFiles, Topic: f.topic, Service: f.service, SeriesScope: f.seriesScope, Progress: t.showProgress}
 	f.flags.Visit(func(set *flag.Flag) {
 		if set.Value.String() == "" && set.Name != "for" && set.Name != "service" { // typically an unset shell variable
@@ -65,7 +86,8 @@ func (t *terminal) input(f *inputFlags, args []string) answer.Input {
 	var names []string
 	in.Settings, names = splitArguments(args)
 	if i := slices.IndexFunc(in.Settings, func(p calc.Pair) bool { return p.Key == "service" }); i >= 0 && f.flags.Lookup("service") != nil {
-		in.Problems = append(in.Problems, &calc.FieldError{Key: "service", Value: in.Settings[i].Value, Problem: "is not a setting", Hint: "use the flag --service"})
+		in.Problems = append(in.Problems, &calc.FieldError{Key: "service", Value: in.Settings[i].Value,
+			Problem: "another service is specified too", Hint: "remove one of them"})
 		in.Settings = slices.Delete(in.Settings, i, i+1)
 	}
 	if i := slices.IndexFunc(in.Settings, isAddDir); i >= 0 && !slices.Contains([]string{"cluster", "size", "render"}, f.flags.Name()) {
