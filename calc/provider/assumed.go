@@ -93,6 +93,10 @@ func (r *Request) topicAssumptions(t *Topic, usesBrokers, usesSize, reserves boo
 			all = append(all, calc.Assumption{Key: key, Value: value, Why: why})
 		}
 	}
+	countsRecords := slices.ContainsFunc(r.rules(), func(rule *Rule) bool { return rule.key() == "records.unit" })
+	if countsRecords && t.Traffic != nil && t.Traffic.fromScenario && !t.hasRecordRate() {
+		add("record.value", "No record size was specified, and the service limits the records per second.")
+	}
 	add("partitions", "No partition count was specified.")
 	// Config.Assumed lists the settings that the input marks as unknown. With traffic, any of them can change the simulation. Without
 	// traffic, only the keys that bound the size or that services limit can change a verdict.

@@ -223,7 +223,7 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 	v.explain(u.caveat() + r.otherPlacement(u) + r.largestShare(l, u))
 	v.propose = func() []Fix {
 		room := target.level(disk) - overhead // what the topics may use
-		return slices.Concat(r.largerDisk(target.least(u.bytes)), r.moreBrokers(l, room), r.retainLess(l, u, room))
+		return slices.Concat(r.largerDisk(target.least(u.bytes)), r.moreBrokers(l, room), r.spread(l, u, room), r.retainLess(l, u, room))
 	}
 	return v
 }

@@ -53,6 +53,15 @@ func (t *Topic) HasTraffic() bool {
 	return t.Config.HasThroughput() || t.hasAny("burst.rate")
 }
 
+// hasRecordRate reports whether the throughput is in records, so that their number does not depend on their size.
+func (t *Topic) hasRecordRate() bool {
+	return slices.ContainsFunc([]string{"produce", "topic.produce"}, func(key string) bool {
+		text, given := t.Config.Given(key)
+		rate, _ := calc.ParseRate(text) // the simulation has validated it
+		return given && rate.Records()
+	})
+}
+
 func (t *Topic) hasAny(keys ...string) bool {
 	return slices.ContainsFunc(keys, func(key string) bool {
 		_, given := t.Config.Given(key)

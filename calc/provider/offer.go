@@ -27,7 +27,8 @@ func (r *Request) suggestFixes(t *Topic, rule *Rule, kind calc.Kind, n int64) []
 	var all []Fix
 	if perUnit(key) { // Event Hubs has limits per purchased unit
 		// With 2 units at 150 each and a limit of 100, that is 3 units.
-		all = append(all, count("units", intmath.MulDivUp(intmath.Mul(now, units), 1, n)))
+		needed := intmath.MulDivUp(intmath.Mul(now, units), 1, n)
+		all = append(all, count("units", max(needed, r.unitsNeeded())), count("units", needed))
 	}
 	switch key {
 	case "partitions.total", "partitions.compacted", "partitions.uncompacted":
@@ -56,6 +57,18 @@ func (r *Request) suggestFixes(t *Topic, rule *Rule, kind calc.Kind, n int64) []
 		all = r.largerDisk(calc.Bytes(intmath.MulDivUp(n, vcpus, r.brokers())))
 	}
 	return all
+}
+
+// unitsNeeded returns the number of units with which no limit per unit is violated.
+func (r *Request) unitsNeeded() (most int64) {
+	units, _ := r.option("units")
+	for _, rule := range r.rules() {
+		if perUnit(rule.key()) && rule.Effect.Breach() {
+			each, _ := r.fact(nil, rule.key()) // 0 if it is unknown
+			most = max(most, intmath.MulDivUp(intmath.Mul(each, units), 1, rule.Bound.Most))
+		}
+	}
+	return most
 }
 
 // canHavePartitions reports whether a topic can have n partitions. Kafka cannot remove existing partitions.

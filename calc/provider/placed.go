@@ -347,3 +347,34 @@ func (r *Request) moreBrokers(l *Ladder, room calc.Bytes) (fixes []Fix) {
 	}
 	return fixes
 }
+
+// spread proposes more brokers together with a partition on each, if the largest topic has one partition only because nobody
+// specified a count. More brokers alone cannot help that partition.
+func (r *Request) spread(l *Ladder, u load, room calc.Bytes) (fixes []Fix) {
+	t := u.largest
+	if l.Whose == "instance" || room <= 0 || t == nil || !t.Uncounted() || !t.Config.IsSet("topic.produce") || r.previous(t) != nil {
+		return nil
+	}
+	if t.Name == "" && len(r.Topics) > 1 {
+		return nil // a count without a name would change the other topics too
+	}
+	total := int64(0)
+	for i := range r.Topics {
+		total = intmath.Add(total, intmath.Mul(r.occupiedBy(&r.Topics[i]), r.replicas(&r.Topics[i])))
+	}
+	// The first count assumes even disks. The second has a quarter more, for the further segments and an uneven placement.
+	even := intmath.MulDivUp(total, 1, intmath.Mul(int64(room), r.volumes(l)))
+	for _, n := range [...]int64{r.orderable(even), r.orderable(intmath.Add(even, even/4+1))} {
+		if n <= r.brokers() || n > int64(usage.ReasonableBrokers(int(r.brokers()))) {
+			continue
+		}
+		partitions := set("partitions", strconv.FormatInt(n*r.volumes(l), 10))
+		if len(r.Topics) > 1 {
+			partitions = partitions.of(t)
+			partitions.Text += onTopic(t)
+		}
+		both, _ := set("brokers", strconv.FormatInt(n, 10)).with(partitions)
+		fixes = append(fixes, both)
+	}
+	return fixes
+}

@@ -61,6 +61,7 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 		d.Gaps = []gap.Gap{{Missing: "more input", Next: gap.Pass("--details")}}
 	}
 	own.Fixes = c.fixes(&d)
+	c.blameAssumption(&own)
 	d.Add(own)
 	if cleanup, cleans := CleanupOf(&c.Request); cleans {
 		if decides.Breach() && c.aboutInstance(decides) { // the headline has the threshold
@@ -128,7 +129,12 @@ func (c *Service) outline(v provider.Verdict) brief.Part {
 	if rule != nil && rule.Reservation != nil && c.reserved() != nil {
 		return brief.Text(brief.Words{Units: c.Units()}.Sentences(c.reserved()))
 	}
-	return brief.Rule{Key: keyOf(rule), OfDisk: rule != nil && (rule.Ladder != nil || rule.Staircase != nil)}
+	key := keyOf(rule)
+	_, isOption := provider.OptionOf(key)
+	if _, _, isSetting := calc.SettingOf(key); !isSetting && !isOption {
+		key = "" // a derived quantity has no key that the user could enter
+	}
+	return brief.Rule{Key: key, OfDisk: rule != nil && (rule.Ladder != nil || rule.Staircase != nil)}
 }
 
 // keyOf returns the setting that a rule is about, or "". rule may be nil.
