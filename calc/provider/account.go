@@ -256,46 +256,84 @@ const leastRetentionBytes = int64(100 * calc.KiB)
 // hugeRetentionBytes stands for an unlimited retention.bytes as the upper end of a search.
 const hugeRetentionBytes = 1 << 60
 
-// shrink proposes a smaller retention.bytes for the topic with the largest reservation.
+// mostShrunk is the number of unlimited topics that one fix may limit.
+const mostShrunk = 3
+
+// shrink proposes a smaller retention.bytes for the topics without a size limit, or else for the one with the largest reservation.
 func (a *Account) shrink(r *Request) []Fix {
 	if !a.rule.Reservation.Retention || len(a.Topics) == 0 {
 		return nil // retention.bytes is not part of this service's formula, or there is no topic to change
 	}
-	order := make([]int, len(a.Topics))
-	for i := range order {
-		order[i] = i
+	most := slices.MaxFunc(a.Topics, func(x, y Reserved) int { return cmp.Compare(x.Total, y.Total) })
+	var shrunk []*Topic
+	var others calc.Bytes // not Reserved minus those topics, because an unlimited topic saturates that sum
+	for i, reserved := range a.Topics {
+		if reserved.Each == noMost || !a.Endless && reserved.Total == most.Total && shrunk == nil {
+			shrunk = append(shrunk, &r.Topics[i])
+		} else {
+			others = intmath.Add(others, reserved.Total)
+		}
 	}
-	slices.SortStableFunc(order, func(x, y int) int { return cmp.Compare(int64(a.Topics[y].Total), int64(a.Topics[x].Total)) })
-	i := order[0] // a fix changes one topic, and the largest can free the most
-	t := &r.Topics[i]
-	if a.Topics[i].Flat {
-		return nil // its reservation does not depend on its settings
+	if most.Flat || len(shrunk) > mostShrunk {
+		return nil // its reservation does not depend on its settings, or the fix would be too long
 	}
-	// Find the largest value with which each partition fits into its share of what the other topics leave.
-	var others calc.Bytes // not Reserved minus this topic, because an unlimited topic saturates that sum
-	for _, other := range order[1:] {
-		others = intmath.Add(others, a.Topics[other].Total)
-	}
-	room := int64(a.Limit-others) / t.partitions()
-	now, _ := r.number(t, "retention.bytes")
+	// Find the largest value with which those topics fit into what the others leave.
+	now, _ := r.number(shrunk[0], "retention.bytes")
 	if now < 0 {
 		now = hugeRetentionBytes
 	}
 	n, ok := largest(0, now, func(n int64) bool {
-		c := *t
-		c.memo = nil // the cache of parsed settings has the old retention.bytes
-		_ = c.Config.Set("retention.bytes", strconv.FormatInt(n, 10))
-		return int64(a.rule.Reservation.each(r, &c)) <= room
+		sum := others
+		for _, t := range shrunk {
+			c := *t
+			c.memo = nil // the cache of parsed settings has the old retention.bytes
+			_ = c.Config.Set("retention.bytes", strconv.FormatInt(n, 10))
+			sum = intmath.Add(sum, a.rule.Reservation.of(r, &c).Total)
+		}
+		return sum <= a.Limit
 	})
 	if !ok || n < leastRetentionBytes {
 		return nil // no value that the service accepts is small enough
 	}
-	f := set("retention.bytes", r.units().SettingDown(calc.Bytes(n)))
-	if len(a.Topics) > 1 { // the fix must name its topic
-		f = f.of(t)
-		f.Text += onTopic(t)
+	var all Fix
+	for i, t := range shrunk {
+		f := set("retention.bytes", r.units().SettingDown(calc.Bytes(n)))
+		if len(r.Topics) > 1 { // the fix must name its topic
+			f = f.of(t)
+			f.Text += onTopic(t)
+		}
+		if all, _ = all.with(f); i == 0 {
+			all = f
+		}
 	}
-	return []Fix{f}
+	return []Fix{all}
+}
+
+// withinStorage proposes a retention.bytes whose reservation fits the storage, if a topic's would not with the highest value that
+// the service accepts. Without a storage size, the fix is for the largest on offer.
+func (r *Request) withinStorage(t *Topic, highest int64) (fixes []Fix) {
+	sized, storage := *r, Fix{}
+	if sizes := r.Limits().Sizes; r.text("storage") == "" && len(sizes) > 0 {
+		storage = set("storage", SizeText(slices.Max(sizes)))
+		_ = sized.Apply(storage) // the service's own size is valid
+	}
+	a, ok := NewAccount(sized)
+	if !ok || !a.Known {
+		return nil
+	}
+	for _, f := range a.shrink(&sized) {
+		limit, _ := calc.ParseBytes(f.Value)
+		own := Fix{Key: "retention.bytes"}.of(t).Key
+		changesTopic := len(r.Topics) == 1 || slices.ContainsFunc(f.changes(), func(p calc.Pair) bool { return p.Key == own })
+		if !changesTopic || int64(limit) >= highest {
+			continue
+		}
+		if storage.Key != "" {
+			f, _ = f.with(storage)
+		}
+		fixes = append(fixes, f)
+	}
+	return fixes
 }
 
 // largest returns the largest n in [low, high] for which ok is true. ok must be true up to some n and false above it.

@@ -33,8 +33,9 @@ func (f Fix) of(t *Topic) Fix {
 	if t.Name == "" {
 		return f
 	}
-	// Options and the placement (reassign) belong to the whole instance, and a fix that only removes settings has no key.
-	if _, option := OptionOf(f.Key); f.Key != "" && !option && f.Key != reassign.Key {
+	// Options and the placement (reassign) belong to the whole instance, and a fix that only removes settings has no key. A key may
+	// have its topic already.
+	if _, option := OptionOf(f.Key); f.Key != "" && !option && f.Key != reassign.Key && !strings.Contains(f.Key, ":") {
 		f.Key = t.Name + ":" + f.Key
 	}
 	f.Unset = slices.Clone(f.Unset)

@@ -18,6 +18,11 @@ import (
 // derived and cannot be set, so for a fact it changes the inputs.
 func (r *Request) suggestFixes(t *Topic, rule *Rule, kind calc.Kind, n int64) []Fix {
 	key := rule.Bound.Key
+	if key == "retention.bytes" && n == rule.Bound.Most {
+		if fixes := r.withinStorage(t, n); fixes != nil {
+			return fixes
+		}
+	}
 	if _, ok := factOf(key); !ok {
 		return []Fix{set(key, show(kind, n))}
 	}
