@@ -166,6 +166,9 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 	}
 	// A compacted topic without a key count is simulated with unique keys, so it only seems to grow forever.
 	needsKeys := u.growing != nil && r.lacksKeys(u.growing)
+	if u.growing != nil && !needsKeys && hasDisk && r.growthIsBeside(l, disk) {
+		u.growing = nil
+	}
 	switch {
 	case !u.known:
 		// A topic has neither a throughput nor a size limit. If a disk size is specified, the result must not read as if the topics fit
@@ -270,28 +273,17 @@ func (r *Request) fillsEventually(l *Ladder, u load, target *Rung) *Verdict {
 		v.explain("Specify the disk size (disk) to see when it is full, or set horizon to check a limited period.")
 		return v
 	}
-	// The limited topics take a fixed part of the disk, and the unlimited ones fill the rest at their throughput.
-	steady := r.bytesOnFullestDisk(l, func(t *Topic, n int) int64 {
-		if t.unbounded() {
-			return 0
-		}
-		return r.occupiedAt(t, n)
-	})
-	rate := r.onFullestDisk(l, func(t *Topic, n int) int64 {
-		if !t.unbounded() {
-			return 0
-		}
-		return t.rateOf(n)
-	})
-	room := int64(disk-r.Limits().Overhead) - steady // Overhead is the space that the service uses itself
-	full := calc.Millis(intmath.MulDivUp(max(room, 0), 1000, max(rate, 1)))
-	if full > 0 { // 0 means that the limited topics alone fill the disk
+	used, rate := r.filling(l)
+	full := calc.Millis(intmath.MulDivUp(int64(max(disk-used, 0)), 1000, max(rate, 1)))
+	// full needs a constant rate. It is 0 if the disk is full from the start.
+	constant := !slices.ContainsFunc(r.Topics, func(t Topic) bool { return t.unbounded() && t.Config.IsSet("produce.growth") })
+	if full > 0 && constant {
 		v.explain(fmt.Sprintf("A disk of %s is full after about %s.", r.size(disk), format.RoundedDown(full)))
 	}
-	if rate > 0 && full > usage.LongestFill && !u.growing.Config.IsSet("produce.growth") {
-		// The disk lasts for more than ten years (LongestFill), so it is judged by its usage then. That needs a known, constant
-		// rate. At a rate of 0, full is only the result of the divisor's minimum, and with produce.growth the disk would be full sooner.
-		last = l.highest(calc.Bytes(steady+rate*int64(usage.LongestFill/calc.Second))+r.Limits().Overhead, disk)
+	if rate > 0 && full > usage.LongestFill && constant {
+		// The disk lasts for more than ten years (LongestFill), so it is judged by its usage then. At a rate of 0, full is only the
+		// result of the divisor's minimum.
+		last = l.highest(afterLongestFill(used, rate), disk)
 		if last == nil {
 			v.Effect = Noted // no threshold is reached within ten years
 			return v
@@ -304,6 +296,45 @@ func (r *Request) fillsEventually(l *Ladder, u load, target *Rung) *Verdict {
 		return r.retainLess(l, u, target.level(disk)-r.Limits().Overhead)
 	}
 	return v
+}
+
+// filling returns the usage of a disk before its unlimited topics grow, and the bytes per second by which they do. The limited topics
+// count with their peak, the unlimited ones with their measured size, and the service with the space that it uses itself.
+func (r *Request) filling(l *Ladder) (used calc.Bytes, rate int64) {
+	used = calc.Bytes(r.bytesOnFullestDisk(l, func(t *Topic, n int) int64 {
+		if !t.unbounded() {
+			return r.occupiedAt(t, n)
+		}
+		// The size is that of the average partition, and the partitions differ as their throughputs do.
+		size, _ := r.number(t, "partition.size")
+		if size > 0 && t.skewed() && n < len(t.Traffic.weights) {
+			size = intmath.MulDiv(intmath.Mul(size, t.partitions()), t.Traffic.weights[n], t.Traffic.shares)
+		}
+		return int64(usage.OverheadOf(t.Config.Given).On(calc.Bytes(max(size, 0))))
+	}))
+	rate = r.onFullestDisk(l, func(t *Topic, n int) int64 {
+		if !t.unbounded() {
+			return 0
+		}
+		return int64(usage.OverheadOf(t.Config.Given).On(calc.Bytes(t.rateOf(n))))
+	})
+	return intmath.Add(used, r.Limits().Overhead), rate
+}
+
+func afterLongestFill(used calc.Bytes, rate int64) calc.Bytes {
+	return intmath.Add(used, calc.Bytes(intmath.Mul(rate, int64(usage.LongestFill/calc.Second))))
+}
+
+// growthIsBeside reports whether the limited topics alone reach a threshold, and the unlimited ones add little: at most a twentieth
+// of the disk in ten years. The verdict and its fixes are then about the former.
+func (r *Request) growthIsBeside(l *Ladder, disk calc.Bytes) bool {
+	if slices.ContainsFunc(r.Topics, func(t Topic) bool { return t.unbounded() && t.hasAny("produce.growth", "partition.size") }) {
+		return false
+	}
+	used, rate := r.filling(l)
+	later := afterLongestFill(used, rate)
+	top := l.highest(used, disk)
+	return top != nil && top.Effect < Noted && later-used <= disk/20 && (used >= disk || later < disk && l.highest(later, disk) == top)
 }
 
 // afterTrimming returns the usage that remains if the service trims tiered topics to get below a threshold.

@@ -184,7 +184,7 @@ func (r *Request) limitSize(t *Topic, room int64) []Fix {
 	// Beyond the limit, a replica has one segment, the indexes of the active segment, and the writes until the next check.
 	segment, _ := r.number(t, "segment.bytes")
 	index, _ := r.number(t, "segment.index.bytes")
-	left := room - segment - 2*index
+	left := room - int64(usage.OverheadOf(t.Config.Given).In(calc.Bytes(max(room, 0)))) - segment - 2*index
 	if t.Traffic != nil && left > 0 { // the writes are known only with a throughput, and matter only if any room is left
 		check, _ := r.number(t, "log.retention.check.interval.ms")
 		delay, _ := r.number(t, "file.delete.delay.ms")

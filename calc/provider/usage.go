@@ -202,9 +202,10 @@ func (r *Request) usage(l *Ladder) load {
 			u.largest, u.basis = t, basis
 		}
 		// A service that trims (Redpanda) removes local copies of tiered data, so a tiered topic does not fill its disk. A topic that is
-		// sure to grow takes precedence over a compacted one that only seems to, because its key count is unknown.
+		// sure to grow takes precedence over a compacted one that only seems to, because its key count is unknown. Of several, the fastest
+		// fills the disk.
 		fills := t.unbounded() && !(l.trims() && r.tiered(t))
-		if fills && (u.growing == nil || r.lacksKeys(u.growing)) {
+		if fills && (u.growing == nil || r.lacksKeys(u.growing) || !r.lacksKeys(t) && t.wholeTopic(t.Traffic.Mean) > u.growing.wholeTopic(u.growing.Traffic.Mean)) {
 			u.growing = t
 		}
 	}
