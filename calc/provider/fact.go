@@ -112,7 +112,7 @@ func (r *Request) fact(t *Topic, key string) (n int64, known bool) {
 			if t.Traffic == nil {
 				return 0 // the other topics alone may exceed the limit, and this one could only add to them
 			}
-			return t.rateOf(partition)
+			return intmath.MulDiv(t.rateOf(partition), int64(t.Traffic.sustained()), max(int64(t.Traffic.Mean), 1))
 		}), true
 	case "traffic.partition":
 		if t.Traffic == nil {
@@ -159,7 +159,7 @@ func (r *Request) share(t *Topic, key string) (n int64, known bool) {
 	case "traffic.total", "traffic.unit":
 		return t.wholeTopic(t.Traffic.Busiest), true
 	case "traffic.total.mean":
-		return t.wholeTopic(t.Traffic.Mean), true
+		return t.wholeTopic(t.Traffic.sustained()), true
 	case "records.unit":
 		each := t.Traffic.milliBytesPerRecord // in thousandths of a byte; 0 if the traffic does not come from a scenario
 		return intmath.MulDiv(t.wholeTopic(t.Traffic.Busiest), 1000, max(each, 1)), each > 0

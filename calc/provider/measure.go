@@ -26,11 +26,12 @@ type Traffic struct {
 	// end of the simulation.
 	Unbounded bool
 
-	growsAfter          calc.Millis // the specified horizon, if the log is still growing then
-	fromScenario        bool        // Partsize derived the traffic from settings; false if the caller supplied it
-	events              int64       // estimated cost of simulating all partitions
-	milliBytesPerRecord int64       // size of a record, in thousandths of a byte
-	example             bool        // no throughput was specified, so the scenario has the default one
+	lasting             calc.ByteRate // average over the busiest day if the throughput grows or has steps; else 0
+	growsAfter          calc.Millis   // the specified horizon, if the log is still growing then
+	fromScenario        bool          // Partsize derived the traffic from settings; false if the caller supplied it
+	events              int64         // estimated cost of simulating all partitions
+	milliBytesPerRecord int64         // size of a record, in thousandths of a byte
+	example             bool          // no throughput was specified, so the scenario has the default one
 	assumed             []calc.Assumption
 
 	// With skew, the hottest partition receives hottest/shares of the topic's writes. Both are 0 without skew.
@@ -90,6 +91,9 @@ func (t *Topic) rateOf(partition int) int64 {
 	}
 	return int64(t.Traffic.Mean)
 }
+
+// sustained returns the highest average that lasts. The average of the whole horizon would hide a rise.
+func (tr *Traffic) sustained() calc.ByteRate { return max(tr.Mean, tr.lasting) }
 
 // cache holds results by the signature of a topic's settings. Copies of a request share it, also across goroutines.
 type cache struct {
@@ -307,6 +311,9 @@ func trafficOf(s calc.Scenario) *Traffic {
 	// 5 MB/s would exceed a limit of 5 MB/s. That can subtract too much, so the average is the minimum.
 	minute := s.MostBytes(calc.Minute-1) - 3*s.LargestAppend()
 	tr.Busiest = max(tr.Mean, calc.ByteRate(minute/60))
+	if in := s.Input(); in.IsSet("produce.growth") || in.IsSet("steps") {
+		tr.lasting = calc.ByteRate((s.MostBytes(calc.Day-1) - 3*s.LargestAppend()) / calc.Bytes(calc.Day/calc.Second))
+	}
 	bound := calc.BoundOf(s)
 	if !bound.OK {
 		bound = calc.CompactedOf(s) // BoundOf does not cover compacted topics
