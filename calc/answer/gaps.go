@@ -22,7 +22,6 @@ func (j *job) planned(q Question, a *Answer) *Answer {
 	draft := a.draft
 	a.draft = func() brief.Draft {
 		d := draft()
-		d.OfSample = j.in.HasOnlySampleThroughput()
 		a.addOmissions(&d, j, q)
 		return d
 	}

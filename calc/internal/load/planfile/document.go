@@ -41,8 +41,7 @@ type Row struct {
 	Origins  link.Pairs `json:",omitempty"` // the [link.PasteKeys] of a pasted topic, and the text that a message rate was read from
 	Today    link.Pairs `json:",omitempty"` // what the plan's files show; empty for a new topic
 	Chosen   bool       `json:",omitempty"` // the question about retention solves for this topic alone
-	// SampleThroughput reports that the throughput is an example that nobody has changed. Faults that depend on it are then only
-	// details of the brief. A saved plan or a link states its throughput, so neither has this mark.
+	// Deprecated: SampleThroughput has no effect.
 	SampleThroughput bool `json:",omitempty"`
 }
 
