@@ -4,13 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
-	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/remedy"
@@ -26,7 +24,7 @@ func (d Disks) search(today *remedy.Trial, name string, in calc.Input) *remedy.S
 	goals := d.Goals.OfDisks()
 	return &remedy.Search{
 		Trial: today, Units: d.Units, Goals: goals, Topics: 1, Hardware: d.Hardware,
-		KeepsRetention: estimate.IsRepartition(name) || today.IsPurged() || strings.HasPrefix(name, "_"),
+		KeepsRetention: !effect.MayCut(name, today.Simulated.Scenario.Input()),
 		Paused:         slices.Contains(cluster.PausedTopics(d.Inventory), name),
 		Refuses:        func(change []calc.Pair) bool { return d.ServiceRefuses(in, change) },
 		LargerDisk: func(e *usage.Evaluation) []brief.Fix {
