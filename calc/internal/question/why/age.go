@@ -170,7 +170,6 @@ func (t *Topic) deletedEarly() *Finding {
 		return note(fact).withoutNote()
 	}
 	f := note(fact).ranked(brief.Loss).leadsIf(fact.To <= retention/2 && !t.hasSteps(), Loss)
-	f.OfThroughput = true
 	if cut != nil && !t.hasSteps() {
 		f.Note = *cut
 	}
@@ -202,7 +201,6 @@ func (t *Topic) keysExpire() *Finding {
 		return nil
 	}
 	f := note(fact).about(keyExpiry).ranked(brief.Loss).leadsIf(fact.Rare, Loss)
-	f.OfThroughput = fact.Rare && t.isSet("retention.ms")
 	return f
 }
 

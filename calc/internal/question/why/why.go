@@ -56,12 +56,10 @@ type Finding struct {
 	// These are set if the row has an ID.
 	ID        string
 	Fault     explain.Fault
-	Warn      bool   // the configuration probably does not do what was intended
-	Ask       string // a setting that would give a better answer, or ""
-	OfExample bool   // it rests on the example throughput, so no first screen shows it
-	// OfThroughput reports that the fault would not exist at some other throughput.
-	OfThroughput bool
-	Covers       []string // as in [brief.Entry]
+	Warn      bool     // the configuration probably does not do what was intended
+	Ask       string   // a setting that would give a better answer, or ""
+	OfExample bool     // it rests on the example throughput, so no first screen shows it
+	Covers    []string // as in [brief.Entry]
 
 	Rank brief.Rank // among the entries of a question about several topics
 	// Headline has no fact unless the finding can be the answer to this input.
@@ -266,7 +264,6 @@ func run(g Given, wanted func(*row) bool) (all []*Finding) {
 		f.row = i
 		f.ID = r.id
 		f.OfExample = r.id != "" && r.needs == throughput && !g.Topic.hasRate()
-		f.OfThroughput = f.OfThroughput || r.id != "" && r.needs == throughput && !f.IsCause()
 		if !f.needsNoFix {
 			f.Fixes = r.fixes
 		}
