@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 )
 
@@ -237,10 +238,8 @@ func (c *config) leavesDirty(log *snapshot.Log) bool {
 	return count >= 2 && dirty > scaled(clean+dirty, c.log.MinCleanableRatio, calc.WholeRatio)
 }
 
-// patience returns how late a deletion may be in a healthy log. interval is that of the task that deletes, and one of
-// its runs may be missed. A retention of 7 days with a check every 5 min gets 1 h, and one of 1 h gets 10 min.
 func patience(retention, interval calc.Millis) calc.Millis {
-	return max(sum(interval, interval), min(retention/20, calc.Hour), 5*calc.Second)
+	return limit.Patience(retention, interval)
 }
 
 // findOverdue measures the expired records, and finds whole segments among them. A listing shows those by their dates. A scan has
@@ -253,7 +252,7 @@ func (p *partition) findOverdue(retention calc.Millis) {
 	} else if c.log.TieredCopy() {
 		interval = sum(interval, c.uploadInterval) // a segment is deleted only after its upload
 	}
-	allowed := sum(retention, patience(retention, interval)) // the age at which a healthy log has deleted a segment
+	allowed := sum(retention, limit.Patience(retention, interval)) // the age at which a healthy log has deleted a segment
 	// In a listing, the date of the oldest segment is its last write. Kafka does not delete a segment that is empty and active. An unassigned
 	// or stalled replica keeps old segments for its own reason, which says nothing about the topic's retention.
 	for _, r := range p.replicas {
@@ -391,7 +390,7 @@ func (t *topic) rollsLate() bool {
 		// A segment spans the time until it rolls by age or by size. The oldest one may be from an earlier config: its newest record has
 		// not expired, so with a retention of 1 day, a record of 5 days shows a span of about 4 days.
 		span := min(c.log.SegmentMs, timeToWrite(c.log.SegmentBytes, p.estimate.Throughput.High))
-		span = max(span, ageOf(p.estimate.Oldest)-retention-patience(retention, c.broker.RetentionCheckInterval))
+		span = max(span, ageOf(p.estimate.Oldest)-retention-limit.Patience(retention, c.broker.RetentionCheckInterval))
 		if span > sum(retention, retention) {
 			late += p.expired
 		}

@@ -3,8 +3,8 @@ package why
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
@@ -15,7 +15,7 @@ func (t *Topic) overdue() *Finding {
 		return nil
 	}
 	check := t.scenario().Broker().RetentionCheckInterval
-	allowed := intmath.Add(t.Log.RetentionMs, max(intmath.Add(check, check), calc.Hour))
+	allowed := intmath.Add(t.Log.RetentionMs, limit.Patience(t.Log.RetentionMs, check))
 	fact := explain.Overdue{Retention: t.Log.RetentionMs}
 	for _, log := range t.Listed {
 		for _, segment := range log.Segments[:max(len(log.Segments)-1, 0)] { // the last one is active
