@@ -73,9 +73,6 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	d.Question = Topics(c.Units, TypedNames(c.Scenario, c.input.Description), topics...) + Brokers(c.Cluster, c.Units)
 	d.Sum = c.Sum
-	if cluster.IsLevel(r) {
-		d.When = nil
-	}
 	d.Assumed = slices.Clone(r.Assumed)
 	d.Assumed = slices.DeleteFunc(d.Assumed, func(a calc.Assumption) bool { // the headline says so
 		return a.Key == "topic.produce" || a.Key == "disk" && a.Value == "unlimited"
