@@ -81,7 +81,7 @@ func (r *resolver) refused(s *Scenario, c *LogConfig) (key, limitKey string, e *
 		}
 		return key, "message.timestamp.before.max.ms", bad("", fmt.Sprintf("makes records older than message.timestamp.before.max.ms=%s, so Kafka rejects them",
 			c.TimestampBeforeMax.Text())).WithHint("use newer timestamps").WithNearest(nearest)
-	case stamped && w.backlog.calls > 0 && w.backlog.age > c.TimestampBeforeMax: // a backlog exists, and its first record is that old
+	case stamped && w.backlog.calls > 0 && !w.backlog.stored && w.backlog.age > c.TimestampBeforeMax: // its first record is that old
 		return "backlog.age", "message.timestamp.before.max.ms", bad("", fmt.Sprintf("is above message.timestamp.before.max.ms=%s, so Kafka rejects the records",
 			c.TimestampBeforeMax.Text())).WithHint("use a lower age").
 			WithNearest(c.TimestampBeforeMax.Text())

@@ -78,10 +78,7 @@ func (r *resolver) startFrom(s *Scenario, h history) {
 	byTime := min(b.calls, int64(b.age/max(s.log.MaxSegmentMs(), 1)))
 	byIndex := min(b.calls, int64(h.bytes/s.perEntry())) / max(int64(s.log.SegmentIndexBytes/sim.TimeIndexEntry), 1)
 	segments := max(bySize, byTime, byIndex)
-	switch {
-	case b.age > s.log.TimestampBeforeMax:
-		s.work.history = history{} // the simulated leader would reject its old timestamps
-	case segments > MaxSegments:
+	if segments > MaxSegments {
 		key := "partition.size"
 		if r.given("topic.size") {
 			key = "topic.size"
@@ -101,7 +98,7 @@ func (w *workload) played() *workload {
 		rate = w.series[0].rate // mean ignores a series, whose first rate is the closest to the past
 	}
 	// The calls are num/den = 1/calls ms apart, so all fall in the first millisecond.
-	b := backlog{batch: w.batching.at(rate), age: w.history.age, num: 1, end: 1}
+	b := backlog{batch: w.batching.at(rate), age: w.history.age, num: 1, end: 1, stored: true}
 	b.calls = intmath.MulDivUp(int64(w.history.bytes), 1, int64(b.bytes)*w.perCall)
 	b.den = b.calls
 	if rate.Records() { // timeToWrite needs bytes

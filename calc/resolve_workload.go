@@ -182,6 +182,7 @@ func (r *resolver) fillBacklog(w *workload) {
 	b.num, b.den = intmath.MulDiv(took/g, int64(per), 1), amount/g
 	b.end = Millis(intmath.MulDivUp(b.calls, b.num, b.den))
 	b.age = Millis(r.number("backlog.age"))
+	b.stored = !rate.Records() && rate.PerSecond() >= storedRate
 }
 
 // topicKey returns the error for a key that a scheduled change cannot set, or nil.

@@ -130,17 +130,12 @@ func Problems(err error) []*FieldError {
 
 // Plan returns the input of a [Simulation].
 func (s Scenario) Plan() Plan {
-	log, steps := s.log, s.steps
-	if log.LogAppendTime && s.work.history.bytes > 0 && s.site().Continuer != nil {
-		// The topic is a running one, and its stored records are appended in the first millisecond. LogAppendTime would replace
-		// their old timestamps, so it is turned on only afterwards.
-		const afterHistory Millis = 2
-		log.LogAppendTime = false
-		steps = append([]Step{{At: afterHistory, Do: Configure{Log: s.log}}}, steps...)
-	}
+	source := s.work.played().newSource(s.steps)
+	// A running topic may just have been changed to LogAppendTime, and its stored records then have the timestamps that were observed.
+	source.storedAtAppendTime = s.log.LogAppendTime && !s.work.follower && s.site().Continuer == nil
 	return Plan{
-		Log: log, Broker: s.broker, Version: s.version, Epoch: Epoch, Until: s.horizon, Seed: s.seed,
-		Steps: s.work.played().newSource(steps), Remote: s.remote, Cleaner: s.cleanerConfig(),
+		Log: s.log, Broker: s.broker, Version: s.version, Epoch: Epoch, Until: s.horizon, Seed: s.seed,
+		Steps: source, Remote: s.remote, Cleaner: s.cleanerConfig(),
 	}
 }
 

@@ -11,8 +11,7 @@ import (
 // keepingAll are the settings under which a scenario starts with its measured size, whatever that is.
 var keepingAll = []calc.Pair{
 	{Key: "retention.ms", Value: "-1"}, {Key: "retention.bytes", Value: "-1"}, {Key: "cleanup.policy", Value: "delete"},
-	{Key: "remote.storage.enable", Value: "false"}, {Key: "message.timestamp.before.max.ms"}, {Key: "log.message.timestamp.before.max.ms"},
-	{Key: "timestamps"}, {Key: "steps"}, {Key: "restart.all"}, {Key: "horizon", Value: "1s"},
+	{Key: "remote.storage.enable", Value: "false"}, {Key: "timestamps"}, {Key: "steps"}, {Key: "restart.all"}, {Key: "horizon", Value: "1s"},
 }
 
 // store makes the plan start with the entered size and age. It reports false if that log cannot be simulated.
@@ -55,7 +54,6 @@ func (l *Log) store(hasSize bool, age calc.Millis, unexplained bool) bool {
 	}
 
 	past := kept.Plan()
-	past.Log.LogAppendTime = false // stored records keep their timestamps
 	if config.TieredCopy() {
 		written, _ := cut(past.Steps, 0)
 		written = append(written, calc.Step{Do: calc.CopiedTo{Offset: DatesOf(past, 0).End - 2}}) // never the active segment
