@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/upload"
 )
 
 // whyOneLeader is what the model leaves out of tiered storage.
@@ -158,7 +159,8 @@ func (s *Scenario) remoteLoad(c *LogConfig, segments int64) []eventShare {
 }
 
 // UploadsFallBehind reports whether a lasting throughput is more than remote storage takes from the partition.
-// The local log then grows without limit, because Kafka deletes only segments that it has uploaded.
+// The local log then grows without limit, because Kafka deletes only segments that it has uploaded. If the scenario has a number
+// of brokers, the partition shares the upload quota with the topic's other partitions that its broker leads.
 func (s Scenario) UploadsFallBehind(rate ByteRate) bool {
 	if s.remote == nil || !s.log.TieredCopy() || rate <= 0 {
 		return false
@@ -166,9 +168,31 @@ func (s Scenario) UploadsFallBehind(rate ByteRate) bool {
 	writes := RateOf(Bytes(rate), Second)
 	// Uploads keep up if a segment is uploaded before the next one rolls, and the copy quota allows the rate.
 	rollsAfter := min(s.log.MaxSegmentMs(), timeToWrite(s.log.SegmentBytes, writes))
-	upload := s.remote.UploadLatency
+	took := s.remote.UploadLatency
 	if !s.remote.Upload.Zero() {
-		upload += timeToWrite(Bytes(intmath.MulDiv(int64(rate), int64(rollsAfter), int64(Second))), s.remote.Upload)
+		took += timeToWrite(Bytes(intmath.MulDiv(int64(rate), int64(rollsAfter), int64(Second))), s.remote.Upload)
 	}
-	return upload > rollsAfter || Bytes(rate) > s.remote.CopyQuota
+	return took > rollsAfter || s.ledUploads(rate).FallsBehind()
+}
+
+// ledUploads returns the uploads that some broker must lead, however well the leaders are spread. rate is that of the hottest partition.
+func (s Scenario) ledUploads(rate ByteRate) upload.Load {
+	hottest := upload.Of(s.log, s.remote.CopyQuota, rate)
+	switch {
+	case s.brokers == 0:
+		return hottest
+	case !s.Skewed():
+		return hottest.Times(ReplicasPerBroker(s.partitions, s.brokers))
+	}
+	var average upload.Load
+	most := slices.Max(s.shares)
+	for _, share := range s.shares {
+		average = average.Plus(upload.Of(s.log, s.remote.CopyQuota, ByteRate(intmath.MulDiv(int64(rate), share, most))))
+	}
+	average.Rate /= ByteRate(s.brokers)
+	average.Share /= s.brokers
+	if average.Share > hottest.Share {
+		return average
+	}
+	return hottest
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/upload"
 )
 
 // This file says whether a simulated log stops growing.
@@ -97,13 +98,13 @@ func LogEnd(s *calc.Simulation) calc.Offset {
 	return end
 }
 
-// UploadLimit returns the setting that keeps uploads slower than the writes, or "".
+// UploadLimit returns the setting that keeps the uploads of the simulated partition slower than its writes, or "".
 func UploadLimit(a *calc.Answer) string {
 	remote, ok := a.Scenario.Remote()
 	switch rate := int64(a.Scenario.MeanRate()); {
 	case !ok:
-	case int64(remote.CopyQuota) < rate:
-		return "remote.log.manager.copy.max.bytes.per.second"
+	case upload.Of(FinalConfig(a), remote.CopyQuota, calc.ByteRate(rate)).FallsBehind():
+		return upload.QuotaKey
 	case !remote.Upload.Zero() && remote.Upload.PerSecond() < rate:
 		return "remote.upload.rate"
 	}
