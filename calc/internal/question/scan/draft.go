@@ -53,6 +53,7 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	if r.AtRisk {
 		own.Status = brief.Fails
 	}
+	own.Alerts = slices.Concat(own.Alerts, r.processAlerts())
 	aboutReading := r.addReading(&own)
 	r.addBars(&d, &own, goals.Price)
 	if request := RequestOf(r); request != nil {

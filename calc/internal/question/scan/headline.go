@@ -39,7 +39,7 @@ type summary struct {
 func (r *Result) Headline(now calc.Millis) (headline, rest string) {
 	s := r.summary(now)
 	w := brief.Words{Units: r.Units}
-	headline = sentences(w.Sentences(s.alerts...), w.Sentences(s.fact(), s.allClear, s.unknown))
+	headline = sentences(w.Sentences(s.alerts...), w.Sentences(r.processAlerts()...), w.Sentences(s.fact(), s.allClear, s.unknown))
 	rest = sentences(w.Sentences(s.dated...), w.Sentences(s.doubt, s.notice, s.growth, s.missing, s.atRisk, s.unseen))
 	return advice.WhatIf(r.WhatIf, headline), rest
 }
