@@ -18,7 +18,7 @@ var (
 	failedDirs = regexp.MustCompile(`(?:(?:Error while|Failed to) [^:]*? in dir|Stopping serving \w+ in dir|failure on log directory|in the failed log directory|` +
 		`Error while loading log dir|Failed to create or validate data directory|Disk error while locking directory|Halting broker because dir|` +
 		`Shutdown broker because (?:all log dirs in|none of the specified log dirs from|the metadata log dir)) ` +
-		`((?:[A-Za-z]:\\|\.{0,2}/).*?)(?: \(| with | due to | because | ha(?:ve|s) failed| can be | is offline|\.?"|\.?\s*$)`)
+		`((?:[A-Za-z]:\\|\.{0,2}/).*?)(?:\.? \(| with | due to | because | ha(?:ve|s) failed| can be | is offline|\.?"|\.?\s*$)`)
 	failureChannel   = regexp.MustCompile(`\bERROR\b.*\bLogDirFailureChannel\b`)
 	failedCheckpoint = regexp.MustCompile(`checkpoint file (/\S+-offset-checkpoint)`)
 	failedAtStart    = regexp.MustCompile(`Error while loading log dir|Failed to create or validate data directory|Disk error while locking directory`)
