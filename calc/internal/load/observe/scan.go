@@ -45,6 +45,8 @@ type Reading struct {
 	Covered  []int32
 	Disputed []Disputed
 	Others   []OtherVolume
+
+	Differences []Difference
 }
 
 // Unreadable is a file of which nothing was read.

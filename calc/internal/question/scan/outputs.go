@@ -92,11 +92,12 @@ func (m *model) outputs() []inventory.Output {
 	return all
 }
 
-// addReading names the volumes without a log directory, and the levels that other outputs contradict. It adds its
+// addReading names the volumes without a log directory, and the configs and levels that other outputs contradict. It adds its
 // conditions to the headline, and returns the sentences for below it.
 func (r *Result) addReading(own *brief.Entry) (causes []brief.Part) {
 	m, w := r.model, brief.Words{Units: r.Units}
 	only, causes := r.aboutOtherVolumes(own)
+	causes = append(causes, m.aboutDifferences()...)
 	if twins := m.in.Reading.Twins; len(twins) > 0 {
 		causes = append(causes, w.Say("the output in %s counts as another host, because nothing shows that it is the same", m.whereIs(twins[0])))
 	}

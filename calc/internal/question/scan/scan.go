@@ -81,7 +81,7 @@ func Forecast(in Input, progress Progress) (*Result, error) {
 func (m *model) result() *Result {
 	r := &Result{
 		Format: Format, Horizon: m.horizon, Brokers: m.brokerCount(), Units: m.units, model: m,
-		LogDirs: m.logDirResults(), Topics: []Topic{}, Findings: m.findings(), Free: []Option{},
+		LogDirs: m.logDirResults(), Topics: []Topic{}, Findings: m.withStartLoss(m.findings()), Free: []Option{},
 		NotChecked: m.notChecked(), Assumed: append(m.assumptions(), m.estimateAssumptions()...), Warnings: append([]string{}, m.warnings...),
 		WhatIf: m.whatIf(), Failure: m.failure(), Outputs: m.outputs(),
 	}

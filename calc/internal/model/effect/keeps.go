@@ -1,0 +1,73 @@
+package effect
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"github.com/partsize/partsize/calc"
+)
+
+// This file chooses between the values that brokers may have for the default of a topic config.
+
+// KeepingKeys are the topic configs that decide how much a log keeps. The policy is first, because it decides which others apply.
+var KeepingKeys = []string{
+	"cleanup.policy", "retention.ms", "retention.bytes", "local.retention.ms", "local.retention.bytes",
+	"min.compaction.lag.ms", "delete.retention.ms", "segment.bytes", "segment.ms",
+}
+
+// CompareKept returns a positive number if the value a of one of [KeepingKeys] keeps more data than b, and 0 if both keep the same.
+// The policy compact counts as keeping more than delete, because no record expires under it.
+func CompareKept(key, a, b string) int {
+	kept := func(value string) (rank int64) {
+		if key != "cleanup.policy" {
+			l, _ := limitOf(value)
+			return l.whole
+		}
+		if slices.Contains(words(value), "delete") {
+			rank -= 2
+		}
+		if slices.Contains(words(value), "compact") {
+			rank--
+		}
+		return rank
+	}
+	return cmp.Compare(kept(a), kept(b))
+}
+
+// MayKeepLess reports whether the value to of one of [KeepingKeys] removes data that from keeps. That holds in both directions for the
+// policies compact and delete.
+func MayKeepLess(key, from, to string) bool {
+	if key == "cleanup.policy" {
+		return IfAdded.by(from, to)
+	}
+	return CompareKept(key, from, to) > 0
+}
+
+// Inherited returns the value that a topic config gets from some broker settings, in Kafka's notation, and the setting that decides
+// it. If none does, or its value is invalid, isSet is false, and the result is Kafka's default.
+func Inherited(key string, broker func(key string) (string, bool)) (value string, from calc.Pair, isSet bool) {
+	row, _, _ := calc.SettingOf(key)
+	for _, s := range row.Inherits { // the finest unit comes first, and wins
+		var in calc.Input
+		if text, ok := broker(s.Key); ok && in.Set(s.Key, text) == nil {
+			if value, ok := in.KafkaValue(key); ok {
+				return value, calc.Pair{Key: s.Key, Value: text}, true
+			}
+		}
+	}
+	value, _ = calc.Defaults().KafkaValue(key)
+	// Kafka has its default in the coarsest unit, which a setting in any unit replaces.
+	coarsest := row.Inherits[len(row.Inherits)-1]
+	from = calc.Pair{Key: coarsest.Key, Value: value}
+	if n, err := strconv.ParseInt(value, 10, 64); err == nil && coarsest.Unit > 1 {
+		from.Value = strconv.FormatInt(n/coarsest.Unit, 10)
+	}
+	return value, from, false
+}
+
+// IsInheritedFrom reports whether a broker setting is a default of a topic config.
+func IsInheritedFrom(key, brokerKey string) bool {
+	row, synonym, _ := calc.SettingOf(brokerKey)
+	return synonym != nil && row.Key == key
+}

@@ -1,0 +1,119 @@
+package scan_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+const threeDays = "259200000" // the retention at which the first topic of a steadyCluster is steady
+
+// inheritingFile is an output of collect.sh whose topic inherits its retention. line replaces the retention in the properties file,
+// and each of reported replaces the line of its key in the output of kafka-configs.sh.
+func (c steadyCluster) inheritingFile(run scriptRun, line string, reported ...string) inventory.Source {
+	f := c.file(run)
+	text := strings.NewReplacer(
+		"log.retention.hours=168\n", line+"\n", "Configs: retention.ms="+threeDays+",", "Configs: ",
+		"DYNAMIC_TOPIC_CONFIG:retention.ms="+threeDays, "",
+	).Replace(string(f.Data))
+	for _, setting := range reported {
+		key, _, _ := strings.Cut(setting, "=")
+		text = regexp.MustCompile(`(?m)^  `+regexp.QuoteMeta(key)+`=.*$`).ReplaceAllString(text, "  "+setting)
+	}
+	return pastedText(f.Name, text)
+}
+
+func reportedAs(key, value, source string) string {
+	return fmt.Sprintf("%s=%s sensitive=false synonyms={%s:log.%[1]s=%[2]s}", key, value, source)
+}
+
+func firstScreen(t *testing.T, files []inventory.Source, settings ...string) (string, judged) {
+	t.Helper()
+	a, err := answer.Ask(t.Context(), load(files, settings...), answer.Scan{Remedy: true})
+	require.NoError(t, err)
+	var screen strings.Builder
+	require.NoError(t, answer.Terminal{}.Write(&screen, a))
+	return strings.Join(strings.Fields(screen.String()), " "), judgedOf(a)
+}
+
+func TestGuardsTheDefaultThatKeepsMoreCounts(t *testing.T) {
+	t.Parallel()
+	const static, month, day = "STATIC_BROKER_CONFIG", "2592000000", "86400000"
+	for name, test := range map[string]struct {
+		brokers        int
+		file, reported string
+		typed          []string
+		want           string // policy, time and size
+		says           string // "" if nothing differs
+	}{
+		"equal": {1, "log.retention.minutes=4320", "", nil, "delete 3d -1", ""},
+		"shorter file": {1, "log.retention.hours=24", "", nil, "delete 3d -1",
+			"reports 3 days for retention.ms, but the properties file of broker 1 has 1 day, so a start deletes the records of topic-000.events that are older than 1 day"},
+		"longer file":    {1, "log.retention.hours=720", reportedAs("retention.ms", day, static), nil, "delete 30d -1", "has 30 days; the value that keeps more"},
+		"unlimited file": {1, "log.retention.ms=-1", "", nil, "delete -1 -1", "has no limit; the value that keeps more"},
+		"silent file":    {1, "", reportedAs("retention.ms", month, static), nil, "delete 30d -1", "has Kafka's default of 7 days, so a start deletes"},
+		"limit in the file": {1, "log.retention.hours=72\nlog.retention.bytes=209715200", "", nil, "delete 3d -1",
+			"deletes the records of topic-000.events beyond 200 MiB per partition"},
+		"limit in the report": {1, "log.retention.hours=72", reportedAs("retention.bytes", "209715200", static), nil, "delete 3d -1", "reports 200 MiB for retention.bytes"},
+		"policy": {1, "log.retention.hours=72", reportedAs("cleanup.policy", "compact", static), nil, "compact 3d -1",
+			"deletes the records of topic-000.events that the policy delete does not keep"},
+		"own value":             {1, "log.retention.hours=720", "retention.ms=" + threeDays + " sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=" + threeDays + "}", nil, "delete 3d -1", ""},
+		"typed value":           {1, "log.retention.hours=24", "", []string{"log.retention.hours=48"}, "delete 2d -1", "reports 3 days"},
+		"dynamic default":       {2, "log.retention.hours=720", reportedAs("retention.ms", threeDays, "DYNAMIC_DEFAULT_BROKER_CONFIG"), nil, "delete 3d -1", ""},
+		"the only broker's":     {1, "log.retention.hours=720", reportedAs("retention.ms", threeDays, "DYNAMIC_BROKER_CONFIG"), nil, "delete 3d -1", ""},
+		"some broker's":         {2, "log.retention.hours=720", reportedAs("retention.ms", day, "DYNAMIC_BROKER_CONFIG"), nil, "delete 30d -1", "has 30 days; the value"},
+		"not printed by script": {1, "log.retention.hours=72", reportedAs("local.retention.ms", day, static), nil, "delete 3d -1", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := steadyCluster{brokers: test.brokers, topics: 1, partitions: 2, replicas: 1, segments: 6}
+			var reported []string
+			if test.reported != "" {
+				reported = []string{test.reported}
+			}
+			screen, got := firstScreen(t, []inventory.Source{c.inheritingFile(healthyRun(1), test.file, reported...)}, test.typed...)
+			topic, time := got.Topics[0], "-1"
+			if *topic.RetentionMs >= 0 {
+				time = fmt.Sprintf("%dd", int64(*topic.RetentionMs/calc.Day))
+			}
+			assert.Equal(t, test.want, fmt.Sprint(*topic.Policy, " ", time, " ", int64(*topic.RetentionBytes)))
+			assert.Contains(t, screen, test.says)
+			assert.Equal(t, test.says != "", strings.Contains(screen, "the properties file"), screen)
+			if name == "policy" { // neither policy is the worst case
+				assert.NotEqual(t, "ok", got.status)
+			}
+		})
+	}
+}
+
+// Whichever broker has the longest retention, in its file or in its answer, no record within it is called expired.
+func TestGuardsNoShorterDefaultExpiresRecords(t *testing.T) {
+	t.Parallel()
+	forSteadyClusters(t, func(t *testing.T, c steadyCluster, random *rand.Rand) {
+		c.topics = 1
+		hours := make([]int, c.brokers+1) // the report, and then each file
+		for i := range hours {
+			hours[i] = 1 + random.IntN(24)
+		}
+		hours[random.IntN(len(hours))] = 72
+		var files []inventory.Source
+		for id := 1; id <= c.brokers; id++ {
+			report := reportedAs("retention.ms", fmt.Sprint(hours[0]*3_600_000), "STATIC_BROKER_CONFIG")
+			files = append(files, c.inheritingFile(healthyRun(id), fmt.Sprint("log.retention.hours=", hours[id]), report))
+		}
+		for _, order := range inAnyOrder(random, files...) {
+			got := judge(t, order)
+			assert.Equal(t, 3*calc.Day, *got.Topics[0].RetentionMs, hours)
+			assert.Equal(t, "ok", got.status, got.text)
+			assert.Empty(t, got.Findings, hours)
+		}
+	})
+}
