@@ -112,6 +112,7 @@ func (s *script) readVolumes(c *content) {
 	all := collected.Output(shell.Df, s.Df)
 	all.Command = "df -Pk"
 	s.read(c, all, DfStep, "")
+	c.df.exhausted = append(c.df.exhausted, s.NoInodes...)
 	volumes := slices.Clone(c.df.volumes)
 	for _, d := range s.Dirs {
 		v := volumeOf(volumes, d.Real, 0)
@@ -152,7 +153,7 @@ func failureOf(line collected.Failure) Failure {
 	switch {
 	case line.Reason == "Permission denied":
 		f.Reason = PermissionDenied
-	case line.Reason == "no running broker found":
+	case line.Reason == collected.NoBroker:
 		f.Reason = BrokerNotRunning
 	case line.Reason == "not on the PATH":
 		f.Reason = ToolNotFound
@@ -178,6 +179,9 @@ func (s *script) listsAll() bool {
 
 // whyIncomplete returns what is wrong with the file, or "". See [Collected.IsComplete].
 func (s *script) whyIncomplete() string {
+	if s.MayBeUnused() { // that explains any failure of df and ls
+		return s.describeUnusedFile()
+	}
 	subjects := map[Step]string{OtherStep: "", PropertiesStep: "the properties file", DfStep: "df", ListingStep: "ls"} //text:yes
 	for _, f := range s.failures {
 		if step, matters := subjects[f.Step]; matters {
@@ -196,10 +200,11 @@ func (s *script) whyIncomplete() string {
 
 // isOfSameBroker reports whether two files have the same ID, or the same host if one has none.
 func (s *script) isOfSameBroker(other *script) bool {
+	isOfSameHost := s.Host != "" && s.Host == other.Host
 	if s.out.id != nil && other.out.id != nil {
-		return *s.out.id == *other.out.id
+		return *s.out.id == *other.out.id || isOfSameHost && other.MayBeUnused() // the ID in an unused properties file means nothing
 	}
-	return s.Host != "" && s.Host == other.Host
+	return isOfSameHost
 }
 
 // rank is higher for a file that shows more.
