@@ -66,7 +66,7 @@ func (r *reading) brokerConfigs(inv *inventory.Inventory) (all []brokerConfig, h
 			place := inventory.Place{File: r.sources[s.source].Name, Line: int64(setting.Line)}
 			c.settings = append(c.settings, inventory.Setting{Key: setting.Key, Value: setting.Value, Place: place})
 		}
-		if s.Settings != nil {
+		if s.Settings != nil && !s.MayBeUnused() {
 			all = append(all, c)
 		}
 	}
