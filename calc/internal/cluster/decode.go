@@ -506,6 +506,7 @@ func (d *decoder) topic() Topic {
 	}
 	if t.Assignment != nil {
 		t.unset.partitions, t.unset.replication = false, false
+		t.Replication = max(longestList(t.Assignment), 1) // the lists win over a replication.factor that contradicts them
 		if t.Partitions = len(t.Assignment); partitions > 0 && partitions != t.Partitions {
 			d.wrong(t.Place.Key("assignment"), "lists %s, but partitions is %d", textfmt.Count(t.Partitions, "partition", "partitions"), partitions)
 		}

@@ -150,10 +150,12 @@ func (r *runner) prepareTopic(t *Topic) {
 	}
 }
 
-// mostReplicas returns the highest number of replicas of any partition.
-func (t *Topic) mostReplicas() int {
-	most := t.Replication
-	for _, brokers := range t.Assignment {
+// mostReplicas returns the highest number of replicas of any partition. It exceeds the replication factor if a listing shows a
+// reassignment in progress.
+func (t *Topic) mostReplicas() int { return max(t.Replication, longestList(t.Assignment)) }
+
+func longestList(assignment [][]int32) (most int) {
+	for _, brokers := range assignment {
 		most = max(most, len(brokers))
 	}
 	return most
