@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/render"
@@ -68,7 +69,15 @@ func (Metadata) ask(j *job) (*Answer, error) {
 		return nil, err
 	}
 	tiered := a.Detail.(*calc.MetadataFinding) != nil
-	disks, typed := j.disksOf(check, tiered), j.in.Given("disk") != nil
+	typed := j.in.Given("disk") != nil
+	disks, err := j.disksOf(check, tiered)
+	if own := a.draft; err != nil && typed {
+		a.draft = func() brief.Draft {
+			d := own()
+			d.Gaps = append(d.Gaps, gap.Gap{Missing: "a check of the disks", Next: gap.Run("partsize cluster")})
+			return d
+		}
+	}
 	if disks == nil { // a disk is named as unused
 		return a, nil
 	}
@@ -99,13 +108,20 @@ func (Metadata) ask(j *job) (*Answer, error) {
 			return other
 		}
 		d.Say(brief.Risk, verdict.Headline)
+		if p, isOne := j.in.OneVolume(); isOne {
+			d.Say(brief.Note, d.Words().Sentences(oneVolume(p)...))
+		}
 		return d
 	}
 	return a, nil
 }
 
-// disksOf answers whether the disks of a metadata check fit. It returns nil if the input has none, or does not suit that question.
-func (j *job) disksOf(check *scenario.MetadataCheck, tiered bool) *Answer {
+// disksOf answers whether the disks of a metadata check fit. It returns nil if the input has none, and an error if it does not suit that
+// question.
+func (j *job) disksOf(check *scenario.MetadataCheck, tiered bool) (*Answer, error) {
+	if j.link != nil {
+		return nil, nil
+	}
 	s := j.edited(func(in *scenario.Input) {
 		in.Settings = slices.DeleteFunc(slices.Clone(in.Settings), func(p calc.Pair) bool { return strings.HasPrefix(p.Key, calc.MetadataTopicName+":") })
 		if tiered && len(in.Files) == 0 { // as the check assumes
@@ -113,25 +129,25 @@ func (j *job) disksOf(check *scenario.MetadataCheck, tiered bool) *Answer {
 		}
 	})
 	var q Question = Cluster{}
-	if c, err := s.in.Cluster(); err != nil || j.link != nil {
-		return nil
+	if c, err := s.in.Cluster(); err != nil {
+		return nil, err
 	} else if service := s.in.Inventory.Service; !tiered && service != "" && s.in.Given("disk") == nil {
 		q = Service{ID: service}
 	} else if cluster.BrokersOf(c.Description).Disk() == 0 {
-		return nil
+		return nil, nil
 	}
 	disks := &job{j.ctx, s}
 	a, err := disks.askWithRange(q)
 	if err != nil {
-		return nil
+		return nil, err
 	}
 	disks.doubtOnePartition(q, a)
 	if tiered {
 		if r, ok := a.Detail.(*cluster.Result); ok && cluster.UnknownRatesIn(r).NothingKnown() {
-			return nil
+			return nil, nil
 		}
 	}
-	return a
+	return a, nil
 }
 
 // mentionsTiering reports whether the input has a tiered topic. Without any topics in files, the check assumes one.
@@ -149,6 +165,10 @@ func metadataDraft(j *job, c *scenario.MetadataCheck, r *render.Metadata) brief.
 	d := r.Draft()
 	d.Units = j.in.Units.For(0, format.Binary)
 	d.Unused = append(c.Unused, j.in.Given("disk", "racks", "log.dirs", "placement", "survive", "max.disk.usage", "disk.price")...)
+	if c.InferredFrom == nil {
+		d.Unused = append(d.Unused, j.in.Overridden(j.in.Omissions(scenario.Plan{}))...)
+	}
+	addInferredTopic(&d, c.InferredFrom)
 	var topics []calc.Input
 	var names []string
 	for _, t := range c.Topics {

@@ -86,8 +86,9 @@ type Compare struct {
 
 func (q Compare) ask(j *job) (*Answer, error) {
 	before := j.in.Topic(j.step)
-	if name := changedTopic(j.in.Settings, q.With.in.Settings); before.Failed() && j.in.Selected == "" && name != "" && len(j.in.Files)+len(j.in.TypedTopics()) > 0 {
-		selects := func(in *scenario.Input) { in.Selected = name }
+	isOpen := j.in.Selected == "" && (before.Failed() || j.in.InferredFrom() != nil)
+	if name := changedTopic(j.in.Settings, q.With.in.Settings); isOpen && name != "" && len(j.in.Files)+len(j.in.TypedTopics()) > 0 {
+		selects := func(in *scenario.Input) { in.Selected, in.SharesSettings = name, true }
 		return Compare{q.With.edited(selects)}.ask(&job{j.ctx, j.edited(selects)})
 	}
 	if old, now := scenario.Aligned(j.in, q.With.in); old != j.in {

@@ -12,9 +12,18 @@ import (
 	"github.com/partsize/partsize/calc/provider"
 )
 
-// askWithProjection keeps a verdict on the disks from being favourable only because the simulation has ended. A straight line
-// overstates a log that is about to be cleaned, so a projected failure is simulated if the limits allow that.
+// askWithProjection asks a question about the time after its horizon too, and with the other readings of its input.
 func (j *job) askWithProjection(q Question) (*job, *Answer, error) {
+	extended, a, err := j.project(q)
+	if err == nil {
+		j.weighReadings(q, a)
+	}
+	return extended, a, err
+}
+
+// project keeps a verdict on the disks from being favourable only because the simulation has ended. A straight line
+// overstates a log that is about to be cleaned, so a projected failure is simulated if the limits allow that.
+func (j *job) project(q Question) (*job, *Answer, error) {
 	a, err := q.ask(j)
 	service, _ := q.(Service)
 	if err != nil || a.Status == Fails && service.ID != "all" || a.draft == nil {
@@ -39,7 +48,7 @@ func (j *job) askWithProjection(q Question) (*job, *Answer, error) {
 		if compare, ok := q.(Compare); ok {
 			q = Compare{compare.With.withRules(extend)}
 		}
-		return (&job{j.ctx, j.withRules(extend)}).askWithProjection(q)
+		return (&job{j.ctx, j.withRules(extend)}).project(q)
 	}
 	if fails || j.observed(q) != nil {
 		a.addProjection(q, fact, fails)

@@ -15,15 +15,26 @@ import (
 // AddDirKey is the step add_dir as a setting. Its value is PATH or PATH:SIZE, and applies to every broker.
 const AddDirKey = "add_dir"
 
-// addNewTopics adds the topics that only a setting such as NAME:partitions=12 has. They are created after [Edits.AddDir].
-func (l *loader) addNewTopics(settings []calc.Pair) {
+// newTopics returns the topics that only a setting such as NAME:partitions=12 has. They are created after [Edits.AddDir].
+func (l *loader) newTopics(settings []calc.Pair) (names []string) {
+	if l.Edits.AddDir == "" {
+		return nil
+	}
 	known := l.numbers()
 	for _, p := range settings {
 		name, isCount := strings.CutSuffix(p.Key, ":partitions")
-		if _, exists := known[name]; l.Edits.AddDir != "" && isCount && !exists && calc.CheckTopicName(name) == nil {
-			l.topic(known, name).Partitions = 1
-			l.Edits.created = append(l.Edits.created, name)
+		if _, exists := known[name]; isCount && !exists && calc.CheckTopicName(name) == nil && !slices.Contains(names, name) {
+			names = append(names, name)
 		}
+	}
+	return names
+}
+
+func (l *loader) addNewTopics(settings []calc.Pair) {
+	known := l.numbers()
+	l.Edits.created = l.newTopics(settings)
+	for _, name := range l.Edits.created {
+		l.topic(known, name).Partitions = 1
 	}
 }
 

@@ -47,7 +47,8 @@ type brokerOverrides struct {
 	volumes      int
 	disk         calc.Bytes // per broker
 	dirs         []string
-	counted      bool // dirs were specified as a number
+	sizes        []calc.Bytes // of dirs; see [CutDirSizes]
+	counted      bool         // dirs were specified as a number
 }
 
 // parsePlacement reports whether the value of placement is balanced.
@@ -82,7 +83,9 @@ func (l *loader) parseBrokerOverrides(settings []calc.Pair) (o brokerOverrides) 
 		case "log.dirs":
 			switch n, err := strconv.Atoi(strings.TrimSpace(p.Value)); {
 			case err != nil:
+				p.Value, o.sizes = CutDirSizes(p.Value)
 				o.dirs = l.parseLogDirs(p, Place{})
+				l.warnOfUnreadSizes(o.dirs)
 				o.counted = false
 			case n < 1 || n > MaxCountedDirs:
 				l.reject("", &calc.FieldError{Key: p.Key, Value: p.Value, Problem: "is not a valid count",
@@ -184,6 +187,7 @@ func (l *loader) defineBrokers(settings []calc.Pair) {
 		d.Brokers = BrokersOf(d).WithDisk(o.disk).Brokers
 		l.Use.Parts |= inventory.Volumes
 	}
+	l.applyDirSizes(o)
 }
 
 // hasMeasuredDirs reports whether the brokers are those of a running cluster, with the capacity of their volumes.

@@ -3,9 +3,11 @@ package cluster
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
 )
 
 // addSeries applies a traffic series to the selected topic, or else to the only topic without a throughput.
@@ -38,20 +40,18 @@ func (l *loader) addSeries() {
 		if _, measured := t.origins["produce"]; measured && !hasKey(l.Use.Overrides, "topic.produce") && !hasKey(l.Use.Overrides, "produce") {
 			t.Produce, t.unset.produce = calc.Rate{}, true
 		}
-		t.Settings = append(slices.Clip(t.Settings), calc.Pair{Key: "produce.series", Value: all[0].Series.Text()})
-		if l.Horizon == 0 {
-			l.Horizon = all[0].Series.Length()
-		}
+		t.Settings = append(slices.Clip(t.Settings), calc.Pair{Key: "produce.series", Value: l.endSeries(all[0].Series)})
 	}
 	series, given := lastValue(t.Settings, "produce.series")
 	switch {
 	case l.SeriesScope != "" && !given && !l.incomplete:
 		scope.Problem, scope.Hint = "no series was specified", "add --series FILE, or remove the flag"
 		l.reject("", &scope)
-	case t.Partitions <= 1 || !given:
+	case !given:
 	case l.SeriesScope == "topic":
-		t.Settings = append(slices.Clip(t.Settings), calc.Pair{Key: "produce.series", Value: scaleSeries(series, 1, int64(t.Partitions))})
-	case l.SeriesScope == "" && fromFile:
+		t.wholeSeries = series
+		t.shareSeries()
+	case l.SeriesScope == "" && fromFile && t.Partitions > 1:
 		l.assume("--series-scope", "partition", fmt.Sprintf("The series was read as the throughput of one partition. If it measures the whole topic, "+
 			"as BytesInPerSec does, the throughput is %d times too high. Use --series-scope topic.", t.Partitions))
 	}
@@ -73,4 +73,55 @@ func (l *loader) seriesTopic() *Topic {
 		return open[0]
 	}
 	return nil
+}
+
+// SeriesEnd says what a merge has guessed about the time after a traffic series. The zero value is no guess.
+type SeriesEnd struct {
+	At calc.Millis
+	// IsHorizon reports that the simulation ends there. Otherwise it continues at the last throughput, which is below the average.
+	IsHorizon bool
+}
+
+// EndOfSeries returns that guess. [Rules.ContinuesSeries] avoids it.
+func EndOfSeries(d *Description) SeriesEnd { return d.series }
+
+// endSeries decides what follows a series, and returns the value of produce.series.
+func (l *loader) endSeries(s *kafkaconf.Series) string {
+	length, last := s.Length(), s.Pieces[len(s.Pieces)-1]
+	average := calc.RateOf(calc.Bytes(s.Total()), length)
+	endsLow := average.Above(calc.RateOf(calc.Bytes(last.Amount), last.Length))
+	switch {
+	case l.ContinuesSeries && endsLow:
+		return s.Text() + "," + length.Text() + ":" + strings.ReplaceAll(average.Counting(s.Unit == kafkaconf.RecordsPerSecond).Text(), " ", "")
+	case l.ContinuesSeries:
+	case l.Horizon == 0:
+		l.Horizon, l.series = length, SeriesEnd{At: length, IsHorizon: true}
+		l.assume("horizon", length.Text(), "The series ends there. Set horizon to continue at its last throughput.")
+	case l.Horizon > length && endsLow:
+		l.series = SeriesEnd{At: length}
+	}
+	return s.Text()
+}
+
+// shareSeries divides a series of the whole topic among its partitions.
+func (t *Topic) shareSeries() {
+	if t.wholeSeries == "" || !hasKey(t.Settings, "produce.series") { // a question may have replaced it
+		return
+	}
+	share := calc.Pair{Key: "produce.series", Value: t.wholeSeries}
+	if t.Partitions > 1 {
+		share.Value = scaleSeries(t.wholeSeries, 1, int64(t.Partitions))
+	}
+	t.Settings = append(slices.DeleteFunc(slices.Clone(t.Settings), func(p calc.Pair) bool { return p.Key == share.Key }), share)
+}
+
+// highestRate returns the highest throughput in a value of produce.series.
+func highestRate(series string) (highest calc.Rate) {
+	for point := range strings.SplitSeq(series, ",") {
+		_, value, _ := strings.Cut(point, ":")
+		if rate, err := calc.ParseRate(value); err == nil && (highest.Zero() || rate.Above(highest)) {
+			highest = rate
+		}
+	}
+	return highest
 }

@@ -266,9 +266,10 @@ func (l *loader) warnMissingSizes() {
 // addTopics adds the named topics. Settings without any topic define a single one.
 func (l *loader) addTopics(names []string, settings []calc.Pair) {
 	d := l.Description
-	definesTopic := slices.ContainsFunc(settings, func(p calc.Pair) bool {
-		return slices.Contains([]string{"topic.produce", "produce", "produce.series", "partitions", "retention.ms", "retention.bytes", "topic.size", "partition.size", TotalKey}, p.Key)
-	})
+	definesTopic := hasAnyKey([]string{"topic.produce", "produce", "produce.series", "partitions", "topic.size", "partition.size", TotalKey}, settings)
+	if l.newTopics(settings) == nil { // otherwise a retention is only their default
+		definesTopic = definesTopic || hasAnyKey([]string{"retention.ms", "retention.bytes"}, settings)
+	}
 	definesTopic = definesTopic || l.Series != nil || len(l.Inventory.Series) > 0
 	mainName, _ := lastValue(settings, "topic.name")
 	if mainName = cmp.Or(mainName, DefaultTopic); len(names)+len(d.Topics) == 0 && definesTopic && l.Select == nil {

@@ -451,6 +451,7 @@ func AtUpperEnd(d *Description) (upper *Description, wide bool) {
 
 // Redistribute spreads a topic's measured size over its partitions, after their number has changed.
 func Redistribute(t *Topic) {
+	t.shareSeries()
 	if t.size != nil && t.Present != nil {
 		t.distribute(t.size.Bytes)
 	}

@@ -20,7 +20,9 @@ type Rules struct {
 	Sorted bool
 	// FollowsGrowth simulates a growing throughput for at least a year.
 	FollowsGrowth bool
-	Survive       usage.Failure
+	// ContinuesSeries does not end with a traffic series. Its last throughput continues, or its average if that is higher.
+	ContinuesSeries bool
+	Survive         usage.Failure
 	// Solving is for a question that chooses the disks, so the time until today's are full does not matter.
 	Solving bool
 	// Like has the choices for another view of the same cluster, or for the other side of a comparison.

@@ -101,12 +101,15 @@ func (d *Description) spread(on usage.Cluster, counts map[string]int) {
 }
 
 func (d *Description) hasLoad(t *Topic) bool {
-	return !t.Produce.Zero() || hasAnyKey([]string{"topic.size"}, d.Settings, t.Settings)
+	return !t.Produce.Zero() || t.wholeSeries != "" || hasAnyKey([]string{"topic.size"}, d.Settings, t.Settings)
 }
 
 // hasLoadPerPartition reports whether more partitions would add to what the topic receives.
 func (d *Description) hasLoadPerPartition(t *Topic) bool {
-	keys := []string{"partition.size", "produce.series"}
+	keys := []string{"partition.size"}
+	if t.wholeSeries == "" {
+		keys = append(keys, "produce.series")
+	}
 	if t.rule == Automatic {
 		keys = append(keys, "burst.rate", "backlog")
 	}
@@ -171,17 +174,21 @@ func (d *Description) uploaders(t *Topic, daily int64) int {
 	return int(min(intmath.MulDivUp(daily, 2, perDay), MaxDirs))
 }
 
-// dailyBytes returns what a topic receives per day before any growth, or 0 if that is unknown.
+// dailyBytes returns what a topic receives per day before any growth, or 0 if that is unknown. A series counts with its peak.
 func (d *Description) dailyBytes(t *Topic) int64 {
-	if t.Produce.Zero() {
+	rate := t.Produce
+	if t.wholeSeries != "" {
+		rate = highestRate(t.wholeSeries)
+	}
+	if rate.Zero() {
 		return 0
 	}
-	amount, per := t.Produce.Ratio()
+	amount, per := rate.Ratio()
 	daily := intmath.MulDivUp(amount, int64(calc.Day), int64(per))
-	if t.Produce.Records() {
+	if rate.Records() {
 		whole := *t
 		whole.Partitions = 1 // so that an earlier assumption does not change the size of its batches
-		return intmath.Mul(daily, int64((&runner{d: d}).recordSize(&whole, t.Produce)))
+		return intmath.Mul(daily, int64((&runner{d: d}).recordSize(&whole, rate)))
 	}
 	return daily
 }

@@ -48,6 +48,7 @@ type Figure struct {
 	Unit           Word   // the zero value if neither the text nor its context has one
 	Period         int64  // in milliseconds, or 0
 	Scope          string // the "partition" of 10 GB per partition
+	Copies         int64  // the 4 of a size such as 4 × 1 TB, or 0
 	Doubt          Readings
 
 	Bare      bool // the text has no unit of its own

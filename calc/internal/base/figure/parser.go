@@ -23,6 +23,7 @@ type parser struct {
 	spelling string // of the unit
 	letter   string // a k, M or B, until it is known to be a magnitude or a unit
 	product  bool
+	copies   Number   // the factors of a product, without the one that has a unit of bytes
 	counted  []string // the nouns of the text, such as "devices"
 	each     string   // the "device" of 1 MB/s per device
 	quotient string   // the operator before Figure.over
@@ -209,6 +210,14 @@ func (p *parser) readFactor(operator string) *Error {
 		p.Separator = 0
 	}
 	n, err := p.readNumber()
+	switch {
+	case p.Unit.Class != Bytes: // the size has yet to come
+		p.copies = p.Number
+	case p.product:
+		p.copies = p.copies.mul(n)
+	default:
+		p.copies = n
+	}
 	p.Number, p.product, p.Plain = p.Number.mul(n), true, false
 	return err
 }

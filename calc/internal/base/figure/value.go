@@ -61,6 +61,9 @@ func (p *parser) evaluateWhole() *Error {
 		return err
 	}
 	p.Value = p.sum
+	if n, exact, ok := p.copies.times(1, 1); p.want == Size && !p.Bare && exact && ok {
+		p.Copies = n
+	}
 	if isSum {
 		p.Number, p.Unit.Size, p.Unit.Symbol = Number{mantissa: uint64(p.sum)}, 1, "B" //text:no
 	}

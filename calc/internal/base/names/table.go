@@ -102,7 +102,7 @@ var usualNames = []struct {
 	{"kafka.version", "", Suggested, "version, release"},
 	{"horizon", "", Suggested, "time, for, until"},
 	{"disk", "", Suggested, "storage, capacity"},
-	{"log.dirs", "", Suggested, "disks"},
+	{"volumes", "", Suggested, "disks, drives"},
 	{"add_dir", "", Suggested, "add disk, add disks, add dir, new disk, new disks, new dir, extra disk, extra disks, extra dir, add volume"},
 	{"timestamp.shift", "", Suggested, "record age, timestamp age, timestamp offset, timestamp skew"},
 	{"topic.size", "", Suggested, "used, used size, used disk, used storage, stored"},

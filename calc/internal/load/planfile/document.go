@@ -145,6 +145,9 @@ func (d Document) Resolved() Document {
 	if d.hasFewer("brokers") || d.hasFewer("log.dirs") || d.Question == "brokers" && len(d.Today) > 0 { // the replicas must move
 		others = others.With("placement", "balanced")
 	}
+	if count, each := notation.Disks(others.Get("disk")); count == d.DisksPerBroker() { // the number of disks applies once
+		others = others.With("disk", each)
+	}
 	d.Cluster = others
 	d.Topics = slices.Clone(d.Topics)
 	for i := range d.Topics {

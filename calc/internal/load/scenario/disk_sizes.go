@@ -36,3 +36,13 @@ func resizeDirs(d *cluster.Description, settings []calc.Pair) (problems []*clust
 	}
 	return problems
 }
+
+// PathsWithoutSizes returns the setting that must accompany a new value of disk, because sizes in log.dirs would win over it. It is
+// nil if there are none.
+func (s *Scenario) PathsWithoutSizes() []calc.Pair {
+	paths, sizes := cluster.CutDirSizes(valueOf(s.Settings, "log.dirs"))
+	if sizes == nil {
+		return nil
+	}
+	return []calc.Pair{{Key: "log.dirs", Value: paths}}
+}

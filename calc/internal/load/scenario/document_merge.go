@@ -46,6 +46,7 @@ func (s *Scenario) completeDocument(d *cluster.Description) (problems []*cluster
 	f := &form{options: options, racks: d.Racks(), dirs: len(d.Brokers[0].Dirs), dirSize: d.Brokers[0].Dirs[0].Size}
 	if valueOf(s.Settings, "disk") == diskPerBroker(*s.Document) { // otherwise a fix has replaced it
 		f.sizeDisks(d, options.Get("disk"))
+		cluster.SizeTypedDirs(d)
 	}
 	for _, dir := range d.Brokers[0].Dirs {
 		f.paths = append(f.paths, dir.Path)

@@ -39,7 +39,8 @@ func (s *Scenario) Omissions(p Plan) (o Omissions) {
 	}
 	m := s.mergeAll(p.OneTopic)
 	o.Description, o.Selected = m.Description, m.Selected
-	if len(s.Files) == 0 && s.link == nil && !setsSize(s.Settings) {
+	if len(s.Files) == 0 && s.link == nil && !setsSize(s.Settings) && !cluster.HasTypedSizes(m.Description) {
+		o.Gaps = m.Gaps
 		return o
 	}
 	if s.link != nil {

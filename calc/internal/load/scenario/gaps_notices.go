@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/internal/parse/sheet"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
@@ -180,7 +181,10 @@ func gapOfColumn(n inventory.Notice, setting string) gap.Gap {
 	topic := strings.TrimSuffix(strings.TrimSuffix(setting, key), ":")
 	g := gap.Gap{Missing: fmt.Sprintf("%s, which the column %s may describe", key, n.Subject), Of: n.File}
 	g.Next = gap.Set(topic, key+"="+placeholder(key))
-	if topic == "" && link.IsTopicSetting(key) { // one value would not suit all rows
+	if key == "disk" {
+		g.About = gap.Capacity
+	}
+	if topic == "" && link.IsTopicSetting(key) && sheet.HasColumn(key) { // one value would not suit all rows
 		g.Next = gap.Advise(fmt.Sprintf("a column with the header %s", key))
 	}
 	return g
@@ -195,7 +199,7 @@ func (s *Scenario) UnreadConfigs() (keys []string) {
 		}
 		for _, key := range s.openKeys(n) {
 			row, _, known := calc.SettingOf(withoutTopic(key))
-			if known && (!row.Own || row.Inherits != nil && n.Kind == kafkaconf.UnusedSetting) {
+			if known && !row.Broker && (!row.Own || row.Inherits != nil && n.Kind == kafkaconf.UnusedSetting) {
 				keys = append(keys, key)
 			}
 		}

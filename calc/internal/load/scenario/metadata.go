@@ -30,6 +30,8 @@ type MetadataCheck struct {
 	Unmeasured []string
 	// AssumedTiering has the settings that the check has added, because nothing turns tiered storage on.
 	AssumedTiering []calc.Pair
+	// InferredFrom is [Input.InferredFrom] for the topics of the check.
+	InferredFrom []calc.Pair
 
 	inv      *inventory.Inventory
 	metadata *inventory.Topic  // the metadata topic, if a file describes it
@@ -101,7 +103,9 @@ func isTiered(in calc.Input) bool {
 
 // Metadata returns the scenario as a valid check, or with its problems. wanted is as in [calc.NewMetadataCheckWith].
 func (s *Scenario) Metadata(wanted func() bool) *MetadataCheck {
+	s = s.withTypedRetention()
 	c := s.TieredTopics()
+	c.InferredFrom = s.InferredFrom()
 	if len(c.Topics) == 0 || len(c.Arguments) > 0 {
 		return c
 	}
@@ -269,7 +273,10 @@ const tieringKey = "remote.storage.enable"
 
 // assumeTiering checks the topics that no file has as tiered ones, unless the settings say which are.
 func (c *MetadataCheck) assumeTiering(s *Scenario) {
-	isTyped := s.typedTopics.names != nil || s.words.equalTopics > 0
+	isTyped := s.words.equalTopics > 0
+	if s.typedTopics.names != nil && len(c.Topics) > 0 {
+		isTyped = len(s.Files) == 0 || isAboutTiering(c.Topics[0].Input, s.Settings)
+	}
 	if !c.standsIn && !isTyped || slices.ContainsFunc(c.Topics, func(t calc.TopicInput) bool { return isTiered(t.Input) }) {
 		return
 	}

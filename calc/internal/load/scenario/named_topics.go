@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/inventory"
 )
 
 // This file creates topics from the names in settings such as orders:throughput=5MB/s.
@@ -16,6 +17,9 @@ type typedTopics struct {
 	names []string // in the order of the settings
 	// hasUnnamed reports that the settings without a name describe a topic too, as partitions=5 does beside new:partitions=1.
 	hasUnnamed bool
+	// inferredFrom is not nil if that topic has no quantity of its own. It exists because no named topic uses these settings.
+	inferredFrom []calc.Pair
+	files        int // how many the input had; none of them lists topics
 }
 
 // all returns the names of the topics in a description.
@@ -26,15 +30,11 @@ func (t typedTopics) all() []string {
 	return t.names
 }
 
-// quantities are the throughput, the size and the partition count of a topic, each with the keys that set it.
-var quantities = [...][]string{{"topic.produce", "produce", "produce.series"}, {"topic.size", "partition.size"}, {"partitions"}}
-
 // createNamedTopics adds a topic for each name in the settings, unless other input lists the topics. An unknown name is then more
 // likely a misspelling, and the merge reports it.
 func (in *Input) createNamedTopics(settings []calc.Pair) {
-	hasFiles := len(in.Files) > 0 || in.filesListTopics()
 	isListed := in.Document != nil || in.link != nil || in.Defaults != nil || int64(len(in.Topics)) > in.words.equalTopics
-	if in.loaded || hasFiles || isListed || hasKey(settings, "topic.name") {
+	if in.loaded || isListed || in.filesMayHaveTopics() || hasKey(settings, "topic.name") {
 		return
 	}
 	names := without(namesIn(settings), func(name string) bool {
@@ -46,9 +46,49 @@ func (in *Input) createNamedTopics(settings []calc.Pair) {
 	if len(existing) == 0 {
 		return
 	}
-	isDescribed := len(in.Topics) > 0 || slices.Contains(names, cluster.DefaultTopic)
-	in.typedTopics = typedTopics{names: existing, hasUnnamed: !isDescribed && leavesQuantityUnused(settings, names)}
+	in.typedTopics = typedTopics{names: existing, files: len(in.Files)}
+	if len(in.Topics) == 0 && !slices.Contains(names, cluster.DefaultTopic) {
+		in.typedTopics.addUnnamed(settings, names, in.KafkaDefaults)
+	}
 	in.Topics = slices.Concat(in.Topics, in.typedTopics.all())
+}
+
+// filesMayHaveTopics is false if there are no files, or if they only configure the brokers.
+func (in *Input) filesMayHaveTopics() bool {
+	if in.filesListTopics() {
+		return true
+	}
+	if len(in.Files) == 0 {
+		return false
+	}
+	inv := in.Inventory
+	hidesTopics := func(f inventory.File) bool { return f.Error != "" || f.Segments }
+	return inv == nil || !inv.HasBroker && len(inv.Pools) == 0 || len(inv.LogDirs)+len(inv.Loads) > 0 || slices.ContainsFunc(inv.Files, hidesTopics)
+}
+
+// addUnnamed decides whether the settings without a name describe a topic of their own. They do if every named topic overrides one of
+// them: "retention=90d audit:retention=7d" means 90 days, except for audit. But if only named topics have data, they are the whole
+// cluster, and the default is unused. An exported change has only the topics that it names.
+func (t *typedTopics) addUnnamed(settings []calc.Pair, names []string, isChange bool) {
+	var hasData, namedHaveData, hasSizeLimit bool
+	for _, p := range settings {
+		isNamed := strings.Contains(p.Key, ":")
+		hasData = hasData || !isNamed && notation.IsLoad(p)
+		namedHaveData = namedHaveData || isNamed && notation.IsLoad(p)
+		hasSizeLimit = hasSizeLimit || p.Key == "retention.bytes"
+	}
+	left := overriddenByAll(settings, names)
+	hasFigure := func(figure string) bool {
+		return slices.ContainsFunc(left, func(p calc.Pair) bool { return figureOf(p.Key) == figure })
+	}
+	switch {
+	case hasFigure("topic.produce"), hasFigure("topic.size"):
+		t.hasUnnamed = true
+	case hasKey(left, "partitions") && (hasData || hasSizeLimit || !namedHaveData):
+		t.hasUnnamed = true
+	case left != nil && (hasData || !namedHaveData) && !isChange:
+		t.hasUnnamed, t.inferredFrom = true, left
+	}
 }
 
 // namesIn returns the valid topic names that some settings start with.
@@ -64,20 +104,6 @@ func namesIn(settings []calc.Pair) (names []string) {
 	return names
 }
 
-// leavesQuantityUnused reports whether every named topic overrides one of the quantities that the settings have without a name.
-func leavesQuantityUnused(settings []calc.Pair, names []string) bool {
-	isSet := map[string]bool{}
-	for _, p := range settings {
-		isSet[p.Key] = true
-	}
-	return slices.ContainsFunc(quantities[:], func(keys []string) bool {
-		has := func(prefix string) bool {
-			return slices.ContainsFunc(keys, func(key string) bool { return isSet[prefix+key] })
-		}
-		return has("") && !slices.ContainsFunc(names, func(name string) bool { return !has(name + ":") })
-	})
-}
-
 // defaultsFirst moves the settings for one topic behind the others, so that they win wherever they were typed.
 func defaultsFirst(settings []calc.Pair) []calc.Pair {
 	isNamed := func(p calc.Pair) bool { return strings.Contains(strings.TrimPrefix(p.Key, "was:"), ":") }
@@ -86,7 +112,7 @@ func defaultsFirst(settings []calc.Pair) []calc.Pair {
 
 // forgetNamedTopics undoes [Input.createNamedTopics] for input that has got files since, as each side of a pull request does.
 func (in *Input) forgetNamedTopics() {
-	if len(in.Files) > 0 && in.typedTopics.names != nil {
+	if len(in.Files) > in.typedTopics.files && in.typedTopics.names != nil {
 		in.Topics = without(in.Topics, func(name string) bool { return slices.Contains(in.typedTopics.all(), name) })
 		in.typedTopics = typedTopics{}
 	}
@@ -106,8 +132,42 @@ func (s *Scenario) WithNewTopics() *Scenario {
 	hasData := s.Series != nil || slices.ContainsFunc(s.Settings, func(p calc.Pair) bool {
 		return notation.IsLoad(p) || strings.HasSuffix(p.Key, "retention.bytes")
 	})
-	if !s.typedTopics.hasUnnamed || hasData || s.AddDir != "" || s.Given("survive", "placement") != nil {
+	if !s.typedTopics.hasUnnamed || s.typedTopics.inferredFrom != nil || hasData || s.AddDir != "" || s.Given("survive", "placement") != nil {
 		return s
 	}
 	return s.Edited(func(in *Input) { in.createdLater = in.typedTopics.names })
+}
+
+// InferredFrom returns the settings that no named topic uses, if a topic without a name exists only for them.
+func (in *Input) InferredFrom() []calc.Pair { return in.typedTopics.inferredFrom }
+
+// WithoutInferredTopic returns the scenario without the topic of [Input.InferredFrom], which no export may create.
+func (s *Scenario) WithoutInferredTopic() *Scenario {
+	if s.typedTopics.inferredFrom == nil {
+		return s
+	}
+	return s.Edited(func(in *Input) {
+		in.Topics = without(in.Topics, func(name string) bool { return name == cluster.DefaultTopic })
+		in.typedTopics.hasUnnamed, in.typedTopics.inferredFrom = false, nil
+		for _, p := range s.typedTopics.inferredFrom {
+			in.warn("%s applies to no exported topic, because each has its own value", p.Key)
+		}
+	})
+}
+
+// withTypedRetention returns the scenario with a topic for a retention that every named topic overrides. The next topic gets that
+// default, and its remote segments are orphaned if the metadata is deleted sooner.
+func (s *Scenario) withTypedRetention() *Scenario {
+	typed := s.typedTopics
+	if typed.names == nil || typed.hasUnnamed || slices.Contains(s.Topics, cluster.DefaultTopic) {
+		return s
+	}
+	left := without(overriddenByAll(s.Settings, s.Topics), func(p calc.Pair) bool { return !isRetention(figureOf(p.Key)) })
+	if len(left) == 0 {
+		return s
+	}
+	return s.Edited(func(in *Input) {
+		in.Topics = append([]string{cluster.DefaultTopic}, in.Topics...)
+		in.typedTopics.hasUnnamed, in.typedTopics.inferredFrom = true, left
+	})
 }

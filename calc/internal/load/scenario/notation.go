@@ -67,6 +67,9 @@ func (in *Input) readSettings(settings []calc.Pair, serviceOfFiles string, warn 
 			if warn {
 				in.noteWords(p, topic, r, service)
 			}
+			if warn && topic+r.Key == "disk" {
+				in.noteDisk(p.Value, r.Value)
+			}
 			if topic+r.Key == usual.Overhead {
 				overheads[name] = r.Figure.Value
 				continue

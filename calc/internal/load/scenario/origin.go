@@ -79,6 +79,7 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 		}
 		return topics, s.Warnings, nil
 	}
+	s = s.WithoutInferredTopic()
 	if cluster.IsCreatedByKafka(s.Selected) { // it is named, so the settings for all topics are meant for it
 		s = s.Edited(func(in *Input) {
 			in.Settings = slices.Clone(in.Settings)

@@ -113,3 +113,14 @@ func (t *Topic) InputToday() calc.Input {
 	}
 	return cluster.InputToday(t.merged.Description, &t.merged.Topics[t.merged.Selected])
 }
+
+// EndOfSeries is [cluster.EndOfSeries] for the scenario.
+func (s *Scenario) EndOfSeries() cluster.SeriesEnd {
+	if s.Series == nil && len(s.Inventory.Series) == 0 {
+		return cluster.SeriesEnd{}
+	}
+	if end := cluster.EndOfSeries(s.mergeAll(false).Description); end.At > 0 {
+		return end
+	}
+	return cluster.EndOfSeries(s.mergeAll(true).Description) // only the selection says whose series it is
+}

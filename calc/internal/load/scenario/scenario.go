@@ -44,6 +44,8 @@ type Input struct {
 
 	Selected  string // the topic of a question about one
 	ServiceID string // overrides the service that the files name
+	// SharesSettings applies the settings without a name to all topics, because it was not the user who selected one.
+	SharesSettings bool
 
 	Series      *inventory.Series
 	SeriesScope string
@@ -72,6 +74,7 @@ type Input struct {
 	unreadable []*calc.FieldError // the settings that were removed because no key can hold them
 	asNames    []optionAsName
 	words      words
+	product    DiskProduct
 
 	typedTopics  typedTopics
 	createdLater []string // see [Scenario.WithNewTopics]
@@ -285,7 +288,7 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 	if isListed {
 		in.Used |= inventory.Segments
 	}
-	in.Settings, o.Series, o.SeriesScope = withoutGoals(settings), s.Series, s.SeriesScope
+	in.Settings, o.Series, o.SeriesScope = withoutGoals(s.withDisksCountedOnce(settings)), s.Series, s.SeriesScope
 	if s.base != nil && o.Earlier == nil {
 		o.Earlier = s.base.measuredSizes(o.Select != nil)
 	}
@@ -302,8 +305,8 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 	o.Forecast = s.Forecast
 	o.Edits.AddDir = s.AddDir
 	o.Edits.Later = s.createdLater
-	if o.Select != nil && s.typedTopics.names != nil { // the settings without a name are the defaults of all topics
-		o.OfTopic = func(string) bool { return false }
+	if ofTopic := o.OfTopic; ofTopic != nil {
+		o.OfTopic = func(key string) bool { return ofTopic(key) && s.isOfSelected(key) }
 	}
 	o.Cache = s.cache
 	o.MaxUsage = s.Goals.MaxUsage

@@ -50,6 +50,9 @@ func (s *Scenario) Link() (l Link, warnings []string, err error) {
 			l.Shared = l.Shared.With(o.Key, o.Value)
 		}
 	}
+	if p, isOne := s.OneVolume(); isOne && p.Volumes == p.Count { // its total would say that it is one volume
+		l.Shared = l.Shared.With("disk", p.Text())
+	}
 	l.addOrigins(s, c.Topics[selected].Name)
 	return l, c.Warnings, err
 }

@@ -121,6 +121,9 @@ func (t *Topic) Configured() calc.Input {
 // candidates if others are declared.
 func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
 	name, candidates := s.Selected, inventory.Inventory{}
+	if name == "" && s.InferredFrom() != nil { // the named topics are its exceptions
+		name = cluster.DefaultTopic
+	}
 	declared := func(topic *cluster.Topic) bool {
 		return topic.Place.Path != "" || cluster.Unnamed(topic) || slices.Contains(s.Topics, topic.Name) ||
 			slices.ContainsFunc(s.Inventory.Topics, func(read inventory.Topic) bool { return read.Name == topic.Name })
@@ -256,7 +259,7 @@ func (t *Topic) place(s *Scenario, progress func(done, all int) bool) {
 		set("brokers", strconv.Itoa(brokers))
 		t.Assumed = append(t.Assumed, slices.DeleteFunc(slices.Clone(cluster.Assumed(d)), func(a calc.Assumption) bool { return a.Key != "brokers" })...)
 	}
-	if disk := site.Disk(); disk > 0 && (!hasKey(t.typed, "disk") || hasKey(s.Settings, "volumes")) {
+	if disk := site.Disk(); disk > 0 && (!hasKey(t.typed, "disk") || hasKey(s.Settings, "volumes") || cluster.HasTypedSizes(d)) {
 		set("disk", disk.ShortText())
 	}
 	if site.Name = own.Name; own.Count > 1 {

@@ -67,10 +67,22 @@ func Read(name, text string) (r Reading, err *calc.FieldError) {
 	}
 	err.Key = name
 	err.Hint = Renamed(err.Hint, fields[0].Key, "", name)
+	if r.NoUnit && fields[0].Key == "topic.produce" && name != fields[0].Key && name != names.Throughput {
+		err.Hint += amountHint(text)
+	}
 	if r.Key != name || r.Key == names.Overhead { // its key would take an ambiguous number for a percentage
 		r.Key = ""
 	}
 	return r, err
+}
+
+// amountHint continues the hint for a size without a period, under a name such as data that may also mean what is stored.
+func amountHint(text string) string {
+	f, err := figure.Parse(text, figure.Context{Want: figure.Size})
+	if err != nil || f.Bare {
+		return ""
+	}
+	return "; " + fmt.Sprintf("for a stored amount, use topic.size, which counts all replicas: %s times their number", f)
 }
 
 // Renamed returns a hint about a key in the terms of somebody who has typed a name for it. topic is "" or TOPIC:.

@@ -29,6 +29,7 @@ type column struct {
 	candidates     []notation.Field // what the header may mean
 	remark         string           // the words in the header that were skipped
 	hinted         string           // see [column.suspectInHeader]
+	unread         notation.Field   // a setting that the header names, and that no table can have
 	suspected      string           // a setting that the column seems to have, and that is not read from it
 	suspects       []string         // those settings as TOPIC:key; nil if they concern all topics, or many
 
@@ -49,6 +50,9 @@ func columnOf(header string) *column {
 		fields = notation.FieldsOf(name)
 		c.remark = remark
 	}
+	if len(fields) > 0 && fields[0].Use == names.Anywhere && !isOfTopic(fields[0].Key) && decidesUsage(fields[0].Key) {
+		c.unread = fields[0]
+	}
 	c.candidates = slices.DeleteFunc(fields, func(f notation.Field) bool {
 		return f.Use == names.Suggested || f.Key != nameKey && !isOfTopic(f.Key)
 	})
@@ -64,6 +68,9 @@ func isOfTopic(key string) bool {
 	setting, _, ok := calc.SettingOf(key)
 	return ok && !setting.Broker && (!setting.Own || setting.Inherits != nil || IsWorkload(key))
 }
+
+// HasColumn reports whether a table can have a column for a key.
+func HasColumn(key string) bool { return isOfTopic(key) }
 
 // IsWorkload reports whether a key describes the records of a topic or their producers, and is not a topic config.
 func IsWorkload(key string) bool {
@@ -119,6 +126,9 @@ func (t *table) chooseMeanings() {
 	for i, c := range t.columns {
 		c.numeric = t.anyCell(i, isFigure)
 		c.hinted = c.suspectInHeader()
+		if c.unread.Key != "" && !t.statesUnread(i) {
+			c.unread = notation.Field{}
+		}
 		if !c.chosen && c.Key != "" && i != t.name {
 			c.Field = t.fieldOf(i)
 		}

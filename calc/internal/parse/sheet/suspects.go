@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -53,6 +54,44 @@ func (c *column) suspectInHeader() string {
 	return ""
 }
 
+// clusterKeys are the settings of a whole cluster that decide whether its disks fit.
+var clusterKeys = []string{"disk", "brokers", "racks", "log.dirs", "volumes", "survive", "max.disk.usage", "horizon"}
+
+// decidesUsage reports whether a setting can change how full a disk gets.
+func decidesUsage(key string) bool {
+	row, _, _ := calc.SettingOf(key)
+	changesNoSize := slices.Contains([]string{nameKey, "topic.id", "seed", "role", "remote.price", "kafka.version"}, key)
+	return slices.Contains(clusterKeys, key) || row.Followed && row.Group != calc.NoEffect && !changesNoSize
+}
+
+// statesUnread reports whether column i has values of the setting that its header names. A column such as "Disk (GB)" whose values
+// differ is the result of a plan, and no setting of its cluster.
+func (t *table) statesUnread(i int) bool {
+	f, first := t.columns[i].unread, ""
+	differs := t.anyCell(i, func(text string) bool {
+		first = cmp.Or(first, text)
+		return text != first
+	})
+	return !(differs && slices.Contains(clusterKeys, f.Key)) && t.anyCell(i, func(text string) bool { _, err := f.Read(plainText(text)); return err == nil })
+}
+
+// isDefault reports whether a cell of such a column only repeats what applies anyway.
+func (c *column) isDefault(text string) bool {
+	r, err := c.unread.Read(plainText(text))
+	row, _, known := calc.SettingOf(r.Key)
+	if err != nil || !known || slices.Contains(clusterKeys, r.Key) {
+		return false
+	}
+	usual, _ := new(calc.Input).KafkaValue(row.Key)
+	return Stored(r.Pair) == usual
+}
+
+// mayDifferByTopic reports whether TOPIC:key can set a key.
+func mayDifferByTopic(key string) bool {
+	row, _, _ := calc.SettingOf(key)
+	return isOfTopic(key) || key == "steps" || row.Group == calc.Tiering && !row.Broker
+}
+
 // findSuspects marks the columns in which a row has a setting that was not read.
 func (t *table) findSuspects(read *reading) {
 	for i, c := range t.columns {
@@ -64,7 +103,11 @@ func (t *table) findSuspects(read *reading) {
 			continue
 		}
 		key := ""
-		if c.hinted != "" && c.Key == "" && i != t.name && read.lacks(c.hinted) && !saysNo.MatchString(text) {
+		if c.unread.Key != "" && c.Key == "" && i != t.name {
+			if !c.isDefault(text) {
+				key = c.unread.Key
+			}
+		} else if c.hinted != "" && c.Key == "" && i != t.name && read.lacks(c.hinted) && !saysNo.MatchString(text) {
 			key = c.hinted
 		} else if len(text) >= len("compact") {
 			key = read.suspectIn(text)
@@ -74,7 +117,7 @@ func (t *table) findSuspects(read *reading) {
 		}
 		c.suspected = cmp.Or(c.suspected, key)
 		c.suspects = append(c.suspects, read.name+":"+key)
-		if len(c.suspects) > maxProblems || !isOfTopic(key) {
+		if len(c.suspects) > maxProblems || !mayDifferByTopic(key) {
 			c.suspects = nil
 		}
 	}
@@ -117,6 +160,9 @@ func (r *reader) warnOfSuspect(t *table, c *column, name string) {
 	}
 	if !isOfTopic(c.suspected) {
 		fix = fmt.Sprintf("set %s for all topics", c.suspected)
+		if mayDifferByTopic(c.suspected) {
+			fix = fmt.Sprintf("set TOPIC:%s for each topic", c.suspected)
+		}
 	}
 	r.warn(kafkaconf.Notice{
 		Line: int64(t.headerRow), Kind: kafkaconf.UnusedSetting, Subject: name, Key: cmp.Or(strings.Join(c.suspects, ","), c.suspected),

@@ -1,0 +1,89 @@
+package cluster
+
+import (
+	"fmt"
+	"strings"
+	"unicode"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// This file reads log.dirs=/a:500GB,/b:2TB, which has the notation of [AddDirKey].
+
+// CutDirSizes returns a value of log.dirs without its sizes, and those in the order of the paths. A path without one has 0, and
+// sizes is nil if none has one. Any other text after a colon is part of the path, as in C:\kafka.
+func CutDirSizes(text string) (paths string, sizes []calc.Bytes) {
+	var all []string
+	found := false
+	for item := range strings.SplitSeq(text, ",") {
+		if strings.TrimSpace(item) == "" {
+			continue
+		}
+		var size calc.Bytes
+		if i := strings.LastIndexByte(item, ':'); i > 0 && strings.ContainsFunc(item[i:], unicode.IsLetter) {
+			if size, _ = calc.ParseBytes(item[i+1:]); size > 0 {
+				item, found = item[:i], true
+			}
+		}
+		all, sizes = append(all, item), append(sizes, size)
+	}
+	if !found {
+		return text, nil
+	}
+	return strings.Join(all, ","), sizes
+}
+
+// warnOfUnreadSizes leaves the verdict open if a path ends in a figure that is no size, such as /a:500 or /a:2T.
+func (l *loader) warnOfUnreadSizes(paths []string) {
+	for _, path := range paths {
+		i := strings.LastIndexByte(path, ':')
+		if rest := strings.TrimSpace(path[i+1:]); i > 0 && rest != "" && unicode.IsDigit(rune(rest[0])) {
+			l.warn(inventory.Place{}, "log.dirs: %s is read as a path; write a size with its unit, as in %s:500GB", textfmt.Shown(path), calc.Printable(path[:i]))
+			l.Gaps = append(l.Gaps, gap.Gap{Missing: fmt.Sprintf("the size of %s", calc.Printable(path[:i])), Next: gap.Set("", "log.dirs=PATH:SIZE,…"), About: gap.Capacity})
+		}
+	}
+}
+
+// SizeTypedDirs gives the log directories the sizes that log.dirs has. They win over any other.
+func SizeTypedDirs(d *Description) {
+	for _, b := range d.Brokers {
+		for k := range b.Dirs {
+			if size := d.dirSizes[b.Dirs[k].Path]; size > 0 {
+				b.Dirs[k].Size = size
+			}
+		}
+	}
+}
+
+// HasTypedSizes reports whether log.dirs has the size of some log directory.
+func HasTypedSizes(d *Description) bool { return d.dirSizes != nil }
+
+// applyDirSizes applies the sizes in log.dirs. The other paths share what those leave of a broker's disk.
+func (l *loader) applyDirSizes(o brokerOverrides) {
+	if o.sizes == nil || len(o.sizes) != len(o.dirs) { // the paths are invalid
+		return
+	}
+	l.dirSizes = map[string]calc.Bytes{}
+	var sum calc.Bytes
+	var open []string
+	for i, path := range o.dirs {
+		l.dirSizes[path], sum = o.sizes[i], intmath.Add(sum, o.sizes[i])
+		if o.sizes[i] == 0 {
+			open = append(open, path)
+		}
+	}
+	switch {
+	case open == nil && o.disk > 0 && o.disk != sum:
+		l.Unused = append(l.Unused, "disk")
+		l.warn(inventory.Place{}, "disk is not used, because log.dirs has the size of each log directory; remove those sizes to use it")
+	case o.disk > sum && o.volumes == 0:
+		for _, path := range open {
+			l.dirSizes[path] = (o.disk - sum) / calc.Bytes(len(open))
+		}
+	}
+	SizeTypedDirs(l.Description)
+}

@@ -1,0 +1,116 @@
+package scenario
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file finds the settings without a name that reach no topic, because each has its own value.
+
+// otherScopes maps the keys that state a figure for one partition to that of the whole topic.
+var otherScopes = map[string]string{"produce": "topic.produce", "produce.series": "topic.produce", "partition.size": "topic.size", "record.keys": "topic.keys"}
+
+// figureOf returns one key for all that set the same figure of a topic, or "" if it is no setting.
+func figureOf(key string) string {
+	row, _, _ := calc.SettingOf(key)
+	return cmp.Or(otherScopes[row.Key], row.Key)
+}
+
+func isRetention(figure string) bool { return figure == "retention.ms" || figure == "retention.bytes" }
+
+// overriddenByAll returns the settings without a name that the settings of each of some topics override.
+func overriddenByAll(settings []calc.Pair, topics []string) (left []calc.Pair) {
+	own := map[string]calc.Pair{} // by TOPIC:figure
+	for _, p := range settings {
+		if name, key, isNamed := strings.Cut(p.Key, ":"); isNamed {
+			own[name+":"+figureOf(key)] = calc.Pair{Key: key, Value: p.Value}
+		}
+	}
+	if len(own) == 0 || len(topics) == 0 {
+		return nil
+	}
+	for i, p := range settings {
+		figure := figureOf(p.Key)
+		if figure == "" || cluster.IsBrokerKey(figure) || hasKey(settings[i+1:], p.Key) {
+			continue
+		}
+		reaches := func(topic string) bool {
+			if policy, has := own[topic+":cleanup.policy"]; has && isRetention(figure) && !deletes(policy.Value) && deletes(valueOf(settings, "cleanup.policy")) {
+				return false
+			}
+			other, has := own[topic+":"+figure]
+			return !has || !replaces(other, p)
+		}
+		if !slices.ContainsFunc(topics, reaches) {
+			left = append(left, p)
+		}
+	}
+	return left
+}
+
+// deletes reports whether retention applies under a cleanup policy, which may be "" for the default.
+func deletes(policy string) bool {
+	return policy == "" || strings.Contains(strings.ToLower(policy), "delete")
+}
+
+// replaces reports whether a topic's own setting takes the place of a shared one for the same figure.
+func replaces(own, shared calc.Pair) bool {
+	figure := figureOf(shared.Key)
+	if figure == "topic.produce" || figure == "topic.size" || shared.Key == "partitions" && own.Key == shared.Key {
+		return true // even an equal quantity is that of another topic
+	}
+	if otherScopes[own.Key] != otherScopes[shared.Key] {
+		return true
+	}
+	row, _, _ := calc.SettingOf(shared.Key)
+	alone, _ := link.Input(link.Pairs{shared}).KafkaValue(row.Key)
+	both, _ := link.Input(link.Pairs{shared, own}).KafkaValue(row.Key) // a broker's key does not override a topic config
+	return alone != both
+}
+
+// Overridden returns the keys of the settings without a name that reach no topic of a question.
+func (s *Scenario) Overridden(o Omissions) (keys []string) {
+	var topics []string
+	for i := range o.Topics {
+		if t := &o.Topics[i]; cluster.IsUserTopic(t) {
+			topics = append(topics, t.Name)
+		}
+	}
+	for _, change := range o.Changes {
+		if create, ok := change.Do.(cluster.Create); ok {
+			topics = append(topics, create.Topic.Name)
+		}
+	}
+	left := overriddenByAll(s.Settings, topics)
+	if o.Selected >= 0 {
+		left = append(left, without(overriddenByAll(s.Settings, []string{o.Topics[o.Selected].Name}), func(p calc.Pair) bool { return !s.isOfSelected(p.Key) })...)
+	}
+	for _, p := range left {
+		keys = append(keys, p.Key)
+	}
+	return keys
+}
+
+// isOfSelected reports whether a setting without a name applies only to the selected topic in a question about one. Among named
+// topics, it is the default of all.
+func (in *Input) isOfSelected(key string) bool {
+	return in.typedTopics.names == nil && !in.SharesSettings && link.IsTopicSetting(key)
+}
+
+// LeftOut returns the topics that a throughput without a name does not reach in a question about one, and that have no data.
+func (s *Scenario) LeftOut(o Omissions) (topics []string) {
+	if o.Selected < 0 || !hasKey(s.Settings, "topic.produce", "produce") {
+		return nil
+	}
+	for i := range o.Topics {
+		if t := &o.Topics[i]; cluster.IsUserTopic(t) && !t.HasThroughput() && t.Present == nil {
+			topics = append(topics, t.Name)
+		}
+	}
+	return topics
+}
