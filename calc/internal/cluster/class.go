@@ -375,6 +375,10 @@ func (r *runner) record(c *class, t *calc.Timeline) {
 			*part = calc.Bytes(intmath.MulDiv(int64(*part), int64(c.load.Bytes), int64(max(c.atPeak.Allocated, 1))))
 		}
 	}
+	if log := c.scenario.Log(); c.unknown && log.TieredCopy() && log.Delete {
+		// Without a throughput, a partition counts at its size limit. Remote storage also holds the segments that are still local.
+		c.remote = max(c.remote, log.RetentionBytes)
+	}
 	if !c.scenario.Rate().Zero() && !slices.ContainsFunc(CurveKeys, c.input.IsSet) {
 		c.daily = usage.DailyWrites(c.scenario.MeanBytes(calc.Day), c.atPeak)
 	}

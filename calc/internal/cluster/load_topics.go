@@ -267,8 +267,8 @@ func (l *loader) warnMissingSizes() {
 func (l *loader) addTopics(names []string, settings []calc.Pair) {
 	d := l.Description
 	definesTopic := hasAnyKey([]string{"topic.produce", "produce", "produce.series", "partitions", "topic.size", "partition.size", TotalKey}, settings)
-	if l.newTopics(settings) == nil { // otherwise a retention is only their default
-		definesTopic = definesTopic || hasAnyKey([]string{"retention.ms", "retention.bytes"}, settings)
+	if l.newTopics(settings) == nil { // otherwise these are only their defaults
+		definesTopic = definesTopic || hasAnyKey([]string{"retention.ms", "retention.bytes", "topic.keys", "record.keys"}, settings)
 	}
 	definesTopic = definesTopic || l.Series != nil || len(l.Inventory.Series) > 0
 	mainName, _ := lastValue(settings, "topic.name")
