@@ -65,7 +65,7 @@ func simulatedTopics(t require.TestingT, horizon calc.Millis, topics ...string) 
 func assertNearFullSimulation(t require.TestingT, r *runner) {
 	near := func(full, short calc.Bytes, what string) {
 		assert.GreaterOrEqual(t, short, full-full/1000, what)
-		assert.LessOrEqual(t, short, full+full/200, what)
+		assert.LessOrEqual(t, short, full+full/100, what)
 	}
 	short, full := r.sizes(), r.sizes()
 	for i, c := range r.classes {

@@ -223,6 +223,9 @@ func (r *runner) highestThroughput(d *Description) measured.PerDay {
 				return 2 * disk, true // any disk fills up in the end
 			}
 		}
+		if b := UploadBacklog(d, r.cluster, usage.NoFailure); b != nil && b.Lasting && u.d.Horizon == 0 {
+			return 2 * disk, true
+		}
 		if probe.simulateAll(); r.stopped {
 			return 0, false
 		}
