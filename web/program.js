@@ -31,20 +31,26 @@
     const view = of === "partition" || /(^|&)view=/.test(link) ? "" : `&view=${of}`;
     history.replaceState(history.state, "", `./${location.search}#${link}${view}`);
   }
-  // A download is packed, with the plain file as a fallback.
-  // What a service worker has kept is compiled from the response itself: only then may the browser keep
+  // The program is compiled from the response itself: only then may the browser keep
   // what it has compiled. A copy is for web/host.js to count; what a service worker has kept comes at once.
   const kept = performance.getEntriesByType("navigation")[0]?.workerStart > 0;
   if (kept) document.documentElement.dataset.kept = ""; // there is no download to tell of
-  const fetched = kept ? fetch("web/app.wasm") : Promise.resolve(fetchPacked());
+  const fetched = fetch("web/app.wasm");
   const painted = new Promise((done) => { // the answer comes first
     requestAnimationFrame(() => setTimeout(done));
     setTimeout(done, kept ? 0 : 400); // a tab behind others has no frames
   });
+  /**
+   * Compiles the program as it arrives. Browsers refuse that if the host sends another content type.
+   * @param {Response} response
+   * @returns {Promise<WebAssembly.Module>}
+   */
+  const compile = async (response) => response.ok && response.headers.get("Content-Type") !== "application/wasm"
+    ? WebAssembly.compile(await response.arrayBuffer())
+    : WebAssembly.compileStreaming(response);
   window.partsizeProgram = {
     copy: fetched.then((response) => kept ? null : response.clone().body, () => null),
-    module: painted.then(() => kept ? WebAssembly.compileStreaming(fetched)
-      : WebAssembly.compileStreaming(fetched.then(unpack)).catch(() => WebAssembly.compileStreaming(fetch("web/app.wasm")))),
+    module: painted.then(() => fetched).then(compile),
   };
   partsizeProgram.module.catch(() => {}); // web/host.js says so
 })();

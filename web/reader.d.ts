@@ -1,4 +1,4 @@
-// Globals that reader.js shares with Go, worker.js and unpack.js.
+// Globals that reader.js shares with Go and worker.js.
 declare class Go {
   importObject: WebAssembly.Imports;
   run(instance: WebAssembly.Instance): Promise<void>;
@@ -6,4 +6,3 @@ declare class Go {
 declare var partsizeReaderURL: string | undefined;
 declare var partsizeRead: (request: string) => string | Error | undefined;
 declare var partsizeReader: (request: string) => Promise<string>;
-declare function unpack(response: Response): Promise<Response>;

@@ -9,7 +9,10 @@
   /** @param {string} url */
   const load = async (url) => {
     const go = new Go();
-    const { instance } = await WebAssembly.instantiateStreaming(fetch(url).then(unpack), go.importObject);
+    const response = await fetch(url);
+    if (!response.ok) throw new Error(`HTTP ${response.status}`);
+    // Unlike a stream, the bytes compile whatever content type the host sends.
+    const { instance } = await WebAssembly.instantiate(await response.arrayBuffer(), go.importObject);
     void go.run(instance); // defines partsizeRead, then waits for calls
   };
 
@@ -19,7 +22,7 @@
     if (!document.querySelector('main[data-view="running"], #paste[open]')) return;
     removeEventListener("focusin", keepForOffline);
     setTimeout(() => {
-      if (navigator.serviceWorker?.controller) fetch("web/packed-reader.wasm").catch(() => {});
+      if (navigator.serviceWorker?.controller) fetch("web/reader.wasm").catch(() => {});
     }, 10_000);
   };
   if (globalThis.document) addEventListener("focusin", keepForOffline);
@@ -31,7 +34,7 @@
    */
   globalThis.partsizeReader = async (request) => {
     try {
-      await (loaded ??= load(globalThis.partsizeReaderURL ?? "web/packed-reader.wasm"));
+      await (loaded ??= load(globalThis.partsizeReaderURL ?? "web/reader.wasm"));
       const reply = globalThis.partsizeRead(request);
       if (typeof reply !== "string") throw reply ?? new Error("the reader stopped");
       return reply;

@@ -5,7 +5,7 @@
 "use strict";
 
 const start = async ({ module, wasmExec, reader }) => {
-  self.partsizeReaderURL = new URL("packed-reader.wasm", reader).href;
+  self.partsizeReaderURL = new URL("reader.wasm", reader).href;
   importScripts(wasmExec, reader);
   const go = new Go();
   await go.run(await WebAssembly.instantiate(module, go.importObject));

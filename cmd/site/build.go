@@ -6,10 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 	"text/template"
@@ -32,11 +30,10 @@ type options struct {
 const (
 	ground = "#fbfbf9" // --ground of web/style.css in light, for the frame of an installed page
 
-	templateExt  = ".tmpl" // files of web/ that are not copied
-	appWasm      = "web/app.wasm"
-	unpackScript = "unpack.js"
-	packedReader = "web/packed-reader.wasm"
-	styleSheet   = "web/style.css"
+	templateExt = ".tmpl" // files of web/ that are not copied
+	appWasm     = "web/app.wasm"
+	readerWasm  = "web/reader.wasm"
+	styleSheet  = "web/style.css"
 
 	workerTemplate = "sw.js.tmpl"
 	workerFile     = "app-worker.js" // the name under which app.js registers the service worker
@@ -66,12 +63,6 @@ func build(o options) (version string, err error) {
 	if err != nil {
 		return "", fmt.Errorf("-web: %w", err)
 	}
-	unpack, err := os.ReadFile(filepath.Join(o.web, unpackScript))
-	if err != nil {
-		return "", fmt.Errorf("-web: %w", err)
-	}
-	parts := split(pack(program))
-	unpack = bytes.ReplaceAll(unpack, []byte("{{parts}}"), []byte(strings.Join(slices.Sorted(maps.Keys(parts)), " ")))
 	if err := replaceable(o.out); err != nil {
 		return "", err
 	}
@@ -87,11 +78,6 @@ func build(o options) (version string, err error) {
 	}
 	if err := copyWeb(filepath.Join(tmp, "web"), o.web); err != nil {
 		return "", err
-	}
-	for _, name := range []string{"web/program.js", "web/reader.js"} {
-		if err := rewrite(filepath.Join(tmp, name), func(script []byte) ([]byte, error) { return slices.Concat(unpack, script), nil }); err != nil {
-			return "", err
-		}
 	}
 	for _, name := range minified {
 		if err := rewrite(filepath.Join(tmp, name), minify); err != nil {
@@ -115,13 +101,12 @@ func build(o options) (version string, err error) {
 		".nojekyll":    nil, // GitHub Pages: publish the files as they are
 	}
 	files[collectscript.Name] = []byte(collectscript.Text)
-	maps.Copy(files, parts)
 	if o.reader != "" {
 		reader, err := os.ReadFile(o.reader)
 		if err != nil {
 			return "", fmt.Errorf("-reader: %w; make site builds it", err)
 		}
-		files[packedReader] = pack(reader)
+		files[readerWasm] = reader
 	}
 	for name, picture := range icons() {
 		files["web/"+name] = picture
@@ -132,7 +117,7 @@ func build(o options) (version string, err error) {
 		}
 	}
 
-	site, err := seal(tmp, string(unpack)+string(worker))
+	site, err := seal(tmp, string(worker))
 	if err != nil {
 		return "", err
 	}
@@ -270,7 +255,7 @@ func copyWeb(to, web string) error {
 		if entry.IsDir() {
 			return os.MkdirAll(filepath.Join(to, rel), 0o755)
 		}
-		if strings.HasSuffix(name, templateExt) || strings.HasSuffix(name, ".d.ts") || rel == unpackScript {
+		if strings.HasSuffix(name, templateExt) || strings.HasSuffix(name, ".d.ts") {
 			return nil
 		}
 		content, err := os.ReadFile(name)

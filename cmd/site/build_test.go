@@ -142,7 +142,7 @@ func TestWorkerListsTheFiles(t *testing.T) {
 		switch {
 		case name == "index.html":
 			assert.Contains(t, kept, "./")
-		case uncached[name], isPart(name), onDemand[name], inManual(name):
+		case uncached[name], onDemand[name], inManual(name):
 			assert.NotContains(t, kept, name)
 		default:
 			assert.Contains(t, kept, name)

@@ -27,7 +27,7 @@ var uncached = map[string]bool{
 
 // onDemand are the files that the service worker keeps once they have been asked for: what a first visit does not need.
 var onDemand = map[string]bool{
-	packedReader:       true,
+	readerWasm:         true,
 	"cluster.html":     true,
 	"partition.html":   true,
 	"running.html":     true,
@@ -81,7 +81,7 @@ func seal(dir, workerTemplate string) (version string, err error) {
 	kept, later := map[string]string{}, map[string]string{}
 	for name, sum := range sums {
 		switch {
-		case uncached[name], isPart(name): // it keeps the program that the parts unpack to
+		case uncached[name]:
 		case onDemand[name], inManual(name):
 			later[strings.TrimSuffix(name, "index.html")] = sum // the address under which it is asked for
 		case name == "index.html":

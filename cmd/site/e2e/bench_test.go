@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -43,7 +44,7 @@ const observers = `
 
 // benchTab returns a tab with the observers, and without the DevTools domains that slow a page down.
 func benchTab(b *testing.B) *tab {
-	p := newProfile(b).beforeLoad(observers)
+	p := newDiskProfile(b).beforeLoad(observers)
 	for _, disable := range []cdp.Command[cdp.Empty, cdp.Empty]{network.Disable, css.Disable, dom.Disable} {
 		call(p, disable, cdp.Empty{})
 	}
@@ -55,36 +56,56 @@ func percentile(samples []float64, percent int) float64 {
 	return slices.Sorted(slices.Values(samples))[(len(samples)-1)*percent/100]
 }
 
-// BenchmarkLoad reports the medians of five visits over loopback.
+// reportMedians measures some visits, each in a new browser, and reports the median of each metric. If PARTSIZE_BASELINE is the
+// directory of another built site, its visits alternate with those of this one, and its metrics start with "baseline-".
+func reportMedians(b *testing.B, visits int, measure func(s *site, p *tab) map[string]float64) {
+	samples := map[string][]float64{}
+	visit := func(prefix string, s *site) {
+		p := benchTab(b)
+		defer p.close()
+		time.Sleep(2 * time.Second) // lets the new browser settle
+		for unit, value := range measure(s, p) {
+			samples[prefix+unit] = append(samples[prefix+unit], value)
+		}
+	}
+	var baseline *site
+	if dir := os.Getenv("PARTSIZE_BASELINE"); dir != "" {
+		baseline = serveCopy(b, dir, sitePath)
+	}
+	for range visits {
+		if visit("", serve(b)); baseline != nil {
+			visit("baseline-", baseline)
+		}
+	}
+	for unit, values := range samples {
+		b.ReportMetric(percentile(values, 50), unit)
+	}
+}
+
+// BenchmarkLoad reports the medians of five visits. The first one waits for the server to compress the files.
 func BenchmarkLoad(b *testing.B) {
-	for _, kind := range []string{"first", "first-slow-cpu", "cached"} {
+	for _, kind := range []string{"first", "first-20-Mbit", "first-slow-cpu", "cached"} {
 		b.Run(kind, func(b *testing.B) {
-			samples := map[string][]float64{}
-			for range 5 {
-				s, p := serve(b), benchTab(b)
+			reportMedians(b, 5, func(s *site, p *tab) map[string]float64 {
 				switch kind {
+				case "first-20-Mbit":
+					s.limitSpeed(20_000_000)
 				case "first-slow-cpu":
 					call(p, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: 4})
 				case "cached":
 					p.load(s.url + defaults).waitInstalled()
 					p.navigate("about:blank")
-					s.takeRequests()
+					time.Sleep(time.Second)
 				}
-				time.Sleep(time.Second) // lets the new profile settle
+				s.takeRequests()
 				p.load(s.url + defaults).waitInstalled()
 				metrics := eval[map[string]float64](p, `{"paint-ms": performance.getEntriesByName("first-contentful-paint")[0].startTime,
 					"usable-ms": observed.usable, "longest-task-ms": observed.longestTask, "layout-shift": observed.shift, "gzip-MB": 0}`)
 				for _, r := range s.takeRequests() {
 					metrics["gzip-MB"] += float64(r.bytes) / 1e6
 				}
-				for unit, value := range metrics {
-					samples[unit] = append(samples[unit], value)
-				}
-				p.navigate("about:blank")
-			}
-			for unit, values := range samples {
-				b.ReportMetric(percentile(values, 50), unit)
-			}
+				return metrics
+			})
 		})
 	}
 }

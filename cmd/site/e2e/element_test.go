@@ -2,8 +2,6 @@ package e2e
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 	"testing"
 
@@ -96,7 +94,7 @@ func TestElementKeepsItsFallback(t *testing.T) {
 func assertDownloadedOnce(t *testing.T, s *site) {
 	t.Helper()
 	downloads := s.takeDownloads()
-	assert.Subset(t, slices.Collect(maps.Keys(downloads)), programParts(t))
+	assert.Contains(t, downloads, programPath)
 	for path, count := range downloads {
 		assert.Equal(t, 1, count, path)
 	}
@@ -109,7 +107,7 @@ func TestElementsStartWhenScrolledTo(t *testing.T) {
 	for i := range 10 {
 		body += element(fmt.Sprintf(`scenario="v=1&retention.bytes=%dGiB" view="answer"`, 10+i), "Answer") + `<svg width="10" height="1500"></svg>`
 	}
-	p := newTab(t).navigate(elementHost(t, s, body))
+	p := newDiskProfile(t).navigate(elementHost(t, s, body))
 	p.until(frameVisible(0))
 	assert.False(t, p.is(elementFrame(1)))
 	for i := range 10 {
@@ -134,7 +132,7 @@ func TestTenEmbedsShareOneDownload(t *testing.T) {
 					"element":   element(`scenario="`+scenario+`" view="answer"`, ""),
 				}[kind]
 			}
-			p := newProfile(t).resize(1280, 6500).navigate(elementHost(t, s, body))
+			p := newDiskProfile(t).resize(1280, 6500).navigate(elementHost(t, s, body))
 			for i := range 10 {
 				p.frame(fmt.Sprintf("retention.bytes=%dGiB", 10+i)).ready().waitText("#peak", fmt.Sprintf("%d.", 11+i))
 			}

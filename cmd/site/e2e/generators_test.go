@@ -78,7 +78,7 @@ extra_javascript:
 			p.media("prefers-color-scheme", c.scheme)
 			s.takeRequests()
 			p.navigate(host.URL).until(inCard(5, "img") + "?.naturalWidth")
-			assert.NotContains(t, s.takeDownloads(), programParts(t)[0])
+			assert.NotContains(t, s.takeDownloads(), programPath)
 			assert.NotContains(t, eval[string](p, `textOf("article")`), "partsize-begin")
 			assert.True(t, p.is(`document.documentElement.scrollWidth <= innerWidth`))
 			for n := range 6 {

@@ -22,6 +22,8 @@ var (
 	dist     string          // the built site
 	siteTool string          // the cmd/site binary
 	chromium context.Context // the browser that all tests share
+	temp     string          // a directory that lasts as long as the tests
+	proxyURL string          // receives every request of a browser that is not for loopback
 )
 
 // testSize selects the tests. It is "" in make test, "full" in .ci/run and "exhaustive" in make test-full.
@@ -77,8 +79,7 @@ func runTests(m *testing.M) (err error) {
 	if repo, err = filepath.Abs("../../.."); err != nil {
 		return err
 	}
-	temp, err := os.MkdirTemp("", "partsize-e2e")
-	if err != nil {
+	if temp, err = os.MkdirTemp("", "partsize-e2e"); err != nil {
 		return err
 	}
 	defer os.RemoveAll(temp)
@@ -99,8 +100,9 @@ func runTests(m *testing.M) (err error) {
 	var external externalRequests
 	proxy := httptest.NewServer(&external)
 	defer proxy.Close()
-	stopBrowser, err := startChromium(filepath.Join(temp, "profile"), proxy.URL)
-	if err != nil {
+	proxyURL = proxy.URL
+	var stopBrowser func()
+	if chromium, stopBrowser, err = startChromium(); err != nil {
 		return err
 	}
 	defer stopBrowser()
@@ -119,22 +121,26 @@ var lessWork = []chromedp.ExecAllocatorOption{
 	chromedp.WindowSize(200, 200),
 }
 
-// startChromium starts the shared browser. Every request that is not for loopback goes to proxy.
-func startChromium(profile, proxy string) (stop func(), err error) {
+// startChromium starts a browser with a new profile on disk.
+func startChromium() (browser context.Context, stop func(), err error) {
+	profile, err := os.MkdirTemp(temp, "profile")
+	if err != nil {
+		return nil, nil, err
+	}
 	path := os.Getenv("CHROMIUM")
 	if path == "" {
 		if path, err = command(repo, ".ci/need.sh", "chromium"); err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 	}
 	// Third-party frames get no storage at all, as in a strictly configured browser. That takes these
 	// preferences and, below, disabling storage partitioning.
 	const preferences = `{"profile": {"block_third_party_cookies": true, "cookie_controls_mode": 1}}`
 	if err := os.MkdirAll(filepath.Join(profile, "Default"), 0o755); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if err := os.WriteFile(filepath.Join(profile, "Default", "Preferences"), []byte(preferences), 0o644); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	options := append(chromedp.DefaultExecAllocatorOptions[:],
 		chromedp.ExecPath(strings.TrimSpace(path)),
@@ -145,7 +151,7 @@ func startChromium(profile, proxy string) (stop func(), err error) {
 			"InitialWebUI,PreloadTopChromeWebUI,WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup"),
 		chromedp.Flag("disable-quic", true),
 		chromedp.Flag("disable-component-update", true),
-		chromedp.ProxyServer(proxy),
+		chromedp.ProxyServer(proxyURL),
 		chromedp.WindowSize(1280, 900),
 		chromedp.WSURLReadTimeout(timeout),
 	)
@@ -163,10 +169,9 @@ func startChromium(profile, proxy string) (stop func(), err error) {
 	}
 	if err := chromedp.Do(browser); err != nil {
 		stop()
-		return nil, fmt.Errorf("cannot start %s: %w", path, err)
+		return nil, nil, fmt.Errorf("cannot start %s: %w", path, err)
 	}
-	chromium = browser
-	return stop, nil
+	return browser, stop, nil
 }
 
 // command runs a program in dir and returns its standard output.

@@ -1,14 +1,8 @@
 package e2e
 
 import (
-	"bytes"
-	"compress/gzip"
 	"encoding/json"
 	"fmt"
-	"io/fs"
-	"os"
-	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -18,83 +12,52 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// firstVisitCeiling limits the bytes of a first visit, with the program at gzip's best level. It only guards against accidents.
-const firstVisitCeiling = 6_800_000
+// firstVisitCeiling limits the bytes of a first visit, at the default level of gzip. It only guards against accidents.
+const firstVisitCeiling = 9_000_000
 
 // The service worker and the engine's worker reuse what the page has downloaded.
 func TestFirstVisitDownloadsEachFileOnce(t *testing.T) {
 	detail(t)
 	s := serve(t)
-	p := newProfile(t).load(s.url + defaults)
+	p := newDiskProfile(t).load(s.url + defaults)
 	p.waitInstalled()
 	p.waitChange("#peak", func() { p.fill("retention.ms", "1d") })
 	p.follow("#v=1&view=cluster")
 	p.waitFor(disks)
 
-	parts := programParts(t)
-	var served, total int64
+	var total int64
 	requested := map[string]int{}
 	for _, r := range s.takeRequests() {
 		assert.Less(t, r.status, 400, r.path)
-		served += r.bytes
-		if !slices.Contains(parts, r.path) {
-			total += r.bytes
-		}
+		total += r.bytes
 		// The browser asks for the service worker again to look for an update.
 		if requested[r.path]++; r.path != "app-worker.js" {
 			assert.Equal(t, 1, requested[r.path], r.path)
 		}
 	}
-	for _, part := range parts {
-		assert.Equal(t, 1, requested[part], part)
-		total += bestGzipSize(t, filepath.Join(dist, part))
-	}
-	assert.Zero(t, requested["web/app.wasm"], "the service worker unpacks it")
-	assert.Zero(t, requested["web/packed-reader.wasm"], "the YAML and HCL reader loads on first use")
-	fmt.Printf("A first visit downloads %.2f MB, or %.2f MB at the default level of gzip.\n", float64(total)/1e6, float64(served)/1e6)
+	assert.Equal(t, 1, requested[programPath])
+	assert.Zero(t, requested[readerPath], "the YAML and HCL reader loads on first use")
+	fmt.Printf("A first visit downloads %.2f MB.\n", float64(total)/1e6)
 	assert.LessOrEqual(t, total, int64(firstVisitCeiling))
 }
 
-// programParts returns the paths of the files that a first visit downloads the program from.
-func programParts(t *testing.T) []string {
-	parts, err := fs.Glob(os.DirFS(dist), "web/packed-app-*.wasm")
-	require.NoError(t, err)
-	require.Len(t, parts, 2)
-	return parts
-}
-
-func bestGzipSize(t *testing.T, path string) int64 {
-	data, err := os.ReadFile(path)
-	require.NoError(t, err)
-	var compressed bytes.Buffer
-	zipper, err := gzip.NewWriterLevel(&compressed, gzip.BestCompression)
-	require.NoError(t, err)
-	_, err = zipper.Write(data)
-	require.NoError(t, err)
-	require.NoError(t, zipper.Close())
-	return int64(compressed.Len())
-}
-
-func TestDamagedPackedProgramFallsBackToThePlainFile(t *testing.T) {
+// Browsers compile a download as it arrives only if it has the type of WebAssembly.
+func TestHostWithTheWrongTypeForWasm(t *testing.T) {
 	detail(t)
-	parts := programParts(t)
-	for name, damage := range map[string]func(dir string) error{
-		"first part cut short": func(dir string) error { return os.Truncate(filepath.Join(dir, parts[0]), 1<<20) },
-		"last part missing":    func(dir string) error { return os.Remove(filepath.Join(dir, parts[1])) },
-	} {
-		t.Run(name, func(t *testing.T) {
-			s := serveCopy(t, dist, sitePath)
-			require.NoError(t, damage(s.dir))
-			p := newProfile(t).allow("404").load(s.url + defaults)
-			p.waitChange("#peak", func() { p.fill("retention.ms", "1d") })
-			p.waitInstalled()
-			assert.Positive(t, s.takeDownloads()["web/app.wasm"])
+	s := serve(t)
+	s.setWasmType("application/octet-stream")
+	host := newTab(t).navigate(hostPage(t, iframe(s.url+"embed/#"+sizedScenario, sandboxed)))
+	host.frame("/embed/").ready().waitText("#peak", "52.")
 
-			s.setOffline(true)
-			p.load(s.url + "?offline#v=1&produce=1MiB/s&retention.ms=1d")
-			p.waitText("#peak", "86.")
-		})
-	}
+	p := newProfile(t).load(s.url + defaults)
+	p.waitChange("#peak", func() { p.fill("retention.ms", "1d") })
+	p.waitInstalled()
+	p.paste(strimziTopic)
+	p.waitLink("partitions=12")
+
+	s.setOffline(true)
+	p.load(s.url + "?offline#v=1&produce=1MiB/s&retention.ms=1d")
+	p.waitText("#peak", "86.")
 }
 
 func TestOfflineAfterOneVisit(t *testing.T) {

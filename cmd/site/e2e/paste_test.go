@@ -111,7 +111,7 @@ func TestPasteEverySample(t *testing.T) {
 		assert.Empty(t, eval[string](p, `textOf("`+pasteErrors+`") ?? ""`), filepath.Base(path))
 		assert.NotEmpty(t, p.text("#sentence"), filepath.Base(path))
 	}
-	assert.Equal(t, 1, s.takeDownloads()["web/packed-reader.wasm"])
+	assert.Equal(t, 1, s.takeDownloads()[readerPath])
 }
 
 // The reader of further formats is kept once someone has opened a place to paste files.
@@ -121,7 +121,7 @@ func TestReaderOffline(t *testing.T) {
 	p := newProfile(t).load(s.url + defaults)
 	p.waitInstalled()
 	p.click("#paste-open")
-	p.until(`await caches.match("web/packed-reader.wasm")`)
+	p.until(`await caches.match(` + quote(readerPath) + `)`)
 	s.setOffline(true)
 	p.load(s.url + "?again" + defaults).paste("3.0G\t/data/orders-0\n3.0G\t/data/orders-1\n")
 	p.waitLink("partitions=2")

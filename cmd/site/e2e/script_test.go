@@ -196,18 +196,22 @@ func TestAnotherTabDropsTheSpokenHeadline(t *testing.T) {
 	assert.NotContains(t, p.text("#spoken"), "91 % full")
 }
 
-// BenchmarkLargeOutput reports when the sizes and the forecast of 4,000 replicas appear, and the longest blocked time.
+// BenchmarkLargeOutput reports when the sizes and the forecast of 4,000 replicas appear, and the longest blocked time,
+// as medians of three visits.
 func BenchmarkLargeOutput(b *testing.B) {
-	p := benchTab(b).load(serve(b).url + runningLink + "&files=none")
-	p.waitInstalled()
-	p.run(`window.large = new File([` + quote(collected(2, 4000, unlimited)) + `], "kafka-2.txt")`)
-	p.run(`observed.longestTask = 0; window.dropped = performance.now();
-		const dataTransfer = new DataTransfer();
-		dataTransfer.items.add(large);
-		$("main").dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true, cancelable: true}))`)
-	for _, stage := range [][2]string{{"sizes-ms", "#running-dirs"}, {"forecast-ms", "#running-chart"}} {
-		p.until(`$("` + stage[1] + `")`)
-		b.ReportMetric(eval[float64](p, `performance.now() - dropped`), stage[0])
-	}
-	b.ReportMetric(eval[float64](p, `observed.longestTask`), "blocked-ms")
+	reportMedians(b, 3, func(s *site, p *tab) map[string]float64 {
+		p.load(s.url + runningLink + "&files=none").waitInstalled()
+		p.run(`window.large = new File([` + quote(collected(2, 4000, unlimited)) + `], "kafka-2.txt")`)
+		p.run(`observed.longestTask = 0; window.dropped = performance.now();
+			const dataTransfer = new DataTransfer();
+			dataTransfer.items.add(large);
+			$("main").dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true, cancelable: true}))`)
+		metrics := map[string]float64{}
+		for _, stage := range [][2]string{{"sizes-ms", "#running-dirs"}, {"forecast-ms", "#running-chart"}} {
+			p.until(`$("` + stage[1] + `")`)
+			metrics[stage[0]] = eval[float64](p, `performance.now() - dropped`)
+		}
+		metrics["blocked-ms"] = eval[float64](p, `observed.longestTask`)
+		return metrics
+	})
 }

@@ -13,12 +13,16 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 )
 
 // sitePath is the path under which tests serve the site by default.
 const sitePath = "/x/"
+
+// The paths of the two programs within the site.
+const programPath, readerPath = "web/app.wasm", "web/reader.wasm"
 
 // sharedServer serves the unmodified site to all tests, because each server process takes seconds
 // to compress the files.
@@ -35,6 +39,10 @@ type site struct {
 	down     bool
 	held     map[string]chan struct{} // by path suffix
 	requests []request
+	wasmType string // replaces the content type of the programs, unless it is empty
+
+	bitsPerSecond int       // of all responses together; 0 is unlimited
+	lineFree      time.Time // when the bytes so far have been sent
 }
 
 type request struct {
@@ -88,11 +96,19 @@ func newSite(t testing.TB, dir string, server *url.URL, path string) *site {
 	proxy := httputil.NewSingleHostReverseProxy(server)
 	proxy.Transport = &http.Transport{DisableCompression: true}
 	proxy.ErrorHandler = func(http.ResponseWriter, *http.Request, error) { panic(http.ErrAbortHandler) }
+	proxy.ModifyResponse = func(r *http.Response) error {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if s.wasmType != "" && strings.HasSuffix(r.Request.URL.Path, ".wasm") {
+			r.Header.Set("Content-Type", s.wasmType)
+		}
+		return nil
+	}
 	front := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !s.admit(r.URL.Path) {
 			panic(http.ErrAbortHandler) // closes the connection without a response
 		}
-		counted := &countingWriter{ResponseWriter: w, request: request{strings.TrimPrefix(r.URL.Path, path), http.StatusOK, 0}}
+		counted := &countingWriter{ResponseWriter: w, site: s, request: request{strings.TrimPrefix(r.URL.Path, path), http.StatusOK, 0}}
 		proxy.ServeHTTP(counted, r)
 		s.mu.Lock()
 		defer s.mu.Unlock()
@@ -123,6 +139,34 @@ func (s *site) setOffline(down bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.down = down
+}
+
+func (s *site) setWasmType(contentType string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.wasmType = contentType
+}
+
+// limitSpeed makes all responses share a line. Unlike the throttling of DevTools, this also applies to workers.
+func (s *site) limitSpeed(bitsPerSecond int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.bitsPerSecond = bitsPerSecond
+}
+
+// timeToSend puts some bytes on the line, and returns the time until they have passed it.
+func (s *site) timeToSend(bytes int) time.Duration {
+	const slack = 20 * time.Millisecond // a sleep that ends late does not slow the line down
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.bitsPerSecond == 0 {
+		return 0
+	}
+	if time.Since(s.lineFree) > slack {
+		s.lineFree = time.Now().Add(-slack)
+	}
+	s.lineFree = s.lineFree.Add(8 * time.Duration(bytes) * time.Second / time.Duration(s.bitsPerSecond))
+	return time.Until(s.lineFree)
 }
 
 // hold makes requests whose path ends in suffix wait until release.
@@ -172,6 +216,7 @@ func (s *site) deploy(from string) {
 type countingWriter struct {
 	http.ResponseWriter
 	request
+	site *site
 }
 
 func (c *countingWriter) WriteHeader(status int) {
@@ -180,6 +225,7 @@ func (c *countingWriter) WriteHeader(status int) {
 }
 
 func (c *countingWriter) Write(p []byte) (int, error) {
+	time.Sleep(c.site.timeToSend(len(p)))
 	n, err := c.ResponseWriter.Write(p)
 	c.bytes += int64(n)
 	return n, err

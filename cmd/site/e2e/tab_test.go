@@ -60,6 +60,18 @@ func newProfile(t testing.TB) *tab {
 	return attach(t, chromium, chromedp.WithNewBrowserContext()).asWindow()
 }
 
+// newDiskProfile is [newProfile] in a browser of its own. The other profiles are private windows, whose HTTP cache is too small
+// for the program.
+func newDiskProfile(t testing.TB) *tab {
+	t.Helper()
+	browser, stop, err := startChromium()
+	require.NoError(t, err)
+	t.Cleanup(stop)
+	p := attach(t, browser).asWindow()
+	p.close = stop
+	return p
+}
+
 // sibling opens a blank tab in the same profile.
 func (p *tab) sibling() *tab {
 	p.t.Helper()
@@ -76,11 +88,11 @@ func (p *tab) asWindow() *tab {
 func (p *tab) frame(part string) *tab {
 	p.t.Helper()
 	var found *target.Info
-	profile := chromedp.FromContext(p.ctx).BrowserContextID
+	profile := chromedp.FromContext(p.ctx).BrowserContextID // empty in a browser of its own
 	require.Eventually(p.t, func() bool {
 		infos, _ := chromedp.Targets(p.ctx)
 		for _, info := range infos {
-			if info.Type == "iframe" && info.BrowserContextID == profile && strings.Contains(info.URL, part) {
+			if info.Type == "iframe" && (profile == "" || info.BrowserContextID == profile) && strings.Contains(info.URL, part) {
 				found = info
 			}
 		}
