@@ -99,11 +99,8 @@ func (v *View) update(p *ui.Page) *state {
 			v.input.outputs, v.input.outputsID = sizes.Data.Outputs, v.filesID
 		}
 	}
-	// The sizes come first, so that they have the processor to themselves.
-	if s.forecast.Stale = true; !isNew || !result.Stale {
-		s.forecast = store.Use(p.Store, view.ForecastPanel, p.RunningRequest())
-	}
-	if !s.forecast.Stale {
+	// Each worker reads the files itself, which takes most of its time, so the forecast does not wait for the sizes.
+	if s.forecast = store.Use(p.Store, view.ForecastPanel, p.RunningRequest()); !s.forecast.Stale {
 		if whole := store.Use(p.Store, view.RunningPanel, r); !whole.Stale || result.Data == nil {
 			result = whole
 		}
