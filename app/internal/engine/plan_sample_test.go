@@ -10,24 +10,16 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 )
 
-func TestOnlyAnEnteredThroughputRaisesAnAlarm(t *testing.T) {
+func TestTheThroughputOfANewPlanCountsAsEntered(t *testing.T) {
 	t.Parallel()
-	const alarm = "not 7 days"
 	for _, service := range []string{"", "ibm-event-streams"} {
 		p := open(t, "")
 		p.OpenPlan(store.NewPlan())
 		p.RunOn(service, "")
-		p.typeInto("partitions", "20")
-		p.typeInto("retention.bytes", "3GiB")
-		assert.NotContains(t, p.headline(), alarm, service)
-		if service != "" {
-			assert.Contains(t, p.headline(), "The topics reserve")
-		}
-		assert.Contains(t, open(t, p.Link()).headline(), alarm, "a link states its throughput")
-		p.typeInto("topic.produce", "10MB/s")
-		assert.Contains(t, p.headline(), alarm, service)
-		p.Undo()
-		assert.NotContains(t, p.headline(), alarm, service)
+		p.typeInto("partitions", "12")
+		p.typeInto("retention.bytes", "1GiB")
+		assert.Regexp(t, `21 minutes.*not 7 days`, p.headline(), service)
+		assert.Equal(t, open(t, p.Link()).headline(), p.headline(), service)
 	}
 }
 

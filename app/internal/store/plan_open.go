@@ -95,18 +95,9 @@ func (s *Store) openPlan(plan view.Document, id string) {
 		s.planFilesID = s.NewFilesID()
 	}
 	s.show(planTab)
-	s.setPlan(withSampleMark(plan))
+	s.setPlan(plan)
 	s.savedPlan, s.lookedAt = s.Plan, s.Plan
 	s.renumberRows()
-}
-
-// withSampleMark marks the throughput of a plan that equals [NewPlan] as an example, until it is edited.
-func withSampleMark(plan view.Document) view.Document {
-	if plan.Equal(NewPlan()) {
-		plan.Topics = slices.Clone(plan.Topics)
-		plan.Topics[0].SampleThroughput = true
-	}
-	return plan
 }
 
 // reopen shows a plan that is stored, or still in the undo history. It reports whether there is one with the ID.

@@ -88,7 +88,7 @@ type Store struct {
 func New(backend Backend) *Store {
 	s := &Store{panels: panels{backend: backend, entries: map[string]*entry{}, brokers: map[int]view.Pairs{}}}
 	s.Cursor = view.AutoCursor
-	s.Plan, s.PlanID = new(withSampleMark(NewPlan())), newPlanID()
+	s.Plan, s.PlanID = new(NewPlan()), newPlanID()
 	s.validate()
 	return s
 }

@@ -100,9 +100,6 @@ func withField(row view.Row, key, text string) view.Row {
 	if SettingOfField(key) == PerTopic {
 		row.Origins = row.Origins.Without(view.TypedMessages)
 	}
-	if slices.Contains(volumeKeys, SettingOfField(key)) {
-		row.SampleThroughput = false
-	}
 	if key == Messages && text != "" {
 		typed := text
 		if text = asThroughput(typed); text != typed+view.RecordsPerSecond {

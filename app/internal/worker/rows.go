@@ -31,6 +31,6 @@ func (k keptRows) restore(changed, previous []view.Row) []view.Row {
 
 // identical also compares the order of the settings, which a saved plan keeps.
 func identical(a, b view.Row) bool {
-	return a.Name == b.Name && a.Chosen == b.Chosen && a.SampleThroughput == b.SampleThroughput &&
+	return a.Name == b.Name && a.Chosen == b.Chosen &&
 		slices.Equal(a.Settings, b.Settings) && slices.Equal(a.Origins, b.Origins) && slices.Equal(a.Today, b.Today)
 }
