@@ -15,7 +15,7 @@ var text = map[string]string{
 	"closed":      "Closed",
 	"active":      "Active",
 	"sketch":      "A sketch, not the result",
-	"linkValues":  "The values of this link",
+	"retention":   "Retention",
 
 	"interact":  "Make interactive",
 	"loading":   "Loading…",

@@ -7,12 +7,11 @@ import (
 )
 
 // waitingBlock is what the reader of a link sees while the program loads. It has no figure of the prerendered example.
-// web/waiting.js adds the link's values.
 const waitingBlock = `<progress max="100" value="0" aria-labelledby="app-wasm-loader-label"></progress>` +
 	`<div class="waiting"><p>{{waitingRule}}</p>` +
-	`<div class="sketch" aria-hidden="true"><code id="waiting-limit"></code>` +
+	`<div class="sketch" aria-hidden="true"><p>{{retention}}</p>` +
 	`<span>{{oldest}}</span><span>{{closed}}</span><span>{{closed}}</span><span>{{active}}</span></div>` +
-	`<p class="cap">{{sketch}}</p><ul id="waiting-values" aria-label="{{linkValues}}"></ul></div>`
+	`<p class="cap">{{sketch}}</p></div>`
 
 // addWaitingBlock puts the block into go-app's loader, with which it disappears.
 func addWaitingBlock(loader *html.Node) error {

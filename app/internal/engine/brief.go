@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
 )
 
 // This file converts what every answer has, its brief and its tables, to the data that the page draws.
@@ -25,6 +26,10 @@ func (j *job) brief(a *answer.Answer) view.Brief {
 	if _, isCheck := a.Detail.(*calc.MetadataFinding); b.Status == "ok" && !isCheck && a.Instance == nil &&
 		!slices.ContainsFunc(b.Bars, func(bar answer.Bar) bool { return bar.Size > 0 && !bar.Aside }) {
 		v.Level = "" // nothing was judged
+	}
+	isAccepted := func(row provider.Row) bool { return row.Verdict.Effect == provider.Accepted }
+	if rows, _ := a.Detail.([]provider.Row); slices.ContainsFunc(rows, isAccepted) {
+		v.Level = "" // each service has its own sign
 	}
 	isAboveLimit := func(bar answer.Bar) bool { return bar.Size > 0 && !bar.Aside && bar.Used > a.UsageLimit(bar.Size) }
 	if v.Level == view.Unknown && slices.ContainsFunc(b.Bars, isAboveLimit) { // that was measured, whatever else is missing

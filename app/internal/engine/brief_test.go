@@ -25,13 +25,20 @@ func briefOf(p *page) view.Brief {
 func TestEveryViewOpensWithAnAnswer(t *testing.T) {
 	t.Parallel()
 	for name, want := range map[string]string{
-		link.SizingView: "Each broker needs 7.58 TB", link.ClusterView: "The data does not fit", link.ServiceView: "Enterprise rejects",
-		link.PartitionView: "whole segments", link.TieredView: "KAFKA-15682",
+		link.SizingView: "Each broker needs 7.58 TB", link.ClusterView: "The data fits", link.ServiceView: "Enterprise accepts",
+		link.PartitionView: "whole segments", link.TieredView: "Remote data is safe",
 	} {
 		p := open(t, store.StartOf(name))
 		assert.Contains(t, text(briefOf(p)), want)
-		assert.NotEqual(t, "unknown", briefOf(p).Status, name)
+		assert.NotContains(t, []string{"unknown", "fails"}, briefOf(p).Status, name)
 	}
+}
+
+func TestServicesThatAcceptHaveNoErrorSignAboveThem(t *testing.T) {
+	t.Parallel()
+	b := briefOf(open(t, "view=service&service=all&topic.produce=10MB/s&retention.ms=7d&replication.factor=3&brokers=3"))
+	assert.Contains(t, text(b), "service plans accept")
+	assert.Empty(t, b.Level)
 }
 
 func TestEveryFixRemovesTheFailure(t *testing.T) {
@@ -40,9 +47,9 @@ func TestEveryFixRemovesTheFailure(t *testing.T) {
 		cluster + "&disk=4TB", cluster + "&disk=2TB&volumes=2", "topic.size=3TB&oldest.record=2d&partitions=6&replication.factor=3&disk=2TB",
 		cluster + "&view=cluster&c-source=scenario&disk=4TB&more.topics=b,12,3,90MB/s,,",
 		cluster + "&view=sizing&for=retention&disk=1GB", cluster + "&view=sizing&for=brokers&disk=100GB&more.topics=b,12,3,10MB/s,,",
-		cluster + "&view=cluster&c-source=scenario&volumes=2&disk=2TB", "view=cluster",
+		cluster + "&view=cluster&c-source=scenario&volumes=2&disk=2TB", smallDisks,
 		"view=service&service=ibm-event-streams&storage=4TB&more.topics=audit,1,3,,,retention.bytes%3D3TB",
-		"view=service", cluster + "&view=service&service=amazon-msk&disk=2TiB", "view=tiered",
+		overbooked, cluster + "&view=service&service=amazon-msk&disk=2TiB", openExample(t, "KAFKA-15682").Link(),
 		"view=service&service=confluent-cloud&produce=1MB/s&partitions=3&segment.jitter.ms=5min",
 	} {
 		b := briefOf(open(t, fragment))

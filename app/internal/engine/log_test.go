@@ -32,7 +32,7 @@ func TestEachExampleShowsItsCause(t *testing.T) {
 		"Quiet topic":    {"678 MiB", "it is still being written", "past retention"},
 		"Size limit":     {"5.71 GiB", "the log would be only", "above the limit"},
 		"Compacted":      {"2.00 GiB", "the dirty ratio is only", "cleaning starts"},
-		"Tiered storage": {"2.99 GiB", "has lost its metadata", "at risk"},
+		"KAFKA-15682":    {"2.99 GiB", "has lost its metadata", "at risk"},
 		"Reserved (IBM)": {"940 MiB", "its newest record is only", "reserved, but not used"},
 		"ApsaraMQ":       {"4.31 GiB", "at 04:00", "full and expired"},
 		"700 segments":   {"712 GiB", "its newest record is only", "folded"},
@@ -88,7 +88,7 @@ func TestTryKeepsTheThroughputOfAMeasuredSize(t *testing.T) {
 
 func TestTryTheFixOfTheMetadata(t *testing.T) {
 	t.Parallel()
-	p := openExample(t, "Tiered storage")
+	p := openExample(t, "KAFKA-15682")
 	require.True(t, p.TryFix(link.Decode(get(p, view.MetadataPanel).Brief.Fixes[0].Value)))
 	log := get(p, view.LogPanel)
 	assert.Equal(t, "15 d 2 h", figureText(log.Today, "risk"))
@@ -109,7 +109,7 @@ func TestBaselineOfALinkIsToday(t *testing.T) {
 
 func TestOwnValueEndsOnlyTheObservationsOfAnExample(t *testing.T) {
 	t.Parallel()
-	p := openExample(t, "Tiered storage")
+	p := openExample(t, "KAFKA-15682")
 	p.Set("retention.ms", "20d")
 	assert.Equal(t, []string{"", "6KiB/s"}, []string{p.Text("restart.all"), p.Text("produce")})
 	p.Set("partition.size", "40GB")

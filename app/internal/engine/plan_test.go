@@ -55,13 +55,19 @@ func (p *page) logOf(row int) *page {
 	return open(p.t, p.Link())
 }
 
+// Variants of two examples that fail.
+var (
+	smallDisks = strings.Replace(store.StartOf(link.ClusterView), "disk=15TB", "disk=6TB", 1)
+	overbooked = strings.Replace(store.StartOf(link.ServiceView), "audit,8,", "audit,16,", 1)
+)
+
 func TestPlanExamples(t *testing.T) {
 	t.Parallel()
 	for i, want := range []struct {
 		headline string
 		disks    int
-	}{{"Each broker needs 8.15 TB", 9}, {"Each broker needs 3.86 TB", 3}, {"Each broker needs 1.01 TB", 6}, {"The data does not fit", 18}, {"The data fits", 3},
-		{"Each broker needs 11.7 TB", 60}, {"rejects", 2}} {
+	}{{"Each broker needs 8.15 TB", 9}, {"Each broker needs 3.86 TB", 3}, {"Each broker needs 1.01 TB", 6}, {"The data fits", 18}, {"The data fits", 3},
+		{"Each broker needs 11.7 TB", 60}, {"accepts", 2}} {
 		e := store.PlanExamples[i]
 		p := open(t, view.Fragment(e.State()))
 		assert.True(t, p.ShowsExample(e), e.Name)
@@ -185,7 +191,7 @@ var quantities = regexp.MustCompile(`[\d.]+ (?:%|[GT]i?B|d\b|h\b|day|hour|broker
 func TestPlacementChangesThePicture(t *testing.T) {
 	t.Parallel()
 	normal := func(key, value string) view.Case {
-		p := open(t, "view=cluster")
+		p := open(t, smallDisks)
 		p.Set(key, value)
 		return p.plan().Cases[0]
 	}
@@ -244,7 +250,7 @@ func TestEveryServiceHasAPicture(t *testing.T) {
 
 func TestReservationBesideTheUsage(t *testing.T) {
 	t.Parallel()
-	p := open(t, "view=service")
+	p := open(t, overbooked)
 	plan := p.plan()
 	assert.Equal(t, "Rejected: only 12 of its 16 partitions fit.", plan.Topics["audit"].Rejection)
 	assert.Equal(t, "99 %", plain(view.Plain(plan.Cases[0].Figure)))

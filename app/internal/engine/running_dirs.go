@@ -114,6 +114,14 @@ func (s *scanned) sizeOrDash(b *calc.Bytes) string {
 	return s.size(*b)
 }
 
+// diskSize keeps 1000 GiB from becoming 0.977 TiB, which is hard to compare with the GiB that are used of it.
+func (s *scanned) diskSize(b calc.Bytes) string {
+	if unit := s.Units.UnitFor(b); b/unit.Size >= 1000 {
+		return unit.Number(b, 0) + "\u00a0" + unit.Name
+	}
+	return s.size(b)
+}
+
 // percentOrDash returns the share of a capacity, which is at most 100 %.
 func percentOrDash(part, capacity *calc.Bytes) string {
 	if part == nil || capacity == nil {
@@ -195,7 +203,7 @@ func (s *scanned) logDir(measured *answer.ScanLogDir) view.RunningLogDir {
 	if d.Broker != nil {
 		key = fmt.Sprintf("%d:%s:disk", *d.Broker, d.Path) //text:no
 	}
-	v.Capacity = view.Editable{Key: key, Text: s.size(*d.Capacity)}
+	v.Capacity = view.Editable{Key: key, Text: s.diskSize(*d.Capacity)}
 	return v
 }
 
@@ -205,9 +213,9 @@ func (s *scanned) usedText(d *answer.ScanLogDir, withCapacity bool) view.Words {
 	switch {
 	case withCapacity && d.After != nil:
 		after := *d.VolumeUsed - d.After.Freed
-		return view.Sprintf("%s instead of %s · %s of", view.Strong(percentOrDash(&after, d.Capacity)), percentOrDash(d.VolumeUsed, d.Capacity), s.size(after))
+		return view.Sprintf("%s instead of %s · %s of", view.Strong(percentOrDash(&after, d.Capacity)), percentOrDash(d.VolumeUsed, d.Capacity), s.diskSize(after))
 	case withCapacity:
-		return view.Sprintf("%s · %s of", view.Strong(percentOrDash(d.VolumeUsed, d.Capacity)), s.size(*d.VolumeUsed))
+		return view.Sprintf("%s · %s of", view.Strong(percentOrDash(d.VolumeUsed, d.Capacity)), s.diskSize(*d.VolumeUsed))
 	case d.After != nil:
 		return view.Sprintf("%s instead of %s", view.Strong(s.size(*afterDeletion(d).Used)), s.size(*d.Used))
 	}

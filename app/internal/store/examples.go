@@ -20,13 +20,15 @@ var partitionExamples = []Example{
 	{Name: "Quiet topic", link: "produce=1KiB/s&retention.ms=1d"},
 	{Name: "Size limit", link: "produce=2MiB/s&retention.bytes=4GiB"},
 	{Name: "Compacted", link: "cleanup.policy=compact&record.key=16&record.keys=600000&produce=20KiB/s&segment.bytes=256MiB"},
-	{Name: "Tiered storage", view: link.TieredView,
-		link: "remote.storage.enable=true&produce=6KiB/s&retention.ms=30d&local.retention.ms=4d&restart.all=26d&" + view.MetadataRetention + "=7d"},
+	{Name: "Tiered", view: link.TieredView, link: tieredTopic + view.MetadataRetention + "=60d"},
+	{Name: "KAFKA-15682", view: link.TieredView, link: tieredTopic + "restart.all=26d&" + view.MetadataRetention + "=7d"},
 	{Name: "Reserved (IBM)",
 		link: "produce=5KiB/s&retention.bytes=1GiB&retention.ms=1d&segment.bytes=512MiB&replication.factor=3&service=ibm-event-streams&storage=2TB"},
 	{Name: "ApsaraMQ", link: "produce=20KiB/s&retention.ms=1d&service=apsaramq"},
 	{Name: "700 segments", link: "produce=1.2MiB/s"},
 }
+
+const tieredTopic = "remote.storage.enable=true&produce=6KiB/s&retention.ms=30d&local.retention.ms=4d&" //text:no
 
 // Examples returns the examples of the Partition tab.
 func Examples() []Example { return partitionExamples }

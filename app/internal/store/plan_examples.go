@@ -4,7 +4,7 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// PlanExamples are the examples of the Plan tab.
+// PlanExamples are the examples of the Plan tab. A view opens with its first one, so that one must not fail.
 var PlanExamples = []Example{
 	{Name: "One topic", view: link.SizingView,
 		link: "topic.produce=50MB/s&retention.ms=3d&partitions=32&replication.factor=3&brokers=9&racks=3&survive=broker"},
@@ -13,14 +13,17 @@ var PlanExamples = []Example{
 	{Name: "Measured size", view: link.SizingView,
 		link: "topic.size=2.4TB&measured.retention.ms=3d&retention.ms=6d&partitions=24&replication.factor=3&brokers=6"},
 	{Name: "Several disks", view: link.ClusterView, link: severalDisks},
-	{Name: "New disk, new topic", view: link.ClusterView, link: addedDisk},
+	AddedDiskExample,
 	{Name: "60 brokers", view: link.SizingView, link: sixtyBrokers},
 	{Name: "IBM Event Streams", view: link.ServiceView, link: reservedStorage},
 }
 
+// AddedDiskExample shows what Kafka puts into a directory that is added to log.dirs.
+var AddedDiskExample = Example{Name: "New disk, new topic", view: link.ClusterView, link: addedDisk}
+
 //text:no
 const (
-	severalDisks = "topic.name=orders&topic.produce=10MB/s&retention.ms=7d&partitions=8&replication.factor=3&brokers=6&racks=3&log.dirs=3&spread=even&disk=6TB" +
+	severalDisks = "topic.name=orders&topic.produce=10MB/s&retention.ms=7d&partitions=8&replication.factor=3&brokers=6&racks=3&log.dirs=3&spread=even&disk=15TB" +
 		"&more.topics=clicks,12,3,20000/s,,retention.ms=3d record.value=1kB compression.ratio=4:1;app-logs,12,2,400GB/d,,retention.ms=3d;" +
 		"payments,6,3,400kB/s,,retention.ms=14d;audit,3,3,15GB/d,,retention.ms=30d"
 	addedDisk = "topic.name=orders&topic.produce=2MB/s&retention.ms=3d&partitions=12&replication.factor=1&brokers=1&log.dirs=2&spread=even&disk=2TB" +
@@ -28,5 +31,5 @@ const (
 	sixtyBrokers = "topic.name=prod.web.page-events.v2&topic.produce=300MB/s&retention.ms=3d&partitions=256&replication.factor=3&brokers=60&racks=3&survive=rack&spread=even" +
 		"&more.topics=otel.traces,100,2,20TB/d,,retention.ms=2d;prod.shop.orders.v1,48,3,30MB/s,,retention.ms=7d"
 	reservedStorage = "service=ibm-event-streams&storage=2TB&topic.name=orders&topic.produce=400kB/s&retention.ms=7d&partitions=12&retention.bytes=50GB&spread=even" +
-		"&more.topics=clicks,12,,2MB/s,,retention.ms=1d retention.bytes=40GB;audit,16,,4GB/d,,retention.ms=30d retention.bytes=50GB"
+		"&more.topics=clicks,12,,2MB/s,,retention.ms=1d retention.bytes=40GB;audit,8,,4GB/d,,retention.ms=30d retention.bytes=50GB"
 )

@@ -44,6 +44,8 @@ func TestExamples(t *testing.T) {
 		assert.True(t, p.is(`$("#log-play").getBoundingClientRect().bottom < innerHeight`), link)
 	}
 	p.click(`.examples a[href*="view=tiered"]`)
+	p.waitText("#sentence .summary", "Remote data is safe")
+	p.click(`.examples a[href*="restart.all"]`)
 	p.waitText(sentence, "lost its metadata")
 	p.click("#offers button")
 	p.waitText("#sentence", "already lost their metadata stay at risk")
@@ -154,7 +156,7 @@ func TestLogByKeyboard(t *testing.T) {
 	p.waitText("#stay-says", "Segment")
 }
 
-// While the program loads, a link shows its own values and nothing of the prerendered example.
+// While the program loads, a link shows neither its raw keys nor the prerendered example.
 func TestLinkWhileLoading(t *testing.T) {
 	detail(t)
 	s, p := loading(t, "partition.html#v=1&produce=7MB/s&retention.bytes=9GiB")
@@ -163,7 +165,7 @@ func TestLinkWhileLoading(t *testing.T) {
 			p.navigate(s.url + path)
 		}
 		text := eval[string](p, `document.body.innerText`)
-		assert.Contains(t, text, "produce=7MB/s", path)
+		assert.NotContains(t, text, "=", path)
 		assert.NotRegexp(t, `\d\s[MGT]i?B`, text, path)
 		assert.True(t, p.is(`$(".sketch").checkVisibility() && $("progress").checkVisibility()`), path)
 	}

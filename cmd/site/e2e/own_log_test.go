@@ -84,7 +84,7 @@ func TestAnExampleLeavesNothingBehind(t *testing.T) {
 	p.waitText(headline, "normal")
 	p.waitLink("!produce")
 
-	p.click(`.examples a[href*="view=tiered"]`)
+	p.click(`.examples a[href*="restart.all"]`)
 	p.waitLink("restart.all")
 	p.fill("produce", "5MB/s")
 	p.fill("retention.ms", "90d")

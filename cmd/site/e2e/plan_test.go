@@ -135,18 +135,24 @@ func TestAnOutdatedHeadlineFades(t *testing.T) {
 // Typed text is rendered with its answer, so the fixes for the previous input are still enabled on screen.
 func TestAFixForEarlierInputIsIgnored(t *testing.T) {
 	detail(t)
-	p := visit(t, clusterLink)
-	p.waitFor(refused)
+	p := visitSmallDisks(t)
 	p.run(`setValue($("[data-column='topic.produce'] input"), "900MB/s"); $("#findings [data-key=disk]").click()`)
 	p.waitLink("900MB", "disk=6TB")
 	assert.Equal(t, "2TB", p.value(field("disk")), "each of three disks")
 }
 
+// visitSmallDisks opens the example with disks of which some fill up.
+func visitSmallDisks(t *testing.T) *tab {
+	p := visit(t, clusterLink)
+	p.fill("disk", "2TB")
+	p.waitFor(refused)
+	return p
+}
+
 func TestFixAndItsUndo(t *testing.T) {
 	journey(t)
 	const balance, enlarge = "#findings [data-key=placement]", "#findings [data-key=disk]"
-	p := visit(t, clusterLink)
-	p.waitFor(refused)
+	p := visitSmallDisks(t)
 	p.pressOn(balance, kb.Enter)
 	p.waitText(fullest, "78 %")
 	p.waitFocus(balance + "[aria-pressed=true]")

@@ -69,7 +69,7 @@ func TestUpdate(t *testing.T) {
 	assert.True(t, p.reload().is(isNextVersion))
 }
 
-// A browser that has a released site cached updates to this one, and keeps its link, theme and recent scenarios.
+// A browser that has a released site cached updates to this one, and keeps its link, theme, plans and recent scenarios.
 func TestUpdateFromRelease(t *testing.T) {
 	exhaustive(t)
 	for _, commit := range releases {
@@ -112,6 +112,9 @@ func updateFrom(t *testing.T, commit string) {
 	isLatest := commit == releases[len(releases)-1]
 	if isLatest {
 		assertStoredPlans(p, s.url)
+		p.load(s.url+"?keep"+planLink).fill("brokers", "7")
+		p.waitLink("brokers=7")
+		p.until(`Object.keys(localStorage).some((key) => key.startsWith("partsize.plan."))`)
 	}
 	oldCaches := eval[[]string](p, `await caches.keys()`)
 
@@ -128,11 +131,22 @@ func updateFrom(t *testing.T, commit string) {
 	p.follow("#v=1&view=cluster")
 	p.waitFor(disks)
 
-	p.load(s.url).click("#recent a")
+	p.load(s.url).click(`#recent a[href*="5MiB"]`)
 	p.waitValue(field("produce"), "5MiB/s")
-	if s.setOffline(false); isLatest {
+	if isLatest {
+		assertKeptPlan(p.sibling(), s.url)
+		s.setOffline(false)
+		assertKeptPlan(p.sibling(), s.url)
 		assertStoredPlans(p, s.url)
 	}
+}
+
+// assertKeptPlan opens the plan that [updateFrom] has entered. The tab must be new, so that only the browser's storage has it.
+func assertKeptPlan(p *tab, site string) {
+	p.t.Helper()
+	p.load(site).click(`#recent a[href*="document="]`)
+	p.waitValue(field("brokers"), "7")
+	p.waitText("#sentence", "Each broker needs")
 }
 
 // assertStoredPlans opens links and embeds of the latest release, and checks their figures.

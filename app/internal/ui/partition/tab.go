@@ -71,7 +71,8 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	return layout
 }
 
-// topBrief returns the brief of the topic. A risk to its remote segments must not hide below a disk that fits.
+// topBrief returns the brief of the topic. A risk to its remote segments must not hide below a disk that fits, and an entered
+// metadata retention that is long enough is confirmed.
 func topBrief(p *ui.Page, r view.Result) (*view.Result, bool) {
 	result, stale := p.TopicBrief(r, link.Baseline)
 	if result.Age != nil { // the tab asks why data is still there, so the size comes second
@@ -83,7 +84,10 @@ func topBrief(p *ui.Page, r view.Result) (*view.Result, bool) {
 	}
 	check := tiered.Metadata(p)
 	switch {
-	case check.Data == nil || check.Data.Brief.Level != view.Error:
+	case check.Data == nil:
+	case check.Data.Brief.Level == view.OK && result.Level != view.Error && p.Settings.IsSet(view.MetadataRetention):
+		result.Causes = slices.Concat([]view.Words{slices.Concat(check.Data.Brief.Headline, view.Plain("."))}, result.Causes)
+	case check.Data.Brief.Level != view.Error:
 	case result.Level != view.Error:
 		result.Brief = check.Data.Brief
 	default:

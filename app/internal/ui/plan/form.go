@@ -111,7 +111,7 @@ func (v *View) otherFields() (fields []field) {
 		v.option(link.DiskPrice, "Price, GiB-month", none), setting("remote.price", "Remote price"),
 		setting("segment.bytes", "Segment size"), setting("segment.ms", "Roll time"), setting("skew", "Partition skew"))
 	if v.scope() == view.BrokerStorage {
-		fields = append(fields, v.option("placement", "Placement", cmp.Or(ui.If(v.plan.Question == view.Fit, view.KafkaPlaces), automatic)).withChoices([]view.Choice{{Value: "kafka", Label: "Kafka's own"}, {Value: "balanced", Label: "Balanced"}}))
+		fields = append(fields, v.option("placement", "Placement", cmp.Or(ui.If(v.plan.Question == view.Fit, view.KafkaPlaces), automatic)).withChoices([]view.Choice{{Value: "kafka", Label: "By Kafka"}, {Value: "balanced", Label: "Balanced"}}))
 	}
 	return append(fields, setting("kafka.version", "Kafka version"))
 }

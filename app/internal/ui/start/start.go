@@ -42,6 +42,7 @@ func Render(p *ui.Page) ui.Node {
 		ui.El("p.also", ui.El("span", "Also:"), //text:yes
 			ui.Anchor("docs/how-kafka-uses-your-disk.html", "How Kafka uses your disk"),
 			exampleLink(link.ServiceView, "Managed service limits"),
+			linkTo(link.ClusterView, store.AddedDiskExample.Link(), "Adding a disk to log.dirs"),
 			exampleLink(link.TieredView, "Tiered storage (KAFKA-15682)"),
 			// Until the program runs, web/host.js keeps a click on this button, and dropped files in this field.
 			ui.Button(".bare#paste-open", view.Action{Label: "Paste or drop files", Act: ui.ActPaste}, "aria-haspopup", "dialog", "data-early", "true"),
@@ -51,9 +52,10 @@ func Render(p *ui.Page) ui.Node {
 }
 
 // exampleLink leads to the example of a view. Without the program, it opens the view's prerendered page.
-func exampleLink(name, label string) ui.Node {
-	fragment := "#" + store.StartOf(name)
-	return ui.El("a", ui.Attrs{"href", ui.PageOf(name) + ".html" + fragment, "data-link", fragment}, label)
+func exampleLink(name, label string) ui.Node { return linkTo(name, store.StartOf(name), label) }
+
+func linkTo(name, fragment, label string) ui.Node {
+	return ui.El("a", ui.Attrs{"href", ui.PageOf(name) + ".html#" + fragment, "data-link", "#" + fragment}, label)
 }
 
 // way draws a question with the answer of the example that it opens.
