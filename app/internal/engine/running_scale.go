@@ -13,18 +13,18 @@ import (
 
 // scale returns the size that the whole width of every bar stands for.
 func (s *scanned) scale() calc.Bytes {
-	var capacity, replicas calc.Bytes
+	var capacity, replicas, peak calc.Bytes
 	for _, d := range s.LogDirs {
 		if d.Capacity != nil {
 			capacity = max(capacity, *d.Capacity)
 		} else if d.Used != nil {
-			replicas = max(replicas, *d.Used, *cmp.Or(d.PeakHigh, d.Used))
+			replicas, peak = max(replicas, *d.Used), max(peak, *d.Used, *cmp.Or(d.PeakHigh, d.Used))
 		}
 	}
 	if capacity == 0 { // a bar across the whole width would look like a full disk
-		return replicas + replicas/2
+		return peak + peak/2
 	}
-	return max(capacity, replicas)
+	return max(capacity, replicas) // the peak of an unchecked broker would squeeze the disks that were measured
 }
 
 // assumedDisk returns the smallest known capacity. It is 0 if all are known, or none.

@@ -17,6 +17,14 @@ var sourceLabels = map[string]string{
 	"estimate": "estimated from the size",
 }
 
+// measuredSources have a sentence for the whole table.
+var measuredSources = view.Pairs{
+	{Key: "offsets", Value: "Unless marked, the throughput is from offsets."},
+	{Key: "segments", Value: "Unless marked, the throughput is from segment dates."},
+	{Key: "metrics", Value: "Unless marked, the throughput is from metrics."},
+	{Key: "readings", Value: "Unless marked, the throughput was seen during the scan."},
+}
+
 // addTopics adds the largest topics whose names contain a filter, and the sums of the other matches and of all topics.
 func (s *scanned) addTopics(v *view.Running, shown int, filter string) {
 	var rest, all topicSum
@@ -37,6 +45,29 @@ func (s *scanned) addTopics(v *view.Running, shown int, filter string) {
 	if v.TopicsNote = "Sizes include all replicas, and throughput does not."; s.Brokers == 1 {
 		v.TopicsNote = "Sizes and throughput are those on this broker."
 	}
+	nameSourceOnce(v)
+}
+
+// nameSourceOnce moves the most common measured source from the rows into the note. An estimate stays marked in its row.
+func nameSourceOnce(v *view.Running) {
+	label, note, most := "", "", 1
+	for _, source := range measuredSources {
+		rows := 0
+		for _, t := range v.Topics {
+			if t.Source == sourceLabels[source.Key] {
+				rows++
+			}
+		}
+		if rows > most {
+			label, note, most = sourceLabels[source.Key], source.Value, rows
+		}
+	}
+	for i, t := range v.Topics {
+		if t.Source == label {
+			v.Topics[i].Source = ""
+		}
+	}
+	v.TopicsNote = strings.TrimSpace(v.TopicsNote + " " + note)
 }
 
 func (s *scanned) topicRow(t, measured *answer.ScanTopic, rank int) view.RunningTopicRow {

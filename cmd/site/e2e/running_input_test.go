@@ -89,6 +89,8 @@ func BenchmarkTypingBesideAListing(b *testing.B) {
 			p := benchTab(b).load(serve(b).url + runningLink + "&files=none")
 			p.pasteAt("body", listing(5_000_000))
 			p.until(`$("#running-dirs")`) // the forecast goes on in a worker
+			p.activate("#input-fold")
+			p.until(`$("#input.open")`)
 			p.run(`$("` + pasteField + `").value = ` + quote(strings.Repeat("a line that is not needed, as long as one of a listing of segment files\n", size/72)))
 			samples := evalBody[[]float64](p, `const samples = [];
 				$("`+pasteField+`").focus();

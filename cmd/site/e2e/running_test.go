@@ -177,6 +177,8 @@ func TestSnapshotOpensFromAnyView(t *testing.T) {
 	p.drop("notes.txt", "hello")
 	p.waitText("#outputs .skipped", "notes.txt")
 	assert.Contains(t, p.text("#sentence"), "was 82 % full")
+	p.waitFor("#input-fold .ic")
+	p.click("#input-fold")
 	p.click("#outputs .skipped .remove")
 	p.waitGone("#outputs .skipped")
 }

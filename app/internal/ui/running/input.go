@@ -3,6 +3,7 @@ package running
 import (
 	"bytes"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
@@ -26,7 +27,7 @@ const (
 type input struct {
 	text    string // the store's, when the field last agreed with it
 	version int    // counts the changes of that text which were not typed
-	open    bool   // on a phone, where it is folded after a paste
+	open    bool   // otherwise it is folded into one line, unless there is no input
 	current int    // the first of the lines that a row has selected
 
 	outputs   []view.Output
@@ -49,7 +50,7 @@ func (in *input) render(p *ui.Page) ui.Node {
 	in.visit = p.Visits
 
 	return ui.El("section.input#input", ui.Attrs{"class", ui.If(in.open, "open"), "aria-label", "Input"},
-		ui.El("button#input-fold", ui.Attrs{"type", "button", "data-act", actFold, "aria-expanded", ui.Bool(in.open)}, ui.El("b", "Input"), in.summary()),
+		ui.El("button#input-fold", ui.Attrs{"type", "button", "data-act", actFold, "aria-expanded", ui.Bool(in.open)}, ui.El("b", "Input"), in.summary(), in.alert()),
 		ui.El("div.row", ui.El("h2", ui.El("label", ui.Attrs{"for", textID}, "Terminal output")), ui.FileChooser("running-file", ".bare"),
 			ui.When(!isEmpty, ui.Button(".bare#running-clear", view.Action{Label: "Clear", Act: actClear}))),
 		ui.El("textarea.text", ui.PrivateText, ui.Attrs{"id", textID, "name", textID, "wrap", "off",
@@ -81,11 +82,17 @@ func (in *input) summary() string {
 	return ui.If(in.outputs != nil, text)
 }
 
-// showAnswer follows a paste or a drop.
+// alert marks the summary if an output was not read in full, or is to be removed.
+func (in *input) alert() any {
+	needsAttention := func(o view.Output) bool { return o.Incomplete || o.Remove || o.State == view.OutputSkipped }
+	return ui.When(slices.ContainsFunc(in.outputs, needsAttention), ui.Icon(view.Warning))
+}
+
+// showAnswer follows a paste or a drop. The field stays open only if it has text, and room beside the answer.
 func (in *input) showAnswer(p *ui.Page) {
-	in.open = false
+	in.open = len(p.Running.Text()) > 0 && !browser.HasOneColumn()
 	p.AfterRender(func() {
-		if browser.HasOneColumn() { // the field is folded away
+		if !in.open {
 			browser.Focus("answer")
 		}
 		browser.ScrollToTop()
@@ -94,7 +101,7 @@ func (in *input) showAnswer(p *ui.Page) {
 
 // pasteButton leads to the field where that is folded.
 func pasteButton() ui.Node {
-	return ui.Button(".drop.one-column", view.Action{Label: "Paste the output", Act: actPasteHere})
+	return ui.Button(".drop.if-folded", view.Action{Label: "Paste the output", Act: actPasteHere})
 }
 
 // OnPaste takes what is pasted outside the other fields of the view. The browser inserts only a few words at the caret.

@@ -105,13 +105,22 @@ func (s *state) askedOutput() any {
 	switch r := s.Request; {
 	case r == nil:
 		return nil
+	case r.Script && s.hasRunScript():
+		return ui.El("p.small", ui.Anchor("docs/collect.html", "How to run collect.sh"))
 	case r.Script:
-		return []any{s.page.Script(), ui.El("div.row.one-column", ui.FileChooser("request-file", ".file"), pasteButton())}
+		return []any{s.page.Script(), ui.El("div.row.if-folded", ui.FileChooser("request-file", ".file"), pasteButton())}
 	case r.Command == "" || s.stepHasRequest():
 		return nil
 	default:
 		return s.commandsToPaste(r.Question, r.Command)
 	}
+}
+
+// hasRunScript reports whether the files have a complete output of collect.sh, so that the user knows its command.
+func (s *state) hasRunScript() bool {
+	return slices.ContainsFunc(s.Outputs, func(o view.Output) bool {
+		return o.Kind == view.ScriptName && o.State == view.OutputRead && !o.Incomplete
+	})
 }
 
 // stepHasRequest reports whether the first step has the command of the request, as it does for the log of the log cleaner.
