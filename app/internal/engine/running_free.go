@@ -99,10 +99,6 @@ func (s *scanned) wayOut() (steps []view.RunningStep) {
 		}
 		steps = append(steps, step)
 	}
-	if last := len(steps) - 1; last >= 0 && steps[last].Text != "" { // it is no mere heading, so what follows it is numbered too
-		steps = append(steps, steps[last].Then...)
-		steps[last].Then = nil
-	}
 	return steps
 }
 

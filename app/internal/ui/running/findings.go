@@ -19,7 +19,12 @@ func (s *state) wayOut() any {
 	return ui.When(len(s.WayOut) > 0, ui.El("div#way-out", ui.El("h2", "Recovery steps"), s.oldWarning(false), s.steps(s.WayOut)))
 }
 
+// steps draws a numbered list. What follows the last step is numbered too, unless that step only heads several actions.
 func (s *state) steps(steps []view.RunningStep) ui.Node {
+	if n := len(steps) - 1; n >= 0 && len(steps[n].Then) == 1 {
+		steps = slices.Concat(steps, steps[n].Then)
+		steps[n].Then = nil
+	}
 	return ui.El("ol.way-out", ui.Each(steps, s.recoveryStep))
 }
 

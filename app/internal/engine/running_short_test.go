@@ -1,0 +1,42 @@
+package engine_test
+
+import (
+	"regexp"
+	"strconv"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/app/internal/view"
+)
+
+func TestTheUsualSourceOfAThroughputIsNamedOnce(t *testing.T) {
+	t.Parallel()
+	p := openRunning(t)
+	p.whatIf("clicks:topic.produce", "1MB/s")
+	v := scanned(p, view.RunningPanel)
+	assert.Contains(t, v.TopicsNote, "from offsets")
+	for _, topic := range v.Topics {
+		assert.NotEqual(t, "from offsets", topic.Source, topic.Name)
+		assert.Equal(t, topic.Name == "clicks", topic.Source == "from your input", topic.Name)
+	}
+}
+
+func TestThePeakOfAnUncheckedBrokerDoesNotSqueezeAMeasuredDisk(t *testing.T) {
+	t.Parallel()
+	const df = "$ echo node.id=1\nnode.id=1\n$ df -B1\nFilesystem 1B-blocks Used Available Use% Mounted on\n" +
+		"/dev/sdb 1073741824000 536870912000 536870912000 50% /data1\n"
+	p := withSizes(t, [][]int64{{500 << 30}, {400 << 30}}, view.File{Name: "df.txt", Data: []byte(df)},
+		view.File{Name: "topics.txt", Data: []byte(dayOfOrders)})
+	p.whatIf("orders:topic.produce", "100MB/s")
+	v := scanned(p, view.RunningPanel)
+	require.Len(t, v.Dirs, 2)
+	require.Regexp(t, `Peak [\d.]+.TiB`, v.Dirs[1].Bar.Summary)
+	room := regexp.MustCompile(`class='room' x='[^']*' width='([\d.]+)%'`).FindStringSubmatch(v.Dirs[0].Bar.Plot)
+	require.NotNil(t, room)
+	width, err := strconv.ParseFloat(room[1], 64)
+	require.NoError(t, err)
+	assert.InDelta(t, 100, width, 0.01)
+	assert.Regexp(t, `^1.?000.GiB$`, v.Dirs[0].Capacity.Text, "it is in the unit of what is used")
+}
