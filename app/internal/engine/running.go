@@ -158,12 +158,16 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 	if slices.ContainsFunc(v.Inputs, func(p view.Pair) bool { return p.Key == "disk" || strings.HasSuffix(p.Key, ":disk") }) {
 		v.Inputs = v.Inputs.With(view.EachDisk, j.typedDisk)
 	}
-	if cause := s.answer.Brief().Cause; cause != "" && v.Causes != nil {
+	b := s.answer.Brief()
+	if b.Cause != "" && v.Causes != nil {
 		v.Summary = v.Causes[0]
+	}
+	for _, cause := range b.Findings[:b.LargeCauses] {
+		v.LargeCauses = append(v.LargeCauses, markKeys(forPage(cause)))
 	}
 	v.OnePartition = isOnePartition(s.ScanResult) && !view.HasSnapshot(j.Files)
 	if s.HasForecast() {
-		v.Request = s.answer.Brief().Request
+		v.Request = b.Request
 	}
 	v.Notices, v.Caveats = s.warnings(v.Gaps)
 	if len(j.Files) > 1 && s.repeatsLogDir() { // within one file, the brief says so
@@ -242,7 +246,8 @@ func (s *scanned) addFindings(v *view.Running) {
 		v.HasCause = v.HasCause || !f.Minor && !finding.Balances
 		v.Findings = append(v.Findings, finding)
 	}
-	for _, remark := range s.answer.Brief().Findings {
+	b := s.answer.Brief()
+	for _, remark := range b.Findings[b.LargeCauses:] {
 		isInFull := func(f *answer.ScanFinding) bool { return strings.HasPrefix(remark, f.Title) || remark == f.Evidence }
 		if !slices.ContainsFunc(first, isInFull) {
 			v.Remarks = append(v.Remarks, markKeys(forPage(remark)))

@@ -85,7 +85,8 @@ type Running struct {
 	Outputs  []Output  // of the files, in their order
 	Problems []Problem // if there are any, the fields below are empty
 
-	Summary Words // the line below the headline
+	Summary     Words   // the line below the headline
+	LargeCauses []Words // one line each, below it
 
 	OnePartition bool // the files only list the segments of one partition
 	OnlyVolumes  bool // they show how full the disks are, but not with what

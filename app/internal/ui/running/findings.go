@@ -14,7 +14,13 @@ import (
 // The IDs of the folds.
 const findingsID, freeID, assumptionsID = "running-findings", "running-free", "running-assumed"
 
-// wayOut draws the recovery steps, which precede everything else.
+// largeCauses draws the causes that the headline has no room for.
+func (s *state) largeCauses() any {
+	line := func(cause view.Words) ui.Node { return ui.El("li", cause) }
+	return ui.When(len(s.LargeCauses) > 0, ui.El("ul.summary#large-causes", ui.Each(s.LargeCauses, line)))
+}
+
+// wayOut draws the recovery steps, which follow the causes.
 func (s *state) wayOut() any {
 	return ui.When(len(s.WayOut) > 0, ui.El("div#way-out", ui.El("h2", "Recovery steps"), s.oldWarning(false), s.steps(s.WayOut)))
 }

@@ -149,7 +149,7 @@ func (v *View) answer(s *state) ui.Layout {
 	lead.Question = s.Summary
 	return ui.Layout{Result: &s.Result, Top: []any{
 		example,
-		ui.El("section.answer", ui.Attrs{"class", ui.If(s.stale, "old"), "aria-label", "Result"}, ui.Headline("#sentence", &lead), s.wayOut()),
+		ui.El("section.answer", ui.Attrs{"class", ui.If(s.stale, "old"), "aria-label", "Result"}, ui.Headline("#sentence", &lead), s.largeCauses(), s.wayOut()),
 		s.effect(), ui.El("div.answer", ui.Attrs{"class", ui.If(s.stale || s.remedy.Stale && s.mayHaveRemedy(), "old")}, v.notices(s), s.advice()),
 		v.picture(s), ui.El("div.folds", s.freeSpace(), v.topics(s), s.findings(), s.assumptions()),
 		ui.El("p.also.small", ui.When(!s.OnlyVolumes, ui.Button(".bare#"+actPlan, view.Action{Label: "Plan from this cluster", Act: actPlan})), s.servicesButton()),
