@@ -3,6 +3,7 @@ package engine_test
 import (
 	"regexp"
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -27,8 +28,9 @@ func TestThePeakOfAnUncheckedBrokerDoesNotSqueezeAMeasuredDisk(t *testing.T) {
 	t.Parallel()
 	const df = "$ echo node.id=1\nnode.id=1\n$ df -B1\nFilesystem 1B-blocks Used Available Use% Mounted on\n" +
 		"/dev/sdb 1073741824000 536870912000 536870912000 50% /data1\n"
+	onBoth := strings.NewReplacer("ReplicationFactor: 1", "ReplicationFactor: 2", "Replicas: 1\tIsr: 1", "Replicas: 1,2\tIsr: 1,2").Replace(dayOfOrders)
 	p := withSizes(t, [][]int64{{500 << 30}, {400 << 30}}, view.File{Name: "df.txt", Data: []byte(df)},
-		view.File{Name: "topics.txt", Data: []byte(dayOfOrders)})
+		view.File{Name: "topics.txt", Data: []byte(onBoth)})
 	p.whatIf("orders:topic.produce", "100MB/s")
 	v := scanned(p, view.RunningPanel)
 	require.Len(t, v.Dirs, 2)
