@@ -232,7 +232,7 @@ func (a *Account) otherReading(r *Request) string {
 
 // waysOut proposes fixes for a reservation above the limit.
 func (a *Account) waysOut(r *Request) []Fix {
-	return slices.Concat(a.fewer(r), a.buy(r), a.shrink(r))
+	return slices.Concat(a.fewer(r), a.buy(r), a.shrink(r, noMost))
 }
 
 // fewer proposes fewer partitions for a single topic. Kafka cannot remove existing partitions.
@@ -256,26 +256,30 @@ const leastRetentionBytes = int64(100 * calc.KiB)
 // hugeRetentionBytes stands for an unlimited retention.bytes as the upper end of a search.
 const hugeRetentionBytes = 1 << 60
 
-// mostShrunk is the number of unlimited topics that one fix may limit.
+// mostShrunk is the number of topics that one fix may limit.
 const mostShrunk = 3
 
-// shrink proposes a smaller retention.bytes for the topics without a size limit, or else for the one with the largest reservation.
-func (a *Account) shrink(r *Request) []Fix {
+// shrink proposes a smaller retention.bytes for the topics whose value is unlimited or above highest, or else for the one with the
+// largest reservation.
+func (a *Account) shrink(r *Request, highest int64) []Fix {
 	if !a.rule.Reservation.Retention || len(a.Topics) == 0 {
 		return nil // retention.bytes is not part of this service's formula, or there is no topic to change
 	}
-	most := slices.MaxFunc(a.Topics, func(x, y Reserved) int { return cmp.Compare(x.Total, y.Total) })
 	var shrunk []*Topic
 	var others calc.Bytes // not Reserved minus those topics, because an unlimited topic saturates that sum
+	most := 0
 	for i, reserved := range a.Topics {
-		if reserved.Each == noMost || !a.Endless && reserved.Total == most.Total && shrunk == nil {
+		if limit, _ := r.number(&r.Topics[i], "retention.bytes"); more(limit, highest) && !reserved.Flat {
 			shrunk = append(shrunk, &r.Topics[i])
-		} else {
-			others = intmath.Add(others, reserved.Total)
+		} else if others = intmath.Add(others, reserved.Total); reserved.Total > a.Topics[most].Total {
+			most = i
 		}
 	}
-	if most.Flat || len(shrunk) > mostShrunk {
-		return nil // its reservation does not depend on its settings, or the fix would be too long
+	if shrunk == nil && !a.Topics[most].Flat { // a flat reservation does not depend on the settings
+		shrunk, others = []*Topic{&r.Topics[most]}, others-a.Topics[most].Total
+	}
+	if shrunk == nil || len(shrunk) > mostShrunk {
+		return nil
 	}
 	// Find the largest value with which those topics fit into what the others leave.
 	now, _ := r.number(shrunk[0], "retention.bytes")
@@ -302,8 +306,10 @@ func (a *Account) shrink(r *Request) []Fix {
 			f = f.of(t)
 			f.Text += onTopic(t)
 		}
-		if all, _ = all.with(f); i == 0 {
+		if i == 0 {
 			all = f
+		} else {
+			all, _ = all.with(f) // their keys differ
 		}
 	}
 	return []Fix{all}
@@ -321,7 +327,7 @@ func (r *Request) withinStorage(t *Topic, highest int64) (fixes []Fix) {
 	if !ok || !a.Known {
 		return nil
 	}
-	for _, f := range a.shrink(&sized) {
+	for _, f := range a.shrink(&sized, highest) {
 		limit, _ := calc.ParseBytes(f.Value)
 		own := Fix{Key: "retention.bytes"}.of(t).Key
 		changesTopic := len(r.Topics) == 1 || slices.ContainsFunc(f.changes(), func(p calc.Pair) bool { return p.Key == own })

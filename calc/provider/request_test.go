@@ -58,7 +58,7 @@ func TestBadInput(t *testing.T) {
 
 func TestUnknownService(t *testing.T) {
 	t.Parallel()
-	for given, near := range map[string]string{"ibm-event": "ibm-event-streams", "amazon": "amazon-msk", "hubs": "azure-event-hubs", "confluent": "confluent-cloud", "apsara": "apsaramq"} {
+	for given, near := range map[string]string{"ibm-events": "ibm-event-streams", "amazn": "amazon-msk", "hubs": "azure-event-hubs", "confluence": "confluent-cloud", "apsar": "apsaramq"} {
 		_, err := ServiceOf(given)
 		problems := calc.Problems(err)
 		require.Len(t, problems, 1)
@@ -143,7 +143,7 @@ func TestWaysOutOfOneTopic(t *testing.T) {
 	require.NoError(t, r.Set("storage", "2TB"))
 	all := Check(r)
 	require.Equal(t, "retention.bytes", all[0].Rule)
-	assert.Equal(t, []Fix{{Text: "set retention.bytes to 2TiB", Key: "large:retention.bytes", Value: "2TiB", Loses: true}}, all[0].Fixes)
+	assert.Equal(t, []Fix{{Text: "set retention.bytes to 129GB on topic large", Key: "large:retention.bytes", Value: "129GB", Loses: true}}, all[0].Fixes)
 	require.Equal(t, "reserved", all[1].Rule)
 	keys := map[string]bool{}
 	for _, f := range all[1].Fixes {
