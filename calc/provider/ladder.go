@@ -166,10 +166,15 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 	}
 	// A compacted topic without a key count is simulated with unique keys, so it only seems to grow forever.
 	needsKeys := u.growing != nil && r.lacksKeys(u.growing)
-	if u.growing != nil && !needsKeys && hasDisk && r.growthIsBeside(l, disk) {
+	if u.growing != nil && !needsKeys && hasDisk && r.growthIsMinor(l, disk) {
 		u.growing = nil
 	}
 	switch {
+	case !u.known && hasDisk && r.measuredOn(l) >= disk:
+		v := stating(fmt.Sprintf("%s needs %s of %s for the measured sizes alone.", r.subject(l), r.size(r.measuredOn(l)), r.size(disk)),
+			fmt.Sprintf("Specify the write throughput%s (topic.produce) to see how much it needs.", r.without()))
+		v.Effect, v.Missing = Blocked, []string{"produce"}
+		return v
 	case !u.known:
 		// A topic has neither a throughput nor a size limit. If a disk size is specified, the result must not read as if the topics fit
 		// on it, so the verdict is decisive.
@@ -305,12 +310,7 @@ func (r *Request) filling(l *Ladder) (used calc.Bytes, rate int64) {
 		if !t.unbounded() {
 			return r.occupiedAt(t, n)
 		}
-		// The size is that of the average partition, and the partitions differ as their throughputs do.
-		size, _ := r.number(t, "partition.size")
-		if size > 0 && t.skewed() && n < len(t.Traffic.weights) {
-			size = intmath.MulDiv(intmath.Mul(size, t.partitions()), t.Traffic.weights[n], t.Traffic.shares)
-		}
-		return int64(usage.OverheadOf(t.Config.Given).On(calc.Bytes(max(size, 0))))
+		return r.measuredAt(t, n)
 	}))
 	rate = r.onFullestDisk(l, func(t *Topic, n int) int64 {
 		if !t.unbounded() {
@@ -325,9 +325,9 @@ func afterLongestFill(used calc.Bytes, rate int64) calc.Bytes {
 	return intmath.Add(used, calc.Bytes(intmath.Mul(rate, int64(usage.LongestFill/calc.Second))))
 }
 
-// growthIsBeside reports whether the limited topics alone reach a threshold, and the unlimited ones add little: at most a twentieth
+// growthIsMinor reports whether the limited topics alone reach a threshold, and the unlimited ones add little: at most a twentieth
 // of the disk in ten years. The verdict and its fixes are then about the former.
-func (r *Request) growthIsBeside(l *Ladder, disk calc.Bytes) bool {
+func (r *Request) growthIsMinor(l *Ladder, disk calc.Bytes) bool {
 	if slices.ContainsFunc(r.Topics, func(t Topic) bool { return t.unbounded() && t.hasAny("produce.growth", "partition.size") }) {
 		return false
 	}

@@ -143,6 +143,21 @@ func (r *Request) occupiedAt(t *Topic, partition int) int64 {
 	return int64(one)
 }
 
+// measuredAt returns the measured size of one replica of a partition, with the overhead, or 0.
+func (r *Request) measuredAt(t *Topic, partition int) int64 {
+	// The setting is the size of the average partition, and the partitions differ as their throughputs do.
+	size, _ := r.number(t, "partition.size")
+	if size > 0 && t.skewed() && partition < len(t.Traffic.weights) {
+		size = intmath.MulDiv(intmath.Mul(size, t.partitions()), t.Traffic.weights[partition], t.Traffic.shares)
+	}
+	return int64(usage.OverheadOf(t.Config.Given).On(calc.Bytes(max(size, 0))))
+}
+
+// measuredOn returns the sum of the measured sizes on the disk that a ladder watches.
+func (r *Request) measuredOn(l *Ladder) calc.Bytes {
+	return calc.Bytes(r.bytesOnFullestDisk(l, r.measuredAt))
+}
+
 // occupiedBy returns the sum of the peak sizes of a topic's partitions, with one replica each.
 func (r *Request) occupiedBy(t *Topic) (sum int64) {
 	if t.simulatedSizes() == nil || !t.skewed() {
