@@ -34,6 +34,7 @@ Without a file, each such name creates a topic.
   retention.ms=TIME       retention time (default 7d)
   brokers=N               number of brokers
   disk=SIZE               disk size per broker
+  volumes=N               separate disks per broker; disk is then that of each
   racks=N                 number of racks or zones (default 1)
   log.dirs=PATH,…         log directories of each broker; each is sized
   placement=PLACEMENT     kafka, or balanced for the result of a reassignment
