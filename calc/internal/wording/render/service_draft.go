@@ -130,6 +130,14 @@ func (c *Service) outline(v provider.Verdict) brief.Part {
 		return brief.Text(brief.Words{Units: c.Units()}.Sentences(c.reserved()))
 	}
 	key := keyOf(rule)
+	switch quantity, _, _ := strings.Cut(key, "."); quantity {
+	case "stored":
+		return brief.Text("Too much data is stored")
+	case "traffic":
+		return brief.Text("The throughput is too high")
+	case "records":
+		return brief.Text("Too many records are written per second")
+	}
 	_, isOption := provider.OptionOf(key)
 	if _, _, isSetting := calc.SettingOf(key); !isSetting && !isOption {
 		key = "" // a derived quantity has no key that the user could enter
