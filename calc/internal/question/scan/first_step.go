@@ -97,7 +97,7 @@ func (a *adviser) firstStep() *FirstStep {
 		if !c.blamed && c.peak < a.need { // it cannot be enough, and only the blamed cause is the fallback
 			continue
 		}
-		step := c.step(a, c)
+		step := a.stepOf(c)
 		if step.enough {
 			return a.withPrecautions(step, c)
 		} else if c.blamed {
@@ -162,7 +162,7 @@ func (a *adviser) stepsBeforeOptions() []FirstStep {
 		if !c.blamed && !c.finding.isPending() && (a.need <= 0 || c.peak < a.need) {
 			continue
 		}
-		step := c.step(a, c)
+		step := a.stepOf(c)
 		isOption := step.Kind == FirstMove || step.Kind == FirstLocal // the ways to free space list these themselves
 		if !isOption && step.Text != "" && !slices.ContainsFunc(steps, func(other FirstStep) bool { return other.Text == step.Text }) {
 			steps = append(steps, *step.finished())
