@@ -3,7 +3,6 @@ package scan
 import (
 	"cmp"
 	"fmt"
-	"path"
 	"slices"
 	"strings"
 
@@ -100,7 +99,8 @@ const liveDataStays = "The command looks for the data of Kafka and ZooKeeper: a 
 //text:no
 func findLiveData(entries []snapshot.Entry) []string {
 	var paths []string
-	names := " -name meta.properties -o -name myid -o -name version-2"
+	// meta.properties is never inside a replica, which a link in a log directory can place below any name.
+	names := " -name meta.properties -o -name myid -o -name version-2 -o -name leader-epoch-checkpoint"
 	for _, e := range entries {
 		if mayHideData(e) {
 			paths = append(paths, advice.Path(e.Name))
@@ -108,10 +108,6 @@ func findLiveData(entries []snapshot.Entry) []string {
 	}
 	if paths == nil {
 		return nil
-	}
-	// backup-2026-12-01 could be a replica of the topic backup-2026-12, and meta.properties is never inside a replica.
-	if slices.ContainsFunc(entries, func(e snapshot.Entry) bool { return partitionDirectory.MatchString(path.Base(e.Name)) }) {
-		names += " -o -name leader-epoch-checkpoint"
 	}
 	return []string{advice.Command("sudo find -L", paths...) + names}
 }
