@@ -48,6 +48,8 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 	if err == nil {
 		j.doubtOnePartition(q, a)
 		j.doubtSharedVolume(q, a)
+		j.doubtEvenSpread(q, a)
+		j.checkUploadQuota(q, a)
 	}
 	if ctx.Err() != nil {
 		return nil, ctx.Err()

@@ -25,7 +25,11 @@ type Backlog struct {
 
 // HasUploadQuota reports whether the brokers of a description have an upload quota.
 func HasUploadQuota(d *Description) bool {
-	return hasKey(d.Settings, upload.QuotaKey) || slices.ContainsFunc(d.Topics, func(t Topic) bool { return hasKey(t.Settings, upload.QuotaKey) })
+	limits := func(settings []calc.Pair) bool {
+		quota, err := calc.ParseBytes(valueOf(settings, upload.QuotaKey))
+		return err == nil && quota < outcome.MaxBytes // files often list the default
+	}
+	return limits(d.Settings) || slices.ContainsFunc(d.Topics, func(t Topic) bool { return limits(t.Settings) })
 }
 
 // UploadBacklog returns how the uploads of a description fall behind on some brokers, or nil if they keep up, also after a failure.
@@ -45,8 +49,15 @@ func UploadBacklog(d *Description, on usage.Cluster, survive usage.Failure) *Bac
 	}
 	topics := r.sizes().Topics
 	var classes []int // of each partition
+	var all upload.Load
 	for _, t := range topics {
 		classes = append(classes, t.Profiles...)
+	}
+	for _, i := range classes {
+		all = all.Plus(busiest[i])
+	}
+	if !all.FallsBehind() { // not even on one broker, so nothing needs to be placed
+		return nil
 	}
 	placed := usage.NewPlacement(on, topics)
 	mostLed := func(loads []upload.Load, failure usage.Failure, amount func(upload.Load) int64) (b Backlog) {

@@ -103,6 +103,10 @@ type Result struct {
 	change                            *pullrequest.Change
 	metadata                          pullrequest.MetadataChange
 	unitChoice                        format.Choice
+	uploads                           *fit.Uploads // after the change; nil if they keep up
+	slowsUploads                      bool         // the change makes them fall behind for good, or further
+	hotTopics                         []string     // see [Result.tryHotPartitions]
+	hotDir                            Dir
 
 	// The gaps could make the change fail: input that can hide a part of it, what a tool will do, and the size of topics.
 	inputGaps, outcomeGaps, sizeGaps []gap.Gap
@@ -146,6 +150,10 @@ func Compare(c *pullrequest.Change, maxIncrease *calc.Bytes, progress func(done,
 		return cmp.Or(cmp.Compare(b.magnitude(), a.magnitude()), cmp.Compare(a.Name, b.Name))
 	})
 	err = r.addDisk(before, after, sizes, progress)
+	r.addUploads(before, after)
+	if err == nil {
+		err = r.tryHotPartitions(before, after, sizes, progress)
+	}
 	r.Assumed = cluster.MergeAssumptions(r.Assumed, slices.Concat(r.topicAssumptions(), c.After.Assumed))
 	r.metadata = c.Metadata(func() bool { return progress == nil || progress(0, 1) })
 	r.inputGaps = slices.Concat(c.Gaps, r.metadata.Gaps)
@@ -156,7 +164,7 @@ func Compare(c *pullrequest.Change, maxIncrease *calc.Bytes, progress func(done,
 		r.inputGaps = append(r.inputGaps, c.OfOthers...)
 	}
 	r.outcomeGaps = r.departureGaps(saving)
-	r.sizeGaps = r.unknownSizes()
+	r.sizeGaps = append(r.unknownSizes(), r.stepGaps(after, progress)...)
 	return r, err
 }
 
@@ -246,7 +254,9 @@ func (r *Result) ExceedsMaxIncrease() bool {
 }
 
 // Fails reports whether the change must not be merged as it is.
-func (r *Result) Fails() bool { return r.ExceedsMaxIncrease() || r.Disk != nil && r.Disk.Exceeded }
+func (r *Result) Fails() bool {
+	return r.ExceedsMaxIncrease() || r.Disk != nil && r.Disk.Exceeded || r.slowsUploads
+}
 
 // some reports whether a test is true for any changed topic.
 func (r *Result) some(test func(*Topic) bool) bool { return r.filter(test) != nil }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -30,6 +31,8 @@ type state struct {
 	// hasOwnThroughput reports whether a file specifies the throughput.
 	hasOwnThroughput bool
 	was              *state // the topic before the change; nil on the old side, and for a new topic
+	// todaysWeights are the relative throughputs of the topic's partitions today, or nil if nothing shows that they differ.
+	todaysWeights []int64
 
 	simulation
 	measured []calc.Bytes // the current size of each partition; nil if unknown
@@ -54,12 +57,19 @@ type config struct {
 	problems                   []*calc.FieldError
 }
 
-// comparedSettings are those that can change the size of a replica.
+// comparedSettings are those that can change the size of a replica, apart from those in notCompared.
 var comparedSettings = slices.DeleteFunc(calc.Settings(), func(s calc.Setting) bool {
-	irrelevant := s.Group == calc.NoEffect || s.Group == calc.Scenarios || s.Group == calc.Timestamps && !s.Own
-	return irrelevant || !s.Followed || slices.Contains([]string{"max.message.bytes", "produce", "topic.produce", "skew"}, s.Key) ||
-		s.Broker && s.Group == calc.Tiering
+	return !scenario.AffectsSize(s.Key) || slices.Contains(notCompared, s.Key) || strings.HasPrefix(s.Key, "rlmm.config.")
 })
+
+// notCompared are the simulated settings whose value in a topic's input says nothing about a change of its size. The metadata check has
+// those of rlmm.config.
+var notCompared = []string{
+	"partitions", "replication.factor", "produce", "topic.produce", "skew", // see [changedSettings]
+	"brokers", "disk", // see [brokerChanges]
+	"kafka.version", "horizon", "seed", // of the whole simulation; the defaults of a version show in the other settings
+	"max.message.bytes", "remote.log.storage.system.enable", // they can only make the input invalid
+}
 
 // maxProblems limits how many invalid settings of a side are reported.
 const maxProblems = 100
@@ -90,6 +100,7 @@ func newSide(c *scenario.Cluster, configs map[string]*config) (*side, error) {
 		_, measuredRate := cluster.OriginOf(c.Description, &t, "topic.produce")
 		for n := range max(t.Count, 1) {
 			one := &state{Topic: t, config: configs[key], input: in, measured: t.Present, hasOwnThroughput: measuredRate || t.Place.Path != ""}
+			one.todaysWeights = cluster.MeasuredWeights(c.Description, &t)
 			if t.Count > 1 {
 				one.Name = fmt.Sprintf("%s-%d", t.Name, n+1)
 				one.Count = 1
@@ -170,7 +181,7 @@ func shareThroughput(before, after *state) {
 	_ = to.Set("topic.produce", "0/s") // marks it as specified
 	to.Produce, to.Skew = from.Produce, from.Skew
 	if to.Skew.Kind == cluster.Weights && to.Partitions != from.Partitions {
-		to.Skew = cluster.Skew{}
+		to.Skew, to.todaysWeights = cluster.Skew{}, from.Skew.Weights // see [Result.tryHotPartitions]
 	}
 }
 
@@ -180,6 +191,9 @@ func shareMeasured(before, after *state) {
 		return
 	}
 	after.measured = before.measured
+	if after.todaysWeights == nil {
+		after.todaysWeights = before.todaysWeights
+	}
 	if after.Partitions < before.Partitions {
 		var sum calc.Bytes
 		for _, size := range before.measured {
@@ -199,8 +213,11 @@ func changedSettings(before, after *state) (all []Setting) {
 	add("partitions", strconv.Itoa(before.Partitions), strconv.Itoa(after.Partitions))
 	add("replication.factor", strconv.Itoa(before.Replication), strconv.Itoa(after.Replication))
 	for i, s := range comparedSettings {
-		// The defaults for producers follow other settings, such as the Kafka version.
-		if s.Group != calc.Records || before.input.IsSet(s.Key) || after.input.IsSet(s.Key) {
+		isSet := before.input.IsSet(s.Key) || after.input.IsSet(s.Key)
+		switch {
+		case !isSet && (s.Group == calc.Records || s.Group == calc.Timestamps): // their defaults follow other settings, such as the Kafka version
+		case s.Broker && s.Group == calc.Tiering && !before.log.RemoteStorage && !after.log.RemoteStorage:
+		default:
 			add(s.Key, before.values[i], after.values[i])
 		}
 	}

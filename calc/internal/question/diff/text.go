@@ -69,6 +69,10 @@ func (r *Result) Draft(s *scenario.Scenario) brief.Draft {
 	}
 	d.Add(own)
 	d.Add(r.faults()...)
+	if r.hotTopics != nil {
+		fit.AddHotPartitions(&d, r.hotTopics, r.Disk.Fullest.amount(), r.hotDir.amount(), false)
+	}
+	r.uploads.AddTo(&d)
 	if r.placed != nil {
 		fit.Survive(&d, s.Goals.OfDisks().Survive, r.placed.Brokers, r.placed.Topics, r.oneReplicaAssumed)
 		if survive := s.Goals.OfDisks().Survive; survive != usage.NoFailure {

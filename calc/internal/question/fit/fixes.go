@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -35,6 +36,29 @@ func (d Disks) peaksAt(c usage.Case) string {
 
 // Hardware returns the fixes that change no topic: a reassignment, a larger disk, and otherwise more brokers.
 func (d Disks) Hardware(e *usage.Evaluation) []brief.Fix {
+	fixes := d.hardware(e)
+	for i := range fixes {
+		fixes[i].Settings = d.asTyped(fixes[i].Settings)
+	}
+	return fixes
+}
+
+// asTyped returns settings as the user would type them. A search has the disk of a whole broker, but beside volumes, the setting is that
+// of one volume.
+func (d Disks) asTyped(settings []string) []string {
+	settings = slices.Clone(settings)
+	for i, setting := range settings {
+		text, isDisk := strings.CutPrefix(setting, "disk=")
+		if total, err := calc.ParseBytes(text); isDisk && err == nil && d.Volumes() > 1 {
+			each, _ := d.DiskSetting(total, d.Units)
+			settings[i] = "disk=" + each
+		}
+	}
+	return settings
+}
+
+// hardware is [Disks.Hardware] with the disk of a whole broker.
+func (d Disks) hardware(e *usage.Evaluation) []brief.Fix {
 	worst, err := e.Worst(usage.LogDir, d.Goals.OfDisks().Survive)
 	if err != nil {
 		return nil
@@ -57,17 +81,19 @@ func (d Disks) balanced(e *usage.Evaluation) []brief.Fix {
 	return fixes
 }
 
-// largerDisk proposes the smallest disk for the worst case.
+// largerDisk proposes the smallest disk of a whole broker for the worst case.
 func (d Disks) largerDisk(e *usage.Evaluation, worst usage.Case) []brief.Fix {
 	dirs := int64(1)
 	for _, b := range e.Brokers {
 		dirs = max(dirs, int64(len(b.Dirs)))
 	}
 	for range 3 { // if the disks differ today, another log directory may be the fullest afterwards
-		value := d.Units.SettingUp(calc.Bytes(intmath.MulDiv(int64(d.limit().Disk(worst.Peak)), dirs, 1)))
-		disk, err := calc.ParseBytes(value)
-		if err != nil {
+		value, disk := d.DiskSetting(calc.Bytes(intmath.MulDiv(int64(d.limit().Disk(worst.Peak)), dirs, 1)), d.Units)
+		if disk == 0 {
 			break
+		}
+		if d.Volumes() > 1 {
+			value = disk.Text() // see [Disks.asTyped]
 		}
 		larger := func() *usage.Evaluation {
 			return usage.Evaluate(e.Workload, usage.NewPlacement(e.WithDisk(disk), e.Topics))

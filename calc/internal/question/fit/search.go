@@ -23,10 +23,10 @@ import (
 func (d Disks) search(today *remedy.Trial, name string, in calc.Input) *remedy.Search {
 	goals := d.Goals.OfDisks()
 	return &remedy.Search{
-		Trial: today, Units: d.Units, Goals: goals, Topics: 1, Hardware: d.Hardware,
+		Trial: today, Units: d.Units, Goals: goals, Topics: 1, Hardware: d.hardware,
 		KeepsRetention: !effect.MayCut(name, today.Simulated.Scenario.Input()),
 		Paused:         slices.Contains(cluster.PausedTopics(d.Inventory), name),
-		Refuses:        func(change []calc.Pair) bool { return d.ServiceRefuses(in, change) },
+		Refuses:        func(change []calc.Pair) bool { return d.ServiceRefuses(in, change) || d.slowsUploads(name, in, change) },
 		LargerDisk: func(e *usage.Evaluation) []brief.Fix {
 			worst, err := e.Worst(usage.LogDir, goals.Survive)
 			if err != nil {
@@ -144,6 +144,7 @@ func (d Disks) describe(before *remedy.Trial, found remedy.Fix, prefix string) b
 	for _, p := range ofTopic(prefix, found.Settings) {
 		fix.Settings = append(fix.Settings, p.Key+"="+p.Value)
 	}
+	fix.Settings = d.asTyped(fix.Settings)
 	result := found.Effect
 	var age, moved brief.Part
 	if after := found.After; after != nil {
