@@ -10,7 +10,9 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -89,6 +91,7 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	if c.placed == nil {
 		d.Unused = append(d.Unused, c.Given("survive")...)
+		d.Gaps = append(d.Gaps, c.uncheckedFailure()...)
 	}
 	if r.Policy != placement.FewestLogs {
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.NeedsMoves{}})
@@ -135,6 +138,31 @@ func (c *Cluster) Draft() brief.Draft {
 	d.Say(brief.Note, limits)
 	d.Say(c.rankOfPlacement(c.Worst), placed)
 	return d
+}
+
+// uncheckedFailure returns a gap for the failure that a cluster must survive, which is not simulated beside steps that move replicas.
+func (c *Cluster) uncheckedFailure() []gap.Gap {
+	isLoss := func(change cluster.Change) bool {
+		switch change.Do.(type) {
+		case placement.LoseBroker, placement.LoseRack:
+			return true
+		}
+		return false
+	}
+	if c.Scenario.Goals.OfDisks().Survive == usage.NoFailure || c.Worst.Size == 0 || slices.ContainsFunc(c.input.Changes, isLoss) {
+		return nil
+	}
+	stored := map[int32]calc.Bytes{}
+	g := gap.Gap{Missing: "the failure that the cluster must survive", Next: gap.Advise("a step that loses a broker or a rack"), About: gap.Usage}
+	for _, dir := range c.result.Dirs {
+		_, peak := dir.Peak()
+		stored[dir.Broker] = intmath.Add(stored[dir.Broker], peak)
+		g.AtMost = max(g.AtMost, stored[dir.Broker]) // no log directory receives more than a lost broker had
+	}
+	if c.Scenario.Goals.OfDisks().Survive == usage.RackLost {
+		g.AtMost = outcome.Times(g.AtMost, int64(len(stored)/max(len(c.Cluster.Racks()), 1)+1))
+	}
+	return []gap.Gap{g}
 }
 
 // exportStep returns the export that carries out a balanced placement.

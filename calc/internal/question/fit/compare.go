@@ -8,6 +8,8 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -55,7 +57,25 @@ func Compare(before, after *Topic) brief.Draft {
 	if before.Worst.Peak > 0 && after.Worst.Peak > 0 {
 		compareBars(&d, before, after)
 	}
+	after.addUnexplainedBaseline(&d, before)
 	return d
+}
+
+// addUnexplainedBaseline leaves the verdict open if the baseline keeps more than its settings explain. No change explains what was measured
+// before it.
+func (t *Topic) addUnexplainedBaseline(d *brief.Draft, before *Topic) {
+	if t.Cluster.Disk() == 0 {
+		return
+	}
+	if before.Why().TooOld() && !t.Why().TooOld() {
+		d.Gaps = append(d.Gaps, unexplainedGap(before.input.Name))
+	}
+	plan := scenario.Plan{OneTopic: true}
+	old := before.Omissions(plan).Description
+	if stuck := cluster.Unexplained(old); stuck != nil && cluster.Unexplained(t.Omissions(plan).Description) == nil { // otherwise [Qualify] adds it
+		d.Gaps = append(d.Gaps, unexplainedGap(stuck[0]))
+		t.addUnexplained(d, stuck[0], cluster.AsMeasured(old))
+	}
 }
 
 // withUnit adds a unit to a time that is written in milliseconds, as in Kafka's files.
