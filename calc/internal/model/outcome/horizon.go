@@ -2,9 +2,12 @@ package outcome
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
@@ -46,7 +49,7 @@ func (o *Outcome) extend() *calc.Answer {
 		}
 		// Usage that grows faster or slower than it has so far gets a second, longer try.
 		for _, percent := range []calc.Millis{110, 400} {
-			days := min(o.EstimateFull()*percent/100, MaxHorizon-calc.Day) / calc.Day
+			days := min(o.estimateFull()*percent/100, MaxHorizon-calc.Day) / calc.Day
 			_ = in.Set("horizon", ((days + 1) * calc.Day).Text())
 			if extended := longer(in); extended == nil || extended.Disk.Full.At != calc.Never {
 				return extended
@@ -118,18 +121,95 @@ func (o *Outcome) AtLargest() *calc.Answer {
 	return cmp.Or(o.BeyondHorizon(), o.Simulated)
 }
 
-// EstimateFull extrapolates when a growing log fills its disk. The result is at most [MaxHorizon].
-func (o *Outcome) EstimateFull() calc.Millis {
-	a := o.Simulated
-	others := Placed(a).Dir.Others
-	size, room := a.Disk.Most.Bytes-others, a.Disk.Size-others
-	at := a.Timeline.Until()
-	if o.Growth != GrowthThroughput || o.Counts.Deletions == 0 {
-		return TimeFor(room, size, at)
+// FullLater returns when a disk that holds out until the horizon is full, or Never. estimated reports that no simulation reaches that time.
+func (o *Outcome) FullLater() (at calc.Millis, estimated bool) {
+	if extended := o.BeyondHorizon(); extended != nil {
+		return extended.Disk.Full.At, false
 	}
-	// Retention works, so the size follows the throughput.
-	for growth := monthlyGrowth(a.Scenario); size < room && at < MaxHorizon; at += 30 * calc.Day {
-		size = calc.Bytes(intmath.MulDiv(int64(max(size, 0)), calc.WholeRatio+growth, calc.WholeRatio))
+	if !o.Endless() && o.EventualSize() == 0 || o.estimateFull() >= MaxHorizon {
+		return calc.Never, false
 	}
-	return min(at, MaxHorizon)
+	return o.estimateFull(), true
+}
+
+// KeepsItsPace reports whether the log will grow as it has in the simulation, so that an estimate of [Outcome.FullLater] is worth a date.
+func (o *Outcome) KeepsItsPace() bool {
+	s := o.Simulated.Scenario
+	in := s.Input()
+	irregular := []string{"steps", "produce.series", "produce.stop", "backlog", "burst.rate"}
+	if o.Log.Compact || o.Growth == GrowthSlowUpload || slices.ContainsFunc(irregular, in.IsSet) {
+		return false
+	}
+	const fewestPeriods = 10 // an incomplete one then changes the pace by less than a tenth
+	period := calc.Millis(0)
+	if in.IsSet("produce.weekly") {
+		period = 7 * calc.Day
+	} else if in.IsSet("produce.daily") || in.IsSet("topic.peak") {
+		period = calc.Day
+	}
+	return s.Horizon() >= fewestPeriods*period
+}
+
+// estimateFull extrapolates when a growing log fills its disk. The result is at most [MaxHorizon].
+func (o *Outcome) estimateFull() calc.Millis {
+	if o.fullAt == 0 {
+		o.fullAt = min(o.extrapolate(), MaxHorizon)
+	}
+	return o.fullAt
+}
+
+func (o *Outcome) extrapolate() calc.Millis {
+	a, placed := o.Simulated, Placed(o.Simulated)
+	growth := monthlyGrowth(a.Scenario)
+	if o.Growth == GrowthThroughput && o.Counts.Deletions > 0 { // retention works, so the size follows the throughput
+		size, room, at := a.Disk.Most.Bytes-placed.Dir.Others, a.Disk.Size-placed.Dir.Others, a.Timeline.Until()
+		for ; size < room && at < MaxHorizon; at += 30 * calc.Day {
+			next := calc.Bytes(intmath.MulDiv(int64(max(size, 0)), calc.WholeRatio+growth, calc.WholeRatio))
+			if next >= room {
+				return at + TimeFor(room-size, next-size, 30*calc.Day)
+			}
+			size = next
+		}
+		return at
+	}
+	outlook := usage.Outlook{Growth: usage.Growth(growth / (calc.WholeRatio / figure.Whole)), Retention: calc.Never, Limit: MaxBytes}
+	if local := LocalRetention(o.Log); Deletes(o.Log) && (o.Growth == GrowthEnds || o.Growth == GrowthThroughput) { // nothing blocks retention
+		if local.Ms >= 0 {
+			outlook.Retention = local.Ms
+		}
+		if size, limited := limit.OfReplica(o.Log); limited {
+			outlook.Limit = usage.OverheadOf(a.Scenario.Input().Given).On(size)
+		}
+	}
+	return placed.FullIfContinued(outlook, MaxHorizon)
+}
+
+// FullAtRate returns when the disk is full at a throughput of the whole topic, or 0 if that is not known. today is the usage from
+// which it must start, or 0.
+func (o *Outcome) FullAtRate(rate string, today calc.Bytes) calc.Millis {
+	in := o.Simulated.Scenario.Input()
+	_ = in.Set("topic.produce", rate) // calc.NewScenario validates it
+	s, err := calc.NewScenario(in)
+	if err != nil || CostOf(s) > maxExtension {
+		_ = in.Set("horizon", "1d") // the rest is extrapolated
+		s, err = calc.NewScenario(in)
+	}
+	if err != nil || CostOf(s) > maxExtension {
+		return 0
+	}
+	a := o.Simulate(s)
+	if a == nil || a.Disk == nil {
+		return 0
+	}
+	if today > 0 && usage.Differ(a.Disk.Size-today, a.Disk.Size-Placed(a).Dir.Series[0]) {
+		return 0 // the simulation gives all partitions the average size
+	}
+	if a.Disk.Full.At != calc.Never {
+		return a.Disk.Full.At
+	}
+	growing := Of(a, o.Run)
+	if at, estimated := growing.FullLater(); at != calc.Never && (!estimated || growing.KeepsItsPace()) {
+		return at
+	}
+	return 0
 }

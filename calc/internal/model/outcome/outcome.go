@@ -29,7 +29,8 @@ type Outcome struct {
 
 	extended     *calc.Answer // see [Outcome.BeyondHorizon]
 	extendedOnce bool
-	longestRoll  string // see [Outcome.LongestRollKey]
+	fullAt       calc.Millis // see [Outcome.estimateFull]
+	longestRoll  string      // see [Outcome.LongestRollKey]
 }
 
 // Of returns the outcome of a simulation. run is for the further simulations that some facts need.

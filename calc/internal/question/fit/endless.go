@@ -27,6 +27,7 @@ func EndlessOf(w *cluster.Workload) (e brief.Endless, found bool) {
 			daily[i] = growthPerDay(p, w.Horizon)
 		}
 	}
+	varies := false
 	for _, t := range w.Topics {
 		before := e.PerDay
 		for _, i := range t.Profiles {
@@ -35,11 +36,15 @@ func EndlessOf(w *cluster.Workload) (e brief.Endless, found bool) {
 			if daily[i] > 0 && !estimate.IsRepartition(t.Name) {
 				own = intmath.Add(own, bytes)
 				e.PerDay = intmath.Add(e.PerDay, calc.Bytes(intmath.Mul(int64(daily[i]), int64(t.Replication))))
+				varies = varies || changesPace(w.Profiles[i].Scenario.Input())
 			}
 		}
 		if e.PerDay > before {
 			names = append(names, t.Name)
 		}
+	}
+	if varies { // the average of the simulated time holds neither today nor at its end
+		e.PerDay = 0
 	}
 	if len(w.Topics) > 1 && names != nil {
 		e.Topics = brief.Some{Count: len(names), Names: cluster.TopicList(names)}
@@ -55,6 +60,9 @@ func growthPerDay(p *cluster.Profile, horizon calc.Millis) calc.Bytes {
 	}
 	return calc.Bytes(intmath.MulDiv(int64(max(p.Peak-stored, 0)), int64(calc.Day), int64(horizon)))
 }
+
+// changesPace reports whether the daily writes of a partition change for good. The steps that create a topic or change its throughput become a series.
+func changesPace(in calc.Input) bool { return in.IsSet("produce.series") || cluster.GrowthOf(in) != 0 }
 
 func keepsForever(log calc.LogConfig) bool {
 	ms, size := log.LocalRetention()

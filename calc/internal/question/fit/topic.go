@@ -56,7 +56,7 @@ func OfTopic(s *scenario.Scenario, input *scenario.Topic, a *calc.Answer) *Topic
 	t.remote = t.remoteOfAll()
 	t.Normal = usage.Case{Fullest: placed.Dir.Fullest}
 	t.Worst = placed.Worst
-	if size, limited := limit.OfReplica(a.Scenario.Log()); !input.HasThroughput() && limited {
+	if size, limited := outcome.ReplicaAtLimit(a.Scenario, a.Scenario.Log()); !input.HasThroughput() && limited {
 		size = usage.OverheadOf(a.Scenario.Input().Given).On(size)
 		t.Normal.Fullest = placed.AtSize(size).Fullest
 		t.limited = true
@@ -194,7 +194,7 @@ func (t *Topic) Why() *why.Topic {
 	}
 	t.why = &why.Topic{
 		Outcome: outcome.Of(t.answer, t.run), Age: t.input.Age, Typed: t.input.Specifies, Described: t.input.Described(), Listed: t.input.Listed, Disks: t.forWhy(t.Worst),
-		Fails: t.Fails() || t.limit().Status(t.Worst.Peak, t.Worst.Size) == brief.Fails,
+		Fails: t.Fails() || t.limit().Status(t.Worst.Peak, t.Worst.Size) == brief.Fails, OthersGrowUntil: t.input.OthersGrowUntil,
 	}
 	t.why.Name, _ = t.input.Input.Given("topic.name")
 	if t.input.Read != nil {

@@ -114,7 +114,7 @@ func (t *Topic) overrun() *Finding {
 	fact := t.Disks.overrun(explain.Throughput{Rate: t.highest()}, l.Window)
 	fact.Others = t.placed().OtherTopics > 0
 	if !t.isSet("partitions") && t.Worst.Peak < t.Worst.Size/2 {
-		fact.Partitions = intmath.MulDivUp(int64(t.Worst.Size), 1, int64(l.Replica))
+		fact.Partitions = intmath.MulDivUp(int64(t.Worst.Size), 1, int64(t.onDisk(l.Replica)))
 	}
 	a := say(Disk, fact).about(sizeLimit)
 	a.Bars = func(w brief.Words) []brief.Bar {

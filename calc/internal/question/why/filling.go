@@ -63,15 +63,14 @@ func (t *Topic) diskFullLater() *Finding {
 	if u == nil || u.Full.At != calc.Never {
 		return nil
 	}
-	fact := explain.DiskFullLater{Disk: t.sizedDisk(u.Size), At: calc.Never, Until: t.Simulated.Timeline.Until()}
-	if extended := t.BeyondHorizon(); extended != nil {
-		fact.At = extended.Disk.Full.At
-	} else if t.Endless() || outcome.Times(t.EventualSize(), u.Replicas) > u.Size && !t.scenario().Skewed() {
-		fact.At = t.EstimateFull()
-		fact.Estimated = true
-	}
-	if fact.At >= outcome.MaxHorizon {
+	at, estimated := t.FullLater()
+	if at == calc.Never {
 		return nil
+	}
+	fact := explain.DiskFullLater{Disk: t.sizedDisk(u.Size), Until: t.Simulated.Timeline.Until(), Estimated: estimated}
+	othersAreKnown := t.OthersGrowUntil == 0 || at <= t.OthersGrowUntil
+	if othersAreKnown && (!estimated || t.KeepsItsPace()) {
+		fact.At = at
 	}
 	return warning(fact)
 }
@@ -85,7 +84,7 @@ func (t *Topic) limitPerPartition() *Finding {
 	if !limited || l.Dir.Size == 0 {
 		return nil
 	}
-	fitting := int64(max(0, l.Dir.Size-l.Dir.Others-1) / l.Replica)
+	fitting := int64(max(0, l.Dir.Size-l.Dir.Others-1) / t.onDisk(l.Replica))
 	if !l.ExceedsDisk() && t.isSet("partitions") && fitting >= 2*l.Dir.Replicas {
 		return nil
 	}

@@ -31,11 +31,11 @@ func (t *Topic) sizeLimits() (l explain.Limits, limited bool) {
 	l.Topic = outcome.Times(l.Replica, t.replicas())
 	l.Window = intmath.Add(limit.Window(log, limit.CheckInterval(s, log)), limit.UploadWait(s, log))
 	l.PerRate = limit.During(l.Window, s.ReplicationFactor())
-	if _, given := s.Brokers(); given {
-		l.Broker = outcome.Times(l.Replica, t.placed().Broker.Replicas)
-		if t.placed().OtherTopics == 0 && t.placed().DirsInUse == 1 {
-			l.Broker = t.placed().AtSize(l.Replica).Peak
+	if _, given := s.Brokers(); given && t.placed().Evaluation != nil {
+		if t.atLimits == nil {
+			t.atLimits = new(t.placed().BrokerAtSize(t.onDisk(l.Replica)).Peak)
 		}
+		l.Broker = *t.atLimits
 	}
 	return l, true
 }
@@ -82,9 +82,11 @@ func (t *Topic) unlimited() *Finding {
 		dir = today
 		fact.Now = &brief.Usage{Disk: t.Fullest, Amount: brief.Amount{Bytes: dir.Peak, Size: dir.Size}, Basis: brief.Measured}
 	}
-	if dir.Peak < dir.Size && dir.Replicas > 0 && t.placed().OtherTopics == 0 {
-		perDay := calc.Bytes(intmath.MulDiv(int64(limit.PerDay(1)), dir.Replicas, t.scenario().Partitions()))
-		fact.Fills = calc.Millis(intmath.MulDivUp(int64(dir.Size-dir.Peak), int64(calc.Day), int64(max(perDay, 1))))
+	if dir.Peak < dir.Size && t.placed().OtherTopics == 0 {
+		if t.fills == nil {
+			t.fills = new(t.FullAtRate("1MB/s", dir.Peak))
+		}
+		fact.Fills = *t.fills
 	}
 	return t.ofSettings(Size, fact)
 }

@@ -30,9 +30,13 @@ type Topic struct {
 	Disks
 	Verdict brief.Finding // on the disks, if they have a size
 	Fails   bool          // that is certain
+	// OthersGrowUntil is the time for which the other topics on the disks were simulated, if some still grow then. Otherwise it is 0.
+	OthersGrowUntil calc.Millis
 
 	afterFailure *measured.PerDay // see [Topic.highest]
 	withinLimit  *measured.PerDay // see [Topic.highestWithin]
+	fills        *calc.Millis     // see [Topic.unlimited]
+	atLimits     *calc.Bytes      // see [Topic.sizeLimits]
 }
 
 // NewTopic returns a topic of which only the outcome is known. A question then sets the other fields.
@@ -54,6 +58,11 @@ type Disks struct {
 func (t *Topic) scenario() calc.Scenario { return t.Simulated.Scenario }
 
 func (t *Topic) placed() *usage.Report { return outcome.Placed(t.Simulated) }
+
+// onDisk returns what a replica of some size uses on a disk.
+func (t *Topic) onDisk(size calc.Bytes) calc.Bytes {
+	return usage.OverheadOf(t.scenario().Input().Given).On(size)
+}
 
 func (t *Topic) hasSteps() bool { return t.isSet("steps") }
 

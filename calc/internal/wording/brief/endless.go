@@ -8,12 +8,17 @@ import (
 // Endless is the topics that keep their records forever.
 type Endless struct {
 	Topics Some       // empty for the only topic
-	PerDay calc.Bytes // on average, with all replicas
+	PerDay calc.Bytes // with all replicas; 0 if the throughput changes over time
 }
 
 // Phrase returns words such as "topic audit grows without limit, by 259 GB per day with replicas".
 func (e Endless) Phrase(w Words) Phrase {
-	if e.Topics.Count == 0 {
+	switch {
+	case e.PerDay == 0 && e.Topics.Count == 0:
+		return w.Say("the topic grows without limit")
+	case e.PerDay == 0:
+		return w.Say(textfmt.Plural(e.Topics.Count, "%s grows without limit", "%s grow without limit"), Text(e.Topics.Names))
+	case e.Topics.Count == 0:
 		return w.Say("the topic grows without limit, by %s per day with replicas", e.PerDay)
 	}
 	return w.Say(textfmt.Plural(e.Topics.Count, "%s grows without limit, by %s per day with replicas", "%s grow without limit, by %s per day with replicas"), Text(e.Topics.Names), e.PerDay)

@@ -86,12 +86,15 @@ func (f DiskTight) Describe(w brief.Words) Description {
 // DiskFullLater is a disk that fills up after the horizon.
 type DiskFullLater struct {
 	Disk      SizedDisk
-	At, Until calc.Millis
+	At, Until calc.Millis // At is 0 if the time is not known
 	Estimated bool
 }
 
 // Phrase implements [brief.Part].
 func (f DiskFullLater) Phrase(w brief.Words) brief.Phrase {
+	if f.At == 0 {
+		return w.Say("%s is still filling up when the simulation ends after %s (horizon)", f.Disk, about(f.Until))
+	}
 	at := w.Say("%s", f.At)
 	if f.Estimated {
 		at = w.Say("about %s", about(f.At))
