@@ -32,7 +32,7 @@ func TopicsWithout(key string, units format.Units, names []string, topics ...cal
 	all.Names = names
 	var part brief.Part = all
 	if len(topics) == 0 { // steps create them
-		part = brief.Text("no topics")
+		part = brief.Words{}.Say("no topics")
 	} else if len(topics) == 1 {
 		topic := oneTopic(topics[0])
 		topic.Settings = slices.DeleteFunc(topic.Settings, func(setting string) bool { return strings.HasPrefix(setting, key+"=") })
