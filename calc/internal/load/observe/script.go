@@ -202,7 +202,7 @@ func (s *script) whyIncomplete() string {
 func (s *script) isOfSameBroker(other *script) bool {
 	isOfSameHost := s.Host != "" && s.Host == other.Host
 	if s.out.id != nil && other.out.id != nil {
-		return *s.out.id == *other.out.id || isOfSameHost && other.MayBeUnused() // the ID in an unused properties file means nothing
+		return *s.out.id == *other.out.id || isOfSameHost && (s.MayBeUnused() || other.MayBeUnused()) // the ID in an unused properties file means nothing
 	}
 	return isOfSameHost
 }
