@@ -35,6 +35,7 @@ type storedDocument struct {
 	Version        string                       `json:"version,omitempty"`
 	VersionLine    int64                        `json:"version_line,omitempty"`
 	Levels         map[int64]Level              `json:"levels,omitempty"`
+	Brokers        map[int32][]Setting          `json:"brokers,omitempty"`
 	Racks          *Count                       `json:"racks,omitempty"`
 	Unknown        []Unknown                    `json:"unknown,omitempty"`
 	Service        string                       `json:"service,omitempty"`
@@ -87,7 +88,7 @@ func damaged(err error) *Document {
 func (d *Document) stored() storedDocument {
 	s := storedDocument{
 		Format: d.Format, TopicLines: d.TopicLines, Inherited: d.Inherited, PartialBroker: d.PartialBroker,
-		Version: d.Version, VersionLine: d.VersionLine, Levels: d.Levels, Racks: d.Racks,
+		Version: d.Version, VersionLine: d.VersionLine, Levels: d.Levels, Brokers: d.brokers, Racks: d.Racks,
 		Unknown: d.Unknown, Service: d.Service, ServiceOptions: d.ServiceOptions, Pools: d.Pools,
 		Sizes: d.Sizes, Loads: d.Loads, Rates: d.Rates, Series: d.Series,
 		Segments: d.Segments, Warnings: d.Warnings, Unresolved: d.Unresolved, Supporting: d.Supporting,
@@ -102,7 +103,7 @@ func (d *Document) stored() storedDocument {
 func (s *storedDocument) document() *Document {
 	d := &Document{
 		Format: s.Format, TopicLines: s.TopicLines, Inherited: s.Inherited, PartialBroker: s.PartialBroker,
-		Version: s.Version, VersionLine: s.VersionLine, Levels: s.Levels, Racks: s.Racks,
+		Version: s.Version, VersionLine: s.VersionLine, Levels: s.Levels, brokers: s.Brokers, Racks: s.Racks,
 		Unknown: s.Unknown, Service: s.Service, ServiceOptions: s.ServiceOptions, Pools: s.Pools,
 		Sizes: s.Sizes, Loads: s.Loads, Rates: s.Rates, Series: s.Series,
 		Segments: s.Segments, Warnings: s.Warnings, Unresolved: s.Unresolved, Supporting: s.Supporting,

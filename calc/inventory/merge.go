@@ -30,6 +30,7 @@ type merger struct {
 	hidesConflict bool     // a warning beyond maxConflicts was not harmless
 	inferred      *Setting // kafka.version, if the settings of a running cluster suggest one
 	racks         rackCounter
+	brokers       brokerConfigs
 	scanned       map[string][]Unknown      // what a snapshot does not show of each of its topics
 	filtered      map[string]bool           // the topics whose unknown settings may be overrides that a filter has removed
 	declared      map[string]Topic          // the last declaration of each topic that has both counts
@@ -215,6 +216,7 @@ func (m *merger) addConfig(file string, d *Document) {
 	m.addWarnings(file, d.Config.Warnings)
 	if read.Broker != nil {
 		inv.HasBroker = true
+		m.brokers.add(file, d)
 		inv.Broker = m.override("", inv.Broker, settingsOf(read.Broker, file, d.Levels))
 		if len(read.Topics)+len(d.Config.Refused)+len(d.Unresolved) == 0 && !slices.ContainsFunc(slices.Collect(maps.Keys(read.Broker)), applicable) {
 			m.warn(kafkaconf.Harmless, Place{File: file}, "the broker configuration has no retention, segment or other log settings; the defaults apply")
@@ -455,6 +457,7 @@ func (m *merger) finish() *Inventory {
 	slices.SortStableFunc(inv.Pools, bySmallestVolume)
 	m.racks.finish(inv)
 	m.mergeMeasurements()
+	m.settleBrokers()
 	if i, ok := m.topics[""]; ok && len(inv.Topics) == 2 { // a list of settings without a name belongs to the only topic
 		first, second := inv.Topics[0], inv.Topics[1]
 		first.Name = inv.Topics[1-i].Name

@@ -44,11 +44,11 @@ func (r *reading) settleDefaults(inv *inventory.Inventory, isScan bool) (all []D
 	if !isScan && (r.scripts == nil || hasOwnFile) {
 		return nil
 	}
+	hasSeveralBrokers := len(brokersIn(inv)) > 1
 	for _, key := range effect.KeepingKeys {
-		claims := withoutOverridden(claimsOn(key, configs, inv), brokersIn(inv))
+		claims := withoutOverridden(claimsOn(key, configs, inv), hasSeveralBrokers)
 		byKept := func(a, b claim) int { return effect.CompareKept(key, a.value, b.value) }
-		hasFile := slices.ContainsFunc(claims, func(c claim) bool { return !c.isReport })
-		if !hasFile || byKept(slices.MinFunc(claims, byKept), slices.MaxFunc(claims, byKept)) == 0 {
+		if configs == nil || len(claims) < 2 || byKept(slices.MinFunc(claims, byKept), slices.MaxFunc(claims, byKept)) == 0 {
 			continue
 		}
 		setDefault(inv, key, slices.MaxFunc(claims, byKept))
@@ -72,13 +72,24 @@ func (r *reading) brokerConfigs(inv *inventory.Inventory) (all []brokerConfig, h
 	}
 	var merged []inventory.Setting // of the files that complete each other, as those of Helm values do
 	for _, f := range inv.Files {
-		if f.Document == nil || f.Document.Config == nil || f.Document.Config.Read.Broker == nil {
+		inUse := slices.DeleteFunc(slices.Clone(inv.Broker), func(s inventory.Setting) bool { return s.File != f.Name })
+		if f.Document == nil { // the inventory has crossed a program boundary as JSON
+			merged, hasOwnFile = append(merged, inUse...), true
+			continue
+		} else if f.Document.Config == nil || f.Document.Config.Read.Broker == nil {
 			continue
 		}
 		c := brokerConfig{file: f.Name, isReport: f.Format == kafkaconf.FormatDescribe || f.Format == kafkaconf.FormatTopics}
 		at := -1
 		for key, v := range f.Document.Config.Read.Broker {
 			s := inventory.Setting{Key: key, Value: v.String(), Level: f.Document.Levels[v.Line()], Place: inventory.Place{File: f.Name, Line: v.Line()}}
+			// The inventory keeps a dynamic value only if no other broker keeps more data, so that value then stands for all.
+			if s.Level > inventory.Static {
+				if !slices.ContainsFunc(inv.Broker, func(used inventory.Setting) bool { return used.Place == s.Place }) {
+					continue
+				}
+				s.Level = inventory.DynamicDefault
+			}
 			c.settings = append(c.settings, s)
 			at = r.rowAt(s.Place)
 		}
@@ -87,7 +98,7 @@ func (r *reading) brokerConfigs(inv *inventory.Inventory) (all []brokerConfig, h
 		}
 		hasOwnFile = hasOwnFile || !c.isReport
 		if !c.isReport && f.Format != kafkaconf.FormatProperties {
-			merged = append(merged, slices.DeleteFunc(slices.Clone(inv.Broker), func(s inventory.Setting) bool { return s.File != f.Name })...)
+			merged = append(merged, inUse...)
 			continue
 		}
 		c.broker = idAmong(c.settings)
@@ -149,19 +160,13 @@ func claimsOn(key string, configs []brokerConfig, inv *inventory.Inventory) (all
 	return all
 }
 
-// withoutOverridden removes the static values that a dynamic one overrides. The default of all brokers overrides every file. The value of
-// one broker overrides only its own file, and the description of a topic does not say whose it is, unless there is just one.
-func withoutOverridden(claims []claim, brokers []int32) []claim {
-	isDynamicOn := func(id int32) bool {
-		return slices.ContainsFunc(claims, func(c claim) bool { return c.Level == inventory.DynamicBroker && c.broker != nil && *c.broker == id })
-	}
-	overridesAll := slices.ContainsFunc(claims, func(c claim) bool {
-		isOfEach := len(brokers) <= 1 || !slices.ContainsFunc(brokers, func(id int32) bool { return !isDynamicOn(id) })
-		return c.Level == inventory.DynamicDefault || c.Level == inventory.DynamicBroker && isOfEach
+// withoutOverridden removes the static values if a dynamic one overrides them. The description of a topic does not say which broker has
+// answered, so the dynamic value of a single broker overrides nothing unless there is no other.
+func withoutOverridden(claims []claim, hasSeveralBrokers bool) []claim {
+	overrides := slices.ContainsFunc(claims, func(c claim) bool {
+		return c.Level == inventory.DynamicDefault || c.Level == inventory.DynamicBroker && !hasSeveralBrokers
 	})
-	return slices.DeleteFunc(slices.Clone(claims), func(c claim) bool {
-		return c.Level == inventory.Static && (overridesAll || c.broker != nil && isDynamicOn(*c.broker))
-	})
+	return slices.DeleteFunc(claims, func(c claim) bool { return overrides && c.Level == inventory.Static })
 }
 
 // brokersIn returns the brokers that have a replica or a log directory.
