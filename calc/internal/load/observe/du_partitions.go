@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/paste"
@@ -25,34 +26,39 @@ func (p *piece) pathOf(name string) string {
 	return path.Clean(name)
 }
 
-// findLogDirs returns the directories in an output of du that have one of Kafka's own files, or mostly partitions. /opt is none for
-// its jdk-17, and nor is /data if it has /data/backup-1 and /data/kafka/orders-0.
+// findLogDirs returns the directories in an output of du that have one of Kafka's own files, or mostly partitions, by number or by size.
+// /opt is none for its jdk-17, and nor is /data if it has /data/backup-1 and /data/kafka/orders-0.
 func (p *piece) findLogDirs() map[string]bool {
 	const digits = "0123456789"
 	partitions, isAbove := map[string]int{}, map[string]bool{} // by directory
 	topics := map[string]bool{}                                // the paths of the partitions without their numbers
-	var others []string
+	leadInBytes := map[string]units.Bytes{}                    // by how much the partitions of a directory exceed its other large entries
+	hasFirst := map[string]bool{}                              // it has a partition 0, as which no version or backup is numbered
+	var others []snapshot.Entry
 	for _, e := range p.entries(false) {
 		switch dir := path.Dir(e.Name); {
 		case shell.IsMetaFile(e.Name):
 			p.addDuDir(dir)
 		case shell.IsPlainPartition(e.Name) || e.Kind != snapshot.KindOther: // orders-0, or a renamed one such as orders-0.ID-delete
 			partitions[dir]++
+			leadInBytes[dir] = intmath.Add(leadInBytes[dir], e.Bytes)
+			hasFirst[dir] = hasFirst[dir] || strings.HasSuffix(e.Name, "-0")
 			topics[strings.TrimRight(e.Name, digits)] = true
 			for ; !isAbove[dir]; dir = path.Dir(dir) {
 				isAbove[dir] = true
 			}
 		case e.Bytes >= units.MiB && !segmentFile.MatchString(path.Base(e.Name)): // du -a also lists the segments
-			others = append(others, e.Name)
+			others = append(others, e)
 		}
 	}
 	isWrapped := p.isWrapped()
 	// Neither a total above partitions nor the first half of a wrapped name counts against a directory.
-	others = slices.DeleteFunc(others, func(name string) bool { return isAbove[name] || isWrapped })
+	others = slices.DeleteFunc(others, func(e snapshot.Entry) bool { return isAbove[e.Name] || isWrapped })
 	lead := maps.Clone(partitions) // by how many the partitions of a directory outnumber its other large entries
-	for _, name := range others {
-		if !topics[strings.TrimRight(name, digits)] { // events-2026-12-11 is a partition beside events-2026-12-3
-			lead[path.Dir(name)]--
+	for _, e := range others {
+		if dir := path.Dir(e.Name); !topics[strings.TrimRight(e.Name, digits)] { // events-2026-12-11 is a partition beside events-2026-12-3
+			lead[dir]--
+			leadInBytes[dir] = intmath.Add(leadInBytes[dir], -e.Bytes)
 		}
 	}
 	for dir := range isAbove { // a directory with partitions further down is no log directory
@@ -63,6 +69,7 @@ func (p *piece) findLogDirs() map[string]bool {
 	dirs := map[string]bool{}
 	for dir, n := range lead {
 		dirs[dir] = n > 0 && (partitions[dir] > 1 || len(others) == 0) // a single name such as jdk-17 counts only if nothing else is large
+		dirs[dir] = dirs[dir] || leadInBytes[dir] > 0 && (partitions[dir] > 1 || hasFirst[dir])
 	}
 	for _, dir := range p.duDirs {
 		dirs[dir] = true
