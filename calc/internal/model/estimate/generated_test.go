@@ -218,6 +218,29 @@ func TestChoiceOfTheListedReplica(t *testing.T) {
 		assertRate(t, rateOf(other, original), estimate.Segments, 100, 100, 100)
 	}
 
+	// The producers have paused since before the copy, which may have rolled its last segment at another offset.
+	for _, shift := range []units.Offset{0, 7, -7} {
+		paused, idleCopy := w.list(), w.list()
+		paused.ListedAt, idleCopy.ListedAt, idleCopy.Created = now+4*hour, now+4*hour, now+hour
+		for i := range idleCopy.Segments {
+			idleCopy.Segments[i].Modified = now + hour + units.Second*units.Millis(i)
+		}
+		idleCopy.Segments[len(idleCopy.Segments)-1].Base += shift
+		require.Equal(t, estimate.Idle, rateOf(idleCopy).Source)
+		require.Equal(t, estimate.Segments, rateOf(paused).Source)
+		assert.Equal(t, rateOf(paused), rateOf(paused, idleCopy))
+		assert.Equal(t, rateOf(paused), rateOf(idleCopy, paused))
+	}
+
+	// A topic that nobody writes to stays idle beside its new copy.
+	silent, newCopy := w.list(), w.list()
+	silent.ListedAt, newCopy.ListedAt, newCopy.Created = now+9*day, now+9*day, now+9*day-hour
+	for i := range newCopy.Segments {
+		newCopy.Segments[i].Modified = now + 9*day - units.Minute*units.Millis(len(newCopy.Segments)-i)
+	}
+	assert.Equal(t, estimate.Idle, rateOf(silent, newCopy).Source)
+	assert.Equal(t, estimate.Idle, rateOf(newCopy, silent).Source)
+
 	// The topic was created long before its first record.
 	late := snapshot.Log{Bytes: 5000, ListedAt: now, Created: now - 300*day, Segments: []snapshot.Segment{{Bytes: 5000, Modified: now}}}
 	assert.False(t, rateOf(late).Known())

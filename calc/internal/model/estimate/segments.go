@@ -1,6 +1,7 @@
 package estimate
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -32,16 +33,32 @@ func (m *measurement) measureSegments(c *config) {
 	*m = best
 }
 
-// isBetter reports whether a is the better measurement of a partition than b. If only one replica is idle, it has either
-// fallen behind, or the other one is a recent copy.
+// isBetter reports whether a is the better measurement of a partition than b.
 func isBetter(a, b *measurement) bool {
 	switch aIdle, bIdle := a.Throughput.Source == Idle, b.Throughput.Source == Idle; {
 	case aIdle && !bIdle:
-		return !isAhead(b.listed, a.listed)
+		return !disprovesIdle(b.listed, a.listed)
 	case bIdle && !aIdle:
-		return isAhead(a.listed, b.listed)
+		return disprovesIdle(a.listed, b.listed)
 	}
 	return a.Throughput.Span > b.Throughput.Span
+}
+
+// disprovesIdle reports whether a replica with traffic is right, although another one looks idle. That one may have fallen behind.
+// Or one of them is a copy, whose dates span only the copying: it looks busy at first, and idle after a pause of the same length.
+func disprovesIdle(busy, idle *snapshot.Log) bool {
+	if isAhead(busy, idle) {
+		return true
+	}
+	// A copy can roll at other offsets than its source, so its last segment need not show that both end at the same record.
+	last := busy.Segments[len(busy.Segments)-1]
+	isWrittenLater := idle.Segments[0].Modified >= last.Modified && idle.Segments[0].Base <= last.Base
+	return (!isAhead(idle, busy) || isWrittenLater) && dateSpan(busy) > dateSpan(idle)
+}
+
+// dateSpan returns the time from the earliest date of a log to the latest.
+func dateSpan(log *snapshot.Log) units.Millis {
+	return log.Segments[len(log.Segments)-1].Modified - cmp.Or(log.Created, log.Segments[0].Modified)
 }
 
 // isAhead reports whether log a has records after the end of log b.
