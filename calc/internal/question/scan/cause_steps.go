@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -76,7 +77,25 @@ func (a *adviser) deleteExpired(c *cause) *FirstStep {
 		step.typed = strings.Join(f.Commands, "; ")
 		return step
 	}
-	step.enough = false // the expired segments stay for now
+	step.enough, step.freesNothing = false, c.id == RetentionBlocked // the expired segments stay for now
+	return step
+}
+
+// endGrowth is the step for a topic without a limit. Only Kafka Streams can empty a repartition topic without a loss.
+func (a *adviser) endGrowth(c *cause) *FirstStep {
+	if !estimate.IsRepartition(c.topic.Name) || !c.topic.today.log.Delete {
+		return a.makeRoomForGrowth(c)
+	}
+	step := a.removes(c, FirstCheck, "Check that the Kafka Streams application is running, and that it works off its backlog.",
+		"Do not set a limit on its repartition topic, which would delete unprocessed records.")
+	step.mayFail = true
+	return step
+}
+
+// checkProducers returns the step for a topic whose traffic has jumped. room is its fallback.
+func (a *adviser) checkProducers(t *topic, room *FirstStep) *FirstStep {
+	step := &FirstStep{Kind: FirstCheck, Text: fmt.Sprintf("Check why the producers of %s write more, and stop or throttle them if that is not intended.", t.Name), within: byHand}
+	step.fallBackOn(room, "if the traffic stays, %s") //text:yes
 	return step
 }
 

@@ -63,8 +63,10 @@ func causeTable() []causeRow {
 			find: (*model).compactionLag, explains: (*model).wholeReplica, step: (*adviser).lowerLag},
 		{id: ActiveSegment, class: classExplanation,
 			find: (*model).activeSegment, explains: (*model).wholeReplica, step: (*adviser).rollSegments},
+		{id: RetentionIgnored, class: classExplanation,
+			find: (*model).retentionIgnored, explains: (*model).bytesPastRetention, step: (*adviser).makeRoomForKeys},
 		{id: UnlimitedGrowth, class: classFault,
-			find: (*model).unlimitedGrowth, explains: (*model).bytesWithoutLimit, step: (*adviser).makeRoomForGrowth},
+			find: (*model).unlimitedGrowth, explains: (*model).bytesWithoutLimit, step: (*adviser).endGrowth},
 		{id: SizeLimits, class: classExplanation,
 			find: (*model).sizeLimits, explains: (*model).wholeReplica, step: (*adviser).makeRoomForGrowth},
 		{id: HotPartition, class: classExplanation,
@@ -95,6 +97,8 @@ func (f Finding) isPause() bool { return f.row().pausesRetention }
 // blamedFrom is the share of a disk, in millionths, below which a cause is only a finding.
 const blamedFrom = 100_000
 
+func isTenth(part, disk calc.Bytes) bool { return millionths(part, disk) >= blamedFrom }
+
 // cause is the findings of one row on one volume.
 type cause struct {
 	causeRow
@@ -103,7 +107,9 @@ type cause struct {
 	today   calc.Bytes // that they explain
 	bytes   calc.Bytes // the same, with the growth that is certain within the horizon
 	peak    calc.Bytes // the same, with the growth at the highest throughput
-	blamed  bool       // it explains most on its volume, and at least [blamedFrom] of the disk
+	// large are the parts that a first screen names. The cause is large if it explains a tenth of the disk, or most of its growth.
+	large  []explained
+	blamed bool // it is the first of the large causes on its volume
 }
 
 // explained is the part of a volume that a finding explains.
@@ -113,7 +119,7 @@ type explained struct {
 	today, bytes, peak calc.Bytes // as in [cause]
 }
 
-// causesOn returns the causes on a volume, the one that explains most first.
+// causesOn returns the causes on a volume: the large ones first, and then by what they explain.
 func (r *Result) causesOn(v *volume) (all []cause) {
 	parts := r.explain(v, r.HasForecast())
 	// The placement comes last, because it explains only what the other findings leave.
@@ -123,6 +129,7 @@ func (r *Result) causesOn(v *volume) (all []cause) {
 	slices.SortStableFunc(parts, func(a, b explained) int { return descending(a.bytes, b.bytes) })
 	// The parts of a row add up to one cause, whose finding is that of the largest part.
 	size := v.used() // stands in for a capacity that is unknown
+	partsOf := map[*Finding][]explained{}
 	for _, row := range causeTable() {
 		var c *cause
 		for _, part := range parts {
@@ -133,6 +140,7 @@ func (r *Result) causesOn(v *volume) (all []cause) {
 				all = append(all, cause{causeRow: row, finding: part.finding, topic: part.topic})
 				c = &all[len(all)-1]
 			}
+			partsOf[c.finding] = append(partsOf[c.finding], part)
 			c.today = sum(c.today, part.today)
 			c.bytes = sum(c.bytes, part.bytes)
 			c.peak = sum(c.peak, part.peak)
@@ -143,11 +151,35 @@ func (r *Result) causesOn(v *volume) (all []cause) {
 			}
 		}
 	}
-	slices.SortStableFunc(all, func(a, b cause) int { return descending(a.bytes, b.bytes) })
+	for i := range all {
+		c := &all[i]
+		for k, part := range partsOf[c.finding] {
+			bytes := part.bytes
+			if k == 0 { // the largest part stands for the whole row, because many small topics add up
+				bytes = c.bytes
+			}
+			if isTenth(bytes, cmp.Or(v.total, size)) || r.explainsGrowth(part, v) {
+				c.large = append(c.large, part)
+			}
+		}
+		if c.large != nil {
+			c.finding, c.topic = c.large[0].finding, c.large[0].topic
+		}
+	}
+	slices.SortStableFunc(all, func(a, b cause) int {
+		return cmp.Or(descending(min(len(a.large), 1), min(len(b.large), 1)), descending(a.bytes, b.bytes))
+	})
 	if all != nil {
-		all[0].blamed = millionths(all[0].bytes, cmp.Or(v.total, size)) >= blamedFrom
+		all[0].blamed = all[0].large != nil
 	}
 	return all
+}
+
+// explainsGrowth reports whether a finding is about the topic that causes most of the growth of a volume, and about most of that
+// growth. Segments that only await the next retention check do not make a disk fill up.
+func (r *Result) explainsGrowth(part explained, v *volume) bool {
+	isOfTopic := part.topic != nil && part.topic.Name == r.growth.Topic && v == r.worstOnline().dir.volume
+	return isOfTopic && part.peak-part.today > r.growth.Bytes/2 && !part.finding.Minor && !part.finding.isPending()
 }
 
 func millionths(part, whole calc.Bytes) int64 { return scaled(int64(1_000_000), part, whole) }

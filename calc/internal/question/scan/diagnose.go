@@ -238,10 +238,6 @@ func (c *config) leavesDirty(log *snapshot.Log) bool {
 	return count >= 2 && dirty > scaled(clean+dirty, c.log.MinCleanableRatio, calc.WholeRatio)
 }
 
-func patience(retention, interval calc.Millis) calc.Millis {
-	return limit.Patience(retention, interval)
-}
-
 // findOverdue measures the expired records, and finds whole segments among them. A listing shows those by their dates. A scan has
 // only offsets and timestamps, and needs more expired records than a healthy log can have.
 func (p *partition) findOverdue(retention calc.Millis) {

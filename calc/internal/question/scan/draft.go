@@ -30,6 +30,10 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 		d.Add(brief.Entry{Rank: brief.Detail, Says: s.unseen})
 		s.unseen = nil
 	}
+	if usage, ok := s.state.Usage.(brief.VolumeUsage); ok && r.isOnlyDisk(r.worstOnline()) {
+		usage.Subject = r.subject(r.worstOnline())
+		s.state.Usage = usage
+	}
 	deleted := "" // the sentences about the records that the what-ifs delete
 	if len(r.WhatIf) > 0 {
 		d.WhatIf = r.WhatIf
@@ -43,12 +47,17 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	}
 	var own brief.Entry // the scan's own answer, with the headline
 	var named *Finding  // the finding that the headline or its cause mentions
+	var beside []largeCause
 	// An alert, such as a stopped broker or records that expire on arrival, comes before the usage of any disk. Input without any sizes has
 	// an alert too, but nothing is at risk there, so it gets the ordinary headline.
 	if r.AtRisk && (r.Failure != nil || len(s.alerts) > 0) {
+		beside = r.causesBeside(nil)
 		own = r.alarm(s)
 	} else {
-		own, named = r.headlineEntry(&d, s, now)
+		own, named, beside = r.headlineEntry(&d, s, now)
+	}
+	for _, c := range beside {
+		d.CauseLines = append(d.CauseLines, r.causeLine(c))
 	}
 	if r.AtRisk {
 		own.Status = brief.Fails
@@ -59,7 +68,7 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	if request := RequestOf(r); request != nil {
 		own.Request = request.forScreen()
 	}
-	r.addFindings(&d, named)
+	r.addFindings(&d, named, beside)
 	// What the input leaves in doubt precedes the cause. No screen leaves these sentences out, as it may do with findings.
 	own.Causes = slices.Concat(r.addOtherData(&d), aboutReading, own.Causes)
 	d.Say(brief.Note, r.model.deletedUnread())
@@ -67,7 +76,8 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	changes, dips := r.model.observations()
 	d.Say(brief.Detail, dips...)
 	for _, seen := range changes {
-		if seen != s.growth.Observation { // the cause of the headline has that one
+		// The cause of the headline and the lines of the other causes have theirs.
+		if seen != s.growth.Observation && !slices.ContainsFunc(beside, func(c largeCause) bool { return c.observation == seen }) {
 			d.Say(brief.Warning, seen)
 		}
 	}
@@ -135,10 +145,14 @@ func dropUnknownColumns(rows [][]string) {
 }
 
 // addFindings adds one line for each kind of finding that is not minor. named is the finding that the headline or its cause already
-// mentions, or nil. Its line has only what they leave out.
-func (r *Result) addFindings(d *brief.Draft, named *Finding) {
+// mentions, or nil. Its line has only what they leave out. The causes in beside have their lines already.
+func (r *Result) addFindings(d *brief.Draft, named *Finding, beside []largeCause) {
+	hasLine := func(f *Finding) bool {
+		return slices.ContainsFunc(beside, func(c largeCause) bool { return c.finding == f })
+	}
 	// first[i] stands for its kind, and others[i] are the other topics or log directories with that kind of finding.
-	first, others := r.FindingGroups()
+	// A finding about the placement stays among them for its next step.
+	first, others := r.groupsWithout(func(f *Finding) bool { return hasLine(f) && !f.isOfPlacement() })
 	rank := brief.Cause // for the first line, which is the most urgent; the others are notes
 	for i, f := range first {
 		// If the headline names a later finding of this kind, the two swap places, so that the line continues the headline.
@@ -150,20 +164,16 @@ func (r *Result) addFindings(d *brief.Draft, named *Finding) {
 		if f.Minor && f != named {
 			continue
 		}
-		evidence, also := f.Evidence, "Also affected: %s."
-		// f.entries is the part of the evidence that names the files. The rest has the size of one volume's replicas, which would read
-		// as that of all the log directories in the line.
+		evidence, also := f.evidenceBesideTitle(), "Also affected: %s."
 		if f.ID == NotInReplicas {
-			evidence, also = f.entries, "Data outside replicas also takes space on %s."
+			also = "Data outside replicas also takes space on %s."
 		}
 		text := sentences(f.Title+".", evidence)
 		switch {
-		case f == named && (r.explanation(f) != nil || f.isOfPlacement()): // the headline's next line or the bars have the evidence
+		case hasLine(f), f == named && (r.explanation(f) != nil || f.isOfPlacement()): // the headline's next line or the bars have the evidence
 			text = ""
 		case f == named: // the headline has only the title
 			text = evidence
-		case f.fact != nil && f.ID == CleanerStalled: // only a suspected stall has a fact, and its title gives only the size of a partition
-			text = sentences(f.Title+".", f.Cause, f.Evidence)
 		}
 		// Where balancing is suggested is a choice of presentation. An empty broker stays empty until replicas are moved to it, whatever
 		// else is done. Uneven disks get the suggestion only if the screen has no more urgent subject: a result at risk has its first
@@ -233,11 +243,11 @@ func (r *Result) alarm(s summary) brief.Entry {
 
 // estimate names the topics on the worst disk whose throughput is estimated, or is nil.
 func (r *Result) estimate() brief.Part {
-	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.dir != nil }) // the worst one that is online
-	if i < 0 {
+	d := r.worstOnline()
+	if d == nil {
 		return nil
 	}
-	if names := r.LogDirs[i].dir.volume.topicsWithPartition(func(p *partition) bool { return p.estimated }); names != nil {
+	if names := d.dir.volume.topicsWithPartition(func(p *partition) bool { return p.estimated }); names != nil {
 		return brief.EstimatedThroughput{Topics: topicList(names)}
 	}
 	return nil
@@ -306,7 +316,7 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 	hasFault := slices.ContainsFunc(r.Findings, func(f Finding) bool { return !f.Minor && !f.isOfPlacement() && !f.isExplanation() })
 	tooFull := slices.ContainsFunc(d.Bars, func(b brief.Bar) bool { return d.Limit.Status(b.Peak, b.Size) != brief.OK })
 	// With input missing, or a cause that collect.sh has yet to show, any disk size would be a guess.
-	isGuess := len(d.Gaps) > 0 || r.causeDir() != nil && r.needsEvidence(r.causeDir())
+	isGuess := len(d.Gaps) > 0 || r.causeDir() != nil && r.needsEvidence(r.causeDir()) || r.unknownRetentions() != nil
 	needsLargerDisk := tooFull && !hasFault && !isGuess
 	hasOtherAdvice := r.Failure != nil || r.Target != nil // the recovery steps, or the options of --free
 	if needsLargerDisk && !hasOtherAdvice {

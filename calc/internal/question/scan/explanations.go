@@ -166,7 +166,21 @@ func (r *replica) roomInLimit() calc.Bytes {
 		// retention.ms applies first. A throughput that is estimated from the size assumes that it already does.
 		return 0
 	}
-	return max(limit-r.Bytes, 0)
+	return max(p.mostWithinLimit()-r.Bytes, 0)
+}
+
+// mostWithinLimit returns the size that a log reaches under its size limit, which it must have. Kafka deletes a segment only if the
+// rest still reaches the limit, so the log exceeds the limit by up to one segment.
+//
+// Kafka: UnifiedLog.deleteRetentionSizeBreachedSegments.
+func (p *partition) mostWithinLimit() calc.Bytes {
+	log := &p.topic.today.log
+	_, limit := log.LocalRetention()
+	segment := log.SegmentBytes
+	if p.rate.Known() { // a slow log rolls by time
+		segment = min(segment, written(p.rate.Mean, log.MaxSegmentMs()))
+	}
+	return sum(limit, segment)
 }
 
 // findOvercommitted marks the volumes on which the size limits allow more growth than there is free space.
@@ -208,7 +222,7 @@ func (m *model) sizeLimits(t *topic) *Finding {
 		ID: SizeLimits, Broker: idOf(d.Broker), Path: &d.Path,
 		Title: fmt.Sprintf("Size limits let topic %s grow to %s on a disk of %s", t.Name, m.units.Size(allowed[worst]), m.units.Size(worst.total)),
 		Cause: fmt.Sprintf("%s applies to each partition, and no time limit ends the growth sooner.", key),
-		Evidence: fmt.Sprintf("The topic's %s is %s per partition. In %s, the size limits allow another %s, and only %s is free.",
+		Evidence: fmt.Sprintf("The topic's %s is %s per partition, and Kafka keeps up to one segment more. In %s, the size limits allow another %s, and only %s is free.",
 			key, m.units.Size(limit), d.name(), m.units.Size(worst.overcommitted), m.units.Size(max(worst.usable, 0))),
 		Next: "Add disk space. Otherwise, --free SIZE shows what a lower limit would delete.",
 	}
@@ -229,36 +243,76 @@ func (p *partition) smallestSize() (size calc.Bytes, known bool) {
 	return size, known
 }
 
-// medianSize returns the median size of a topic's partitions, or 0 if fewer than two are known.
-func (t *topic) medianSize() calc.Bytes {
-	if t.median == nil {
-		var sizes []calc.Bytes
-		for i := range t.partitions {
-			if size, known := t.partitions[i].smallestSize(); known {
-				sizes = append(sizes, size)
-			}
-		}
-		slices.Sort(sizes)
-		t.median = new(calc.Bytes)
-		if len(sizes) > 1 {
-			*t.median = sizes[(len(sizes)-1)/2]
+// siblings describes the partitions of a topic that are no larger than its median.
+type siblings struct {
+	known  bool // the sizes of at least two partitions are known
+	median calc.Bytes
+	age    calc.Millis // the most that any of them can have, or [calc.Never]
+}
+
+func (t *topic) smallerHalf() siblings {
+	if t.siblings != nil {
+		return *t.siblings
+	}
+	t.siblings = new(siblings)
+	var sizes []calc.Bytes
+	for i := range t.partitions {
+		if size, known := t.partitions[i].smallestSize(); known {
+			sizes = append(sizes, size)
 		}
 	}
-	return *t.median
+	if len(sizes) > 1 {
+		slices.Sort(sizes)
+		*t.siblings = siblings{known: true, median: sizes[(len(sizes)-1)/2]}
+	}
+	for i := range t.partitions {
+		if size, known := t.partitions[i].smallestSize(); known && size <= t.siblings.median {
+			t.siblings.age = max(t.siblings.age, t.partitions[i].timeSinceCreation())
+		}
+	}
+	return *t.siblings
 }
+
+// timeSinceCreation returns for how long a partition has had records, or else for how long it has existed. It is [calc.Never] if that is
+// unknown, as it is once records were deleted.
+func (p *partition) timeSinceCreation() calc.Millis {
+	switch log := p.largest; {
+	case log == nil || p.hasDeleted(log):
+		return calc.Never
+	case p.estimate.Oldest != nil:
+		return p.estimate.Oldest.High
+	case log.Created > 0 && log.ListedAt >= log.Created:
+		return log.ListedAt - log.Created
+	}
+	return calc.Never
+}
+
+// medianSize returns the median size of a topic's partitions, or 0 if fewer than two are known.
+func (t *topic) medianSize() calc.Bytes { return t.smallerHalf().median }
 
 // excessOverSiblings returns by how much a hot partition exceeds the median of its topic without its expired records, or 0.
 func (m *model) excessOverSiblings(p *partition) calc.Bytes {
 	size, known := p.smallestSize()
-	median := p.topic.medianSize()
-	if !known || median == 0 || size/hotFactor <= median {
+	others := p.topic.smallerHalf()
+	isHot := func(size calc.Bytes) bool { // equal logs differ by up to a segment
+		return size/hotFactor > others.median && size >= sum(others.median, p.topic.today.log.SegmentBytes)
+	}
+	if !known || !others.known || !isHot(size) {
 		return 0
 	}
-	size -= m.bytesExpired(p.fullest())                                                 // those have their own finding
-	if size/hotFactor <= median || size < sum(median, p.topic.today.log.SegmentBytes) { // equal logs differ by up to a segment
+	size -= m.bytesExpired(p.fullest()) // those have their own finding
+	// Partitions that were added later are smaller whatever the keys are, so only what was written since then can be compared.
+	recent := size
+	if oldest := p.estimate.Oldest; oldest != nil && others.age < oldest.Low-oldest.Low/10 {
+		recent = scaled(size, others.age, oldest.Low)
+		if p.rate.Known() {
+			recent = min(size, written(p.rate.Mean, others.age))
+		}
+	}
+	if !isHot(recent) {
 		return 0
 	}
-	return size - median
+	return size - others.median
 }
 
 func (m *model) bytesAboveSiblings(r *replica) calc.Bytes { return m.excessOverSiblings(r.partition) }
@@ -270,9 +324,12 @@ func (m *model) hotPartition(t *topic) *Finding {
 	}
 	size, _ := p.smallestSize()
 	median := t.medianSize()
+	title := fmt.Sprintf("Partition %s-%d is large while others are empty", t.Name, p.ID)
+	if median > 0 {
+		title = fmt.Sprintf("Partition %s-%d is %s times as large as the others", t.Name, p.ID, textfmt.Number((size+median/2)/median))
+	}
 	return &Finding{
-		ID:       HotPartition,
-		Title:    fmt.Sprintf("Partition %s-%d is %s times as large as the others", t.Name, p.ID, textfmt.Number((size+median/2)/median)),
+		ID: HotPartition, Title: title,
 		Cause:    "The producers probably send most records with a few keys.",
 		Evidence: fmt.Sprintf("The partition has %s, and the median is %s. This affects %s.", m.units.Size(size), m.units.Size(median), which),
 		Next:     "Check the keys of the records. More partitions do not split a single key.",

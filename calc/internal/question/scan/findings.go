@@ -64,7 +64,8 @@ func (m *model) findings() []Finding {
 // urgency orders the findings: first what loses data, then what grows and should not, last what only takes space.
 var urgency = []string{
 	ExpiresOnArrival, RetentionBlocked, RetentionPaused, AboveSizeLimit, UploadLags, OpenTransaction, CleanerStalled, UnlimitedGrowth,
-	SegmentNotRolled, StrayDirectory, NotInReplicas, EmptyBroker, RetentionPending, CompactionLag, ActiveSegment, SizeLimits, HotPartition,
+	SegmentNotRolled, StrayDirectory, NotInReplicas, EmptyBroker, RetentionPending, CompactionLag, ActiveSegment, RetentionIgnored, SizeLimits,
+	HotPartition,
 	UnevenDisks, // it needs the verdicts, so [Result.withUneven] adds it later
 }
 

@@ -80,8 +80,8 @@ func (r *Result) showsNothingOn(d *LogDir) bool {
 }
 
 // firstStep returns the first of these that is enough: a pending deletion, which needs no work; the step of the blamed cause; the step of a
-// smaller cause. If none is enough, it returns the step of the blamed cause, or one that makes room if no cause is blamed. The result is
-// nil if evidence is missing, and there is time to collect it.
+// smaller cause. If none is enough, it returns the step of the blamed cause, or one that makes room if no cause is blamed. A larger disk
+// comes after the step of any large cause. The result is nil if evidence is missing, and there is time to collect it.
 func (a *adviser) firstStep() *FirstStep {
 	// An output of collect.sh that is cut off can still show a cause, such as a stray replica. Its missing part may forbid the step.
 	if a.model.hasBrokenFile(a.d.dir.Broker) {
@@ -91,28 +91,84 @@ func (a *adviser) firstStep() *FirstStep {
 	if i := slices.IndexFunc(a.causes, func(c cause) bool { return c.finding.isPending() && c.peak >= a.need }); i >= 0 {
 		return a.withPrecautions(a.awaitCheck(&a.causes[i]), &a.causes[i])
 	}
-	var own *FirstStep
+	var own, other *FirstStep // of the blamed cause, and of another large one that frees space in time
+	var otherCause *cause
 	for i := range a.causes {
 		c := &a.causes[i]
-		if !c.blamed && c.peak < a.need { // it cannot be enough, and only the blamed cause is the fallback
+		mayBeEnough := c.blamed || c.peak >= a.need
+		if !mayBeEnough && c.large == nil {
 			continue
 		}
-		step := a.stepOf(c)
-		if step.enough {
-			return a.withPrecautions(step, c)
-		} else if c.blamed {
+		switch step := a.stepOf(c); {
+		case step.enough && mayBeEnough:
+			return a.withPrecautions(a.withFallback(step), c)
+		case c.blamed:
 			own = step
+		case c.large != nil && other == nil && a.removesInTime(step, c):
+			other, otherCause = step, c
 		}
 	}
+	done := blamedOf(a.causes)
 	switch {
 	case own == nil && a.needsEvidence(a.d): // collect.sh would show the cause, so a disk size would be a guess
 		return a.buyTime()
 	case own == nil: // no fault is to blame, so the data needs more room
 		own = a.makeRoom()
+		if own.Kind == FirstEnlarge && a.awaitsRetention() {
+			return a.buyTime()
+		}
+	case other != nil && own.Kind == FirstEnlarge:
+		own, done = other, otherCause
+		own.Note = sentences(own.Note, a.whatRemains(own))
+	case other != nil && other.Kind != FirstBalance: // balancing that is not enough only postpones a larger disk
+		own.Note = sentences(own.Note, "That alone is not enough, so remove the other cause too. Scan again before you enlarge the disk.")
 	case own.Kind != FirstEnlarge: // a step that enlarges the disk needs no note to do so
-		own.Note = sentences(own.Note, fmt.Sprintf("That alone is not enough, so also enlarge %s.", a.largerDisks()))
+		own.Note = sentences(own.Note, a.whatRemains(own))
 	}
-	return a.withPrecautions(own, blamedOf(a.causes))
+	if t := a.risenTopic(a.d); t != nil && own.Kind == FirstEnlarge {
+		own = a.checkProducers(t, own)
+	}
+	return a.withPrecautions(own, done)
+}
+
+// removesInTime reports whether a step removes its cause, and is no slower than a larger disk where that matters. Moves only make room,
+// unless the placement is the cause.
+func (a *adviser) removesInTime(step *FirstStep, c *cause) bool {
+	makesRoom := slices.Contains([]string{FirstEnlarge, FirstMove, FirstLocal}, step.Kind) || step.Kind == FirstBalance && c.class != classPlacement
+	return !makesRoom && !step.freesNothing && (step.within <= byHand || !a.mayFillWithin(step.within))
+}
+
+// whatRemains returns the note for a step that is not enough. It has no disk size if the step frees space, because the forecast still
+// counts that space.
+func (a *adviser) whatRemains(step *FirstStep) string {
+	if t := a.risenTopic(a.d); t != nil {
+		return fmt.Sprintf("That alone is not enough, so also check why the producers of %s write more, or enlarge the disk.", t.Name)
+	} else if step.freesNothing && a.unknownRetentions() == nil {
+		return fmt.Sprintf("That alone is not enough, so also enlarge %s.", a.largerDisks())
+	}
+	return "That alone is not enough, so also enlarge the disk. Scan again after this step for its size."
+}
+
+// awaitsRetention reports whether the input that shows an unknown retention comes before a larger disk. It does if the scan asks for
+// that input, or if the disk may well be large enough.
+func (a *adviser) awaitsRetention() bool {
+	mayBeLargeEnough := a.d.Verdict != Fills && !a.isAboveLimit(*a.d)
+	return a.unknownRetentions() != nil && (mayBeLargeEnough || RequestOf(a.Result) != nil)
+}
+
+// withFallback adds more room as the fallback of a step that depends on an application.
+func (a *adviser) withFallback(step *FirstStep) *FirstStep {
+	if step.mayFail {
+		step.fallBackOn(a.makeRoom(), "if that does not help, %s") //text:yes
+	}
+	return step
+}
+
+// fallBackOn makes another step the fallback. The message has the condition, and %s for that step.
+func (s *FirstStep) fallBackOn(room *FirstStep, message string) {
+	if w := (brief.Words{}); room.Text != "" {
+		s.fallback = brief.Step{Type: room.typed, For: w.Sentences(w.Say(message, brief.Title(room.Text)))}
+	}
 }
 
 // mayFillWithin reports whether the disk can be full before some time has passed.
@@ -144,8 +200,9 @@ func (a *adviser) withPrecautions(step *FirstStep, done *cause) *FirstStep {
 	return step.finished()
 }
 
-// finished returns the step with the lists that its JSON needs.
+// finished returns the step with the note and the lists that its JSON needs.
 func (s *FirstStep) finished() *FirstStep {
+	s.noteAlone, s.Note = s.Note, sentences(s.Note, s.fallback.For)
 	s.Settings = append([]string{}, s.Settings...)
 	s.Commands = append([]string{}, s.Commands...)
 	s.Undo = append([]string{}, s.Undo...)
@@ -158,11 +215,15 @@ func (a *adviser) stepsBeforeOptions() []FirstStep {
 	a.mayDelete = true
 	for i := range a.causes {
 		c := &a.causes[i]
-		// Any other cause must be enough by itself. On a disk within the usage limit (need <= 0), every cause would be, so none counts.
-		if !c.blamed && !c.finding.isPending() && (a.need <= 0 || c.peak < a.need) {
+		// A small cause must be enough by itself. On a disk within the usage limit (need <= 0), every cause would be, so none counts.
+		isNeeded := c.blamed || c.finding.isPending() || a.need > 0 && c.peak >= a.need
+		if !isNeeded && c.large == nil {
 			continue
 		}
 		step := a.stepOf(c)
+		if !isNeeded && (step.Kind == FirstBalance || !a.removesInTime(step, c)) { // the options include moves
+			continue
+		}
 		isOption := step.Kind == FirstMove || step.Kind == FirstLocal // the ways to free space list these themselves
 		if !isOption && step.Text != "" && !slices.ContainsFunc(steps, func(other FirstStep) bool { return other.Text == step.Text }) {
 			steps = append(steps, *step.finished())
@@ -179,7 +240,7 @@ func Remedy(r *Result) *brief.Remedy {
 	}
 	remedy := &brief.Remedy{
 		Text: s.Text, Loss: s.Loss, Note: s.Note, Balances: s.Kind == FirstBalance, InFree: s.free > 0,
-		Step: brief.Step{Type: s.typed, For: sentences(s.Text, s.Loss, s.Note)},
+		Step: brief.Step{Type: s.typed, For: sentences(s.Text, s.Loss, s.noteAlone)}, Fallback: s.fallback,
 	}
 	if s.Kind == FirstBalance {
 		remedy.Step.For = sentences(remedy.Step.For, "To plan them, pass this setting and the same input to partsize cluster.")

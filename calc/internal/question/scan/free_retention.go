@@ -55,10 +55,13 @@ func (c *change) lostHistory() calc.Millis { return max(c.history-c.safe, 0) }
 // holdsState reports whether a topic's owner cannot do without its records, as with Kafka's own topics, those of Kafka
 // Streams and compacted topics.
 func (t *topic) holdsState() bool {
-	isNamedLikeState := strings.HasPrefix(t.Name, "_") || strings.HasSuffix(t.Name, "-changelog") || estimate.IsRepartition(t.Name)
 	hasPolicyForState := !t.today.log.Delete || t.today.log.Compact
 	isManaged := t.Internal || t.estimate.IsPurged() // by Kafka, or by an application that deletes what it has processed
-	return isManaged || isNamedLikeState || hasPolicyForState
+	return isManaged || t.isNamedLikeState() || hasPolicyForState
+}
+
+func (t *topic) isNamedLikeState() bool {
+	return strings.HasPrefix(t.Name, "_") || strings.HasSuffix(t.Name, "-changelog") || estimate.IsRepartition(t.Name)
 }
 
 // canShrink reports whether a replica has records, and is neither unassigned nor the copy of a move.

@@ -316,11 +316,10 @@ func (r *Result) describePast(s *summary, d *LogDir, now calc.Millis) {
 // explainGrowth names the topic that causes most of the growth until the worst log directory is full. The result is
 // empty if there is no such time or topic.
 func (r *Result) explainGrowth() brief.Growth {
-	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.dir != nil })
-	if i < 0 || !r.LogDirs[i].fillsUp() { // i is the worst log directory that is online
+	d := r.worstOnline()
+	if d == nil || !d.fillsUp() {
 		return brief.Growth{}
 	}
-	d := &r.LogDirs[i]
 	// A topic of unknown throughput may grow more than any other, and the setting disk.growth does not say which topic grows.
 	if d.dir.volume.hasLargeUnmeasured() || r.model.isByGrowth(d.FullIn) {
 		return brief.Growth{}
@@ -352,13 +351,9 @@ func (r *Result) explainGrowth() brief.Growth {
 	if most.hasRisen() || most.estimate.Shape.Growth() > 0 { // its throughput has jumped, or rises from day to day
 		cause.Observation = most.observation()
 	}
-	// A topic whose oldest record is under nine tenths of its retention time is still filling up, as with records of 3 days and a retention
-	// of 7. If its retention is blocked, the growth does not end there.
-	if retention, limited := most.planned.localTime(); limited && most.estimate.Oldest != nil && !most.isBlocked() {
-		if age := ageOf(most.estimate.Oldest); age < retention-retention/10 {
-			cause.Age = age
-			cause.Retention = retention
-		}
+	if most.isFillingUp() {
+		cause.Age = ageOf(most.estimate.Oldest)
+		cause.Retention, _ = most.planned.localTime()
 	}
 	return cause
 }

@@ -60,7 +60,7 @@ type topic struct {
 	guessesKeys bool // see [partition.awaitsCompaction]
 	// largestBytes is the sum over the largest replica of each partition.
 	largestBytes calc.Bytes
-	median       *calc.Bytes // see [topic.medianSize]
+	siblings     *siblings   // see [topic.smallerHalf]
 	isSmall      bool        // it is not among the largest of a large cluster
 	parts        int64       // see [run.coarsen]
 	grain        calc.Millis // as in [run]

@@ -46,10 +46,20 @@ func (a *adviser) makeRoomForGrowth(c *cause) *FirstStep {
 	caution := fmt.Sprintf("Without a limit on %s, the disks can fill up again.", c.topic.Name)
 	if c.id == SizeLimits {
 		caution = fmt.Sprintf("Until the limits of %s fit, the disks can fill up again.", c.topic.Name)
+	} else if c.topic.today.log.Delete && c.topic.holdsState() { // a limit would delete that state
+		caution = fmt.Sprintf("The owner of %s probably needs every record, so the disks can fill up again.", c.topic.Name)
 	}
 	if step.Kind != FirstLocal { // a local retention is itself a limit
 		step.Note = sentences(step.Note, caution)
 	}
+	return step
+}
+
+// makeRoomForKeys is [adviser.makeRoom] for a compacted topic whose retention.ms has no effect. Applying that would delete keys that
+// have not expired today, so it is only a note.
+func (a *adviser) makeRoomForKeys(c *cause) *FirstStep {
+	step := a.makeRoom()
+	step.Note = sentences(step.Note, c.finding.Next)
 	return step
 }
 
@@ -210,6 +220,11 @@ func (a *adviser) enlarge() *FirstStep {
 	if a.need <= 0 {
 		return step
 	}
+	if names := a.unknownRetentions(); names != nil {
+		step.Text = "Enlarge the disk."
+		step.Note = fmt.Sprintf("Its size depends on the retention of %s, which the input does not show.", topicList(names))
+		return step
+	}
 	limit := a.model.limit()
 	step.Text = fmt.Sprintf("Enlarge %s, which brings the usage to %s.", a.largerDisks(), limit)
 	if a.peakToHold(a.d) > a.d.used() { // the size is for a future peak, and not for today's usage
@@ -245,14 +260,45 @@ func (a *adviser) largerDisks() string {
 }
 
 // peakToHold returns the most that the volume of a log directory is known to use within the horizon.
-func (r *Result) peakToHold(d *LogDir) calc.Bytes {
-	m, v := r.model, d.dir.volume
-	// m.growth is the setting disk.growth, per day. The forecast counts only if it has reached a verdict.
-	peak := sum(v.used(), scaled(m.growth, r.Horizon, calc.Day))
-	if d.Verdict != Unknown && v.usage != nil {
-		peak = max(peak, d.expectedPeak(), sum(v.used()-v.replicas, v.usage.certainPeak()))
+func (r *Result) peakToHold(d *LogDir) calc.Bytes { return max(r.grownUsage(d), forecastPeak(d)) }
+
+// grownUsage returns the usage of a volume at the horizon by the setting disk.growth, or today's without it.
+func (r *Result) grownUsage(d *LogDir) calc.Bytes {
+	return sum(d.dir.volume.used(), scaled(r.model.growth, r.Horizon, calc.Day))
+}
+
+// forecastPeak returns the peak of a volume, or 0 unless the forecast has reached a verdict.
+func forecastPeak(d *LogDir) calc.Bytes {
+	v := d.dir.volume
+	if d.Verdict == Unknown || v.usage == nil {
+		return 0
 	}
-	return peak
+	return max(d.expectedPeak(), sum(v.used()-v.replicas, v.usage.certainPeak()))
+}
+
+// unknownRetentions returns the topics of unknown retention on whose forecast the size of a larger disk would rest, or nil. Those that
+// together receive under a hundredth of the disk within the horizon do not affect it.
+func (r *Result) unknownRetentions() (names []string) {
+	for i := range r.LogDirs {
+		d := &r.LogDirs[i]
+		if d.dir == nil || d.Capacity == nil || forecastPeak(d) <= max(r.grownUsage(d), r.model.limit().Of(*d.Capacity)) {
+			continue
+		}
+		v := d.dir.volume
+		var received calc.Bytes
+		isOpen := func(p *partition) bool { return !p.topic.planned.limitKnown() && p.rate.High > 0 }
+		for _, dir := range v.dirs {
+			for _, replica := range dir.replicas {
+				if isOpen(replica.partition) && !replica.orphan {
+					received = sum(received, written(replica.partition.rate.High, r.Horizon))
+				}
+			}
+		}
+		if received > v.total/100 {
+			return v.topicsWithPartition(isOpen)
+		}
+	}
+	return nil
 }
 
 // diskSizes returns the size with which the disks that are too small stay within the usage limit, and that with which any disk does.

@@ -75,6 +75,12 @@ type FirstStep struct {
 	enough bool        // the disk is within the usage limit afterwards
 	within calc.Millis // the time until it takes effect
 	free   calc.Bytes  // the value of --free that prints its commands, or 0
+
+	freesNothing bool // today's data stays, so the size of a larger disk is the same after the step
+	mayFail      bool // it depends on an application, so room is the fallback
+	// fallback is what to do if the step does not help. Note ends with its text, and noteAlone does not.
+	fallback  brief.Step
+	noteAlone string
 }
 
 // The values of [FirstStep.Kind].
@@ -281,6 +287,7 @@ const (
 	ActiveSegment    = "active-segment-not-compacted"
 	SizeLimits       = "size-limits-exceed-disk"
 	HotPartition     = "hot-partition"
+	RetentionIgnored = "retention-ignored"
 )
 
 // Target is the space to free.

@@ -2,6 +2,7 @@ package scan
 
 import (
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -55,8 +56,8 @@ func (r *Result) generousLimit(d *LogDir) brief.Part {
 	_, key := t.today.log.LocalRetentionKeys()
 	limit := brief.LimitPerPartition{Topic: calc.Printable(t.Name), Key: key}
 	for replica := range t.replicas {
-		if replica.dir.volume == v {
-			limit.Total = sum(limit.Total, max(perPartition, 0)) // a negative limit is none
+		if replica.dir.volume == v && perPartition >= 0 { // a negative limit is none
+			limit.Total = sum(limit.Total, replica.partition.mostWithinLimit())
 		}
 	}
 	if limit.Total <= r.model.limit().Of(v.total) {
@@ -74,8 +75,8 @@ func (r *Result) pastTypedRetention() brief.Part {
 			continue
 		}
 		_, p := affected(t, (*partition).oldestSegmentAge)
-		// patience is how late a deletion may be in a healthy log.
-		if p != nil && p.oldestSegmentAge() > sum(retention, patience(retention, t.planned.broker.RetentionCheckInterval)) {
+		// Patience is how late a deletion may be in a healthy log.
+		if p != nil && p.oldestSegmentAge() > sum(retention, limit.Patience(retention, t.planned.broker.RetentionCheckInterval)) {
 			return brief.PastRetention(p.oldestSegmentAge() - retention)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/observe"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -25,10 +26,11 @@ type statement struct {
 	caveat  brief.Part   // what a forecast assumes; may be nil
 	dir     *LogDir      // the subject, or nil if there is no single one
 	finding *Finding     // the one that the headline or the next line names, or nil
+	hasRise bool         // the headline has the sentence about a rise of the traffic
 }
 
-// headlineEntry returns the entry with the headline, and the finding that it names.
-func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brief.Entry, *Finding) {
+// headlineEntry returns the entry with the headline, the finding that it names, and the large causes that it does not name.
+func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brief.Entry, *Finding, []largeCause) {
 	// These are the gaps that the scan has found, such as an unknown throughput. A gap from reading the files is left out, because an
 	// output that was skipped or replaced could make the fact itself untrue.
 	scanGaps := slices.DeleteFunc(slices.Clone(d.Gaps), func(g gap.Gap) bool { return slices.Contains(r.model.in.Gaps, g) })
@@ -54,15 +56,20 @@ func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brie
 	if unchecked != nil {
 		s.unseen, s.unknown = nil, nil
 	}
-	var growth brief.Part = s.growth
-	if r.blamesFinding() { // the growth is no evidence for that cause, or repeats it
-		growth = nil
+	beside := r.causesBeside(st.finding)
+	// A general sentence would stand between the headline and a more specific one.
+	if len(beside) > 0 || s.growth.Topic != "" {
+		st.next = slices.DeleteFunc(st.next, isGeneral)
 	}
 	evidence := r.firstSentences(st.next, mostEvidence)
-	if growth != nil && len(evidence) < mostEvidence {
-		evidence = append(evidence, growth)
-	} else { // the growth is left out, but a change of the traffic always stays, because the forecast rests on it
-		evidence = append(evidence, brief.Text(s.growth.Observation))
+	switch growth := s.growth; {
+	case slices.ContainsFunc(beside, func(c largeCause) bool { return c.finding == nil && c.topic.Name == growth.Topic }): // it has a line
+	case st.hasRise:
+		evidence = append(evidence, brief.Growth{Topic: growth.Topic, Bytes: growth.Bytes, Total: growth.Total})
+	case !r.blamesFinding() && growth.Topic != "": // it is the main cause
+		evidence = append(evidence[:min(len(evidence), mostEvidence-1)], growth)
+	default: // the growth would repeat a finding, but a change of the traffic always stays, because the forecast rests on it
+		evidence = append(evidence, brief.Text(growth.Observation))
 	}
 	unfreed := []brief.Part{brief.Text(r.model.tried.unfreed())}
 	entry.Causes = slices.Concat(st.losses, unfreed, evidence, s.dated, []brief.Part{s.doubt, s.notice, s.unseen})
@@ -74,18 +81,24 @@ func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brie
 		if r.model.in.Reading.SkipsSizes {
 			entry.Caveat = brief.Partial{}
 		}
-		return entry, st.finding
+		return entry, st.finding, beside
 	}
 	// With its gaps in Despite, the fact leads instead of "Unknown without …". The status is still unknown.
 	for _, g := range scanGaps {
 		entry.Despite = append(entry.Despite, brief.Open{Gap: g})
 	}
 	entry.Caveat = cmp.Or(unchecked, r.caveat(scanGaps, st.dir == nil))
-	return entry, st.finding
+	return entry, st.finding, beside
 }
 
 // mostEvidence is the number of sentences that explain a headline. More would bury the first step.
 const mostEvidence = 2
+
+// isGeneral reports whether a sentence names no cause of its own.
+func isGeneral(p brief.Part) bool {
+	_, is := p.(brief.RecordsStay)
+	return is
+}
 
 // firstSentences returns the first parts that say anything.
 func (r *Result) firstSentences(parts []brief.Part, most int) []brief.Part {
@@ -246,13 +259,18 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 		case s.state.Unmeasured: // the condition of the outlook would leave no room for the cause
 			st.Fact = s.state.Usage
 			st.Reason.Link = brief.And
-			st.Reason.ShortFact = brief.Stored{Disk: shortSubject(d), Level: v.level()}
+			st.Reason.ShortFact = brief.Stored{Disk: r.shortSubject(d), Level: v.level()}
 			st.next = []brief.Part{brief.Forecast{Outlook: s.state.Outlook, Unmeasured: true}}
 		// ShortFact replaces the fact if the headline is too long for the cause.
 		case d.fillsUp():
-			st.Reason.ShortFact = brief.Due{Disk: shortSubject(d), Outlook: s.state.Outlook}
+			st.Reason.ShortFact = brief.Due{Disk: r.shortSubject(d), Outlook: s.state.Outlook}
 		}
 		st.next = append(st.next, r.explanation(c.finding)...)
+	} else if r.growth.Topic != "" && isMeasured && len(v.guessed) == 0 && len(r.WhatIf) == 0 {
+		st.Reason, st.hasRise = r.growthAsReason(d)
+		if !isOld {
+			st.Reason.ShortFact = brief.Due{Disk: r.shortSubject(d), Outlook: s.state.Outlook}
+		}
 	}
 	// The forecast lets topics of unknown retention grow. If only its upper end fills the disk, their retention may prevent that. The
 	// headline says so, unless it already has a finding as its cause, or its time is from disk.growth, which no retention changes.
@@ -270,15 +288,22 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 		st.caveat = brief.RetentionGuessed(topicList(v.guessedTopics()))
 	}
 	if st.finding == nil { // no fault explains the usage, so the configs may: a large retention.bytes, or the retention time
-		st.next = append(st.next, r.generousLimit(d))
-	}
-	if st.finding == nil && r.growth.Retention == 0 { // otherwise the sentence about the growth names the retention
-		st.next = append(st.next, r.whyRecordsStay(d, true))
+		st.next = append(st.next, r.generousLimit(d), r.whyRecordsStay(d, true))
 	}
 	if byGrowth { // the time is the free space divided by disk.growth, so those two are the evidence
 		st.next = slices.Insert(st.next, 0, brief.Part(brief.FreeSpace{Bytes: m.freeOn(v), Growth: brief.DailyGrowth(m.growth)}))
 	}
 	return st
+}
+
+// growthAsReason names the topic that causes most of the growth, as the second half of a headline. hasRise reports that the reason is
+// the sentence about the rise of its traffic.
+func (r *Result) growthAsReason(d *LogDir) (_ brief.Reason, hasRise bool) {
+	w, name := brief.Words{}, calc.Printable(r.growth.Topic)
+	if r.risenTopic(d) != nil {
+		return brief.Reason{Link: brief.Because, Cause: brief.Text(r.growth.Observation), Stays: true, Short: w.Say("the cause is topic %s", name)}, true
+	}
+	return brief.Reason{Link: brief.Because, Cause: w.Say("topic %s is growing", name), Stays: true}, false
 }
 
 // today returns the usage of the fullest log directory and its cause. It is for input that decides no verdict, and for a disk that does not
@@ -397,7 +422,7 @@ func (r *Result) addFinding(st *statement, f *Finding, d *LogDir) {
 	default:
 		st.Reason = f.reason()
 		if stored, ok := st.Fact.(brief.Stored); ok && st.dir != nil { // a long path is dropped before the cause is
-			stored.Disk = shortSubject(d)
+			stored.Disk = r.shortSubject(d)
 			st.Reason.ShortFact = stored
 		}
 	}
@@ -420,6 +445,8 @@ func (r *Result) explanation(f *Finding) []brief.Part {
 			return []brief.Part{brief.Words{Units: r.Units}.Say("on that disk, the topic uses %s", size)}
 		}
 		return []brief.Part{brief.Words{Units: r.Units}.Say("on that disk, the topic uses %s, and grows by %s per day", size, daily)}
+	case f.ID == NotInReplicas && f.entries != "" && len(r.causesBeside(f)) > 0: // the first step may be about another cause
+		return []brief.Part{brief.Text(f.entries)}
 	case f.ID == NotInReplicas:
 		return []brief.Part{brief.Text(r.model.explainOtherData(f))}
 	}
@@ -532,6 +559,8 @@ func (m *model) unlistedReplicas() (gaps []gap.Gap) {
 // subject names a log directory, or the volume that it shares.
 func (r *Result) subject(d *LogDir) brief.Part {
 	switch {
+	case r.isOnlyDisk(d):
+		return brief.Words{}.Say("broker %d", *d.Broker)
 	case d.Capacity != nil && len(d.dir.volume.dirs) > 1:
 		return brief.Words{}.Say("the volume of %s", d.Name)
 	case len(r.LogDirs) == 1 && d.Broker == nil && shownPath(d.Path) != d.Path: // the listing shows only "." or ".."
@@ -542,10 +571,19 @@ func (r *Result) subject(d *LogDir) brief.Part {
 	return brief.Name(d.Name)
 }
 
+// isOnlyDisk reports whether the name of its broker is enough for a log directory. Pasted output may omit the broker's other ones.
+func (r *Result) isOnlyDisk(d *LogDir) bool {
+	m, b := r.model, d.at.broker
+	showsAll := m.isSnapshot() && !m.notGiven(snapshot.GapLogDirs, b) || m.hasCompleteFile(b)
+	return d.Broker != nil && len(b.LogDirs) == 1 && showsAll && len(d.dir.volume.dirs) == 1 && len(m.otherVolumes()) == 0
+}
+
 // shortSubject names a disk without its path, which the first bar shows.
-func shortSubject(d *LogDir) brief.Part {
+func (r *Result) shortSubject(d *LogDir) brief.Part {
 	if d.Broker == nil {
 		return brief.TheDisk
+	} else if r.isOnlyDisk(d) {
+		return r.subject(d)
 	}
 	return brief.Words{}.Say("a disk of %s", brokerList([]int32{*d.Broker}))
 }

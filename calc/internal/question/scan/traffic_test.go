@@ -180,7 +180,7 @@ func TestAChangeOfTrafficIsStatedOnce(t *testing.T) {
 		c := newCluster(1, 1, capacity).add(topic{name: "orders", rate: 1e6, age: 7 * day, history: true, edit: risen(6*hour, 3)})
 		a, err := answer.Ask(t.Context(), load([]inventory.Source{c.file()}), answer.Scan{})
 		require.NoError(t, err)
-		said := fmt.Sprint(a.Brief().Cause, a.Brief().Findings)
+		said := fmt.Sprint(a.Brief().Headline, a.Brief().Cause, a.Brief().Findings)
 		assert.Equal(t, 1, strings.Count(said, "its usual traffic"), said)
 	}
 }

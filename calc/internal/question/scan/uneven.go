@@ -81,9 +81,12 @@ func (m *model) findSpread() *spread {
 		}
 	}
 	if _, after := ends(); share(after) <= before-before/10 {
-		v := volumes[after]
 		s.helps = true
-		s.balanced = brief.Level{Bytes: max(loads[after], 0), Size: v.total}
+		for i, v := range volumes { // the other data that the plan has ignored stays on the disks too
+			loads[i] = sum(loads[i], v.outside()-disks[i].Other)
+		}
+		_, after = ends()
+		s.balanced = brief.Level{Bytes: max(loads[after], 0), Size: volumes[after].total}
 	}
 	return s
 }

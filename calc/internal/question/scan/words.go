@@ -242,8 +242,15 @@ func (f *Finding) isGroupedWith(other *Finding) bool {
 
 // FindingGroups returns the first finding of each kind, with the subjects of the others.
 func (r *Result) FindingGroups() (first []*Finding, others [][]string) {
+	return r.groupsWithout(func(*Finding) bool { return false })
+}
+
+// groupsWithout is [Result.FindingGroups] without some findings.
+func (r *Result) groupsWithout(isLeftOut func(*Finding) bool) (first []*Finding, others [][]string) {
 	for i := range r.Findings {
-		if f := &r.Findings[i]; len(first) == 0 || !f.isGroupedWith(first[len(first)-1]) {
+		if f := &r.Findings[i]; isLeftOut(f) {
+			continue
+		} else if len(first) == 0 || !f.isGroupedWith(first[len(first)-1]) {
 			first = append(first, f)
 			others = append(others, nil)
 		} else {

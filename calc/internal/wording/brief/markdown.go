@@ -38,7 +38,7 @@ func (b *Brief) Markdown(m *layout.Markdown) {
 func (b *Brief) Remarks() []string {
 	items := b.AllFindings()
 	if b.Remedy != nil && b.Remedy.Step.For != "" {
-		items = append(items, textfmt.Sentences(fmt.Sprintf("First step: %s", b.Remedy.Step.For), b.Remedy.Command))
+		items = append(items, textfmt.Sentences(fmt.Sprintf("First step: %s", b.Remedy.Step.For), b.Remedy.Command, b.Remedy.Fallback.For))
 	}
 	for _, g := range b.Gaps {
 		items = append(items, fmt.Sprintf("Missing: %s. Add: %s", g.Missing, format.UsualNames(g.Next.Text)))

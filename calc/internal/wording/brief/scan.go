@@ -77,8 +77,9 @@ func (u InReplicas) Phrase(w Words) Phrase {
 
 // VolumeUsage is how full the volume of a log directory was when it was measured.
 type VolumeUsage struct {
-	Name   string // "" for the only one
-	Shared bool   // with other log directories
+	Name    string // "" for the only one
+	Shared  bool   // with other log directories
+	Subject Part   // if not nil, it replaces the name
 	Amount
 	Full bool
 	Date string
@@ -87,7 +88,9 @@ type VolumeUsage struct {
 // Phrase returns words such as "/data/a on broker 2 is 82 % full".
 func (u VolumeUsage) Phrase(w Words) Phrase {
 	subject := w.Say("%s", u.Name)
-	if u.Name == "" {
+	if u.Subject != nil {
+		subject = u.Subject.Phrase(w)
+	} else if u.Name == "" {
 		subject = TheDisk.Phrase(w)
 	} else if u.Shared {
 		subject = w.Say("the volume of %s", u.Name)
@@ -270,7 +273,7 @@ func (g Growth) Phrase(w Words) Phrase {
 	case g.Observation != "":
 		return w.Join(". ", cause, Text(g.Observation))
 	case g.Retention > 0:
-		return w.Say("%s: it holds only %s of its retention of %s so far", cause, format.RoundedDown(g.Age), g.Retention)
+		return fillingUp(w, cause, g.Age, g.Retention)
 	}
 	return cause
 }
@@ -281,4 +284,32 @@ type EstimatedThroughput struct{ Topics string }
 // Phrase says that the forecast rests on an estimate.
 func (e EstimatedThroughput) Phrase(w Words) Phrase {
 	return w.Say("the throughput of %s is an estimate", e.Topics)
+}
+
+// LargeTopic is a topic that uses much of a disk, although no fault explains its size.
+type LargeTopic struct {
+	Topic       string
+	Disk        Part
+	Level       Level  // of its replicas on the disk
+	Observation string // a sentence about a change of its traffic, or ""
+	// Age is that of its oldest record, or 0 if it is unknown. Retention is 0 unless the topic is still filling up.
+	Age, Retention calc.Millis
+}
+
+// Phrase returns words such as "topic audit uses 82 % of the disk, and its oldest record is 7 d old".
+func (t LargeTopic) Phrase(w Words) Phrase {
+	uses := w.Say("topic %s uses %s of %s", t.Topic, t.Level, t.Disk)
+	switch {
+	case t.Observation != "":
+		return w.Join(". ", uses, Text(t.Observation))
+	case t.Retention > 0:
+		return fillingUp(w, uses, t.Age, t.Retention)
+	case t.Age > 0:
+		return w.Say("%s, and its oldest record is %s old", uses, format.RoundedDown(t.Age))
+	}
+	return uses
+}
+
+func fillingUp(w Words, fact Phrase, age, retention calc.Millis) Phrase {
+	return w.Say("%s: it holds only %s of its retention of %s so far", fact, format.RoundedDown(age), retention)
 }

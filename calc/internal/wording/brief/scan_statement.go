@@ -317,6 +317,7 @@ type Remedy struct {
 	Command          string   // its output is further input; "" for most steps
 	Check            string   // a command that only reads, and whose output the user judges; may be ""
 	Step             Step     // for a terminal; empty if there is nothing to do
+	Fallback         Step     // for a terminal: what to do if Step does not help, which is also the end of Note; may be empty
 }
 
 // Tried is the effect of the what-ifs of a scan.

@@ -455,6 +455,9 @@ func (s *screen) steps() (text string) {
 	if s.Remedy != nil && s.Remedy.Step != (Step{}) {
 		add("Fix", s.Remedy.Step)
 	}
+	if s.Remedy != nil && s.Remedy.Fallback != (Step{}) {
+		add("Fix", s.Remedy.Fallback)
+	}
 	requests, asked := s.requests()
 	for _, step := range requests {
 		add("Add", step)
@@ -485,7 +488,7 @@ func (s *screen) steps() (text string) {
 		if settings == "" || s.style.Details {
 			settings = strings.Join(f.Settings, " ")
 		}
-		if s.Remedy == nil || s.Remedy.Step.Type != settings {
+		if !s.Remedy.shows(settings) {
 			add("Fix", Step{settings, format.SpellOut(f.effect())})
 		}
 	}
@@ -516,7 +519,7 @@ func (s *screen) steps() (text string) {
 		add("Source", Step{For: s.Source})
 	}
 	for _, step := range s.Next {
-		if s.Remedy != nil && step.Type == s.Remedy.Step.Type {
+		if s.Remedy.shows(step.Type) {
 			continue
 		}
 		if step.Type != "--details" || !s.style.Details && s.room.density < noPointers {
@@ -547,6 +550,11 @@ func (s *screen) steps() (text string) {
 		text += s.paint("1", r.label) + lines[min(utf8.RuneCountInString(r.label), len(indent)):]
 	}
 	return text
+}
+
+// shows reports whether a remedy, which may be nil, has a row for a flag or a setting.
+func (r *Remedy) shows(typed string) bool {
+	return r != nil && (r.Step.Type == typed || r.Fallback != Step{} && r.Fallback.Type == typed)
 }
 
 // isMinor reports whether nearly every compacted topic or running cluster has an assumption, or only its reason explains it.
