@@ -110,6 +110,7 @@ type volume struct {
 	replicas                     calc.Bytes
 	unmeasured                   []string
 	quiet                        []string              // see [model.excuseQuiet]
+	small                        map[*topic]bool       // the same
 	guessed                      map[*topic]calc.Bytes // the growth until the horizon that rests on unknown configs
 	overcommitted                calc.Bytes            // the growth that size limits allow, if it exceeds the free space
 	mayBeSeveral, sharingDecides bool                  // see [model.doubtSharing]
