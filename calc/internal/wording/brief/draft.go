@@ -35,8 +35,6 @@ type Draft struct {
 	// Ignores are the subjects that the verdict does not depend on, such as the capacity if the question is to find it.
 	Ignores gap.Subject
 	Unused  []string // keys that were specified, and that the question does not use
-	// OfSample reports that the throughput is an example that nobody has changed, so what rests on it is only a detail.
-	OfSample bool
 
 	// The rest is only for the first screen of a terminal.
 	BarsInDetails bool // the first screen leaves out the bars
@@ -107,8 +105,6 @@ type Entry struct {
 	Refutes Claims // of the answer, the warnings and the notes
 	// Covers are keys that a first screen need not list as assumed or unused, because the entry says so, or holds for any value.
 	Covers []string
-	// OfThroughput reports that the entry would not exist at some other throughput.
-	OfThroughput bool
 }
 
 // Request is the input to ask for after a fact. On a first screen, it replaces the steps of all gaps.
