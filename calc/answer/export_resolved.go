@@ -33,6 +33,7 @@ type resolvedPlan struct {
 
 // resolvePlan resolves a scenario with its answer, which may be nil, and with further files of the real cluster.
 func resolvePlan(ctx context.Context, s *Scenario, a *Answer, scan []inventory.Source) (r *resolvedPlan, err error) {
+	s = &Scenario{s.in.WithoutInferredTopic(), s.link, s.progress}
 	if q := s.Question(); a == nil && q != nil {
 		if a, err = Ask(ctx, s, q); err != nil {
 			return nil, err

@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
@@ -17,7 +18,7 @@ import (
 
 // reading is such another reading of the input.
 type reading struct {
-	apply func(*scenario.Scenario) *scenario.Scenario
+	apply func(*scenario.Scenario) *scenario.Scenario // nil if it only takes another question
 	gap   gap.Gap
 	// ifSo is the condition, such as "on separate disks", and guess the sentences that name what was assumed instead.
 	ifSo  brief.Part
@@ -26,6 +27,13 @@ type reading struct {
 	always bool
 	// onlyIfFull leaves the verdict alone if the disks would only be tight.
 	onlyIfFull bool
+}
+
+func (r reading) of(s *Scenario) *Scenario {
+	if r.apply == nil {
+		return s
+	}
+	return &Scenario{r.apply(s.in), s.link, s.progress}
 }
 
 // weighReadings adds the other readings of the input to an answer.
@@ -42,7 +50,7 @@ func (j *job) weighReadings(q Question, a *Answer) {
 		return
 	}
 	entries := sync.OnceValue(func() (all []brief.Entry) {
-		for _, r := range slices.Concat(afterSeries(s), separateDisksOf(s, a)) {
+		for _, r := range slices.Concat(afterSeries(s), separateDisksOf(s, a), withScheduledChanges(s, q)) {
 			all = append(all, j.weigh(r, q, a, draft()))
 		}
 		return all
@@ -56,54 +64,94 @@ func (j *job) weighReadings(q Question, a *Answer) {
 
 // weigh returns the entry for a reading. d is the draft of the answer.
 func (j *job) weigh(r reading, q Question, a *Answer, d brief.Draft) brief.Entry {
-	entry, w := brief.Entry{Rank: brief.Doubt}, d.Words()
-	if own := d.Brief().Status; own != brief.Fails {
-		if fact, isWorse := j.askWithReading(r, q, a, own); isWorse {
-			entry.Despite, entry.Causes = []brief.Open{{Gap: r.gap}}, r.guess
-			if fact != nil {
-				entry.Holds.Fact = w.Say("%s, %s", r.ifSo, fact)
-			}
-			return entry
-		}
+	entry, w, own := brief.Entry{Rank: brief.Doubt}, d.Words(), d.Brief()
+	var other *brief.Brief
+	size, solves := q.(Size)
+	isWorse := false
+	switch {
+	case own.Status == brief.Fails:
+	case solves && isSolved(a):
+		other, isWorse = j.trySolution(r, size, a)
+	default:
+		_, other = j.askWithReading(r, q)
+		isWorse = other == nil || brief.Worst(own.Status, other.Status) != own.Status && (other.Status == brief.Fails || !r.onlyIfFull)
 	}
-	if r.always {
-		entry.Says = brief.Text(w.Sentences(r.guess...))
+	if !isWorse {
+		if r.always {
+			entry.Says = brief.Text(w.Sentences(r.guess...))
+		}
+		return entry
+	}
+	entry.Despite, entry.Causes = []brief.Open{{Gap: r.gap}}, r.guess
+	if other != nil && other.Deciding == 0 && other.Leading().Fact != nil {
+		entry.Holds.Fact = w.Say("%s, %s", r.ifSo, other.Leading().Fact)
+	}
+	if solves && isSolved(a) { // no bar shows the solution that the figures are for
+		entry.Causes = append(slices.Clip(entry.Causes), w.Say("by these figures, %s", own.Leading().Fact))
 	}
 	return entry
 }
 
-// askWithReading reports whether the verdict under a reading is worse than a status, or cannot be found. fact says why, and may be nil.
-func (j *job) askWithReading(r reading, q Question, a *Answer, status string) (fact brief.Part, isWorse bool) {
-	read := func(s *Scenario) *Scenario { return &Scenario{r.apply(s.in), s.link, s.progress} }
-	s, needsMore := j.Scenario, false
+// isSolved reports whether the answer to a [Size] is a value, and not only whether the disks fit.
+func isSolved(a *Answer) bool {
+	plan := a.Plan()
+	return plan == nil || plan.Solved != nil
+}
+
+// trySolution reports whether a solution fails under a reading, or cannot be tried. other is the answer to show then, and may be nil.
+func (j *job) trySolution(r reading, q Size, a *Answer) (other *brief.Brief, fails bool) {
+	plan := a.Plan()
+	if plan != nil {
+		_, other = (&job{j.ctx, j.With(nil, plan.Solved...)}).askWithReading(r, Cluster{})
+		if fails = other == nil || other.Status == brief.Fails; !fails || r.apply == nil {
+			return other, fails
+		}
+	}
+	q.AnswerOnly = true
+	solved, answer := j.askWithReading(r, q)
+	if plan == nil { // without disks per broker, only the stored bytes can be compared
+		return answer, solved == nil || answer.Limit.Of(solved.Fullest.Peak) > a.Fullest.Peak
+	}
+	if solved != nil && solved.Status == OK {
+		return answer, true
+	}
+	return other, true
+}
+
+// askWithReading returns the answer under a reading, or nil if there is none.
+func (j *job) askWithReading(r reading, q Question) (*Answer, *brief.Brief) {
 	switch asked := q.(type) {
 	case Compare:
-		q = Compare{read(asked.With)}
-	case Size: // another solution would fit too, so this one is tried
-		if plan := a.Plan(); plan != nil && plan.Solved != nil {
-			s, q, r.onlyIfFull = s.With(nil, plan.Solved...), Cluster{AnswerOnly: true}, true
-		} else {
-			needsMore = plan == nil // it has no disks per broker
-		}
+		q = Compare{r.of(asked.With)}
 	case Cluster:
 		asked.AnswerOnly = true
 		q = asked
 	}
-	_, other, err := (&job{j.ctx, read(s)}).project(q)
+	_, a, err := (&job{j.ctx, r.of(j.Scenario)}).project(q)
 	if err != nil {
-		return nil, true
+		return nil, nil
 	}
-	b := other.draft().Brief()
-	if needsMore && b.Limit.Of(other.Fullest.Peak) > a.Fullest.Peak {
-		return b.Leading().Fact, true
+	return a, a.draft().Brief()
+}
+
+// withScheduledChanges returns the reading in which the solution of a plan has to last through its steps. Only those count that
+// can add data.
+func withScheduledChanges(s *scenario.Scenario, q Question) []reading {
+	if _, solves := q.(Size); !solves || s.Document == nil {
+		return nil
 	}
-	if brief.Worst(status, b.Status) == status || r.onlyIfFull && b.Status != brief.Fails {
-		return nil, false
+	addsData := func(step link.Step) bool {
+		return slices.Contains([]string{"traffic", "set", "partitions", "create"}, step.Kind)
 	}
-	if b.Deciding > 0 {
-		return nil, true
+	if !slices.ContainsFunc(link.ParseSteps(s.Document.Cluster.Get(link.ClusterSteps)), addsData) {
+		return nil
 	}
-	return b.Leading().Fact, true
+	var w brief.Words
+	return []reading{{
+		gap:   gap.Gap{Missing: "the effect of the scheduled changes", Next: gap.Do("enter the solution, and ask whether the disks fit"), About: gap.Usage},
+		ifSo:  w.Say("after the scheduled changes"),
+		guess: []brief.Part{w.Say("the solution is for the topics before the scheduled changes")},
+	}}
 }
 
 // afterSeries returns the reading in which the throughput continues after the end of a traffic series.

@@ -143,6 +143,7 @@ func Merge(in Input, o Options) *Merged {
 	if !o.ForScan {
 		l.addMeasured(in.Settings)
 	}
+	l.weighTotalRate()
 	l.assumePurges()
 	l.addLive(in.Settings)
 	l.defineBrokers(in.Settings)

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
@@ -57,6 +58,39 @@ func (l *loader) addInventory(overrides []calc.Pair) {
 		if t := &d.Topics[i]; t.unset.partitions {
 			t.Partitions = max(t.Partitions, 1)
 		}
+	}
+}
+
+// weighTotalRate records a gap if a measured throughput that names no topic is clearly above that of all topics together.
+func (l *loader) weighTotalRate() {
+	var measured, planned int64
+	for _, r := range l.Inventory.Rates {
+		if r.Topic == "" {
+			measured = intmath.Add(measured, r.BytesPerSecond)
+		}
+	}
+	if measured == 0 || hasKey(l.Use.Overrides, "topic.produce") {
+		return
+	}
+	var longest calc.Millis
+	for i := range l.Topics {
+		t := &l.Topics[i]
+		if !IsUserTopic(t) {
+			continue
+		}
+		if t.Produce.Zero() && (!t.HasThroughput() || hasKey(t.Settings, "produce.series")) {
+			return // it may receive the rest
+		}
+		planned = intmath.Add(planned, intmath.MulDiv(l.dailyBytes(t), int64(max(t.Count, 1)), int64(calc.Day/calc.Second)))
+		kept, _ := LogOf(l.Description, t).LocalRetention()
+		if kept < 0 {
+			kept = PlannedTime
+		}
+		longest = max(longest, kept)
+	}
+	if rest := measured - planned; rest > planned/10 {
+		missing := "the topics of the measured throughput, which exceeds that of the plan"
+		l.omit(missing, gap.Advise("the throughput by topic"), calc.Bytes(intmath.MulDiv(rest, int64(longest), int64(calc.Second))))
 	}
 }
 

@@ -449,7 +449,7 @@ func AtUpperEnd(d *Description) (upper *Description, wide bool) {
 	return &with, wide
 }
 
-// Redistribute spreads a topic's measured size over its partitions, after their number has changed.
+// Redistribute spreads a topic's measured size, and a series of the whole topic, over its partitions, after their number has changed.
 func Redistribute(t *Topic) {
 	t.shareSeries()
 	if t.size != nil && t.Present != nil {

@@ -1,0 +1,136 @@
+package answer_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"pgregory.net/rapid"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testseed"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// withSeries returns a scenario whose topic has some rates in MB/s, for six hours each. Without any, it has no series.
+func withSeries(settings string, rates ...int64) *answer.Scenario {
+	in := answer.Input{Settings: pairs(settings)}
+	if rates != nil {
+		series := &kafkaconf.Series{Unit: kafkaconf.BytesPerSecond}
+		for i, rate := range rates {
+			series.Pieces = append(series.Pieces, kafkaconf.Piece{At: calc.Millis(i) * 6 * calc.Hour, Length: 6 * calc.Hour, Amount: rate * 1e6 * 6 * 3600})
+		}
+		in.Series, in.SeriesScope = &inventory.Series{Series: series, Place: inventory.Place{File: "series.csv"}}, "topic"
+	}
+	return answer.Load(in)
+}
+
+func TestAnUntypedHorizonIsOKOnlyIfAYearIs(t *testing.T) {
+	t.Parallel()
+	futures := []string{
+		"retention=1d", "retention=7d", "retention=45d", "retention=200d", "retention=-1", "retention=3d growth=12%/month",
+		"retention=3d timestamp.shift=100d message.timestamp.after.max.ms=365d", "retention=2d produce.start=60d",
+		"retention=2d file.delete.delay.ms=90d", "retention=2d log.retention.check.interval.ms=100d", "cleanup.policy=compact keys=900M message.size=1kB",
+		"retention=-1 retention.bytes=2TB", "retention=300d remote.storage.enable=true local.retention=70d", "retention=2d burst.rate=90MB/s burst.start=100d",
+	}
+	testseed.CheckFew(t, 25, func(t *rapid.T) {
+		plan := "partitions=3 replicas=2 brokers=3 " + rapid.SampledFrom(futures).Draw(t, "future")
+		plan += " disk=" + rapid.SampledFrom([]string{"500GB", "2TB", "5TB", "20TB"}).Draw(t, "disk")
+		var rates []int64
+		if rapid.Bool().Draw(t, "has a series") && !strings.Contains(plan, "burst") && !strings.Contains(plan, "growth") && !strings.Contains(plan, "produce.") {
+			rates = rapid.SliceOfN(rapid.Int64Range(0, 4), 2, 12).Draw(t, "rates")
+		} else {
+			plan += " throughput=1MB/s"
+		}
+		q := rapid.SampledFrom(questionsAboutDisks).Draw(t, "question")
+		if year := ask(t, withSeries(plan+" horizon=365d", rates...), q).Brief(); year.Status != answer.StatusOK {
+			assert.NotEqual(t, answer.StatusOK, ask(t, withSeries(plan, rates...), q).Brief().Status, "%s: %s", plan, year.Headline)
+		}
+	})
+}
+
+func TestTheEndOfASeriesDecidesNothing(t *testing.T) {
+	t.Parallel()
+	const plan = "replicas=3 brokers=3 partitions=6 disk=2TB "
+	for _, q := range questionsAboutDisks {
+		b := ask(t, withSeries(plan+"retention=7d", 10, 10, 10, 10), q).Brief()
+		assert.Equal(t, answer.StatusUnknown, b.Status, "%T", q)
+		assert.Contains(t, allText(b), "The series ends after")
+		assert.Equal(t, answer.StatusOK, ask(t, withSeries(plan+"retention=1d", 10, 10, 10, 10), q).Brief().Status, "%T", q)
+		for _, horizon := range []string{"", " horizon=30d"} { // it ends at night
+			assert.Equal(t, answer.StatusUnknown, ask(t, withSeries(plan+"retention=7d"+horizon, 10, 20, 10, 0), q).Brief().Status, "%T%s", q, horizon)
+		}
+		assert.Equal(t, answer.StatusOK, ask(t, withSeries(plan+"retention=7d horizon=1d", 10, 10, 10, 10), q).Brief().Status, "%T", q)
+	}
+	solved := ask(t, withSeries("replicas=3 brokers=3 retention=7d", 10, 10, 10, 10), answer.Size{}).Brief()
+	assert.Equal(t, answer.StatusUnknown, solved.Status)
+	assert.Regexp(t, `continues, each broker needs 7\.5\d TB`, allText(solved))
+}
+
+func TestASeriesOfATopicIsSpreadLikeItsThroughput(t *testing.T) {
+	t.Parallel()
+	for _, plan := range []string{"retention=6h replicas=3 brokers=6", "retention=6h replicas=2 brokers=5 log.dirs=2"} {
+		for _, q := range []answer.Question{answer.Size{AnswerOnly: true}, answer.Cluster{AnswerOnly: true}} {
+			want := ask(t, load(plan+" throughput=10MB/s"), q).Fullest.Peak
+			assert.InEpsilon(t, float64(want), float64(ask(t, withSeries(plan, 10, 10, 10, 10, 10, 10), q).Fullest.Peak), 0.02, "%s %T", plan, q)
+		}
+	}
+}
+
+func TestSeveralDisksAreNotOneDisk(t *testing.T) {
+	t.Parallel()
+	const plan = "throughput=20MB/s retention=5d replicas=2 brokers=6 "
+	for _, c := range []struct {
+		settings, status string
+		isOneVolume      bool
+	}{
+		{"partitions=6 disk=4x1TB", answer.StatusUnknown, true}, {"partitions=6 disk=1TB*4", answer.StatusUnknown, true},
+		{"partitions=24 disk=4x1TB", answer.StatusOK, true}, {"partitions=6 disk=4TB", answer.StatusOK, false},
+		{"partitions=6 disk=4x1TB volumes=4", answer.StatusFails, false}, {"partitions=24 disk=4x1TB volumes=4", answer.StatusOK, false},
+		{"partitions=24 disk=4x1TB log.dirs=4", answer.StatusOK, false}, {"partitions=6 disk=2x1TB volumes=2 disk=4TB", answer.StatusOK, false},
+	} {
+		for _, q := range questionsAboutDisks {
+			b := ask(t, load(plan+c.settings), q).Brief()
+			assert.Equal(t, c.status, b.Status, "%s %T", c.settings, q)
+			assert.Equal(t, c.isOneVolume, strings.Contains(allText(b), "disk=1TB volumes=4"), "%s %T", c.settings, q)
+		}
+	}
+}
+
+func TestALinkKeepsAProductOfDisks(t *testing.T) {
+	t.Parallel()
+	settings := link.Pairs(pairs("topic.produce=20MB/s retention.ms=5d replication.factor=2 brokers=6 partitions=6 disk=4x1TB"))
+	for options, want := range map[string]string{"": answer.StatusUnknown, "volumes=4": answer.StatusFails, "log.dirs=4": answer.StatusFails} {
+		assert.Equal(t, want, ask(t, answer.LoadLink(settings, pairs(options), nil), answer.Partition{}).Brief().Status, options)
+		form := answer.LoadCluster(settings, pairs(fmt.Sprintf("%s=%s %s", link.ClusterSource, link.FromScenario, options)), answer.Input{})
+		assert.Equal(t, want, ask(t, form.Scenario, answer.Cluster{AnswerOnly: true}).Brief().Status, options)
+	}
+}
+
+func TestASolutionMustLastThroughTheScheduledChanges(t *testing.T) {
+	t.Parallel()
+	for factor, want := range map[string]string{"3": answer.StatusUnknown, "0.5": answer.StatusOK} {
+		steps := link.FormatSteps([]link.Step{{Kind: "traffic", Day: "10", Args: []string{"", factor}}})
+		d := answer.Document{
+			Question: "disk", Cluster: link.Pairs(pairs("brokers=3")).With(link.ClusterSteps, steps),
+			Topics: []answer.DocumentRow{{Name: "orders", Settings: pairs("topic.produce=5MB/s retention.ms=2d replication.factor=3")}},
+		}
+		s := answer.LoadDocument(d, answer.Input{})
+		assert.Equal(t, want, ask(t, s, s.Question()).Brief().Status, factor)
+	}
+}
+
+func TestAMeasuredTotalSpeaksAgainstAPlan(t *testing.T) {
+	t.Parallel()
+	for rate, want := range map[int64]string{1e6: answer.StatusOK, 2e6: answer.StatusOK, 20e6: answer.StatusUnknown} {
+		files := []inventory.Source{{Name: "topics.csv", Data: []byte("topic,throughput,retention,partitions,replicas\na,1MB/s,1d,3,3\n")}}
+		inv := answer.Load(answer.Input{Files: files}).Inventory()
+		inv.Rates = []inventory.Rate{{BytesPerSecond: rate}}
+		s := answer.Load(answer.Input{Files: files, Inventory: inv, Settings: pairs("brokers=3 disk=1TB")})
+		assert.Equal(t, want, ask(t, s, answer.Cluster{AnswerOnly: true}).Brief().Status, rate)
+	}
+}
