@@ -73,6 +73,7 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	r.Chart = chartOf(a)
 	if a.fits {
 		s.checkAgainstService(r, a)
+		s.assumeOrder(r)
 		s.addCost(r, a)
 		losses := s.losses(a)
 		for _, loss := range losses {
@@ -86,12 +87,13 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 		s.summarize(r, a)
 	} else {
 		s.explainMisfit(r, a)
-		r.Fixes = s.testedFixes(r, a)
+		r.setFixes(s.testedFixes(r, a))
 	}
 	if !r.Fits { // the disks are too small, or the service has rejected the answer
 		r.Headline = "No solution"
 		r.Sentence = format.Sentence(r.Problems[0].Text)
 		r.misfit = s.nothingFits(r, a)
+		s.blameAssumptions(r, a)
 	}
 	// The input has steps that move replicas, which the solver does not follow. The sentence qualifies an answer, so it needs one.
 	if s.skipsSteps && r.Fits {

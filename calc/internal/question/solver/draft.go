@@ -74,12 +74,19 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if !r.Fits {
 		own.Status = brief.Fails
 		own.Headline.Fact = r.misfit
+		if r.blamed != nil {
+			own.Headline.Only = []brief.Part{brief.Assuming{Values: r.blamed}}
+		}
 		own.Causes = []brief.Part{brief.Text(format.Sentence(r.Problems[0].Text))}
 		fixes, position := s.misfitFixes(r), 0
 		if s.balancingHelps(r) { // the first fix is then to balance, which is simpler than more partitions
 			position = min(1, len(fixes))
 		}
 		own.Fixes = slices.Concat(fixes[:position], morePartitions, fixes[position:])
+		for _, f := range r.fixes {
+			own.ToTryFixes = append(own.ToTryFixes, fit.ToTry(s.topics, f.settings, s.units)...)
+		}
+		own.ToTryFixes = own.ToTryFixes[:min(len(own.ToTryFixes), mostListedSettings)]
 		d.Add(own)
 		return d
 	}
@@ -235,8 +242,8 @@ func (s *solver) addTodaysDisks(d *brief.Draft, a *attempt) {
 
 // misfitFixes returns the fixes if nothing fits.
 func (s *solver) misfitFixes(r *Solution) (fixes []brief.Fix) {
-	for _, f := range r.Fixes {
-		fixes = append(fixes, brief.Fix{Settings: []string{f.Key + "=" + f.Value}, Effect: r.answers[f], Change: s.effectOf(f)})
+	for _, f := range r.fixes {
+		fixes = append(fixes, briefFix(f.settings, f.answer, f.change))
 	}
 	return fixes
 }
@@ -412,7 +419,7 @@ func (s *solver) addLostBroker(d *brief.Draft, own *brief.Entry, r *Solution, a 
 	if s.ordersVolumes() && d.Gaps == nil { // with a missing throughput, a second figure would be as uncertain as the first
 		disk := s.smallestDisk(a, e.WithMargin(lost.Fullest))
 		if cluster.AssumedCounts(s.topics) > 0 { // assumed partition counts change with survive, so solve again
-			if other, _ := s.improvement(a, "survive", "broker"); other != nil {
+			if other, _ := s.improvement(a, s.forAll("survive", "broker")); other != nil {
 				disk = other.disk
 			}
 		}

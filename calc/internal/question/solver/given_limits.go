@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -117,18 +118,40 @@ func (s *solver) limitsFixes(l *givenLimits) (fixes []brief.Fix) {
 	if err != nil {
 		return fixes
 	}
-	if a, ok := o.usefulAnswer(); ok && len(o.varied) == len(s.topics.Topics) { // the setting is for all topics, so all must be solved for
-		key, value, _ := strings.Cut(o.limitSetting(a), "=")
-		effect := fmt.Sprintf("the limits allow %s", format.Share(a.limiting.Scaled, a.disk))
-		fixes = append(fixes, brief.Fix{Settings: []string{key + "=" + value}, Effect: effect, Change: s.effectOf(Fix{Key: key, Value: value})})
+	solved, ok := o.usefulAnswer()
+	if !ok || len(o.varied) < len(s.topics.Topics) { // the setting is for all topics, so a fix must be allowed to cut each
+		return fixes
+	}
+	key, value, _ := strings.Cut(o.limitSetting(solved), "=")
+	settings := s.forAll(key, value)
+	if _, a := s.limitsWith(l, settings); a != nil && a.fits {
+		fixes = append(fixes, briefFix(settings, fmt.Sprintf("the limits allow %s", format.Share(a.limiting.Scaled, a.disk)), s.effectOf(settings)))
 	}
 	return fixes
 }
 
+// limitsWith returns the solver for some further settings, and its cluster with every partition at its size limit. The attempt is nil if
+// that cannot be simulated.
+func (s *solver) limitsWith(l *givenLimits, settings []calc.Pair) (*solver, *attempt) {
+	o, err := s.with(settings...)
+	if err != nil {
+		return o, nil
+	}
+	w, err := o.simulateAny(o.topics)
+	if err != nil {
+		return o, nil
+	}
+	a, err := o.try(o.topics, w, l.placement, false)
+	if err != nil {
+		return o, nil
+	}
+	return o, a
+}
+
 // withLargerDisk completes a fix with the disk that holds the size limits of an attempt.
 func (s *solver) withLargerDisk(fix brief.Fix, a *attempt) brief.Fix {
-	disk := s.units.Up(s.smallestDisk(a, a.needs))
-	fix.Settings = append(fix.Settings, "disk="+strings.ReplaceAll(s.size(disk), " ", ""))
+	value, disk := s.diskSetting(s.smallestDisk(a, a.needs))
+	fix.Settings = append(fix.Settings, "disk="+value)
 	fix.Effect = fmt.Sprintf("the limits allow %s", format.Share(a.limiting.Scaled, disk))
 	return fix
 }
@@ -139,16 +162,8 @@ func (s *solver) limitsSegmentFix(l *givenLimits) (fix brief.Fix, ok bool) {
 	if settings == nil || s.question.AnswerOnly { // no limit is below its segments, or the caller does not wait for another simulation
 		return fix, false
 	}
-	o, err := s.withScenario(s.scenario.With(nil, settings))
-	if err != nil {
-		return fix, false
-	}
-	w, err := o.simulateAny(o.topics)
-	if err != nil {
-		return fix, false
-	}
-	a, err := o.try(o.topics, w, l.placement, false)
-	if err != nil {
+	o, a := s.limitsWith(l, settings)
+	if a == nil {
 		return fix, false
 	}
 	fix = s.segmentFix(settings)

@@ -15,14 +15,20 @@ import (
 
 // This file says what a solution or a fix does to the topics that exist.
 
-// effectOf returns what a fix does to the topic that loses most.
-func (s *solver) effectOf(f Fix) (worst effect.Effect) {
-	setting := calc.Pair{Key: f.Key, Value: f.Value}
-	if scope := effect.ScopeOf(f.Key); scope == effect.Hardware || scope == effect.Unlisted { // brokers, disks and unlisted keys change no topic
-		return worst
+// effectOf returns what some settings do to the topic that loses most.
+func (s *solver) effectOf(settings []calc.Pair) (worst effect.Effect) {
+	byTopic := map[string][]calc.Pair{} // with "" for all topics
+	for _, p := range settings {
+		// Brokers, disks and unlisted keys change no topic.
+		if scope := effect.ScopeOf(withoutTopic(p.Key)); scope != effect.Hardware && scope != effect.Unlisted {
+			byTopic[topicOf(p.Key)] = append(byTopic[topicOf(p.Key)], p)
+		}
 	}
 	for i := range s.topics.Topics {
-		worst = worst.Or(effect.OfSettings(cluster.InputToday(s.topics, &s.topics.Topics[i]), setting))
+		t := &s.topics.Topics[i]
+		if own := slices.Concat(byTopic[""], byTopic[t.Name]); len(own) > 0 {
+			worst = worst.Or(effect.OfSettings(cluster.InputToday(s.topics, t), own...))
+		}
 		if worst.Loss == effect.Retained { // deleting retained records is the worst loss
 			break
 		}

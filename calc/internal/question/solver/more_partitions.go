@@ -121,7 +121,7 @@ func (s *solver) firstOffer(sized *attempt, from, to int, isGood func(*attempt) 
 		if slices.ContainsFunc(largest, isHopeless) {
 			continue
 		}
-		settings := roundedCounts(sized.topics, largest, brokers)
+		settings := s.roundedCounts(sized.topics, largest, brokers)
 		if a := s.solveWithCounts(settings, brokers); a != nil && isGood(a) {
 			// They are "the largest topics" only if each of them gets a setting, and no existing topic may be larger.
 			return s.describeOffer(a, settings, brokers, len(settings) == len(largest) && !slices.Contains(s.running, true))
@@ -165,11 +165,11 @@ func (s *solver) largestNewTopics(a *attempt) (largest []*cluster.Topic) {
 
 // roundedCounts returns the settings that round the partition counts of some topics up to a multiple of the brokers. It leaves
 // out those whose total would grow.
-func roundedCounts(d *cluster.Description, topics []*cluster.Topic, brokers int) (settings []calc.Pair) {
+func (s *solver) roundedCounts(d *cluster.Description, topics []*cluster.Topic, brokers int) (settings []calc.Pair) {
 	for _, t := range topics {
 		// With a size limit or a throughput per partition, a topic does not share its load, and more partitions add data.
 		if count := roundUp(t.Partitions, brokers); count > t.Partitions && cluster.SharesItsLoad(d, t) {
-			settings = append(settings, calc.Pair{Key: keyOf(d, t, "partitions"), Value: strconv.Itoa(count)})
+			settings = append(settings, calc.Pair{Key: s.keyOf(t, "partitions"), Value: strconv.Itoa(count)})
 		}
 	}
 	return settings

@@ -70,7 +70,7 @@ func (s *solver) solveOtherPlacement(a *attempt, o *solver) (*attempt, error) {
 	case s.target == Disk && s.reassigns && !s.template.Balanced:
 		// This solver has dropped today's assignment (reassigns), but placement=balanced would start from it. The input is read again, so
 		// that the disk is the one that the user gets with that setting. The other targets balance without today's assignment.
-		fromToday, err := s.with("placement", "balanced")
+		fromToday, err := s.with(calc.Pair{Key: "placement", Value: "balanced"})
 		if err != nil {
 			return nil, err
 		}

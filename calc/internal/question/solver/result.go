@@ -95,6 +95,7 @@ type Solution struct {
 	cents   int64             // of Cost
 	order   string            // a sentence on what to order from the service
 	request *provider.Request // that order
+	offered []provider.Fix    // for its violations
 
 	// TopicProduce is the solved throughput, if all topics have the same. Factor is that by which known throughputs can grow.
 	TopicProduce *measured.PerDay      `json:"topic_produce_bytes_per_second"`
@@ -102,12 +103,13 @@ type Solution struct {
 	Inferred     []measured.Throughput `json:"inferred"`
 	Unknown      []string              `json:"unknown_throughput"` // topics
 
-	value   brief.Solved   // if the question has an answer
-	fact    brief.Part     // the value as the headline has it
-	only    []brief.Part   // its conditions
-	misfit  brief.Part     // the verdict otherwise
-	answers map[Fix]string // with each of Fixes
-	growing string         // the warning about topics that are still growing, or ""
+	value   brief.Solved // if the question has an answer
+	fact    brief.Part   // the value as the headline has it
+	only    []brief.Part // its conditions
+	misfit  brief.Part   // the verdict otherwise
+	blamed  []string     // the assumed settings that are the only reason for it
+	fixes   []testedFix  // Fixes, and those with several settings
+	growing string       // the warning about topics that are still growing, or ""
 
 	hasNoFigure bool         // nothing fits, so there is no value for a sum to explain
 	limits      *givenLimits // nil unless they are the verdict

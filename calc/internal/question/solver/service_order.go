@@ -109,6 +109,7 @@ func (s *solver) checkAgainstService(r *Solution, a *attempt) {
 	for _, v := range verdicts {
 		switch {
 		case v.Breach() && len(v.Fixes) > 0:
+			r.offered = append(r.offered, v.Fixes...)
 			r.problem("service", "%s: %s To fix it, %s.", v.Effect.Label(), v.Sentence, v.Fixes[0].Text)
 		case v.Breach() && len(svc.Offer.Plans) > 1: // the rule has no fix, but the limits differ by plan
 			r.problem("service", "%s: %s Another plan may accept it.", v.Effect.Label(), v.Sentence)
@@ -230,12 +231,15 @@ func (s *solver) orderSentence(r *Solution, a *attempt, req *provider.Request) s
 	return sentence
 }
 
-// accepted reports whether the service accepts an attempt that fits.
-func (s *solver) accepted(a *attempt) bool {
+// order returns the service's verdict on an attempt that fits, as a solution that has nothing else.
+func (s *solver) order(a *attempt) *Solution {
 	r := &Solution{Result: &Result{Fits: true}}
 	s.checkAgainstService(r, a)
-	return r.Fits
+	return r
 }
+
+// accepted reports whether the service accepts an attempt that fits.
+func (s *solver) accepted(a *attempt) bool { return s.order(a).Fits }
 
 // moreBrokers yields broker counts to try if an attempt does not fit. If its disk is larger than the service sells, they start
 // with the fewest brokers that fit on the largest disk.

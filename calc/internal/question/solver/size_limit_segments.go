@@ -40,7 +40,7 @@ func (s *solver) segmentFor(a *attempt, limit calc.Bytes) calc.Bytes {
 func (s *solver) addSegmentFix(r *Solution, a *attempt, topics []*cluster.Topic) {
 	r.segments = brief.Entry{Rank: brief.Warning, Causes: []brief.Part{brief.BelowSegment(a.largestOf(topics))}}
 	settings := s.segmentsForLimits(a, topics)
-	o, err := s.withScenario(s.scenario.With(nil, settings))
+	o, err := s.with(settings...)
 	if settings == nil || err != nil { // the warning then has no fix
 		return
 	}
@@ -65,7 +65,7 @@ func (s *solver) segmentsForLimits(a *attempt, topics []*cluster.Topic) (setting
 		log := cluster.LogOf(a.topics, t)
 		// A negative limit is unlimited. A topic that has the smallest accepted segments already gets no setting.
 		if _, limit := log.LocalRetention(); 0 <= limit && limit < log.SegmentBytes && s.segmentFor(a, limit) < log.SegmentBytes {
-			settings = append(settings, calc.Pair{Key: keyOf(a.topics, t, "segment.bytes"), Value: s.segmentFor(a, limit).Text()})
+			settings = append(settings, calc.Pair{Key: s.keyOf(t, "segment.bytes"), Value: s.segmentFor(a, limit).Text()})
 		}
 	}
 	return settings
@@ -73,7 +73,7 @@ func (s *solver) segmentsForLimits(a *attempt, topics []*cluster.Topic) (setting
 
 // segmentFix returns the fix with some segment sizes, without its effect.
 func (s *solver) segmentFix(settings []calc.Pair) brief.Fix {
-	fix := brief.Fix{Change: s.effectOf(Fix{Key: "segment.bytes", Value: settings[0].Value})}
+	fix := brief.Fix{Change: s.effectOf(settings)}
 	for _, p := range settings {
 		fix.Settings = append(fix.Settings, p.Key+"="+p.Value)
 	}
@@ -81,14 +81,6 @@ func (s *solver) segmentFix(settings []calc.Pair) brief.Fix {
 		fix.Short = "TOPIC:segment.bytes=SIZE"
 	}
 	return fix
-}
-
-// keyOf returns the key of a topic's own setting. The only topic needs no name.
-func keyOf(d *cluster.Description, t *cluster.Topic, key string) string {
-	if len(d.Topics) > 1 {
-		return t.Name + ":" + key
-	}
-	return key
 }
 
 // largestOf returns the highest peak of a partition of some topics.

@@ -27,11 +27,16 @@ func (r *Solution) WriteDetails(l layout.Writer) {
 	for _, p := range r.Problems[min(1, len(r.Problems)):] { // the sentence is the first problem
 		l.Paragraph(format.Sentence(p.Text))
 	}
-	if len(r.Fixes) > 0 {
+	if len(r.Fixes)+len(r.fixes) > 0 {
 		l.Heading("Changes that fit")
 	}
 	for _, f := range r.Fixes {
 		l.List("", []string{f.Text})
+	}
+	for _, f := range r.fixes {
+		if len(f.settings) > 1 { // Fixes has the others
+			l.List("", []string{f.text()})
+		}
 	}
 	if r.solved() { // otherwise the cases describe only the closest attempt
 		if !r.noDisks { // a service without disks per broker has no fullest broker

@@ -1,0 +1,33 @@
+package fit
+
+import (
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// ToTry returns the steps for trying some settings on the topics whose throughput is inferred from their size.
+func ToTry(d *cluster.Description, settings []calc.Pair, units format.Units) (steps []brief.Step) {
+	for _, p := range settings {
+		name, key, isNamed := strings.Cut(p.Key, ":")
+		if !isNamed {
+			key = p.Key
+		}
+		if row, _, known := calc.SettingOf(key); !known || row.Own {
+			continue // hardware does not explain a size
+		}
+		for i := range d.Topics {
+			t, prefix := &d.Topics[i], ""
+			if isNamed || len(d.Topics) > 1 {
+				prefix = t.Name + ":"
+			}
+			if !isNamed || name == t.Name {
+				steps = append(steps, keepThroughput(prefix, cluster.SizeOf(t), units)...)
+			}
+		}
+	}
+	return steps
+}

@@ -1,0 +1,150 @@
+package solver
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file writes the settings of a fix as the user must enter them, and tests exactly those.
+
+// testedFix is some settings with which the question has an answer.
+type testedFix struct {
+	settings []calc.Pair
+	answer   string
+	change   effect.Effect
+}
+
+// with returns the solver for the same question with some settings added.
+func (s *solver) with(settings ...calc.Pair) (*solver, error) {
+	return s.withScenario(s.scenario.With(nil, settings))
+}
+
+// hasOwn reports whether the user has entered a key with the name of a topic. That wins over the same key without a name, except in a plan.
+func (s *solver) hasOwn(t *cluster.Topic, key string) bool {
+	_, typed := typedValue(s.scenario.Settings, t.Name+":"+key)
+	return typed && s.scenario.Document == nil
+}
+
+// keyOf returns the key that changes a setting of one topic. The only topic usually needs no name.
+func (s *solver) keyOf(t *cluster.Topic, key string) string {
+	if len(s.topics.Topics) > 1 || s.hasOwn(t, key) {
+		return t.Name + ":" + key
+	}
+	return key
+}
+
+// forAll returns the settings that give all topics one value.
+func (s *solver) forAll(key, value string) (settings []calc.Pair) {
+	for i := range s.topics.Topics {
+		if t := &s.topics.Topics[i]; s.hasOwn(t, key) {
+			settings = append(settings, calc.Pair{Key: t.Name + ":" + key, Value: value})
+		}
+	}
+	if len(settings) < len(s.topics.Topics) {
+		settings = slices.Insert(settings, 0, calc.Pair{Key: key, Value: value})
+	}
+	return settings
+}
+
+// test solves the question with some settings, and reports whether it then has a useful answer. a is the attempt without them.
+func (s *solver) test(a *attempt, settings []calc.Pair) (fix testedFix, ok bool) {
+	other, err := s.with(settings...)
+	if err != nil {
+		return fix, false
+	}
+	found, ok := other.usefulAnswer()
+	if !ok {
+		return fix, false
+	}
+	return s.fix(settings, other.answerAfter(a, found, settings)), true
+}
+
+// answerAfter returns the answer that some settings lead to. before is the attempt without them.
+func (s *solver) answerAfter(before, found *attempt, settings []calc.Pair) string {
+	answer := s.shortAnswer(found)
+	if _, addsBrokers := typedValue(settings, "brokers"); !addsBrokers {
+		return answer
+	}
+	// An assumed partition count follows the brokers, and the answer holds only with the new count. Several topics have no single count
+	// to name.
+	if t := found.topics.Topics; len(t) == 1 && t[0].Partitions != before.topics.Topics[0].Partitions {
+		answer = fmt.Sprintf("%s with partitions=%d", answer, t[0].Partitions)
+	}
+	return brief.OnMoreBrokers{Effect: answer}.Phrase(brief.Words{Units: s.units}).String()
+}
+
+func (s *solver) fix(settings []calc.Pair, answer string) testedFix {
+	return testedFix{settings, answer, s.effectOf(settings)}
+}
+
+// sets reports whether a fix changes a key, for any topic.
+func (f testedFix) sets(key string) bool {
+	return slices.ContainsFunc(f.settings, func(p calc.Pair) bool { return withoutTopic(p.Key) == key })
+}
+
+func (f testedFix) text() string {
+	return textfmt.Sentences(append([]string{fmt.Sprintf("With %s: %s.", asEntered(f.settings), f.answer)}, advice.Cautions(f.change)...)...)
+}
+
+// briefFix returns some settings and their effect for a first screen, on which an example stands for a long list of topics.
+func briefFix(settings []calc.Pair, result string, change effect.Effect) brief.Fix {
+	fix := brief.Fix{Settings: strings.Fields(asEntered(settings)), Effect: result, Change: change}
+	if last := settings[len(settings)-1]; len(settings) > mostListedSettings {
+		fix.Short = "TOPIC:" + withoutTopic(last.Key) + "=" + last.Value
+		fix.Effect = fmt.Sprintf("%s, if set for the topics that the details list", result)
+	}
+	return fix
+}
+
+// setFixes makes some fixes those of a solution. A [Fix] has one key, so Fixes leaves out those that need several.
+func (r *Solution) setFixes(fixes []testedFix) {
+	r.fixes, r.Fixes = fixes, []Fix{}
+	for _, f := range fixes {
+		if len(f.settings) == 1 {
+			r.Fixes = append(r.Fixes, Fix{f.settings[0].Key, f.settings[0].Value, f.text()})
+		}
+	}
+}
+
+// fixFor returns the fix that changes a key.
+func (r *Solution) fixFor(key string) (fix testedFix, found bool) {
+	if i := slices.IndexFunc(r.fixes, func(f testedFix) bool { return f.sets(key) }); i >= 0 {
+		return r.fixes[i], true
+	}
+	return fix, false
+}
+
+// preferFix lists a fix first, in place of another value of its key.
+func (r *Solution) preferFix(first testedFix) {
+	others := slices.DeleteFunc(slices.Clone(r.fixes), func(f testedFix) bool { return f.sets(withoutTopic(first.settings[0].Key)) })
+	r.setFixes(slices.Insert(others, 0, first))
+}
+
+// addAlternative lists each of some settings with the text that is about all of them.
+func (r *Solution) addAlternative(settings []calc.Pair, text string) {
+	for _, p := range settings {
+		r.Alternatives = append(r.Alternatives, Fix{p.Key, p.Value, text})
+	}
+}
+
+// asEntered returns settings as they stand on a command line.
+func asEntered(settings []calc.Pair) string {
+	all := make([]string, len(settings))
+	for i, p := range settings {
+		all[i] = p.Key + "=" + p.Value
+	}
+	return strings.Join(all, " ")
+}
+
+func withoutTopic(key string) string { return key[strings.LastIndexByte(key, ':')+1:] }
+
+// topicOf returns the name in a key such as orders:retention.ms, or "".
+func topicOf(key string) string { return key[:max(strings.LastIndexByte(key, ':'), 0)] }
