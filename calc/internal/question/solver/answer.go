@@ -267,8 +267,9 @@ func (s *solver) addAssumptions(r *Solution, a *attempt) {
 	if w.Preallocated/calc.Bytes(a.brokers) >= a.disk/1000 { // less than 0.1 % of the disk is not worth a mention
 		r.Assumed = append(r.Assumed, cluster.SparseFiles)
 	}
-	if slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return uploadsFallBehind(p, 1) }) {
-		r.Warnings = append(r.Warnings, "uploads to remote storage fall behind, so the disks keep filling; add partitions or raise remote.upload.rate")
+	if i := slices.IndexFunc(w.Profiles, func(p cluster.Profile) bool { return uploadsFallBehind(p, 1) }); i >= 0 {
+		_, remedy := fasterUploads(w.Profiles[i])
+		r.Warnings = append(r.Warnings, fmt.Sprintf("uploads to remote storage fall behind, so the disks keep filling; %s", remedy))
 	}
 	if s.topics.Horizon > 0 && !cluster.HorizonAssumed(s.topics) && a.topics.Horizon > s.topics.Horizon {
 		// The search has extended the horizon; see [retentionSearch.try]. That needs a warning only if the user has specified the horizon.

@@ -46,14 +46,18 @@ func (s *solver) blameAssumptions(r *Solution, a *attempt) {
 
 // acceptedOrder returns other values for what was assumed, with which the service accepts the answer. Each round fixes one violation.
 func (s *solver) acceptedOrder(r *Solution, a *attempt) (fix testedFix, found bool) {
-	const mostRounds = 5
+	const mostRounds = 6
 	var settings []calc.Pair
 	for round, offered := 0, r.offered; round < mostRounds; round++ {
 		i := slices.IndexFunc(offered, func(f provider.Fix) bool { return s.changesOnlyAssumed(r, f) })
 		if i < 0 {
 			break
 		}
-		for _, p := range changesOf(offered[i]) {
+		changes := s.changesOf(offered[i])
+		if offered[i].Key == "plan" { // another plan has other limits, and may need less of the rest
+			settings, changes = nil, changes[:1]
+		}
+		for _, p := range changes {
 			settings = append(slices.DeleteFunc(settings, func(old calc.Pair) bool { return old.Key == p.Key }), p)
 		}
 		other, err := s.with(settings...)
@@ -98,9 +102,12 @@ func (s *solver) changesOnlyAssumed(r *Solution, f provider.Fix) bool {
 		}
 		return false
 	}
-	return !f.Loses && len(f.Unset) == 0 && !slices.ContainsFunc(changesOf(f), func(p calc.Pair) bool { return !isAssumed(p) })
+	return len(s.changesOf(f)) > 0 && !f.Loses && len(f.Unset) == 0 && !slices.ContainsFunc(s.changesOf(f), func(p calc.Pair) bool { return !isAssumed(p) })
 }
 
-func changesOf(f provider.Fix) []calc.Pair {
-	return append([]calc.Pair{{Key: f.Key, Value: f.Value}}, f.Also...)
+// changesOf returns the settings of a service's fix, without the storage if that is solved for.
+func (s *solver) changesOf(f provider.Fix) []calc.Pair {
+	return slices.DeleteFunc(append([]calc.Pair{{Key: f.Key, Value: f.Value}}, f.Also...), func(p calc.Pair) bool {
+		return s.target == Disk && (p.Key == "disk" || p.Key == "storage") && s.service.Option(p.Key) == ""
+	})
 }

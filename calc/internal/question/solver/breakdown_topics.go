@@ -207,11 +207,12 @@ func (l *replicaLoad) divideWrites(data calc.Bytes, add func(kind string, b calc
 	switch {
 	case in.IsSet("produce.growth"):
 		add("growth", written-steady)
+	case l.retention > l.Scenario.Horizon(): // MostBytes stops at the horizon, so the difference is missing time
+		return steady
 	case slices.ContainsFunc(cluster.CurveKeys, otherPattern):
 		add("traffic", written-steady)
-	case l.peak.Records() && l.retention <= l.Scenario.Horizon():
-		// Batches are larger at the peak, which changes the bytes per record. A rate in bytes does not depend on that. MostBytes stops at
-		// the horizon, so with a longer retention the difference would be missing time, and not overhead.
+	case l.peak.Records():
+		// Batches are larger at the peak, which changes the bytes per record. A rate in bytes does not depend on that.
 		add("overhead", written-steady)
 	default: // only a daily peak varies, and steady includes it
 		return steady

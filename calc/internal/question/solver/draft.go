@@ -277,10 +277,14 @@ func (s *solver) decidingAssumptions(r *Solution, c *clusterSum) (settings []str
 		case "partitions": // a topic that is created from its file gets num.partitions
 			fromFile := a.Value != "1" && len(s.scenario.Files) > 0
 			decides = s.target == SizeLimit || fromFile || slices.ContainsFunc(c.topics, c.growsWithPartitions)
+		case "topic.produce": // of a compacted topic; an empty value says that a topic has none
+			decides = s.question.assumesWrites && a.Value != ""
 		case "record.value", "topic.peak.hours": // each multiplies a throughput: in records per second, or at its peak
 			decides = true
 		}
-		if decides {
+		if decides && a.Key == "topic.produce" && len(s.topics.Topics) > 1 { // the others have their own
+			settings = append(settings, fmt.Sprintf("%s per compacted topic", a.Value))
+		} else if decides {
 			settings = append(settings, a.Key+"="+a.Value)
 		}
 	}

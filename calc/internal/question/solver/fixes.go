@@ -41,8 +41,11 @@ func (s *solver) keyOf(t *cluster.Topic, key string) string {
 	return key
 }
 
-// forAll returns the settings that give all topics one value.
+// forAll returns the settings that give all topics, or all disks, one value.
 func (s *solver) forAll(key, value string) (settings []calc.Pair) {
+	if key == "disk" {
+		return append([]calc.Pair{{Key: key, Value: value}}, s.scenario.PathsWithoutSizes()...)
+	}
 	for i := range s.topics.Topics {
 		if t := &s.topics.Topics[i]; s.hasOwn(t, key) {
 			settings = append(settings, calc.Pair{Key: t.Name + ":" + key, Value: value})
@@ -96,7 +99,7 @@ func (f testedFix) text() string {
 
 // briefFix returns some settings and their effect for a first screen, on which an example stands for a long list of topics.
 func briefFix(settings []calc.Pair, result string, change effect.Effect) brief.Fix {
-	fix := brief.Fix{Settings: strings.Fields(asEntered(settings)), Effect: result, Change: change}
+	fix := brief.Fix{Settings: entered(settings), Effect: result, Change: change}
 	if last := settings[len(settings)-1]; len(settings) > mostListedSettings {
 		fix.Short = "TOPIC:" + withoutTopic(last.Key) + "=" + last.Value
 		fix.Effect = fmt.Sprintf("%s, if set for the topics that the details list", result)
@@ -135,14 +138,16 @@ func (r *Solution) addAlternative(settings []calc.Pair, text string) {
 	}
 }
 
-// asEntered returns settings as they stand on a command line.
-func asEntered(settings []calc.Pair) string {
-	all := make([]string, len(settings))
-	for i, p := range settings {
-		all[i] = p.Key + "=" + p.Value
+// entered returns settings as key=value.
+func entered(settings []calc.Pair) (all []string) {
+	for _, p := range settings {
+		all = append(all, p.Key+"="+p.Value)
 	}
-	return strings.Join(all, " ")
+	return all
 }
+
+// asEntered returns settings as they stand on a command line.
+func asEntered(settings []calc.Pair) string { return strings.Join(entered(settings), " ") }
 
 func withoutTopic(key string) string { return key[strings.LastIndexByte(key, ':')+1:] }
 

@@ -151,7 +151,7 @@ func (s *solver) limitsWith(l *givenLimits, settings []calc.Pair) (*solver, *att
 // withLargerDisk completes a fix with the disk that holds the size limits of an attempt.
 func (s *solver) withLargerDisk(fix brief.Fix, a *attempt) brief.Fix {
 	value, disk := s.diskSetting(s.smallestDisk(a, a.needs))
-	fix.Settings = append(fix.Settings, "disk="+value)
+	fix.Settings = append(fix.Settings, entered(s.forAll("disk", value))...)
 	fix.Effect = fmt.Sprintf("the limits allow %s", format.Share(a.limiting.Scaled, disk))
 	return fix
 }

@@ -204,9 +204,7 @@ func (s *solver) solveWithCounts(settings []calc.Pair, brokers int) *attempt {
 // describeOffer puts partition counts and their answer into words. areLargest is true if they are for all the largest topics.
 func (s *solver) describeOffer(a *attempt, settings []calc.Pair, brokers int, areLargest bool) *MorePartitions {
 	m := &MorePartitions{DiskBytes: a.disk, Brokers: a.brokers, offer: PlanOffer{Value: s.figure(a), Settings: settings}}
-	for _, p := range settings {
-		m.Settings = append(m.Settings, p.Key+"="+p.Value)
-	}
+	m.Settings = entered(settings)
 	// offer is for the page, and fix for a terminal, where Short replaces a list of settings that is too long.
 	m.fix.Settings = m.Settings
 	count, topics := settings[0].Value, len(settings)

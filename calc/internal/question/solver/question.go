@@ -132,6 +132,9 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 		s.running = append(s.running, cluster.IsRunning(t) || len(in.Today(t.Name).Overrides) > 0)
 	}
 	s.unknownRates = cluster.UnknownRatesOf(s.topics)
+	if q.assumesWrites {
+		s.assumeWrites()
+	}
 
 	if s.target == "" && s.disk == 0 && s.service.Limits.Scope == provider.ReservedStorage {
 		s.target = Disk // such a service sells only storage, so that is the open value unless the input has a disk
@@ -148,6 +151,10 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 		// targets, the service is checked at the end, once the input is complete.
 		if s.target == Brokers && s.checkService() != nil {
 			return s, s.checkService()
+		}
+		if s.checkThroughput() != nil && s.mayAssumeWrites() {
+			q.assumesWrites = true
+			return newSolver(in, q, p)
 		}
 		return s, errors.Join(s.checkThroughput(), targetErr)
 	}

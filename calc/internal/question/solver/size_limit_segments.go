@@ -73,10 +73,7 @@ func (s *solver) segmentsForLimits(a *attempt, topics []*cluster.Topic) (setting
 
 // segmentFix returns the fix with some segment sizes, without its effect.
 func (s *solver) segmentFix(settings []calc.Pair) brief.Fix {
-	fix := brief.Fix{Change: s.effectOf(settings)}
-	for _, p := range settings {
-		fix.Settings = append(fix.Settings, p.Key+"="+p.Value)
-	}
+	fix := brief.Fix{Settings: entered(settings), Change: s.effectOf(settings)}
 	if len(settings) > mostListedSettings {
 		fix.Short = "TOPIC:segment.bytes=SIZE"
 	}
