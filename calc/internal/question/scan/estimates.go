@@ -167,7 +167,7 @@ func (m *model) estimateAssumptions() (all []calc.Assumption) {
 		all = append(all, calc.Assumption{Key: cluster.TotalKey, Why: fmt.Sprintf(
 			"The throughput of %s is estimated: the total is shared by size and retention time.", list)})
 	}
-	return append(all, m.quietAssumptions()...)
+	return slices.Concat(all, m.quietAssumptions(), m.smallAssumptions())
 }
 
 // restsOnEstimate reports whether an option changes a topic whose throughput is estimated, or deletes from one whose throughput is unknown.

@@ -90,7 +90,7 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 		add("rates", "the throughput of "+firstOf(v.unmeasured, 2), gap.Set(v.unmeasured[0], "topic.produce=RATE"), rateRequests...)
 	} else if v.unmeasured != nil {
 		add("rates", "the throughput of "+firstOf(v.unmeasured, 2), m.rateAdvice(v), rateRequests...)
-	} else if steady := v.topicsWithPartition((*partition).assumesSteadyState); steady != nil {
+	} else if steady := v.assumedSteady(); steady != nil {
 		// Their throughput is their size divided by the retention. That is too low for a topic that is younger than its retention.
 		add("rates", "the age of the records of "+firstOf(steady, 2), m.rateAdvice(v))
 	}

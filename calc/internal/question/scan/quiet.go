@@ -1,18 +1,51 @@
 package scan
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
-// excuseQuiet gives a volume its forecast if all its topics of unknown throughput are quiet and compacted, and cannot fill it.
+// excuseQuiet gives a volume its forecast if its topics without a measured throughput cannot change the verdict. Each must be quiet and
+// compacted, or small.
 func (m *model) excuseQuiet(v *volume) {
+	if v.total == 0 {
+		return
+	}
 	_, peak := v.peak()
-	if most, quiet := m.quietGrowth(v.unmeasured, m.horizon); quiet && v.total > 0 && sum(peak, most) < v.room() {
-		v.quiet = v.unmeasured
-		v.unmeasured = nil
+	spare := v.room() - peak
+	if spare <= 0 { // it fills up anyway, and a twentieth of the free space hardly changes when
+		spare = v.usable / 20
+	}
+	var quiet []string
+	small := map[*topic]bool{}
+	// excuse takes the growth of some topics from the spare room, and reports whether it fits.
+	excuse := func(names []string, mayBeCompacted bool) bool {
+		for _, name := range names {
+			i, _ := m.TopicIndex(name)
+			if small[m.topics[i]] {
+				continue
+			}
+			most, isSmall := m.smallGrowth(v, m.topics[i])
+			if keys, isQuiet := m.quietGrowth([]string{name}, m.horizon); mayBeCompacted && isQuiet && (!isSmall || keys < most) {
+				most, quiet = keys, append(quiet, name)
+			} else if small[m.topics[i]] = true; !isSmall {
+				return false
+			}
+			if spare -= most; spare <= 0 {
+				return false
+			}
+		}
+		return true
+	}
+	if !excuse(v.unmeasured, peak < v.room()) {
+		return
+	}
+	v.quiet, v.small, v.unmeasured = quiet, maps.Clone(small), nil
+	if excuse(v.assumedSteady(), false) {
+		v.small = small
 	}
 }
 
