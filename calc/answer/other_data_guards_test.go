@@ -180,7 +180,10 @@ func TestGuardsTheCommandOfAStepFindsLiveData(t *testing.T) {
 	cluster := strings.ReplaceAll(pastedCluster(20), `"/data"`, `"/data/kafka"`)
 	step := askPaste(t, answer.Scan{Remedy: true}, "node.id=1\n"+pastedDf("$", 90)+du+cluster, nil).Detail.(*answer.ScanResult).FirstStep
 	require.Len(t, step.Commands, 1)
-	for file, matches := range map[string]bool{"a/b/meta.properties": true, "a/myid": true, "a/version-2/log.1": true, "a/server.log": false} {
+	for file, matches := range map[string]bool{
+		"a/b/meta.properties": true, "a/myid": true, "a/version-2/log.1": true, "a/server.log": false,
+		"orders-1/leader-epoch-checkpoint": true, // a replica that a log directory links to
+	} {
 		root := t.TempDir()
 		target := filepath.Join(root, "elsewhere", file)
 		require.NoError(t, os.MkdirAll(filepath.Dir(target), 0o755))
