@@ -184,9 +184,8 @@ func (o *Outcome) extrapolate() calc.Millis {
 	return placed.FullIfContinued(outlook, MaxHorizon)
 }
 
-// FullAtRate returns when the disk is full at a throughput of the whole topic, or 0 if that is not known. today is the usage from
-// which it must start, or 0.
-func (o *Outcome) FullAtRate(rate string, today calc.Bytes) calc.Millis {
+// FullAtRate returns when the disk is full at a throughput of the whole topic, or 0 if that is not known.
+func (o *Outcome) FullAtRate(rate string) calc.Millis {
 	in := o.Simulated.Scenario.Input()
 	_ = in.Set("topic.produce", rate) // calc.NewScenario validates it
 	s, err := calc.NewScenario(in)
@@ -200,9 +199,6 @@ func (o *Outcome) FullAtRate(rate string, today calc.Bytes) calc.Millis {
 	a := o.Simulate(s)
 	if a == nil || a.Disk == nil {
 		return 0
-	}
-	if today > 0 && usage.Differ(a.Disk.Size-today, a.Disk.Size-Placed(a).Dir.Series[0]) {
-		return 0 // the simulation gives all partitions the average size
 	}
 	if a.Disk.Full.At != calc.Never {
 		return a.Disk.Full.At

@@ -82,13 +82,24 @@ func (t *Topic) unlimited() *Finding {
 		dir = today
 		fact.Now = &brief.Usage{Disk: t.Fullest, Amount: brief.Amount{Bytes: dir.Peak, Size: dir.Size}, Basis: brief.Measured}
 	}
-	if dir.Peak < dir.Size && t.placed().OtherTopics == 0 {
+	if dir.Peak < dir.Size && t.placed().OtherTopics == 0 && t.startsAsMeasured() {
 		if t.fills == nil {
-			t.fills = new(t.FullAtRate("1MB/s", dir.Peak))
+			t.fills = new(t.FullAtRate("1MB/s"))
 		}
 		fact.Fills = *t.fills
 	}
 	return t.ofSettings(Size, fact)
+}
+
+// startsAsMeasured reports whether a simulation starts with about the free space that the fullest disk has today. Without a skew,
+// it gives all partitions the average size.
+func (t *Topic) startsAsMeasured() bool {
+	today, measured := t.Today()
+	if !measured {
+		return true
+	}
+	even := t.placed().AtSize(t.size().Bytes / calc.Bytes(t.scenario().Partitions()))
+	return t.scenario().Skewed() || !usage.Differ(today.Size-today.Peak, even.Size-even.Peak)
 }
 
 // Today returns the fullest disk with the topic at its measured size, or false without a size and a disk.

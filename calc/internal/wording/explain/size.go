@@ -70,7 +70,7 @@ func (u Unlimited) Explain(w brief.Words) Explanation {
 	if u.NoPolicy {
 		e.Causes[0] = w.Say("%s is empty, so Kafka neither deletes nor compacts", "cleanup.policy")
 	}
-	if u.Fills > 0 {
+	if u.Fills > 0 || u.Now != nil { // otherwise the headline has the figure
 		e.Figures = [][]string{{"Disk usage", u.perRate(w).String()}}
 	}
 	return e
