@@ -2,6 +2,7 @@
 //
 // All partitions of a broker share one quota. Kafka checks it before an upload, and then charges the whole segment. The charge is
 // forgotten after 11 seconds, however large it was. So a broker uploads its quota, or one segment every 11 seconds if that is more.
+// A waiting upload asks again only once a second, so very small segments may reach up to a tenth less than the quota.
 //
 // Kafka: RLMCopyTask.copyLogSegmentsToRemote, RLMQuotaManager, SampledStat.purgeObsoleteSamples.
 package upload
@@ -48,7 +49,7 @@ func (l Load) Times(n int64) Load {
 }
 
 // FallsBehind reports whether more is written than the quota lets through. An excess of up to 0.1 % comes from rounding to whole
-// batches, and Kafka's last segment of each window exceeds the quota anyway.
+// batches.
 func (l Load) FallsBehind() bool { return l.Share > whole+whole/1000 }
 
 // Allowed returns the throughput that the quota lets through, with the segments of these partitions.
