@@ -95,7 +95,10 @@ func (c *Cluster) unlimited() *Finding {
 // perRate answers with the size for each 1 MB/s, if retention limits all topics or there is only one.
 func (c *Cluster) perRate() *Finding {
 	open := c.Unknown.Open
-	if !c.Unknown.NothingKnown() || slices.ContainsFunc(open, c.isCompacted) {
+	if slices.ContainsFunc(open, c.isCompacted) {
+		return c.keyBounds()
+	}
+	if !c.Unknown.NothingKnown() {
 		return nil
 	}
 	var sum explain.PerRate
