@@ -242,7 +242,8 @@ func (p *planner) byHand(at place) *plan {
 	}
 	plan := p.newPlan(at, p.need)
 	if *at.Usable >= plan.goal() {
-		p.notes = append(p.notes, fmt.Sprintf("The volume already has %s free. Start the broker, and scan again.", p.units.Size(*at.Usable)))
+		hasRoom := fmt.Sprintf("The volume already has %s free.", p.units.Size(*at.Usable))
+		p.notes = append(p.notes, sentences(hasRoom, p.startLoss(at.broker), "Start the broker, and scan again."))
 		return nil
 	}
 	p.relocate(plan)
