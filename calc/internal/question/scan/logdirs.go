@@ -58,7 +58,7 @@ func (m *model) judgeForecast(v *volume, u usage) (Verdict, Period) {
 	// Without an alarm, the earliest time is shown as a promise: "It has room for at least 9 days". Input that was not read can hide
 	// replicas, and a throughput that is estimated from a size is too low if the log has not reached its retention. Beside an alarm, the
 	// time promises nothing, so these two doubts do not remove it.
-	mayBeFaster := verdict == Unknown && (m.in.Gaps != nil || v.topicsWithPartition((*partition).assumesSteadyState) != nil)
+	mayBeFaster := verdict == Unknown && (m.in.Gaps != nil || v.assumedSteady() != nil)
 	if v.unmeasured != nil || m.isPartial(v) || mayBeFaster { // a replica without a throughput could fill the volume at any time
 		full.Earliest = nil
 	}
