@@ -16,16 +16,19 @@ import (
 // This file names the volumes of df on which no file shows a log directory.
 
 // aboutOtherVolumes returns a clause for the headline of an entry, and the sentences below it, about the volumes above the usage limit.
+// A full volume in an output of collect.sh becomes an alert of the entry instead.
 func (r *Result) aboutOtherVolumes(own *brief.Entry) (only, causes []brief.Part) {
 	m, w := r.model, brief.Words{Units: r.Units}
 	others := m.otherVolumes()
 	// A nearly full volume must not be buried below a healthy headline. A failure, or a log directory that is too full, matters more.
 	readsHealthy := len(others) > 0 && r.Failure == nil && r.pressed() == nil
 	if readsHealthy && own.Headline.Fact != nil && isNearlyFull(others[0]) {
-		only = append(only, w.Say("but %s is %s full", m.volumeName(others[0]), format.Share(others[0].Used, others[0].Size)))
-		if mount := calc.Printable(others[0].Mount); m.isFromScript(others[0]) {
+		name, level, mount := m.volumeName(others[0]), format.Share(others[0].Used, others[0].Size), calc.Printable(others[0].Mount)
+		if m.isFromScript(others[0]) { // Kafka writes to it, so it comes first. A long headline would lose a clause.
+			own.Alerts = append(own.Alerts, w.Say("the volume %s is %s full", name, level))
 			causes = append(causes, w.Say("there is no log directory on %s, but Kafka may write its own logs or other files there", mount))
 		} else {
+			only = append(only, w.Say("but %s is %s full", name, level))
 			causes = append(causes, w.Say("no log directory is known on %s", mount))
 		}
 		others = others[1:]

@@ -208,7 +208,7 @@ func TestABrokerWithACompleteFileIsNotAskedAgain(t *testing.T) {
 	t.Parallel()
 	b, _, screen := scanOf(t, []string{healthy.file(2)})
 	assert.Equal(t, answer.StatusUnknown, b.Status)
-	assert.Equal(t, "/data/kafka on broker 2 is 27 % full, and does not fill up within 30 days", b.Headline)
+	assert.Equal(t, "Broker 2 is 27 % full, and does not fill up within 30 days", b.Headline)
 	assert.Equal(t, "Brokers 1 and 3 were not checked.", b.Cause)
 	assert.Equal(t, "Run the script on brokers 1 and 3, and add its output.", b.Request.Help)
 	assert.Equal(t, "2 /data/kafka", b.Bars[0].Label)
@@ -221,14 +221,23 @@ func TestABrokerWithACompleteFileIsNotAskedAgain(t *testing.T) {
 
 func TestAFailureOfTheToolsSaysWhatToChange(t *testing.T) {
 	t.Parallel()
-	for reason, want := range map[string]string{
-		"TimeoutException": "--command-config FILE", "not on the PATH": "env PATH=", "no running broker found": "on a running broker",
+	const withClientConfig = "sudo sh -s -- --bootstrap-server BROKER:PORT --command-config FILE < collect.sh > collected-1.txt"
+	for reason, want := range map[string]struct{ help, command string }{
+		"TimeoutException":           {`"sh -s -- --bootstrap-server BROKER:PORT --command-config FILE" in place of "sh"`, withClientConfig},
+		"SslAuthenticationException": {"name in the broker's certificate", withClientConfig},
+		"AccessDeniedException":      {"Kafka's user, who must be able to read FILE", withClientConfig},
+		"not on the PATH":            {"env PATH=", "sudo env PATH=KAFKA_DIR/bin:/usr/bin:/bin sh < collect.sh > collected-1.txt"},
+		"a program is missing":       {"env JAVA_HOME=", "sudo env JAVA_HOME=JAVA_DIR sh < collect.sh > collected-1.txt"},
+		"no running broker found":    {"on a running broker", "sudo sh < collect.sh > collected.txt"},
+		"not run as root; run the script as its owner, the user with the ID 1001": {"the user who owns", "sudo -u KAFKA_USER sh < collect.sh > collected-1.txt"},
 	} {
-		b, r, screen := scanOf(t, []string{healthy.withoutTools(reason)})
+		// Kafka's user cannot see the open files of others, which does not explain why the tools have failed.
+		file := strings.Replace(healthy.withoutTools(reason), "# From ", "# failed: open files: Permission denied\n# From ", 1)
+		b, r, screen := scanOf(t, []string{file})
 		assert.Equal(t, answer.StatusUnknown, b.Status, reason)
 		assert.Equal(t, 1, r.LogDirs[0].Replicas, "the listing counts")
-		assert.Contains(t, b.Request.Help, want)
-		assert.Contains(t, screen, want)
+		assert.Contains(t, b.Request.Help, want.help)
+		assert.Contains(t, strings.ReplaceAll(screen, ` \ `, " "), "ssh HOST "+want.command)
 	}
 }
 
@@ -318,7 +327,7 @@ func TestADiskAtItsSizeLimitsLeadsWithItsUsage(t *testing.T) {
 	assert.Equal(t, answer.StatusTight, b.Status)
 	assert.Contains(t, b.Headline, "91 % full")
 	assert.Contains(t, spaced(b.Cause), "No log directory fills up")
-	assert.Contains(t, spaced(b.Cause), "The retention.bytes of orders applies to each partition, and allows 39 GiB on this disk.")
+	assert.Contains(t, spaced(b.Cause), "The retention.bytes of orders applies to each partition, and allows 40 GiB on this disk.")
 }
 
 func TestASmallListingBlamesNoTopic(t *testing.T) {
