@@ -90,8 +90,11 @@ func (b *madeUpBroker) java() string {
 }
 
 // start starts a process that looks like Kafka, in the root directory.
-func (b *madeUpBroker) start(args ...string) {
-	process := exec.Command(b.java(), append([]string{"-c", "echo; read line", "-Dpassword=" + scriptSecret, "kafka.Kafka"}, args...)...)
+func (b *madeUpBroker) start(args ...string) { b.startWith(nil, args...) }
+
+// startWith is start with options for Java.
+func (b *madeUpBroker) startWith(options []string, args ...string) {
+	process := exec.Command(b.java(), slices.Concat([]string{"-c", "echo; read line", "-Dpassword=" + scriptSecret}, options, []string{"kafka.Kafka"}, args)...)
 	process.Args[0], process.Dir = "sh", b.root
 	_, err := process.StdinPipe()
 	require.NoError(b, err)
@@ -240,6 +243,7 @@ func TestScriptReportsOnlyTheKindOfAToolsError(t *testing.T) {
 		echo 'Caused by: org.apache.kafka.common.errors.SaslAuthenticationException: no' >&2; exit 1`: "SaslAuthenticationException",
 		`echo 'java.lang.OutOfMemoryError: Java heap space' >&2; exit 1`: "OutOfMemoryError",
 		"echo " + scriptSecret + " >&2; exit 1":                          "error",
+		"exec no-such-java":                                              "a program is missing",
 		"echo 'Topic: half'; exit 124":                                   "timed out",
 	} {
 		b.standIn("kafka-topics.sh", script)
@@ -264,6 +268,7 @@ func TestScriptStartsAtItsOwnHost(t *testing.T) {
 		"":                                      "localhost:9092",
 		"SSL://:9093, PLAINTEXT://0.0.0.0:9094": "localhost:9094",
 		"CONTROLLER://:9093,INTERNAL://[::]:9095":     "localhost:9095",
+		"REPLICATION-9091://:9091,TLS-9093://:9093":   "localhost:9093",
 		"PLAINTEXT://another-host.example.invalid:92": host + ":92",
 	} {
 		b.configure("listeners=" + listeners)

@@ -84,7 +84,7 @@ func (o scriptOutput) lines(prefix string) (found []string) {
 // scriptAnswer is the JSON of a scan.
 type scriptAnswer struct {
 	answer.ScanResult
-	Brief struct{ Status string }
+	Brief struct{ Status, Headline string }
 }
 
 // scan returns the answer of partsize scan to the output, which must show one log directory.
