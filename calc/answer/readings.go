@@ -112,7 +112,8 @@ func (j *job) trySolution(r reading, q Size, a *Answer) (other *brief.Brief, fai
 	if plan == nil { // without disks per broker, only the stored bytes can be compared
 		return answer, solved == nil || answer.Limit.Of(solved.Fullest.Peak) > a.Fullest.Peak
 	}
-	if solved != nil && solved.Status == OK {
+	// The same solution may rest on more partitions than the answer has assumed. Then only the failure shows the difference.
+	if solved != nil && solved.Status == OK && solved.Plan() != nil && !slices.Equal(solved.Plan().Solved, plan.Solved) {
 		return answer, true
 	}
 	return other, true

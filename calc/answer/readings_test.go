@@ -101,6 +101,18 @@ func TestSeveralDisksAreNotOneDisk(t *testing.T) {
 	}
 }
 
+func TestASolutionIsTriedOnSeparateDisks(t *testing.T) {
+	t.Parallel()
+	const plan = "throughput=20MB/s replicas=2 disk=4x1TB "
+	for settings, want := range map[string]string{
+		"retention=5d":               "^On separate disks of 1TB, .* is full after 3 days",
+		"brokers=6 partitions=6":     "^On separate disks of 1TB, the disks allow 2 days 18 hours",
+		"retention=5d partitions=48": "^The cluster needs 6 brokers",
+	} {
+		assert.Regexp(t, want, allText(ask(t, load(plan+settings), answer.Size{AnswerOnly: true}).Brief()))
+	}
+}
+
 func TestALinkKeepsAProductOfDisks(t *testing.T) {
 	t.Parallel()
 	settings := link.Pairs(pairs("topic.produce=20MB/s retention.ms=5d replication.factor=2 brokers=6 partitions=6 disk=4x1TB"))
