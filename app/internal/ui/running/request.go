@@ -105,10 +105,12 @@ func (s *state) askedOutput() any {
 	switch r := s.Request; {
 	case r == nil:
 		return nil
-	case r.Script && s.hasRunScript():
-		return ui.El("p.small", ui.Anchor("docs/collect.html", "How to run collect.sh"))
 	case r.Script:
-		return []any{s.page.Script(), ui.El("div.row.if-folded", ui.FileChooser("request-file", ".file"), pasteButton())}
+		how := s.page.Script()
+		if s.hasRunScript() {
+			how = ui.El("p.small", ui.Anchor("docs/collect.html", "How to run collect.sh"))
+		}
+		return []any{how, ui.El("div.row.if-folded", ui.FileChooser("request-file", ".file"), pasteButton())}
 	case r.Command == "" || s.stepHasRequest():
 		return nil
 	default:
