@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
@@ -45,7 +44,7 @@ func (j *job) brief(a *answer.Answer) view.Brief {
 		}
 	}
 	for _, fix := range b.Fixes {
-		if action, ok := j.fixAction(a, fix); ok {
+		if action, ok := j.fixAction(fix); ok {
 			v.Fixes = append(v.Fixes, action)
 		}
 	}
@@ -96,11 +95,11 @@ func gauges(a *answer.Answer, bars []answer.Bar) (all []view.Gauge) {
 }
 
 // fixAction returns the button that applies a fix. ok is false if the fix changes no setting.
-func (j *job) fixAction(a *answer.Answer, fix answer.Fix) (action view.Action, ok bool) {
+func (j *job) fixAction(fix answer.Fix) (action view.Action, ok bool) {
 	var pairs view.Pairs
 	for _, setting := range fix.Settings {
 		key, value, _ := strings.Cut(setting, "=")
-		pairs = append(pairs, j.settingsFor(a, view.Pair{Key: key, Value: value})...)
+		pairs = append(pairs, j.settingsFor(view.Pair{Key: key, Value: value})...)
 	}
 	action = view.Action{Label: strings.Join(fix.Settings, " "), Act: view.ActFix, Effect: fix.Effect}
 	if len(fix.Unset) > 0 {
@@ -118,13 +117,9 @@ func (j *job) fixAction(a *answer.Answer, fix answer.Fix) (action view.Action, o
 }
 
 // settingsFor returns what the link needs so that a setting of an answer has its effect.
-func (j *job) settingsFor(a *answer.Answer, p view.Pair) view.Pairs {
+func (j *job) settingsFor(p view.Pair) view.Pairs {
 	name, key := j.topicAndKey(p.Key)
-	volumes, _ := strconv.Atoi(j.Options.Get("volumes"))
-	switch size, err := calc.ParseBytes(p.Value); {
-	case key == "disk" && volumes > 1 && err == nil && (a.Instance == nil || a.Instance.Service.Fills): // disk is then the size of one
-		p.Value = roundUp((size-1)/calc.Bytes(volumes)+1, strings.Contains(p.Value, "i"))
-	case link.IsTopicSetting(key) && !strings.HasSuffix(key, "retention.ms") && hasSizes(j.state()):
+	if link.IsTopicSetting(key) && !strings.HasSuffix(key, "retention.ms") && hasSizes(j.state()) {
 		// The new setting would explain a measured size differently, so the throughput that the size implies takes its place.
 		if rate := j.inferredRate(name); rate != "" {
 			prefix := strings.TrimSuffix(p.Key, key)

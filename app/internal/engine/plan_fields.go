@@ -94,11 +94,11 @@ func (j *job) perTopic(settings view.Pairs) (all view.Pairs) {
 	return all
 }
 
-// eachDisk divides a disk size per broker among its log directories.
+// eachDisk divides a disk size per broker among its log directories. Beside the setting volumes, an answer's size is already that of each.
 func (j *job) eachDisk(perBroker string) string {
 	dirs := j.Plan.DisksPerBroker()
 	size, err := calc.ParseBytes(perBroker)
-	isPerVolume := j.Plan.Cluster.Get("volumes") != "" && j.Plan.View() == link.ServiceView && !view.InstanceOf(j.Plan.Cluster).Service.Fills
+	isPerVolume := j.Plan.Cluster.Get("volumes") != ""
 	if err != nil || dirs <= 1 || isPerVolume {
 		return perBroker
 	}
@@ -146,7 +146,7 @@ func solvedConfigs(r *sizing.Result) (settings view.Pairs) {
 }
 
 // settingsOfRow is [job.settingsFor] for a setting of one row, or of the cluster.
-func (j *job) settingsOfRow(a *answer.Answer, p view.Pair) view.Pairs {
+func (j *job) settingsOfRow(p view.Pair) view.Pairs {
 	name, _ := splitKey(p.Key)
 	row := slices.IndexFunc(j.Plan.Topics, func(r view.Row) bool { return r.Label() == name })
 	if row < 0 || !view.HasSize(j.Plan.Topics[row].Settings) {
@@ -155,7 +155,7 @@ func (j *job) settingsOfRow(a *answer.Answer, p view.Pair) view.Pairs {
 	state := view.LinkOfDocument(view.Document{Question: view.Fit, Cluster: j.Plan.Cluster, Topics: j.Plan.Topics[row : row+1]})
 	defer func(r view.Request) { j.Request = r }(j.Request)
 	j.Settings, j.Options = state.Entered(), state.Options
-	return j.settingsFor(a, p)
+	return j.settingsFor(p)
 }
 
 // planFixes returns the fixes of an answer as buttons.
@@ -170,7 +170,7 @@ func (j *job) planFixes(a *answer.Answer) (actions []view.Action) {
 			key, value, _ := strings.Cut(setting, "=")
 			labels = append(labels, j.fixLabel(key, value))
 			for _, p := range j.perTopic(view.Pairs{{Key: key, Value: value}}) {
-				settings = append(settings, j.settingsOfRow(a, p)...)
+				settings = append(settings, j.settingsOfRow(p)...)
 			}
 		}
 		if fields := j.fieldsOf(settings); fields != nil {

@@ -3,6 +3,7 @@ package engine_test
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -97,6 +98,26 @@ func TestSolutionFits(t *testing.T) {
 		assert.NotContains(t, []string{"fails", "tight"}, fits.Status, fragment)
 		assert.InDelta(t, 76, tallest(t, fits.Cases[0]), 4.1, fragment)
 	}
+}
+
+func TestADiskSizeBesideVolumesIsNotDividedAgain(t *testing.T) {
+	t.Parallel()
+	withVolumes := func(question, disk string) *page {
+		plan := store.NewPlan()
+		plan.Question, plan.Cluster = question, plan.Cluster.With("volumes", "2").With("disk", disk)
+		plan.Topics[0].Settings = plan.Topics[0].Settings.With("partitions", "12")
+		p := open(t, "")
+		p.OpenPlan(plan)
+		return p
+	}
+	assert.InDelta(t, 78, tallest(t, withVolumes("disk", "").askIfItFits().Cases[0]), 2.1)
+
+	p := withVolumes(view.Fit, "1TB")
+	fixes := p.plan().Fixes
+	larger := slices.IndexFunc(fixes, func(a view.Action) bool { return a.Key == "disk" })
+	require.GreaterOrEqual(t, larger, 0)
+	p.press(fixes[larger])
+	assert.InDelta(t, 78, tallest(t, p.plan().Cases[0]), 2.1)
 }
 
 func TestMeasuredSizeHasItsOwnRetention(t *testing.T) {

@@ -42,3 +42,13 @@ func TestThePeakOfAnUncheckedBrokerDoesNotSqueezeAMeasuredDisk(t *testing.T) {
 	assert.InDelta(t, 100, width, 0.01)
 	assert.Regexp(t, `^1.?000.GiB$`, v.Dirs[0].Capacity.Text, "it is in the unit of what is used")
 }
+
+func TestLargeCausesFollowTheHeadline(t *testing.T) {
+	t.Parallel()
+	for file, cause := range map[string]string{"two-causes-backup.txt": "backup.tar.gz", "full-disk-names-topic.txt": "load-test"} {
+		v := scanned(openRunning(t, checkFiles+file), view.RunningPanel)
+		require.NotEmpty(t, v.LargeCauses, file)
+		assert.Contains(t, plain(v.LargeCauses[0]), cause)
+		assert.NotContains(t, v.Remarks, v.LargeCauses[0], file)
+	}
+}

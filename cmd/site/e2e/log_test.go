@@ -32,7 +32,8 @@ func TestExamples(t *testing.T) {
 	detail(t)
 	p := newTab(t).resize(1440, 900).load(siteURL() + quietLink)
 	links := eval[[]string](p, `$$(".examples a").map((a) => a.hash)`)
-	causes := []string{"still being written", "the log would be only", "dirty ratio", "lost its metadata", "newest record is only", "04:00", "newest record is only"}
+	causes := []string{"still being written", "the log would be only", "dirty ratio", "newest record is only", "lost its metadata",
+		"newest record is only", "04:00", "newest record is only"}
 	require.Len(t, links, len(causes))
 	for i, link := range links {
 		p.click(`.examples a[href="` + link + `"]`)

@@ -130,7 +130,7 @@ func TestStatesOfCollectedFiles(t *testing.T) {
 
 	p.click("#running-clear")
 	p.drop("kafka-1.txt", collected(1, 12, unlimited), "kafka-2.txt", collected(2, 12, unlimited))
-	p.waitText("#sentence[data-verdict=fails]", "on broker 2 fills up")
+	p.waitText("#sentence[data-verdict=fails]", "broker 2 fills up")
 	assert.Equal(t, 2, p.count("#outputs > li"), "one row per broker")
 	assert.Zero(t, p.count("#request, #notices > *"))
 	p.assertState(axe, "two brokers")
@@ -168,14 +168,14 @@ func TestLargeOutputOfTheScript(t *testing.T) {
 	p.press("$ date" + kb.Enter)
 	p.until(`$("` + pasteField + `").value === "$ date\n" && $("#reading")`)
 	p.run(`releaseFiles()`)
-	p.waitText("#sentence", "on broker 2 fills up")
+	p.waitText("#sentence", "broker 2 fills up")
 	assert.Zero(t, p.count("#reading"))
 
 	p.run(`const dataTransfer = new DataTransfer(), content = new Uint8Array(12e6);
 		for (let i = 0; i < 12; i++) dataTransfer.items.add(new File([content], "broker-" + i + ".txt"));
 		$("main").dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true, cancelable: true}))`)
 	p.waitText("#notices", "137 MiB")
-	assert.Contains(t, p.text("#sentence"), "on broker 2 fills up")
+	assert.Contains(t, p.text("#sentence"), "broker 2 fills up")
 }
 
 // holdFiles delays the first message with files, and all after it, until releaseFiles().
