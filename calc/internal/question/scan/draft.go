@@ -247,7 +247,7 @@ func (r *Result) estimate() brief.Part {
 	if d == nil {
 		return nil
 	}
-	if names := d.dir.volume.topicsWithPartition(func(p *partition) bool { return p.estimated }); names != nil {
+	if names := d.dir.volume.estimatedTopics(); names != nil {
 		return brief.EstimatedThroughput{Topics: topicList(names)}
 	}
 	return nil

@@ -475,7 +475,7 @@ func (r *Result) caveat(gaps []gap.Gap, several bool) brief.Part {
 	case r.LogDirs[0].Peak == nil && m.growth > 0 && r.LogDirs[0].Capacity != nil:
 		doubt.Because = brief.OnlyGrowth
 	// The remaining cases blame a throughput that was estimated from a size (steady). They need a forecast with such a topic.
-	case r.LogDirs[0].Peak == nil, !slices.ContainsFunc(m.topics, func(t *topic) bool { return t.steady }):
+	case r.LogDirs[0].Peak == nil, !m.assumesSteadyState():
 		return brief.Partial{}
 	case m.tried.estimated: // the size that a what-if frees rests on that estimate too
 		doubt.Because = brief.EstimatedDeletion
