@@ -15,11 +15,11 @@ import (
 // Kafka: UnifiedLog.deleteOldSegments.
 
 // ignoresRetention reports whether a topic overrides retention.ms, and is only compacted. A broker's default says nothing about what
-// the owner of the topic intends.
+// the owner of the topic intends. A what-if that adds delete to the policy ends that.
 func (t *topic) ignoresRetention() bool {
 	_, isOwn := t.Config["retention.ms"]
 	c := &t.today
-	return isOwn && c.policyKnown && c.log.Compact && !c.log.Delete && c.log.RetentionMs > 0
+	return isOwn && c.policyKnown && c.log.Compact && !c.log.Delete && !t.planned.log.Delete && c.log.RetentionMs > 0
 }
 
 // toolState matches the usual names of the topics in which Kafka Connect, MirrorMaker, Kafka Streams and a schema registry keep state.

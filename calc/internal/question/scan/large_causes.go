@@ -153,7 +153,7 @@ func (r *Result) risenTopic(d *LogDir) *topic {
 }
 
 // causesBeside returns the large causes that get a line below a headline. named is the finding that the headline names, or nil.
-// Without one, the headline or its next line names the topic that grows most.
+// Unless that one is to blame, the headline or its next line names the topic that grows most.
 func (r *Result) causesBeside(named *Finding) []largeCause {
 	d := r.troubled()
 	if d == nil {
@@ -164,7 +164,7 @@ func (r *Result) causesBeside(named *Finding) []largeCause {
 		if c.finding != nil {
 			return c.finding == named
 		}
-		return named == nil && r.growsMost(c.topic, d)
+		return (named == nil || !r.blamesFinding()) && r.growsMost(c.topic, d)
 	})
 }
 
@@ -187,11 +187,11 @@ func (r *Result) causeLine(c largeCause) brief.Part {
 	if needsName {
 		line.Disk = brief.Name(d.Name)
 	}
-	if oldest := c.topic.estimate.Oldest; oldest != nil {
+	if oldest := c.topic.estimate.Oldest; oldest != nil && ageOf(oldest) >= calc.Minute { // ls may show no seconds
 		line.Age = ageOf(oldest)
-	}
-	if c.topic.isFillingUp() {
-		line.Retention, _ = c.topic.planned.localTime()
+		if c.topic.isFillingUp() {
+			line.Retention, _ = c.topic.planned.localTime()
+		}
 	}
 	return line
 }

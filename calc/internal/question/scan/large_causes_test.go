@@ -173,6 +173,7 @@ func TestGuardsOfAnIgnoredRetention(t *testing.T) {
 		if isNamed {
 			assert.Equal(t, []string{scan.RetentionIgnored, scan.FirstEnlarge}, []string{r.Cause.ID, r.FirstStep.Kind})
 			assert.Contains(t, oneLine(screen), "every key that was not written for 2 days would be permanently lost")
+			assert.NotContains(t, found(c.scan(t, name+":cleanup.policy=compact,delete")), scan.RetentionIgnored+" "+name)
 		}
 	}
 	for _, config := range []string{"cleanup.policy=compact", "cleanup.policy=compact retention.ms=-1", "cleanup.policy=compact retention.ms=365d"} {

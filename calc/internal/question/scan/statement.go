@@ -445,7 +445,8 @@ func (r *Result) explanation(f *Finding) []brief.Part {
 			return []brief.Part{brief.Words{Units: r.Units}.Say("on that disk, the topic uses %s", size)}
 		}
 		return []brief.Part{brief.Words{Units: r.Units}.Say("on that disk, the topic uses %s, and grows by %s per day", size, daily)}
-	case f.ID == NotInReplicas && f.entries != "" && len(r.causesBeside(f)) > 0: // the first step may be about another cause
+	// The first step may be about another cause, so it cannot be left to name the files.
+	case f.ID == NotInReplicas && f.entries != "" && r.model.otherDataStep(f.volume, f.bytes) != nil && len(r.causesBeside(f)) > 0:
 		return []brief.Part{brief.Text(f.entries)}
 	case f.ID == NotInReplicas:
 		return []brief.Part{brief.Text(r.model.explainOtherData(f))}
