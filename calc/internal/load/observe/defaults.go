@@ -2,6 +2,7 @@ package observe
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -45,8 +46,9 @@ func (r *reading) settleDefaults(inv *inventory.Inventory, isScan bool) (all []D
 		return nil
 	}
 	hasSeveralBrokers := len(brokersIn(inv)) > 1
+	reports := r.staticReports()
 	for _, key := range effect.KeepingKeys {
-		claims := withoutOverridden(claimsOn(key, configs, inv), hasSeveralBrokers)
+		claims := withoutOverridden(claimsOn(key, configs, slices.Concat(inv.Topics, reports)), hasSeveralBrokers)
 		byKept := func(a, b claim) int { return effect.CompareKept(key, a.value, b.value) }
 		if configs == nil || len(claims) < 2 || byKept(slices.MinFunc(claims, byKept), slices.MaxFunc(claims, byKept)) == 0 {
 			continue
@@ -120,6 +122,32 @@ func isWholeFile(o *shell.Output) bool {
 	return slices.ContainsFunc(o.Rows, func(r shell.Row) bool { return quorumSetting.MatchString(r.Text) })
 }
 
+// staticReports returns each static default that kafka-configs.sh has printed in an output of collect.sh, as a topic that inherits it.
+// The inventory has only the newest of those outputs, and another broker may have answered each. A dynamic value is left to the newest,
+// because it can change at any time.
+//
+//text:no
+func (r *reading) staticReports() []inventory.Topic {
+	var text strings.Builder
+	seen := map[string]bool{}
+	for _, s := range r.scripts {
+		for _, row := range s.lastConfigs {
+			key, _, _ := strings.Cut(strings.TrimSpace(row.Text), "=")
+			if slices.Contains(effect.KeepingKeys, key) && !seen[row.Text] && !strings.Contains(row.Text, "DYNAMIC_") {
+				seen[row.Text] = true
+				fmt.Fprintf(&text, "All configs for topic t%d are:\n%s\n", len(seen), row.Text)
+			}
+		}
+	}
+	topics := inventory.Read([]inventory.Source{{Data: []byte(text.String())}}, inventory.Options{}).Topics
+	for _, t := range topics {
+		for i := range t.Settings {
+			t.Settings[i].Place = inventory.Place{} // its line is not one of any file
+		}
+	}
+	return topics
+}
+
 func idAmong(settings []inventory.Setting) *int32 {
 	for _, s := range settings {
 		if id, err := strconv.ParseInt(s.Value, 10, 32); (s.Key == "node.id" || s.Key == "broker.id") && err == nil && id >= 0 {
@@ -130,7 +158,7 @@ func idAmong(settings []inventory.Setting) *int32 {
 }
 
 // claimsOn returns what the configs of brokers, and then the descriptions of topics, say about the default of a topic config.
-func claimsOn(key string, configs []brokerConfig, inv *inventory.Inventory) (all []claim) {
+func claimsOn(key string, configs []brokerConfig, topics []inventory.Topic) (all []claim) {
 	for _, config := range configs {
 		c := claim{broker: config.broker, isReport: config.isReport}
 		value, from, isSet := effect.Inherited(key, func(brokerKey string) (string, bool) {
@@ -149,8 +177,8 @@ func claimsOn(key string, configs []brokerConfig, inv *inventory.Inventory) (all
 			all = append(all, c)
 		}
 	}
-	for i := range inv.Topics {
-		s, _ := inv.Topics[i].Setting(key)
+	for i := range topics {
+		s, _ := topics[i].Setting(key)
 		isKnown := func(c claim) bool { return c.isReport && c.broker == nil && c.value == s.Value && c.Level == s.Level }
 		if s.Inherited != nil && !slices.ContainsFunc(all, isKnown) {
 			from := inventory.Setting{Key: s.Inherited.Key, Value: s.Inherited.Value, Level: s.Level, Place: s.Place}

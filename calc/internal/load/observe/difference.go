@@ -42,7 +42,7 @@ func (d Difference) Lost() string {
 	if !d.AppliesAtStart || !effect.MayKeepLess(d.Key, d.Other, d.InFile) {
 		return ""
 	}
-	topics := cmp.Or(textfmt.And(textfmt.First(d.Topics, 2)), "the topics that inherit it")
+	topics := cmp.Or(textfmt.And(textfmt.First(d.Topics, 2)), "any topic without an override")
 	switch d.Key {
 	case "retention.ms":
 		return fmt.Sprintf("the records of %s that are older than %s", topics, d.shown(d.InFile))

@@ -36,6 +36,8 @@ type script struct {
 	inputs     []*shell.Output // the settings and the outputs of Kafka's tools that it supplies for the whole cluster
 	// replaced are the other outputs of its broker. Their levels still count if they are higher.
 	replaced []replacedRun
+	// lastConfigs is its output of kafka-configs.sh, or else that of a replaced file, as from before the broker stopped.
+	lastConfigs []shell.Row
 }
 
 // readScript reads the volumes and the listings of a file. isOnly reports that its source has no other such file.
@@ -43,6 +45,7 @@ func readScript(file *collected.File, source int, name string, isOnly bool, brok
 	s := &script{File: file, source: source, key: fmt.Sprintf("%s\n%s\n%s", name, file.Host, scriptKind), problem: file.Err} //text:no
 	// An unreadable file that has the script's first line is an error, even beside other outputs.
 	s.isStrict = file.Err != nil && file.HasStart
+	s.lastConfigs = file.Configs
 	if !isOnly {
 		name += hostMark + cmp.Or(file.Host, paste.Lines(file.First, file.Last)) + ")"
 	}
@@ -237,6 +240,9 @@ func (f *Files) chooseScripts(all []*script) {
 	for _, s := range all {
 		if i := slices.IndexFunc(f.scripts, s.isOfSameBroker); i >= 0 && !s.isStrict {
 			f.scripts[i].replaceScript(s)
+			if f.scripts[i].lastConfigs == nil {
+				f.scripts[i].lastConfigs = s.Configs
+			}
 		} else if s.problem == nil {
 			f.scripts = append(f.scripts, s)
 		}
