@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -67,6 +68,30 @@ func (m *model) hasToday(t *snapshot.Topic, key, value string) bool {
 	}
 	// All sources must agree. "" is Kafka's default, and so equals value.
 	return !slices.ContainsFunc(shown, func(other string) bool { return other != "" && other != value })
+}
+
+// disputedDefault returns the config that decides a topic's deletions and whose default differs between the brokers of a snapshot, or "".
+// A snapshot has what one of them has answered for the topic, so a record that seems expired may not be on another.
+func (m *model) disputedDefault(t *topic) string {
+	if !m.isSnapshot() { // of files, the value that keeps the most counts
+		return ""
+	}
+	for _, key := range []string{"cleanup.policy", "retention.ms", "retention.bytes"} {
+		if _, isOwn := t.Config[key]; isOwn {
+			continue
+		}
+		var values []string
+		for i := range m.Brokers {
+			if config := m.BrokerConfig(&m.Brokers[i]); config != nil {
+				value, _, _ := effect.Inherited(key, func(key string) (string, bool) { value, ok := config[key]; return value, ok })
+				values = append(values, value)
+			}
+		}
+		if slices.ContainsFunc(values, func(value string) bool { return effect.CompareKept(key, value, values[0]) != 0 }) {
+			return key
+		}
+	}
+	return ""
 }
 
 // policyObstacle returns a reason unless a topic is known not to be compacted, and its outputs are beyond doubt.

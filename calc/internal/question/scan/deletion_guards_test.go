@@ -118,6 +118,11 @@ func TestGuardsOfALowerRetention(t *testing.T) {
 	checkGuards(t, runningTopic, offersACommand, againstAnyLoss, withNothingToFree, obstacles{
 		"unknown retention": withUnknown("retention.ms"),
 		"purged":            purged,
+		"a longer default on another broker": func(g *guarded) {
+			delete(g.topic.Config, "retention.ms")
+			g.Brokers = append(g.Brokers, snapshot.Broker{ID: 2, State: snapshot.Running, Config: map[string]string{"log.retention.hours": "720"}})
+			g.Brokers[0].Config = map[string]string{"log.retention.hours": "168"}
+		},
 		"moving between log directories": func(g *guarded) {
 			g.Brokers[0].LogDirs = append(g.Brokers[0].LogDirs, snapshot.LogDir{Path: "/data/b"})
 			copiedTo(1, GiB)(g.partition)

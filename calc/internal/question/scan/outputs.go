@@ -122,6 +122,9 @@ func (m *model) readingObstacle(t *topic) string {
 	if m.in.Reading.SkipsConfigs {
 		return "a config that may be in a skipped output (see the warnings)"
 	}
+	if key := m.disputedDefault(t); key != "" {
+		return fmt.Sprintf("a default of %s that differs between the brokers (give all the same one, and scan again)", key)
+	}
 	for _, id := range m.in.Reading.Guessed { // if the guess is wrong, the deletion frees nothing on the disk that is full
 		if t.any(func(p *partition) bool {
 			return slices.ContainsFunc(p.replicas, func(r replica) bool { return r.Broker == id })
