@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // This file chooses between the values that brokers may have for the default of a topic config.
@@ -49,8 +50,15 @@ func MayKeepLess(key, from, to string) bool {
 func Inherited(key string, broker func(key string) (string, bool)) (value string, from calc.Pair, isSet bool) {
 	row, _, _ := calc.SettingOf(key)
 	for _, s := range row.Inherits { // the finest unit comes first, and wins
-		var in calc.Input
-		if text, ok := broker(s.Key); ok && in.Set(s.Key, text) == nil {
+		text, ok := broker(s.Key)
+		if !ok {
+			continue
+		}
+		// A number counts even if it is out of bounds, as a retention of 0 is, because an input keeps it too.
+		if n, err := strconv.ParseInt(text, 10, 64); err == nil && n >= 0 && row.Kind != calc.KindWords {
+			return strconv.FormatInt(intmath.Mul(n, max(s.Unit, 1)), 10), calc.Pair{Key: s.Key, Value: text}, true
+		}
+		if in := new(calc.Input); in.Set(s.Key, text) == nil {
 			if value, ok := in.KafkaValue(key); ok {
 				return value, calc.Pair{Key: s.Key, Value: text}, true
 			}
