@@ -6,12 +6,14 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -58,6 +60,7 @@ func TestGuardsTheDefaultThatKeepsMoreCounts(t *testing.T) {
 		"equal": {1, "log.retention.minutes=4320", "", nil, "delete 3d -1", ""},
 		"shorter file": {1, "log.retention.hours=24", "", nil, "delete 3d -1",
 			"reports 3 days for retention.ms, but the properties file of broker 1 has 1 day, so a start deletes the records of topic-000.events that are older than 1 day"},
+		"out of bounds":  {1, "log.retention.ms=0", "", nil, "delete 3d -1", "reports 3 days for retention.ms"},
 		"longer file":    {1, "log.retention.hours=720", reportedAs("retention.ms", day, static), nil, "delete 30d -1", "has 30 days; the value that keeps more"},
 		"unlimited file": {1, "log.retention.ms=-1", "", nil, "delete -1 -1", "has no limit; the value that keeps more"},
 		"silent file":    {1, "", reportedAs("retention.ms", month, static), nil, "delete 30d -1", "has Kafka's default of 7 days, so a start deletes"},
@@ -116,4 +119,48 @@ func TestGuardsNoShorterDefaultExpiresRecords(t *testing.T) {
 			assert.Empty(t, got.Findings, hours)
 		}
 	})
+}
+
+func TestGuardsAStepThatRestartsNamesTheLoss(t *testing.T) {
+	t.Parallel()
+	const loss = "A start of broker 1 applies the properties file, and deletes the records of topic-000.events that are older than 1 d. " +
+		"To keep them, first set log.retention.ms=259200000 there."
+	c := steadyCluster{brokers: 2, topics: 1, partitions: 2, replicas: 1, segments: 6}
+	const stray = "/srv/kafka/data/old-0.0123456789abcdef0123456789abcdef-stray"
+	for id, want := range map[int]string{1: loss, 2: ""} { // the broker with the stray replica; only broker 1 has an edited file
+		files := []inventory.Source{c.inheritingFile(healthyRun(1), "log.retention.hours=24"), c.inheritingFile(healthyRun(2), "log.retention.hours=72")}
+		_, size := c.on(id)
+		files[id-1].Data = []byte(strings.NewReplacer(
+			c.df(healthyRun(id), 50), c.df(healthyRun(id), 94),
+			"# From ", fmt.Sprintf("%s:\ntotal %d\n-rw-r--r-- 1 kafka kafka %d 2026-10-01 12:00:00.000000000 +0000 %020d.log\n\n# From ",
+				stray, int64(size*88/100/calc.KiB), int64(size*88/100), 0),
+		).Replace(string(files[id-1].Data)))
+		_, got := firstScreen(t, files)
+		require.NotNil(t, got.FirstStep, got.text)
+		assert.Equal(t, scan.FirstMoveFiles, got.FirstStep.Kind)
+		assert.Equal(t, want, got.FirstStep.Loss)
+		require.Equal(t, scan.StrayDirectory, got.Findings[0].ID)
+		assert.Equal(t, want != "", strings.HasSuffix(got.Findings[0].Next, loss))
+	}
+}
+
+func TestGuardsEveryReportOfTheScriptCounts(t *testing.T) {
+	t.Parallel()
+	c := steadyCluster{brokers: 2, topics: 1, partitions: 2, replicas: 1, segments: 6}
+	const edited = "log.retention.hours=24"
+
+	// Broker 1 has the newest output, and has been restarted with its file. Broker 2 has not.
+	restarted := c.inheritingFile(healthyRun(1), edited, reportedAs("retention.ms", "86400000", "STATIC_BROKER_CONFIG"))
+	got := judge(t, []inventory.Source{restarted, c.inheritingFile(healthyRun(2), edited)})
+	assert.Equal(t, 3*calc.Day, *got.Topics[0].RetentionMs)
+	assert.Empty(t, got.Findings)
+
+	// The only broker has stopped since its first output, so the second one has no report.
+	c.brokers = 1
+	running := c.inheritingFile(scriptRun{broker: 1, ago: time.Minute, percent: 99}, edited)
+	stopped, _, _ := strings.Cut(string(c.inheritingFile(scriptRun{broker: 1, percent: 99}, edited).Data), "\nTopic: ")
+	stopped += "# failed: kafka-topics: no running broker found\n# partsize-collect end\n"
+	screen, got := firstScreen(t, []inventory.Source{running, pastedText("stopped.txt", stopped)})
+	require.NotNil(t, got.Failure, screen)
+	assert.Contains(t, stepOf(t, got.Result, scan.StepStart).Text, "older than 1 d. To keep them, first set log.retention.ms=259200000 there.")
 }
