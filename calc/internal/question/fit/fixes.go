@@ -44,7 +44,7 @@ func (d Disks) Hardware(e *usage.Evaluation) []brief.Fix {
 }
 
 // asTyped returns settings as the user would type them. A search has the disk of a whole broker, but beside volumes, the setting is that
-// of one volume.
+// of one volume. Sizes in log.dirs would override it.
 func (d Disks) asTyped(settings []string) []string {
 	settings = slices.Clone(settings)
 	for i, setting := range settings {
@@ -52,6 +52,11 @@ func (d Disks) asTyped(settings []string) []string {
 		if total, err := calc.ParseBytes(text); isDisk && err == nil && d.Volumes() > 1 {
 			each, _ := d.DiskSetting(total, d.Units)
 			settings[i] = "disk=" + each
+		}
+		if isDisk && d.Scenario != nil {
+			for _, p := range d.PathsWithoutSizes() {
+				settings = append(settings, p.Key+"="+p.Value)
+			}
 		}
 	}
 	return settings
