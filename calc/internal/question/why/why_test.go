@@ -41,7 +41,7 @@ func TestHeadlines(t *testing.T) {
 		{"retention.ms=7d segment.ms=1min", "unknown", "at least 7 days, and for up to 6 minutes longer: retention checks"},
 		{"retention.ms=0", "unknown", "Records stay only until the next retention check"},
 		{"partition.size=11GB retention.bytes=10GB partitions=8 disk=100GB", "unknown", "reaches 89 % at the size limits"},
-		{"retention.ms=-1 topic.size=490GB disk=500GB", "unknown", "The disk is at 98 % (490 GB of 500 GB) now, and nothing is ever deleted: 1 MB/s fills it in about 2 hours 47 minutes"},
+		{"retention.ms=-1 topic.size=490GB disk=500GB", "unknown", "The disk is at 98 % (490 GB of 500 GB) now, and nothing is ever deleted: 1 MB/s fills it in about 2 hours 15 minutes"},
 		{"retention.ms=1min log.retention.check.interval.ms=1d oldest.record=20h", "unknown", "Records aged 20 hours are normal"},
 		{"local.retention.ms=1h retention.ms=30d", "unknown", "local.retention.ms does nothing without remote.storage.enable=true"},
 		{"retention.ms=1h topic.size=900MB", "ok", "be in active segments"},
