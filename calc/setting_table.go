@@ -89,7 +89,7 @@ var settings = []Setting{
 	{Key: "backlog", Label: "Initial backlog (per partition)", Group: Traffic, Kind: KindSize, Default: "0", Max: maxLong, Own: true, Followed: true,
 		Doc: "Bytes that are appended before normal traffic starts, such as a copy of another log.", Source: "model"},
 	{Key: "backlog.rate", Label: "Backlog throughput", Group: Traffic, Kind: KindRate, Default: "100MiB/s", Max: 1 << 40, Own: true, Followed: true,
-		Doc: "Rate at which the backlog is appended.", Source: "model"},
+		Doc: "Rate at which the backlog is appended. At 1TiB/s, it counts as already stored, and keeps its timestamps.", Source: "model"},
 	{Key: "backlog.age", Label: "Backlog age", Group: Traffic, Kind: KindDuration, Default: "0", Max: century / 2, Own: true, Followed: true,
 		Doc: "Age of the first record in the backlog. Timestamps advance evenly from there to the current time.", Source: "model"},
 
@@ -206,7 +206,7 @@ var settings = []Setting{
 	{Key: "remote.copy.lag.bytes", Label: "Upload lag size", Group: Tiering, Kind: KindSize, Default: "-1", Min: -1, Max: maxLong, Since: V4_4, Inherits: same("log.remote.copy.lag.bytes", maxLong), Followed: true,
 		Doc: "Bytes written after a segment before it is uploaded. With -1, local.retention.bytes applies. Ignored if remote.copy.lag.ms is 0.", Source: "LogConfig"},
 	{Key: "remote.log.manager.copy.max.bytes.per.second", Label: "Upload quota", Group: Tiering, Kind: KindSize, Default: longMax, Min: 1, Max: maxLong, Names: unlimitedMax, Since: 30800, Broker: true, Followed: true,
-		Doc: "Maximum bytes per second that a broker uploads. The simulation applies the whole quota to one partition.", Source: "RemoteLogManagerConfig; KIP-956"},
+		Doc: "Maximum bytes per second that a broker uploads, for all partitions that it leads. One segment every 11 seconds is uploaded in any case.", Source: "RemoteLogManagerConfig; KIP-956"},
 	{Key: "remote.upload.rate", Label: "Upload throughput (per partition)", Group: Tiering, Kind: KindRate, Default: "100MiB/s", Max: 1 << 40, Own: true, Followed: true,
 		Doc: "Rate at which one partition's segments are uploaded.", Source: "model"},
 	{Key: "remote.upload.latency", Label: "Upload latency per segment", Group: Tiering, Kind: KindDuration, Default: "100", Max: int64(Day), Own: true, Followed: true,

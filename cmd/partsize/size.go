@@ -23,7 +23,7 @@ limits fit.
 Files are cluster descriptions and anything that "partsize read" accepts.
 A plan that the page has saved brings its own question and service.
 Settings override the files, for every topic or as TOPIC:key=value for one.
-Without a file, each such name creates a topic.
+Unless a file has topics, each such name creates a topic.
   throughput=RATE         write throughput per topic, before replication, such
                           as 5MB/s or 400GB/d
   topic.size=SIZE         instead of it, the measured size with all replicas;
