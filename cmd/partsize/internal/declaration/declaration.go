@@ -90,7 +90,7 @@ func Find(files Files, topic string) (found *Declaration) {
 		d := &Declaration{Place: inventory.Place{File: file.Name, Line: line}, Values: values, topic: topic, files: files, index: i}
 		switch {
 		case file.Format == kafkaconf.FormatTerraform:
-			d.findBlock(text.Body)
+			d.findBlock(text.Body, isInCalledModule(file, topic))
 		case file.Format != kafkaconf.FormatYAML && file.Format != kafkaconf.FormatJSON:
 			continue
 		case d.findManifest(text.Body, file.Format == kafkaconf.FormatJSON):

@@ -3,6 +3,7 @@ package declaration
 import (
 	"errors"
 	"fmt"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -14,6 +15,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/inventory"
 )
 
 // configStyle is how a resource type holds config overrides.
@@ -48,6 +50,17 @@ var layouts = map[string]layout{
 type block struct {
 	layout
 	before, text, after string // together they are the file; text has the comments above the resource
+	hasEnvironments     bool   // a .tfvars file is one of several that the resource can be applied with
+}
+
+// isInCalledModule reports whether a topic of a Terraform file gets its values from the call of a module.
+func isInCalledModule(file inventory.File, topic string) bool {
+	return slices.ContainsFunc(file.Document.Alternatives["topic "+topic], func(s inventory.Setting) bool { return s.File != file.Name })
+}
+
+// isEnvironment reports whether a file has variables that Terraform reads only with -var-file.
+func isEnvironment(s inventory.Source) bool {
+	return strings.HasSuffix(s.Name, ".tfvars") && filepath.Base(s.Name) != "terraform.tfvars" && !strings.HasSuffix(s.Name, ".auto.tfvars")
 }
 
 func parseHCL(text string) (*hclsyntax.Body, error) {
@@ -62,7 +75,7 @@ func parseHCL(text string) (*hclsyntax.Body, error) {
 var commentsAbove = regexp.MustCompile(`(?m)(^[ \t]*(#|//).*\n)*^[ \t]*\z`)
 
 // findBlock looks for the resource that contains the topic's line.
-func (d *Declaration) findBlock(file string) {
+func (d *Declaration) findBlock(file string, isCalled bool) {
 	d.Tool, d.Name, d.Reverts = Terraform, "the topic's resource", true
 	d.obstacle = errors.New("its resource type is not supported")
 	body, err := parseHCL(file)
@@ -80,8 +93,11 @@ func (d *Declaration) findBlock(file string) {
 			return
 		}
 		start := r.Start.Byte - len(commentsAbove.FindString(file[:r.Start.Byte]))
-		resource := &block{layouts[b.Labels[0]], file[:start], file[start:r.End.Byte], file[r.End.Byte:]}
+		resource := &block{layouts[b.Labels[0]], file[:start], file[start:r.End.Byte], file[r.End.Byte:], slices.ContainsFunc(d.files.Sources, isEnvironment)}
 		d.resource, d.obstacle = resource, resource.obstacle(b.Body, file)
+		if isCalled {
+			d.obstacle = errors.New("it is in a module, so an edit can change the topics of other calls")
+		}
 	}
 }
 
@@ -168,7 +184,7 @@ func (b *block) set(text string, e calc.Pair) (string, error) {
 		return "", fmt.Errorf("the provider has its own words for the values of %s", e.Key)
 	}
 	if e.Key == Partitions {
-		return setArgument(text, resource, name, value), nil
+		return b.setArgument(text, resource, name, value)
 	}
 	line := name + " = " + value
 	if a := resource.Body.Attributes[b.config]; a != nil {
@@ -183,14 +199,14 @@ func (b *block) set(text string, e calc.Pair) (string, error) {
 		for _, item := range slices.Backward(object.Items) { // the last duplicate wins
 			key, _ := item.KeyExpr.Value(nil)
 			if key.RawEquals(cty.StringVal(strings.Trim(name, `"`))) {
-				return replace(text, item.ValueExpr.Range(), value), nil
+				return b.setValue(text, item.ValueExpr, name, value)
 			}
 		}
 		return appendLine(text, object.Range(), line), nil
 	}
 	for _, inner := range resource.Body.Blocks {
 		if inner.Type == b.config {
-			return setArgument(text, inner, name, value), nil
+			return b.setArgument(text, inner, name, value)
 		}
 	}
 	template := map[configStyle]string{inMap: "\n%s = {\n%s\n}", inJSON: "\n%s = jsonencode({\n%s\n})"}[b.style]
@@ -204,11 +220,19 @@ func braces(b *hclsyntax.Block) hcl.Range {
 	return hcl.RangeBetween(b.OpenBraceRange, b.CloseBraceRange)
 }
 
-func setArgument(text string, b *hclsyntax.Block, name, value string) string {
-	if a := b.Body.Attributes[name]; a != nil {
-		return replace(text, a.Expr.Range(), value)
+func (b *block) setArgument(text string, in *hclsyntax.Block, name, value string) (string, error) {
+	if a := in.Body.Attributes[name]; a != nil {
+		return b.setValue(text, a.Expr, name, value)
 	}
-	return appendLine(text, braces(b), name+" = "+value)
+	return appendLine(text, braces(in), name+" = "+value), nil
+}
+
+// setValue replaces an expression with a literal, unless that would also replace the values of other environments.
+func (b *block) setValue(text string, old hclsyntax.Expression, name, value string) (string, error) {
+	if b.hasEnvironments && len(old.Variables()) > 0 {
+		return "", fmt.Errorf("its %s can differ between .tfvars files, so an edit can change other environments", strings.Trim(name, `"`))
+	}
+	return replace(text, old.Range(), value), nil
 }
 
 func replace(text string, r hcl.Range, with string) string {
