@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -18,6 +19,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/cmd/internal/collectscript"
 	"github.com/partsize/partsize/cmd/partsize/internal/collect"
@@ -189,8 +191,17 @@ func checkScanFlags(q *answer.Scan, free, save string, connects bool, files int)
 // settingProblems returns the what-ifs that are invalid for any cluster.
 func settingProblems(settings []calc.Pair) (problems []*calc.FieldError) {
 	for _, p := range settings {
-		key := provider.KafkasName(p.Key[strings.LastIndexByte(p.Key, ':')+1:])
-		for _, e := range calc.Problems(new(calc.Input).Set(key, p.Value)) {
+		name := p.Key[strings.LastIndexByte(p.Key, ':')+1:]
+		key, value := keyOf(provider.KafkasName(name)), p.Value
+		r, err := link.ReadSetting(name, value)
+		if err == nil {
+			key, value = r.Key, r.Value
+		}
+		isOfCluster := key == "move" || slices.ContainsFunc(clusterSettings(), func(s settingInfo) bool { return s.Key == key })
+		if !isSettingKey(key) && (err == nil || isOfCluster) { // only the question can check these
+			continue
+		}
+		for _, e := range calc.Problems(new(calc.Input).Set(key, value)) {
 			e.Key = p.Key
 			problems = append(problems, e)
 		}
