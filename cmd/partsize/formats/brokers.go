@@ -56,12 +56,12 @@ func topicKeyOf(key string) string {
 }
 
 // keepLongest removes a retention from all groups but those that retain the most, because their disks fill first. key is
-// retention.ms or retention.bytes. It reports whether the groups differed.
+// retention.ms or retention.bytes. It reports whether the groups differed, and the retention of each is known.
 func (f *file) keepLongest(key string) (differ bool) {
 	isRetention := func(s kafkaconf.Setting) bool { return topicKeyOf(s.Key) == key }
 	limits, longest := map[int]int64{}, -1
 	for i, group := range f.brokers {
-		if !f.wholeBrokers && !slices.ContainsFunc(group.settings, isRetention) {
+		if !f.wholeBrokers && !group.isWhole && !slices.ContainsFunc(group.settings, isRetention) {
 			continue
 		}
 		in := calc.Defaults()
@@ -91,5 +91,5 @@ func (f *file) keepLongest(key string) (differ bool) {
 		f.warn(kafkaconf.Harmless, line, "%s has %s; the higher retention of %s is used for all brokers", safe(group.name), has, safe(f.brokers[longest].name))
 		group.settings = slices.DeleteFunc(slices.Clone(group.settings), isRetention)
 	}
-	return differ
+	return differ && len(limits) == len(f.brokers)
 }

@@ -156,6 +156,7 @@ type brokerGroup struct {
 	name     string
 	settings []kafkaconf.Setting
 	given    []kafkaconf.Setting // the settings before those of the groups are merged
+	isWhole  bool                // it has Kafka's default for a setting that it omits
 }
 
 // addBroker adds a group of brokers. Later settings override earlier ones.
@@ -164,7 +165,7 @@ func (f *file) addBroker(name string, settings []kafkaconf.Setting) {
 	if i := slices.IndexFunc(settings, func(s kafkaconf.Setting) bool { return s.Key == rackKey }); i >= 0 {
 		f.addRack(settings[i].Value, settings[i].Line)
 	}
-	f.brokers = append(f.brokers, brokerGroup{name, settings, settings})
+	f.brokers = append(f.brokers, brokerGroup{name: name, settings: settings, given: settings})
 }
 
 // setLevel records that the broker settings in a line are dynamic.

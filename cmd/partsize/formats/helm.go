@@ -58,8 +58,10 @@ func (c *chart) read() {
 	found := false
 	for _, name := range nodeGroups {
 		group := child(values, name)
-		count := child(group, "replicaCount")
-		if !isMap(group) || text(count) == "0" || text(child(group, "controllerOnly")) == "true" {
+		has := func(key, value string) bool {
+			return text(child(group, key)) == value || text(c.merged(name, key)) == value
+		}
+		if !isMap(group) || has("replicaCount", "0") || has("controllerOnly", "true") {
 			continue
 		}
 		if name == "broker" && c.merged(name, "replicaCount") == nil && firstChild(group, configKeys...) != nil {
@@ -74,6 +76,9 @@ func (c *chart) read() {
 		c.readVersion()
 		c.readRacks()
 		c.readPools(names)
+		if found && names != nil && len(c.layers) <= 1 {
+			c.addUnconfiguredGroups()
+		}
 		c.isChart = true
 		if len(c.layers) > 1 {
 			c.supportsOthers()
@@ -149,6 +154,20 @@ func (c *chart) addGroup(name string, levels ...*yaml.Node) bool {
 		c.addBroker(name, all)
 	}
 	return configured
+}
+
+// addUnconfiguredGroups adds the node groups that have brokers and no settings of their own. Another group's do not apply to them.
+func (c *chart) addUnconfiguredGroups() {
+	for _, p := range c.doc.Pools {
+		levels := []*yaml.Node{c.values, child(c.values, p.Name)}
+		if !slices.Contains(nodeGroups, p.Name) || p.Brokers == 0 || c.hasBrokerGroup(p.Name) || c.replacement(levels).isConfigMap {
+			continue
+		}
+		if !c.addGroup(p.Name, c.values) {
+			c.addBroker(p.Name, nil)
+		}
+		c.brokers[len(c.brokers)-1].isWhole = true
+	}
 }
 
 // once returns the settings of a node, and reads them only the first time.

@@ -33,7 +33,11 @@ const maxValuesFiles = 1000
 func (f *file) indexValues(root *yaml.Node) {
 	x := &f.set.helm
 	if len(x.values) < maxValuesFiles {
-		x.values, x.files = append(x.values, root), append(x.files, f)
+		i := slices.IndexFunc(x.files, f.hasDefaultsOf)
+		if i < 0 {
+			i = len(x.files)
+		}
+		x.values, x.files = slices.Insert(x.values, i, root), slices.Insert(x.files, i, f)
 	}
 	for _, d := range items(child(root, "dependencies")) {
 		if text(child(d, "name")) == "kafka" && strings.Contains(text(child(d, "repository")), "bitnami") {
@@ -68,6 +72,14 @@ func (f *file) helmRelease(spec *yaml.Node) {
 	major := majorVersion(text(child(source, "version")))
 	if name == "kafka" && (major >= firstWithGroups || strings.Contains(text(child(source, "sourceRef", "name")), "bitnami")) {
 		top.statedVersion = major
+	}
+	for _, from := range items(child(spec, "valuesFrom")) {
+		ref, at := objectKey{kindOf(from), text(child(from, "name"))}, text(child(from, "targetPath"))
+		// A single value is usually a password.
+		mayConfigure := at == "" || isStorageKey(at) || hasWord(at, keys("config persistence replicacount"))
+		if _, present := f.set.objects[ref]; top.named && mayConfigure && !present {
+			f.missingSource(from.Line, "valuesFrom "+ref.name)
+		}
 	}
 	f.readCharts(values, top, []*yaml.Node{values})
 }
@@ -115,7 +127,7 @@ func (f *file) readCharts(root *yaml.Node, top chart, layers []*yaml.Node) {
 				c.layers = append(c.layers, n)
 			}
 		}
-		c.later = f.set.helm.laterLayers(f, root, found.path)
+		c.later = f.set.helm.laterLayers(root, found.path)
 		c.read()
 	}
 }

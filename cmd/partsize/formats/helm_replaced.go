@@ -21,12 +21,11 @@ type layer struct {
 	values *yaml.Node
 }
 
-// laterLayers returns the values at a path in the documents that Helm merges after root, which is in the file f.
-func (x *helmIndex) laterLayers(f *file, root *yaml.Node, path []string) (all []layer) {
+// laterLayers returns the values at a path in the documents that Helm merges after root.
+func (x *helmIndex) laterLayers(root *yaml.Node, path []string) (all []layer) {
 	i := slices.Index(x.values, root)
 	for k, other := range x.files {
-		isLater := k > i && !other.hasDefaultsOf(f) || f.hasDefaultsOf(other)
-		if n := child(x.values[k], path...); i >= 0 && isLater && n != nil {
+		if n := child(x.values[k], path...); i >= 0 && k > i && n != nil {
 			all = append(all, layer{other, n})
 		}
 	}
