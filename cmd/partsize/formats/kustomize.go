@@ -9,6 +9,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
 
@@ -59,9 +60,13 @@ func (s *fileSet) reviewKustomizations() {
 			switch {
 			case patch != nil && patch.declaresStorage():
 				patch.warnOfKind(kafkaconf.NeedsKustomize, "", 0, "the file is a Kustomize patch, not a whole resource; %s", useKustomizeBuild)
-			case kafkaKind.MatchString(body+"\nkind: "+text(child(n, "target", "kind"))) && patchedStorage.MatchString(body):
-				k.warnOfKind(kafkaconf.NeedsKustomize, "", n.Line, "the Kustomization patches Kafka's storage; %s", useKustomizeBuild)
-				k.doc.Supporting = k.doc.Supporting || len(s.files) > 1 && !k.patchesKafka()
+			case patchedStorage.MatchString(body) && s.targetsKafka(child(n, "target"), body):
+				k.warnOfPatch(n.Line)
+			}
+		}
+		for _, n := range entriesOf(k.roots[0], "replicas") {
+			if s.hasPool(text(child(n, "name"))) {
+				k.warnOfPatch(n.Line)
 			}
 		}
 	}
@@ -70,6 +75,25 @@ func (s *fileSet) reviewKustomizations() {
 			f.notice(kafkaconf.Notice{Text: "the file is counted, although no Kustomization lists it", Effect: kafkaconf.Harmless, Kind: kafkaconf.Unlisted})
 		}
 	}
+}
+
+func (f *file) warnOfPatch(line int) {
+	f.warnOfKind(kafkaconf.NeedsKustomize, "", line, "the Kustomization patches Kafka's storage; %s", useKustomizeBuild)
+	f.doc.Supporting = f.doc.Supporting || len(f.set.files) > 1 && !f.patchesKafka()
+}
+
+// targetsKafka reports whether a patch is for one of Strimzi's resources, or for a workload that runs brokers. selector may be nil.
+func (s *fileSet) targetsKafka(selector *yaml.Node, body string) bool {
+	isBrokers := func(kind, name string) bool { return slices.Contains(workloadKinds, kind) && s.hasPool(name) }
+	objects, _ := parseYAML(body) // Kustomize rejects an invalid patch
+	return kafkaKind.MatchString(body+"\nkind: "+kindOf(selector)) || isBrokers(kindOf(selector), text(child(selector, "name"))) ||
+		slices.ContainsFunc(objects, func(o *yaml.Node) bool { return isBrokers(kindOf(o), nameOf(o)) })
+}
+
+func (s *fileSet) hasPool(name string) bool {
+	return slices.ContainsFunc(s.files, func(f *file) bool {
+		return slices.ContainsFunc(f.doc.Pools, func(p inventory.Pool) bool { return p.Name == name })
+	})
 }
 
 func entriesOf(root *yaml.Node, lists string) (all []*yaml.Node) {

@@ -94,7 +94,7 @@ func (d describer) mayAffectKafka(root *yaml.Node, kind string) bool {
 	}
 	fields := appendFields(nil, root, nil, nil)
 	switch {
-	case mentionsStorage(fields) || runsQuorum(fields) || d.deploysKafkaChart(root):
+	case mentionsStorage(fields) || runsQuorum(fields) || d.mountsControllerConfig(child(root, "spec", "template", "spec")) || d.deploysKafkaChart(root):
 		return true
 	case slices.Contains(workloadKinds, kind) || kind == "Secret": // the reader has found no broker in a workload
 		return false

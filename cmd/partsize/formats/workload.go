@@ -28,7 +28,7 @@ func (f *file) workload(root, pod *yaml.Node) {
 			}
 		}
 		c.variables = append(c.variables, f.variablesOf(child(n, "env"))...)
-		if !c.isBroker(true) {
+		if !c.isBroker(true) || c.valueOf("process.roles") == "" && f.mountsControllerConfig(pod) {
 			continue
 		}
 		for _, m := range missing {
@@ -38,6 +38,7 @@ func (f *file) workload(root, pod *yaml.Node) {
 			matters := func(s kafkaconf.Setting) bool { return isStorageKey(s.Key) || s.Key == rackKey }
 			if slices.ContainsFunc(settings, matters) || !f.mountsConfig(pod) {
 				f.addBroker(c.name, settings)
+				f.requireServerProperties(pod, n)
 			}
 			f.findRackScript(pod)
 			brokers := f.number(kafkaconf.NoBrokers, "replicas", child(spec, "replicas"))
@@ -58,6 +59,37 @@ func (f *file) mountsConfig(pod *yaml.Node) (mounts bool) {
 		}
 	}
 	return mounts
+}
+
+// requireServerProperties warns of a ConfigMap that the container n mounts as server.properties, and that is not among the files.
+func (f *file) requireServerProperties(pod, n *yaml.Node) {
+	for _, v := range items(child(pod, "volumes")) {
+		name := child(v, "configMap", "name")
+		isMounted := slices.ContainsFunc(items(child(n, "volumeMounts")), func(m *yaml.Node) bool {
+			return text(child(m, "name")) == text(child(v, "name")) && brokerFile.MatchString(baseName(text(child(m, "mountPath"))))
+		})
+		if _, present := f.set.objects[objectKey{"ConfigMap", text(name)}]; name != nil && isMounted && !present {
+			f.missingSource(name.Line, "ConfigMap "+text(name))
+		}
+	}
+}
+
+// mountsControllerConfig reports whether the ConfigMaps of a pod configure a dedicated KRaft controller, and no broker.
+func (f *file) mountsControllerConfig(pod *yaml.Node) (found bool) {
+	for _, v := range items(child(pod, "volumes")) {
+		o := f.set.objects[objectKey{"ConfigMap", text(child(v, "configMap", "name"))}]
+		for key, value := range pairs(child(o.root, "data")) {
+			if isBrokerProperties(key.Value, text(value)) {
+				return false
+			}
+			found = found || strings.HasSuffix(key.Value, ".properties") && slices.ContainsFunc(kafkaconf.Properties(text(value)), isControllerRole)
+		}
+	}
+	return found
+}
+
+func isControllerRole(s kafkaconf.Setting) bool {
+	return s.Key == "process.roles" && strings.TrimSpace(s.Value) == "controller"
 }
 
 // missingSource warns that part of a broker's configuration may be in a file that was not provided.
@@ -119,7 +151,7 @@ func isBrokerProperties(name, content string) bool {
 func hasBrokerKey(properties string) bool {
 	found := false
 	for _, s := range kafkaconf.Properties(properties) {
-		if s.Key == "process.roles" && strings.TrimSpace(s.Value) == "controller" {
+		if isControllerRole(s) {
 			return false
 		}
 		found = found || isBrokerOnly(s.Key)
