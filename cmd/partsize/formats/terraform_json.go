@@ -82,13 +82,20 @@ func (f *file) terraformJSON(root *yaml.Node) {
 // plannedUnknowns returns, by address, the arguments that the configuration sets and that are known only after apply.
 // The other unknown values of a plan are those that the provider computes.
 func plannedUnknowns(plan *yaml.Node) map[string]*yaml.Node {
-	configured := map[string]bool{} // type.name.argument
+	configured := map[string]bool{} // type.name.argument, and type.name.block.argument
+	var addArguments func(body *yaml.Node, prefix string)
+	addArguments = func(body *yaml.Node, prefix string) {
+		for argument, value := range pairs(body) {
+			configured[prefix+argument.Value] = true
+			for _, inner := range items(value) {
+				addArguments(inner, prefix+argument.Value+".")
+			}
+		}
+	}
 	var visit func(module *yaml.Node)
 	visit = func(module *yaml.Node) {
 		for _, r := range items(child(module, "resources")) {
-			for argument := range pairs(child(r, "expressions")) {
-				configured[text(child(r, "type"))+"."+text(child(r, "name"))+"."+argument.Value] = true
-			}
+			addArguments(child(r, "expressions"), text(child(r, "type"))+"."+text(child(r, "name"))+".")
 		}
 		for _, call := range pairs(child(module, "module_calls")) {
 			visit(child(call, "module"))
@@ -100,7 +107,7 @@ func plannedUnknowns(plan *yaml.Node) map[string]*yaml.Node {
 		marks, prefix := &yaml.Node{Kind: yaml.MappingNode}, text(child(r, "type"))+"."+text(child(r, "name"))+"."
 		for argument, mark := range pairs(child(r, "change", "after_unknown")) {
 			if len(configured) == 0 || configured[prefix+argument.Value] {
-				marks.Content = append(marks.Content, argument, mark)
+				marks.Content = append(marks.Content, argument, configuredMarks(mark, prefix+argument.Value+".", configured))
 			}
 		}
 		unknown[text(child(r, "address"))] = marks
@@ -108,11 +115,37 @@ func plannedUnknowns(plan *yaml.Node) map[string]*yaml.Node {
 	return unknown
 }
 
+// configuredMarks returns the marks of nested blocks with only the storage arguments that the configuration sets.
+func configuredMarks(marks *yaml.Node, prefix string, configured map[string]bool) *yaml.Node {
+	if !isList(marks) {
+		return marks
+	}
+	kept := &yaml.Node{Kind: yaml.SequenceNode}
+	for _, block := range items(marks) {
+		own := &yaml.Node{Kind: yaml.MappingNode}
+		for argument, mark := range pairs(block) {
+			if path := prefix + argument.Value; configured[path] && (isList(mark) || isStorageKey(argument.Value)) {
+				own.Content = append(own.Content, argument, configuredMarks(mark, path+".", configured))
+			}
+		}
+		kept.Content = append(kept.Content, own)
+	}
+	return kept
+}
+
 // knownAfterApply is how Terraform shows a value that a plan leaves open.
 const knownAfterApply = "(known after apply)"
 
-// withUnknowns returns a map with an unresolved entry for each key that marks has as true.
+// withUnknowns returns a map, or a list of blocks, with an unresolved entry for each key that marks has as true.
 func withUnknowns(values, marks *yaml.Node) *yaml.Node {
+	if isList(marks) && isList(values) {
+		blocks := *target(values)
+		blocks.Content = slices.Clone(blocks.Content)
+		for i := range min(len(blocks.Content), len(items(marks))) {
+			blocks.Content[i] = withUnknowns(blocks.Content[i], items(marks)[i])
+		}
+		return &blocks
+	}
 	if !isMap(marks) || !isMap(values) {
 		return values
 	}
