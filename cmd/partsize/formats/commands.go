@@ -2,6 +2,7 @@ package formats
 
 import (
 	"cmp"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -27,8 +28,12 @@ type script struct {
 	*file
 	variables map[string]string
 	declared  []declaredTopic
-	index     map[string]int // in declared, by name
-	broker    []kafkaconf.Setting
+	index     map[string]int                 // in declared, by name
+	entities  map[string][]kafkaconf.Setting // the dynamic configs of each broker by its ID, and those of all under ""
+
+	branches int      // the depth of if and case
+	chained  bool     // the command follows && or ||
+	disputed []string // the variables to which a branch gives another value
 }
 
 type declaredTopic struct {
@@ -40,7 +45,7 @@ type declaredTopic struct {
 
 // readCommands reads calls of kafka-topics.sh, kafka-configs.sh and rpk topic in a shell script or a paste.
 func (f *file) readCommands() {
-	s := script{file: f, variables: map[string]string{}, index: map[string]int{}}
+	s := script{file: f, variables: map[string]string{}, index: map[string]int{}, entities: map[string][]kafkaconf.Setting{}}
 	f.Warnings = nil // they say that the commands were skipped
 	var words []keyAt
 	line := 1
@@ -52,8 +57,9 @@ func (f *file) readCommands() {
 		token := rest[at[0]:at[1]]
 		switch rest = rest[at[1]:]; {
 		case len(token) == 1 && strings.Contains("\n;&|", token):
+			s.followBranches(words)
 			s.command(words)
-			words = words[:0]
+			words, s.chained = words[:0], token == "&" || token == "|"
 		case token[0] != '#' && !strings.HasSuffix(token, "\n"):
 			words = append(words, keyAt{token, line})
 		}
@@ -64,8 +70,45 @@ func (f *file) readCommands() {
 		f.addTopic(t.TopicSettings, t.line)
 		f.describeCreated(t)
 	}
-	if s.broker != nil {
-		f.addServiceBroker("", s.broker)
+	for _, id := range slices.Sorted(maps.Keys(s.entities)) {
+		name := "broker " + id
+		if id == "" {
+			name = "the default of the brokers"
+		}
+		if s.entities[id] != nil {
+			f.addServiceBroker(name, slices.Concat(s.entities[""], s.entities[id]))
+		}
+	}
+}
+
+// followBranches forgets the variables whose value depends on a condition or on a loop.
+func (s *script) followBranches(words []keyAt) {
+	if len(words) > 1 && slices.Contains(keys("then else do"), words[0].key) {
+		words = words[1:]
+	}
+	switch {
+	case len(words) == 0:
+	case words[0].key == "if", words[0].key == "case":
+		s.branches++
+	case words[0].key == "fi", words[0].key == "esac":
+		for _, name := range s.disputed {
+			delete(s.variables, name)
+		}
+		s.branches, s.disputed = max(s.branches-1, 0), nil
+	case words[0].key == "for" && len(words) > 1:
+		delete(s.variables, words[1].key)
+	}
+}
+
+// assign sets a variable. A value that replaces another under a condition holds only until the end of its branch.
+func (s *script) assign(name, value string) {
+	old, assigned := s.variables[name]
+	switch s.variables[name] = value; {
+	case !assigned || old == value:
+	case s.chained:
+		delete(s.variables, name)
+	case s.branches > 0:
+		s.disputed = append(s.disputed, name)
 	}
 }
 
@@ -100,8 +143,10 @@ func (s *script) command(words []keyAt) {
 	if start < 0 {
 		for i, w := range words {
 			m := shellAssignment.FindStringSubmatch(w.key)
-			if m != nil && (i == 0 || words[0].key == "export") && len(s.variables) < maxTopics {
-				s.variables[m[1]] = s.expand(m[2])
+			before := words[max(i-1, 0)].key
+			isFirst := i == 0 || before == "then" || before == "else" || s.branches > 0 && strings.HasSuffix(before, ")")
+			if m != nil && (isFirst || words[0].key == "export" || before == "export") && len(s.variables) < maxTopics {
+				s.assign(m[1], s.expand(m[2]))
 			} else {
 				s.unapplied = append(s.unapplied, storageKeysIn(w.key, w.line)...)
 			}
@@ -139,11 +184,11 @@ func (s *script) command(words []keyAt) {
 		topic.key = strings.ReplaceAll(topic.key, `\.`, ".") // kafka-topics.sh --alter takes a regular expression
 		s.alterTopic(cmp.Or(topic, last("--entity-name")), options)
 	case entity == "brokers", options["--broker"] != nil, options["--broker-defaults"] != nil:
-		level := inventory.DynamicDefault
-		if options["--entity-name"] != nil || options["--broker"] != nil {
+		id, level := cmp.Or(last("--entity-name").key, last("--broker").key), inventory.DynamicDefault
+		if id != "" {
 			level = inventory.DynamicBroker
 		}
-		s.broker = s.configs("", s.broker, options)
+		s.entities[id] = s.configs("", s.entities[id], options)
 		for _, added := range options["--add-config"] {
 			s.setLevel(added.line, level)
 		}
