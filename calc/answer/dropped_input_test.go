@@ -35,7 +35,7 @@ func describedWith(settings, steps string) string {
 func TestAChangeOfADescriptionLeavesNothingOut(t *testing.T) {
 	t.Parallel()
 	for after, want := range map[string]string{
-		describedWith(`,"overhead":"300%"`, ""):                       "fails",
+		describedWith(`,"overhead":"300%"`, ""):                            "fails",
 		describedWith("", `{"at":"2d","settings":{"retention.ms":"7d"}}`):  "unknown",
 		describedWith("", `{"at":"2d","settings":{"retention.ms":"36h"}}`): "ok",
 	} {

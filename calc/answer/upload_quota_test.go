@@ -54,7 +54,7 @@ func TestWhatDecidesWhetherUploadsKeepUp(t *testing.T) {
 		withQuota + "brokers=1 horizon=1d":                                                                                      "tight",
 		withQuota + "brokers=4 topic.size=1500MB oldest.record=1h":                                                              "ok", // stored data is no throughput
 		withQuota + "brokers=1 segment.bytes=8MiB":                                                                              "ok",
-		withQuota + "brokers=1 segment.bytes=8MiB segment.ms=2min":                                                               "fails",
+		withQuota + "brokers=1 segment.bytes=8MiB segment.ms=2min":                                                              "fails",
 		small + "brokers=1 a:topic.produce=60kB/s b:topic.produce=60kB/s":                                                       "fails",
 		small + "brokers=1 a:topic.produce=60kB/s b:topic.produce=30kB/s":                                                       "ok",
 		small + "brokers=2 a:topic.produce=60kB/s b:topic.produce=60kB/s":                                                       "fails", // Kafka often gives both to one leader
