@@ -83,6 +83,9 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 			position = min(1, len(fixes))
 		}
 		own.Fixes = slices.Concat(fixes[:position], morePartitions, fixes[position:])
+		if slices.ContainsFunc(fixes, func(f brief.Fix) bool { return f.Short != "" }) {
+			d.Next[0].For = "those topics, other cases and findings"
+		}
 		for _, f := range r.fixes {
 			own.ToTryFixes = append(own.ToTryFixes, fit.ToTry(s.topics, f.settings, s.units)...)
 		}

@@ -100,9 +100,9 @@ func (f testedFix) text() string {
 // briefFix returns some settings and their effect for a first screen, on which an example stands for a long list of topics.
 func briefFix(settings []calc.Pair, result string, change effect.Effect) brief.Fix {
 	fix := brief.Fix{Settings: entered(settings), Effect: result, Change: change}
-	if last := settings[len(settings)-1]; len(settings) > mostListedSettings {
+	if last := settings[len(settings)-1]; len(settings) > mostListedSettings && topicOf(settings[0].Key) != "" {
 		fix.Short = "TOPIC:" + withoutTopic(last.Key) + "=" + last.Value
-		fix.Effect = fmt.Sprintf("%s, if set for the topics that the details list", result)
+		fix.Effect = fmt.Sprintf("%s, if set for %d topics", result, len(settings))
 	}
 	return fix
 }
