@@ -42,7 +42,7 @@ type logDirsObject struct {
 	LogDir      string           `json:"logDir"`
 	Error       *string          `json:"error"`
 	TotalBytes  int64            `json:"totalBytes"`
-	UsableBytes int64            `json:"usableBytes"`
+	UsableBytes *int64           `json:"usableBytes"`
 	Partitions  json.RawMessage  `json:"partitions"` // an array, or an object by partition name
 	replicaObject
 }
@@ -221,7 +221,10 @@ func (l *logDirsReader) directory(o *logDirsObject, broker *int32) {
 		name = clipped(fmt.Sprintf("%s on broker %d", o.LogDir, *broker))
 	}
 	key := found
-	found.Total, found.Usable, found.Line = max(o.TotalBytes, 0), max(o.UsableBytes, 0), int64(l.line)
+	found.Total, found.Line = max(o.TotalBytes, 0), int64(l.line)
+	if usable := o.UsableBytes; usable != nil && (*usable > 0 || *usable == 0 && found.Total > 0) {
+		found.Usable = max(*usable, 1) // 0 stands for an unknown value, so a full volume needs another
+	}
 	if o.Error != nil {
 		found.Error = *o.Error
 		l.notice(Notice{Line: int64(l.line), Kind: OfflineDir, Subject: fmt.Sprint(name)}, "log directory %s reports the error %s", name, quoted(*o.Error))
