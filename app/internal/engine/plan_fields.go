@@ -165,16 +165,14 @@ func (j *job) planFixes(a *answer.Answer) (actions []view.Action) {
 			continue // the switch above the picture offers it
 		}
 		var settings view.Pairs
-		var labels []string
 		for _, setting := range slices.Concat(fix.Settings, fix.Unset) {
 			key, value, _ := strings.Cut(setting, "=")
-			labels = append(labels, j.fixLabel(key, value))
 			for _, p := range j.perTopic(view.Pairs{{Key: key, Value: value}}) {
 				settings = append(settings, j.settingsOfRow(p)...)
 			}
 		}
 		if fields := j.fieldsOf(settings); fields != nil {
-			actions = append(actions, view.Action{Label: strings.Join(labels, ". "), Act: view.ActFix, Key: fields[0].Key, Value: link.Encode(fields),
+			actions = append(actions, view.Action{Label: j.fixLabels(slices.Concat(fix.Settings, fix.Unset)), Act: view.ActFix, Key: fields[0].Key, Value: link.Encode(fields),
 				Effect: fix.Effect, Caution: view.Capitalize(fix.Caution)})
 		}
 	}
@@ -183,6 +181,28 @@ func (j *job) planFixes(a *answer.Answer) (actions []view.Action) {
 
 func onlyBalances(fix answer.Fix) bool {
 	return slices.Equal(fix.Settings, []string{"placement=balanced"})
+}
+
+// fixLabels names the settings of a fix. Many topics that get the same value are only counted.
+func (j *job) fixLabels(settings []string) string {
+	const mostNamed = 5
+	topics := map[string]int{} // by key=value
+	for _, setting := range settings {
+		if _, change, ofOne := strings.Cut(setting, ":"); ofOne {
+			topics[change]++
+		}
+	}
+	var labels []string
+	for _, setting := range settings {
+		key, value, _ := strings.Cut(setting, "=")
+		label := j.fixLabel(key, value)
+		if _, change, _ := strings.Cut(setting, ":"); topics[change] > mostNamed && value != "" {
+			_, key = splitKey(key)
+			label = fmt.Sprintf("Set %s of %s topics to %s", key, view.Number(topics[change]), value)
+		}
+		labels = append(labels, label)
+	}
+	return strings.Join(slices.Compact(labels), ". ")
 }
 
 func (j *job) fixLabel(key, value string) string {
