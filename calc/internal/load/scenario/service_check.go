@@ -24,13 +24,14 @@ type ServiceCheck struct {
 	Assumed  []calc.Assumption // by the merge
 
 	settings   []calc.Pair // the user's
+	paths      []calc.Pair // see [Scenario.PathsWithoutSizes]
 	inheriting int         // the number of topics, from the first, that settings without a name reach
 }
 
 // Service returns the scenario as a request to a service, or to all of them if service is nil. before is the state before
 // a change, and may be nil. Nothing is simulated.
 func (s *Scenario) Service(service *provider.Service, before *Scenario) *ServiceCheck {
-	c := &ServiceCheck{Review: s.review()}
+	c := &ServiceCheck{Review: s.review(), paths: s.PathsWithoutSizes()}
 	if service != nil {
 		s = s.onService(service.ID)
 	}

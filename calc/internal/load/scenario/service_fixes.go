@@ -18,6 +18,9 @@ const mostRestated = 3
 // AsSettings returns the fixes as the user must enter them. It leaves out those that no short list of settings expresses.
 func (c *ServiceCheck) AsSettings(fixes []provider.Fix) (all []provider.Fix) {
 	for _, f := range fixes {
+		if c.paths != nil && (f.Key == "disk" || hasKey(f.Also, "disk")) {
+			f.Also = slices.Concat(f.Also, c.paths)
+		}
 		switch topics := c.Request.Topics; {
 		case len(topics) == 1 && topics[0].Name != "":
 			all = append(all, c.naming(topics[0].Name, f))
