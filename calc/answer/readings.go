@@ -187,9 +187,13 @@ func separateDisksOf(s *scenario.Scenario, a *Answer) []reading {
 	if !isOne {
 		return nil
 	}
+	next := gap.Set("", separateDisks(p)...)
+	if p.OfLogDir {
+		next = gap.Do("enter each disk as a log directory, or the total size of a RAID volume")
+	}
 	return []reading{{
 		apply:  (*scenario.Scenario).OnSeparateDisks,
-		gap:    gap.Gap{Missing: "the layout of the disks", Next: gap.Set("", separateDisks(p)...), About: gap.Usage},
+		gap:    gap.Gap{Missing: "the layout of the disks", Next: next, About: gap.Usage},
 		ifSo:   brief.Words{}.Say("on separate disks of %s", p.Each),
 		guess:  oneVolume(p),
 		always: true, onlyIfFull: true,
@@ -206,6 +210,12 @@ func separateDisks(p scenario.DiskProduct) (settings []string) {
 // oneVolume returns the sentences that say how a product was read.
 func oneVolume(p scenario.DiskProduct) []brief.Part {
 	var w brief.Words
+	if p.OfLogDir {
+		return []brief.Part{
+			w.Say("the size %s counts as one volume, as with RAID", p.Text()),
+			w.Say("replace it with %s to confirm that, or with a log directory of %s for each disk", p.Total, p.Each),
+		}
+	}
 	separate := separateDisks(p)
 	return []brief.Part{
 		w.Say("%s counts as one volume, as with RAID", "disk="+p.Text()),

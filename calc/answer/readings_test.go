@@ -146,3 +146,42 @@ func TestAMeasuredTotalSpeaksAgainstAPlan(t *testing.T) {
 		assert.Equal(t, want, ask(t, s, answer.Cluster{AnswerOnly: true}).Brief().Status, rate)
 	}
 }
+
+func TestAProductInAFileIsNotOneDisk(t *testing.T) {
+	t.Parallel()
+	const file = `{"format": "partsize-cluster/1", %s "brokers": [%s],
+		"topics": [{"name": "a", "partitions": %d, "replication.factor": 2, "produce": "2.3MB/s", "settings": {"retention.ms": "7d"}}]}`
+	for _, c := range []struct {
+		brokers, settings string
+		partitions        int
+		status            string
+		isOneVolume       bool
+	}{
+		{`{"count": 2, "log.dirs": "/a", "size": "4x1TB"}`, "", 1, answer.StatusUnknown, true},
+		{`{"count": 2, "log.dirs": "/a", "size": "4x1TB"}`, "", 4, answer.StatusOK, true},
+		{`{"count": 2, "log.dirs": "/a", "size": "4x1TB"}`, "disk=4TB", 1, answer.StatusOK, false},
+		{`{"count": 2, "log.dirs": "/a", "size": "4TB"}`, "", 1, answer.StatusOK, false},
+		{`{"count": 2, "log.dirs": "/a,/b", "size": "4x1TB"}`, "", 1, answer.StatusUnknown, true},
+		{`{"count": 2, "log.dirs": "/a,/b,/c,/d", "size": "4x1TB"}`, "", 1, answer.StatusFails, false},
+		{`{"log.dirs": "/a", "size": "4TB"}, {"log.dirs": "/a", "size": ["4x1TB"]}`, "", 1, answer.StatusUnknown, true},
+	} {
+		for _, question := range []string{"", `"question": "fit",`} {
+			for _, q := range questionsAboutDisks {
+				b := ask(t, load(c.settings, fmt.Sprintf(file, question, c.brokers, c.partitions)), q).Brief()
+				assert.Equal(t, c.status, b.Status, "%v %s %T", c, question, q)
+				assert.Equal(t, c.isOneVolume, strings.Contains(allText(b), "4x1TB counts as one volume"), "%v %s %T", c, question, q)
+			}
+		}
+	}
+}
+
+func TestTheDiskFixOfAServiceReplacesTheSizesInLogDirs(t *testing.T) {
+	t.Parallel()
+	const plan = "log.dirs=/a:500GB,/b:600GB partitions=20 throughput=5MB/s retention=3d brokers=3 replicas=3 "
+	for _, id := range []string{"strimzi", "msk"} {
+		fix := strings.Join(ask(t, load(plan), answer.Service{ID: id}).Brief().Fixes[0].Settings, " ")
+		assert.Regexp(t, `^disk=.* log\.dirs=/a,/b$`, fix, id)
+		fullest := ask(t, load(plan+fix), answer.Service{ID: id}).Fullest
+		assert.InDelta(t, 0.8, float64(fullest.Peak)/float64(fullest.Size), 0.01, "%s %s", id, fix)
+	}
+}

@@ -308,7 +308,7 @@ func (d *decoder) brokers() {
 	b := placement.BrokerSpec{}
 	count, racks := int64(1), []string(nil)
 	var dirs []string
-	var sizes []calc.Bytes
+	var sizes []dirSize
 	given := map[string]bool{}
 	before := len(d.Noted)
 	place, is := d.object(func(key string) bool {
@@ -366,27 +366,27 @@ func (d *decoder) brokers() {
 		if len(racks) > 0 {
 			next.Rack, next.Racked = racks[int(i)%len(racks)], true
 		}
-		next.Dirs = specsOf(dirs, sizes)
+		next.Dirs = d.out.sizedDirs(next.ID, dirs, sizes)
 		d.out.Brokers = append(d.out.Brokers, next)
 	}
 	d.out.brokerPlaces = append(d.out.brokerPlaces, brokerPlace{b.ID, int32(count), given["id"], place})
 }
 
 // sizes reads the size of every directory, or a list with one for each.
-func (d *decoder) sizes() (all []calc.Bytes) {
+func (d *decoder) sizes() (all []dirSize) {
 	if d.Peek() != '[' {
 		before := len(d.Noted)
-		size := quantity(d, calc.ParseBytes)
-		if size == 0 && before == len(d.Noted) && d.Err == nil {
+		size := quantity(d, parseDirSize)
+		if size.total == 0 && before == len(d.Noted) && d.Err == nil {
 			d.Note("must be greater than 0; omit it if the size is unknown")
 		}
-		return []calc.Bytes{size}
+		return []dirSize{size}
 	}
-	d.Array(MaxDirs, func(int) { all = append(all, quantity(d, calc.ParseBytes)) })
+	d.Array(MaxDirs, func(int) { all = append(all, quantity(d, parseDirSize)) })
 	return all
 }
 
-func (d *decoder) checkSizes(at Place, dirs []string, sizes []calc.Bytes) {
+func (d *decoder) checkSizes(at Place, dirs []string, sizes []dirSize) {
 	if len(sizes) > 1 && dirs != nil && len(sizes) != len(dirs) {
 		d.wrong(at.Key("size"), "%d sizes for %d log directories; specify one size, or one per log directory", len(sizes), len(dirs))
 	}

@@ -22,7 +22,7 @@ type stepFields struct {
 	kind, topic, dir, rack string
 	ids                    []int32
 	broker, number         int64
-	sizes                  []calc.Bytes
+	sizes                  []dirSize
 	settings               []calc.Pair
 	factor                 Traffic
 	stay, racked           bool
@@ -210,9 +210,9 @@ func (f *stepFields) change() any {
 	case "fail_dir":
 		return placement.FailDir{Broker: id, Path: f.dir}
 	case "add_broker":
-		return placement.AddBroker{Broker: placement.BrokerSpec{ID: id, Rack: f.rack, Racked: f.racked, Dirs: specsOf(f.allDirs(), f.sizes)}}
+		return placement.AddBroker{Broker: placement.BrokerSpec{ID: id, Rack: f.rack, Racked: f.racked, Dirs: specsOf(f.allDirs(), totals(f.sizes))}}
 	case "add_dir":
-		return placement.AddDir{Broker: id, Dir: specsOf(f.allDirs(), f.sizes)[0]}
+		return placement.AddDir{Broker: id, Dir: specsOf(f.allDirs(), totals(f.sizes))[0]}
 	case "add_partitions":
 		return AddPartitions{f.topic, int(f.number)}
 	case "delete":

@@ -42,21 +42,22 @@ type Description struct {
 	shown           Shown       // may be nil
 	countsCreated   bool        // the question is where the replicas of the topics go that the steps create
 	brokersAssumed  bool
-	hasBrokerConfig bool                  // a file has the broker configuration, so its defaults are not assumptions
-	listed          int                   // partitions in listings of Kafka's tools, for the size limit
-	partial         bool                  // some brokers could not be read, so no replica can be placed
-	unknown         []inventory.Unknown   // settings that no file shows for any topic
-	other           usage.OtherData       // of a running cluster
-	order           usage.Order           // in which the topics are created; nil: as they are listed
-	live            live                  // what the files prove about the real cluster
-	pinned          bool                  // the seed was specified, so it selects one placement
-	balanced        bool                  // placement=balanced
-	hasPlacement    bool                  // placement is set, to either value
-	inferred        bool                  // the measured sizes have been explained
-	leastBrokers    int                   // to assume; see [AssumedBrokers]
-	cache           *infer.Cache          // may be nil
-	units           format.Choice         // of the answer
-	dirSizes        map[string]calc.Bytes // by path, from the setting log.dirs
+	hasBrokerConfig bool                    // a file has the broker configuration, so its defaults are not assumptions
+	listed          int                     // partitions in listings of Kafka's tools, for the size limit
+	partial         bool                    // some brokers could not be read, so no replica can be placed
+	unknown         []inventory.Unknown     // settings that no file shows for any topic
+	other           usage.OtherData         // of a running cluster
+	order           usage.Order             // in which the topics are created; nil: as they are listed
+	live            live                    // what the files prove about the real cluster
+	pinned          bool                    // the seed was specified, so it selects one placement
+	balanced        bool                    // placement=balanced
+	hasPlacement    bool                    // placement is set, to either value
+	inferred        bool                    // the measured sizes have been explained
+	leastBrokers    int                     // to assume; see [AssumedBrokers]
+	cache           *infer.Cache            // may be nil
+	units           format.Choice           // of the answer
+	dirSizes        map[string]calc.Bytes   // by path, from the setting log.dirs
+	products        map[usage.DirID]dirSize // see [DescribedProduct]
 	series          SeriesEnd
 	racked          bool // the racks were specified, even as one
 }

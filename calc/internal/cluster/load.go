@@ -244,6 +244,9 @@ func (l *loader) readDescription(files []File) {
 			l.problems.add(Place{File: f.Name}, "only one cluster description is allowed; merge the descriptions")
 		default:
 			l.Description = described
+			if l.SeparatesDisks {
+				l.separateDisks()
+			}
 		}
 	}
 	if l.Description == nil && l.Described != nil {

@@ -22,7 +22,9 @@ type Rules struct {
 	FollowsGrowth bool
 	// ContinuesSeries does not end with a traffic series. Its last throughput continues, or its average if that is higher.
 	ContinuesSeries bool
-	Survive         usage.Failure
+	// SeparatesDisks reads a size such as 4x1TB in a description as four log directories.
+	SeparatesDisks bool
+	Survive        usage.Failure
 	// Solving is for a question that chooses the disks, so the time until today's are full does not matter.
 	Solving bool
 	// Like has the choices for another view of the same cluster, or for the other side of a comparison.

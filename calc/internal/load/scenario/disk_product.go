@@ -6,21 +6,51 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/link"
 )
 
-// This file remembers that the setting disk was a product such as 4x1TB.
+// This file remembers that a disk size was a product such as 4x1TB.
 
 // DiskProduct is such a value. The zero value is none.
 type DiskProduct struct {
 	Count       int
 	Each, Total string
-	Volumes     int // that a broker has if each of them is one disk
+	Volumes     int // that a broker has if each of them is one disk; 0 if the brokers differ
+	// OfLogDir reports that it is the size of one log directory in a description or a plan, and not the setting disk.
+	OfLogDir bool
 }
 
 // Text returns the product in plain notation.
 func (p DiskProduct) Text() string { return strconv.Itoa(p.Count) + "x" + p.Each }
+
+// productOfLogDir returns the size of a log directory as a product, if it is one.
+func productOfLogDir(text string) DiskProduct {
+	count, each := notation.Disks(text)
+	total, _ := calc.ParseBytes(text) // the merge reports an invalid size
+	return DiskProduct{Count: count, Each: each, Total: total.ShortText(), OfLogDir: true}
+}
+
+// notePlannedDisk records the product that each of several log directories of a plan has, because the setting disk is their total.
+func (in *Input) notePlannedDisk(d planfile.Document) {
+	if typed := d.Cluster.Get("disk"); diskPerBroker(d) != typed {
+		in.planned, in.plannedDisk = productOfLogDir(typed), diskPerBroker(d)
+		in.planned.Volumes = in.planned.Count * d.DisksPerBroker()
+	}
+}
+
+// describedProduct returns the product of a description, unless a setting replaces its log directories.
+func (s *Scenario) describedProduct() (p DiskProduct) {
+	if !s.hasDescription() || hasKey(s.Settings, "disk", "volumes", "log.dirs") {
+		return p
+	}
+	text, isAll := cluster.DescribedProduct(s.mergeAll(false).Description)
+	if p = productOfLogDir(text); isAll {
+		p.Volumes = p.Count
+	}
+	return p
+}
 
 // noteDisk records how disk was typed. total is its plain value.
 func (in *Input) noteDisk(typed, total string) {
@@ -47,17 +77,24 @@ func (s *Scenario) withDisksCountedOnce(settings []calc.Pair) []calc.Pair {
 // OneVolume returns the product if it counts as a single volume. Beside log.dirs, it is the total of those. A plan has that setting
 // also for a single disk.
 func (s *Scenario) OneVolume() (p DiskProduct, ok bool) {
-	p = s.diskProduct()
+	if p = s.diskProduct(); p.Count == 0 && s.plannedDisk != "" && valueOf(s.Settings, "disk") == s.plannedDisk {
+		p = s.planned
+	} else if p.Count == 0 {
+		p = s.describedProduct()
+	}
 	volumes := countOf(valueOf(s.Settings, "volumes"))
 	if p.Count == 0 || p.Count == volumes || hasKey(s.Settings, "log.dirs") && s.Document == nil && volumes == 0 {
 		return p, false
 	}
 	c, _ := s.Cluster() // the question reports any problem
-	if c.Description == nil || !c.Service.PerBroker() || cluster.HasTypedSizes(c.Description) || volumes == 0 && cluster.BrokersOf(c.Description).FewestDirs() != 1 {
+	if c.Description == nil || !c.Service.PerBroker() || cluster.HasTypedSizes(c.Description) {
 		return p, false
 	}
+	if p.OfLogDir {
+		return p, true
+	}
 	p.Volumes = p.Count * max(volumes, 1)
-	return p, true
+	return p, volumes > 0 || cluster.BrokersOf(c.Description).FewestDirs() == 1
 }
 
 // Settings returns those that make each disk of the product a volume.
@@ -72,7 +109,11 @@ func (s *Scenario) OnSeparateDisks() *Scenario {
 		return s
 	}
 	counts := cluster.ChoicesOf(s.mergeAll(false).Description).Partitions
+	if !hasKey(s.Settings, "disk") { // the product is in a description
+		return s.WithRules(func(r *cluster.Rules) { r.SeparatesDisks, r.Like.Partitions = true, counts })
+	}
 	return s.Edited(func(in *Input) {
+		in.plannedDisk = ""
 		in.Settings = slices.Concat(link.Pairs(in.Settings).Without("disk", "volumes", "log.dirs"), p.Settings())
 		if hasKey(s.Settings, "log.dirs") { // the steps of a plan name their paths
 			in.Settings = append(in.Settings, calc.Pair{Key: "log.dirs", Value: strconv.Itoa(p.Volumes)})

@@ -87,6 +87,7 @@ func (in Input) WithDocument(typed planfile.Document) Input {
 		in.ServiceID = cmp.Or(in.ServiceID, service)
 	}
 	in.rules = rulesOfPlan(typed)
+	in.notePlannedDisk(d)
 	shared := d.Cluster.Without(notSettings...).With("disk", diskPerBroker(d))
 	if len(d.Files) == 0 && d.Cluster.Get(link.ClusterSteps) != "" { // steps name the log directories as a count does
 		shared = shared.With("log.dirs", cmp.Or(shared.Get("log.dirs"), "1"))

@@ -76,6 +76,10 @@ type Input struct {
 	words      words
 	product    DiskProduct
 
+	// planned is the product of a plan's log directories, while the setting disk is plannedDisk.
+	planned     DiskProduct
+	plannedDisk string
+
 	typedTopics  typedTopics
 	createdLater []string // see [Scenario.WithNewTopics]
 

@@ -1,0 +1,50 @@
+package engine_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/answer"
+)
+
+func TestAPastedSeriesContinuesAfterItsEnd(t *testing.T) {
+	t.Parallel()
+	const plan = "partitions=1&replication.factor=3&brokers=3&disk=2TB&retention.ms="
+	for _, series := range []string{
+		"time,MB/s\n2026-04-14 00:00:00,10\n2026-04-14 12:00:00,10\n",
+		"time,MB/s\n2026-04-14 00:00:00,20\n2026-04-14 12:00:00,0\n", // it ends at night
+	} {
+		for retention, want := range map[string]string{"7d": answer.StatusFails, "1d": answer.StatusOK} {
+			p := open(t, plan+retention)
+			assert.Contains(t, p.paste(series).Warnings[0], "The series ends after 1d")
+			assert.Equal(t, want, get(open(t, p.Link()), view.BriefPanel).Status, p.Link())
+
+			p = open(t, "view=cluster&c-source=scenario&"+plan+retention)
+			read := p.readForPlan(series)
+			p.AddTopics(p.PastedTopics(read, nil), p.PastedFields(read))
+			require.Contains(t, p.Link(), "produce.series")
+			assert.Equal(t, want, p.plan().Status, p.Link())
+		}
+	}
+}
+
+func TestAStoredLinkKeepsTheHorizonOfItsSeries(t *testing.T) {
+	t.Parallel()
+	p := open(t, "partitions=1&replication.factor=3&brokers=3&disk=2TB&retention.ms=7d&produce.series=0:10MB/s,12h:10MB/s&horizon=1d")
+	assert.Equal(t, answer.StatusOK, get(p, view.BriefPanel).Status)
+}
+
+func TestAProductInTheDiskFieldIsNotOneDisk(t *testing.T) {
+	t.Parallel()
+	const plan = "view=cluster&c-source=scenario&partitions=1&replication.factor=3&brokers=3&retention.ms=7d&topic.produce=2.3MB/s"
+	for dirs, want := range map[string]string{"1": answer.StatusUnknown, "2": answer.StatusUnknown, "4": answer.StatusFails} {
+		p := open(t, plan)
+		p.Enter(view.LogDirs, dirs)
+		p.Enter("disk", "4x1TB")
+		assert.Equal(t, want, p.plan().Status, dirs)
+		assert.Equal(t, want, open(t, p.Link()).plan().Status, p.Link())
+	}
+}

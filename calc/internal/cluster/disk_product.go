@@ -1,0 +1,78 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// This file remembers that a description has a product such as 4x1TB as the size of a log directory.
+
+// dirSize is such a size, or a plain one.
+type dirSize struct {
+	total calc.Bytes
+	disks int // 0 unless it is a product
+	text  string
+}
+
+func parseDirSize(text string) (dirSize, error) {
+	total, err := calc.ParseBytes(text)
+	disks, _ := notation.Disks(text)
+	return dirSize{total, disks, text}, err
+}
+
+func totals(sizes []dirSize) []calc.Bytes {
+	return convert(sizes, func(s dirSize) calc.Bytes { return s.total })
+}
+
+// sizedDirs returns the log directories of a broker, and notes their products. sizes has one size for all, or one for each.
+func (d *Description) sizedDirs(broker int32, paths []string, sizes []dirSize) []placement.DirSpec {
+	dirs := specsOf(paths, totals(sizes))
+	for i := 0; i < len(dirs) && len(sizes) > 0; i++ {
+		switch size := sizes[min(i, len(sizes)-1)]; {
+		case len(sizes) == 1 && size.disks == len(dirs): // the number of disks applies once
+			dirs[i].Size /= calc.Bytes(size.disks)
+		case size.disks > 0:
+			if d.products == nil {
+				d.products = map[usage.DirID]dirSize{}
+			}
+			d.products[usage.DirID{Broker: broker, Path: dirs[i].Path}] = size
+		}
+	}
+	return dirs
+}
+
+// DescribedProduct returns the first product that counts as one log directory, or "". isAll reports that it is the whole storage of
+// every broker.
+func DescribedProduct(d *Description) (text string, isAll bool) {
+	isAll = true
+	for _, b := range d.Brokers {
+		for _, dir := range b.Dirs {
+			size := d.products[usage.DirID{Broker: b.ID, Path: dir.Path}]
+			if text == "" && size.total == dir.Size {
+				text = size.text
+			}
+			isAll = isAll && len(b.Dirs) == 1 && text != "" && size.text == text
+		}
+	}
+	return text, isAll
+}
+
+// separateDisks makes each disk of a product a log directory. The first keeps the path, because a step may name it.
+func (d *Description) separateDisks() {
+	for i := range d.Brokers {
+		b := &d.Brokers[i]
+		for k, dir := range slices.Clone(b.Dirs) {
+			size := d.products[usage.DirID{Broker: b.ID, Path: dir.Path}]
+			for n := 1; n < size.disks; n++ {
+				b.Dirs[k].Size = size.total / calc.Bytes(size.disks)
+				b.Dirs = append(b.Dirs, placement.DirSpec{Path: fmt.Sprintf("%s-%d", dir.Path, n), Size: b.Dirs[k].Size}) //text:no
+			}
+		}
+	}
+	d.products = nil
+}
