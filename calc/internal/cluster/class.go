@@ -251,11 +251,6 @@ func (r *runner) ageOf(t *Topic, present calc.Bytes, rate calc.Rate) calc.Millis
 	return calc.Millis(min(intmath.MulDiv(int64(present), int64(per), amount), century/2))
 }
 
-// names reports whether a name is that of a topic, or of the topics of a kind.
-func names(name string, t *Topic) bool {
-	return name == t.Name || t.Count > 1 && strings.HasPrefix(name, t.Name+"-")
-}
-
 // rateStep is a rate from a time on.
 type rateStep struct {
 	at   calc.Millis

@@ -111,6 +111,7 @@ type Topic struct {
 	Dirs         [][]string   // with Assignment; "" where that is not known
 	Present      []calc.Bytes // bytes that each partition has at the start; nil: none
 	Place        Place
+	group        string // the name without the number, if it is one of several numbered topics
 	unset        unsetFields
 	origins      origins
 	unknown      []inventory.Unknown // settings that the topic's source does not show
@@ -239,7 +240,7 @@ func (d *Description) each(yield func(*Topic) bool) {
 		}
 		for k := range t.Count {
 			one := *t
-			one.Name, one.Count = fmt.Sprintf("%s-%d", t.Name, k+1), 1
+			one.Name, one.Count, one.group = fmt.Sprintf("%s-%d", t.Name, k+1), 1, t.Name
 			if !yield(&one) {
 				return
 			}

@@ -76,6 +76,7 @@ func newRunner(d *Description, progress func(done, all int) bool) *runner {
 	}
 	own.inheritCounts()
 	own.inferThroughputs(nil, nil)
+	own.separateNumbered()
 	return &runner{
 		d: &own, defaults: pairsKey(own.Settings), cluster: BrokersOf(d), version: d.Version, horizon: d.Horizon,
 		index: map[classKey]int{}, added: map[int]int{}, byName: map[string]int32{}, progress: progress,

@@ -264,7 +264,7 @@ func (r *runner) returns(result *Result) {
 			if ref.class == internalClass || ref.copying {
 				continue
 			}
-			if set.Topic != "" && set.Topic != r.topics[ref.topic].Name && !names(set.Topic, r.topics[ref.topic]) {
+			if set.Topic != "" && !names(set.Topic, r.topics[ref.topic]) {
 				continue
 			}
 			k, there := at[about{change, ref.topic}]

@@ -51,7 +51,8 @@ func InputOf(d *Description, t *Topic) calc.Input {
 // MovesReplicas reports whether a description has steps that only the cluster simulation follows.
 func MovesReplicas(d *Description) bool { return len(TopicSteps(d)) < len(d.Changes) }
 
-// TopicSteps returns the steps that change only the throughput or the settings of existing topics.
+// TopicSteps returns the steps that change only the throughput or the settings of existing topics. A question about one
+// topic applies a step to a whole group of numbered ones, so it gets none that could make the others smaller.
 func TopicSteps(d *Description) []Change {
 	created := func(name string) bool {
 		return slices.ContainsFunc(d.Changes, func(c Change) bool {
@@ -59,12 +60,15 @@ func TopicSteps(d *Description) []Change {
 			return creates && names(name, &do.Topic)
 		})
 	}
+	isMember := func(name string) bool {
+		return slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.hasMember(name) })
+	}
 	return slices.DeleteFunc(slices.Clone(d.Changes), func(c Change) bool {
 		switch do := c.Do.(type) {
 		case Traffic:
-			return created(do.Topic)
+			return created(do.Topic) || do.Num < do.Den && isMember(do.Topic)
 		case Set:
-			return created(do.Topic)
+			return created(do.Topic) || isMember(do.Topic)
 		}
 		return true
 	})

@@ -1,0 +1,32 @@
+package answer_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/partsize/partsize/calc/answer"
+)
+
+// withSteps answers for some topics and steps on one broker with 1 TB.
+func withSteps(t *testing.T, topics, steps, settings string) *answer.Answer {
+	const file = `{"format": "partsize-cluster/1", "brokers": [{"log.dirs": "/a", "size": "1TB"}], "topics": [%s], "steps": [%s]}`
+	return ask(t, load(settings, fmt.Sprintf(file, topics, steps)), answer.Cluster{AnswerOnly: true})
+}
+
+func TestAStepChangesOnlyTheTopicThatItNames(t *testing.T) {
+	t.Parallel()
+	const topics = `{"name": "o", "count": 4, "produce": "1MB/s", "settings": {"retention.ms": "7d"}}, {"name": "o-log", "produce": "0/s"}`
+	const week = 7 * 86_400e6
+	for topic, want := range map[string]float64{"o-log": 4 * week, "o-1": 3 * week, "o": 4 * week / 7} {
+		step := fmt.Sprintf(`{"at": "1h", "topic": %q, "settings": {"retention.ms": "1d"}}`, topic)
+		if topic == "o-1" {
+			want += week / 7
+		}
+		assert.InEpsilon(t, want, float64(withSteps(t, topics, step, "").Fullest.Peak), 0.03, topic)
+	}
+	const file = `{"format": "partsize-cluster/1", "brokers": [{"log.dirs": "/a", "size": "1TB"}], "topics": [` + topics + `],
+		"steps": [{"at": "1h", "topic": "o-1", "settings": {"retention.ms": "1d"}}]}`
+	assert.NotEqual(t, answer.StatusOK, ask(t, load("", file), answer.Service{ID: "apache-kafka"}).Brief().Status)
+}
