@@ -30,3 +30,18 @@ func TestAStepChangesOnlyTheTopicThatItNames(t *testing.T) {
 		"steps": [{"at": "1h", "topic": "o-1", "settings": {"retention.ms": "1d"}}]}`
 	assert.NotEqual(t, answer.StatusOK, ask(t, load("", file), answer.Service{ID: "apache-kafka"}).Brief().Status)
 }
+
+func TestATopicThatAStepCreatesHasItsSettings(t *testing.T) {
+	t.Parallel()
+	const small, day = `{"name": "a", "produce": "0/s"}`, 86_400e6
+	const create = `{"at": "2d", "create": {"name": "b", "produce": "1MB/s", "settings": {"retention.ms": "7d"}}}`
+	for _, c := range []struct {
+		steps, settings string
+		days            float64
+	}{
+		{create, "retention=20d", 20}, {create, "b:retention=3d retention=20d", 3},
+		{`{"at": "1d", "settings": {"retention.ms": "1h"}}, ` + create, "", 7}, {create + `, {"at": "2d", "settings": {"retention.ms": "3d"}}`, "", 3},
+	} {
+		assert.InEpsilon(t, c.days*day, float64(withSteps(t, small, c.steps, c.settings).Fullest.Peak), 0.03, "%v", c)
+	}
+}

@@ -186,12 +186,15 @@ func (r *runner) inputOf(t *Topic, p partition, rates []rateStep) []calc.Pair {
 	if own, ok := lastValue(settings, "steps"); ok && strings.TrimSpace(own) != "" {
 		steps = append(steps, own)
 	}
-	for _, c := range r.d.Changes {
+	for i, c := range r.d.Changes {
 		s, ok := c.Do.(Set)
 		if !ok || s.Topic != "" && !names(s.Topic, t) {
 			continue
 		}
 		for _, p := range s.Settings {
+			if i < t.born && hasKey(t.Settings, p.Key) { // the topic is created later, with its own value
+				continue
+			}
 			steps = append(steps, fmt.Sprintf("%s %s=%s", c.At.Text(), p.Key, p.Value))
 		}
 	}

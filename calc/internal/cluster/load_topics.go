@@ -379,12 +379,15 @@ func (l *loader) override(settings []calc.Pair) {
 		} else {
 			l.overrideTopic(t, SharedWith(t.Name, shared), "")
 		}
-		l.overrideTopic(t, own[t.Name], t.Name)
-		// produce is per partition, so it depends on the final partition count.
-		if value, ok := lastValue(t.Settings, "produce"); ok {
-			t.Settings = slices.DeleteFunc(t.Settings, func(p calc.Pair) bool { return p.Key == "produce" })
-			l.inheritCountsOf(t)
-			l.setPartitionRate(t, value)
+		l.overrideOwn(t, own[t.Name])
+	}
+	d.Changes = slices.Clone(d.Changes)
+	for i, c := range d.Changes {
+		if create, ok := c.Do.(Create); ok { // a new topic has no measured size
+			t := &create.Topic
+			l.overrideTopic(t, slices.DeleteFunc(slices.Clone(shared), func(p calc.Pair) bool { return slices.Contains(SizeKeys, p.Key) }), "")
+			l.overrideOwn(t, own[t.Name])
+			d.Changes[i].Do, names = create, append(names, t.Name)
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(own)) {
@@ -395,6 +398,17 @@ func (l *loader) override(settings []calc.Pair) {
 		default:
 			l.problems.put(&Problem{Text: fmt.Sprintf("unknown topic %q; %s", name, unknownTopicHint(name, names)), Topic: name})
 		}
+	}
+}
+
+// overrideOwn applies the settings for one topic, after those for all.
+func (l *loader) overrideOwn(t *Topic, settings []calc.Pair) {
+	l.overrideTopic(t, settings, t.Name)
+	// produce is per partition, so it depends on the final partition count.
+	if value, ok := lastValue(t.Settings, "produce"); ok {
+		t.Settings = slices.DeleteFunc(t.Settings, func(p calc.Pair) bool { return p.Key == "produce" })
+		l.inheritCountsOf(t)
+		l.setPartitionRate(t, value)
 	}
 }
 
