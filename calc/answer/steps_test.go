@@ -45,3 +45,10 @@ func TestATopicThatAStepCreatesHasItsSettings(t *testing.T) {
 		assert.InEpsilon(t, c.days*day, float64(withSteps(t, small, c.steps, c.settings).Fullest.Peak), 0.03, "%v", c)
 	}
 }
+
+func TestAddedPartitionsCountAtTheirSizeLimit(t *testing.T) {
+	t.Parallel()
+	a := withSteps(t, `{"name": "a", "partitions": 2, "settings": {"retention.bytes": "200GB"}}`, `{"at": "1d", "topic": "a", "add_partitions": 10}`, "")
+	assert.InEpsilon(t, 12*200e9, float64(a.Fullest.Peak), 0.02)
+	assert.NotEqual(t, answer.StatusOK, a.Brief().Status)
+}
