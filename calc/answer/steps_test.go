@@ -52,3 +52,14 @@ func TestAddedPartitionsCountAtTheirSizeLimit(t *testing.T) {
 	assert.InEpsilon(t, 12*200e9, float64(a.Fullest.Peak), 0.02)
 	assert.NotEqual(t, answer.StatusOK, a.Brief().Status)
 }
+
+func TestAnAddedLogDirectoryCanFillUp(t *testing.T) {
+	t.Parallel()
+	for _, steps := range []string{
+		`{"at": "1d", "add_broker": 2, "dir": "/a"}, {"at": "1d", "reassign": "a-0", "to": [2]}`,
+		`{"at": "1d", "add_dir": "/b", "broker": 1}, {"at": "1d", "move": "a-0", "broker": 1, "dir": "/b"}`,
+	} {
+		assert.Equal(t, answer.StatusFails, withSteps(t, `{"name": "a", "produce": "3MB/s"}`, steps, "").Brief().Status, steps)
+		assert.Equal(t, answer.StatusOK, withSteps(t, `{"name": "a", "produce": "1MB/s"}`, steps, "").Brief().Status, steps)
+	}
+}

@@ -64,6 +64,31 @@ func (l *loader) scheduleAddedDir() {
 	l.createAfter(steps)
 }
 
+// sizeAddedDirs makes the log directories that steps add without a size as large as the smallest. They would otherwise never fill up.
+func (l *loader) sizeAddedDirs() {
+	smallest, isAssumed := BrokersOf(l.Description).SmallestDir(), false
+	sized := func(dir placement.DirSpec) placement.DirSpec {
+		if dir.Size == 0 && smallest > 0 {
+			dir.Size, isAssumed = smallest, true
+		}
+		return dir
+	}
+	l.Changes = slices.Clone(l.Changes)
+	for i, c := range l.Changes {
+		switch do := c.Do.(type) {
+		case placement.AddDir:
+			do.Dir = sized(do.Dir)
+			l.Changes[i].Do = do
+		case placement.AddBroker:
+			do.Broker.Dirs = convert(do.Broker.Dirs, sized)
+			l.Changes[i].Do = do
+		}
+	}
+	if isAssumed {
+		l.assume("size", smallest.ShortText(), "A step adds a log directory without a size, so it is as large as the smallest one.")
+	}
+}
+
 // scheduleLater starts the steps with the creation of [Edits.Later].
 func (l *loader) scheduleLater() {
 	hasChoice := slices.ContainsFunc(l.Brokers, func(b placement.BrokerSpec) bool { return len(b.Dirs) > 1 })

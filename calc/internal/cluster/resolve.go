@@ -68,6 +68,7 @@ func (l *loader) resolve(files []File) {
 	if !l.AsEntered && !l.incomplete && l.Horizon == 0 {
 		l.chooseHorizon(l.FollowsGrowth && !isDescribed)
 	}
+	l.sizeAddedDirs()
 	l.scheduleAddedDir()
 	l.scheduleLater()
 }
