@@ -63,3 +63,10 @@ func TestAnAddedLogDirectoryCanFillUp(t *testing.T) {
 		assert.Equal(t, answer.StatusOK, withSteps(t, `{"name": "a", "produce": "1MB/s"}`, steps, "").Brief().Status, steps)
 	}
 }
+
+func TestATrafficStepBesideBurstsGivesNoAllClear(t *testing.T) {
+	t.Parallel()
+	const topic = `{"name": "a", "produce": "1kB/s", "settings": {"burst.rate": "20MB/s", "burst.every": "1d", "burst.for": "1h"}}`
+	assert.Equal(t, answer.StatusUnknown, withSteps(t, topic, `{"at": "1d", "traffic": 3}`, "").Brief().Status)
+	assert.Equal(t, answer.StatusOK, withSteps(t, topic, `{"at": "1d", "traffic": "1/2"}`, "").Brief().Status)
+}

@@ -106,6 +106,9 @@ func Missing(d *Description, ofDisks bool) (gaps []gap.Gap) {
 			gaps = append(gaps, o.gap(d))
 		}
 	}
+	if slices.ContainsFunc(d.Changes, d.skipsBursts) {
+		gaps = append(gaps, gap.Gap{Missing: "the bursts after the traffic step", Next: gap.Do("multiply burst.rate and the throughput, and remove the step"), About: gap.Usage})
+	}
 	unsized := func(b placement.BrokerSpec) bool {
 		if d.balanced && d.live.isDown(b.ID) { // its replicas have moved
 			return false
@@ -116,6 +119,15 @@ func Missing(d *Description, ofDisks bool) (gaps []gap.Gap) {
 		gaps = append(gaps, gap.Gap{Missing: "the size of the disks", Next: gap.Set("", "disk=SIZE"), About: gap.Capacity})
 	}
 	return gaps
+}
+
+// skipsBursts reports whether a step raises the throughput of a topic with bursts, which stay as they are.
+func (d *Description) skipsBursts(c Change) bool {
+	do, ok := c.Do.(Traffic)
+	return ok && do.Num > do.Den && slices.ContainsFunc(d.Topics, func(t Topic) bool {
+		burst, _ := calc.ParseRate(valueOf(slices.Concat(d.Settings, t.Settings), "burst.rate")) // 0 without one
+		return !burst.Zero() && (do.Topic == "" || names(do.Topic, &t))
+	})
 }
 
 // isListed reports whether a file shows the replicas of a topic.
