@@ -70,3 +70,13 @@ func TestATrafficStepBesideBurstsGivesNoAllClear(t *testing.T) {
 	assert.Equal(t, answer.StatusUnknown, withSteps(t, topic, `{"at": "1d", "traffic": 3}`, "").Brief().Status)
 	assert.Equal(t, answer.StatusOK, withSteps(t, topic, `{"at": "1d", "traffic": "1/2"}`, "").Brief().Status)
 }
+
+func TestADescriptionHasTheSizesInLogDirs(t *testing.T) {
+	t.Parallel()
+	for _, dirs := range []string{`"/a:500GB,/b:2TB"`, `["/a:500GB", "/b"], "size": "2TB"`} {
+		file := `{"format": "partsize-cluster/1", "brokers": [{"log.dirs": ` + dirs + `}], "topics": [{"name": "a", "partitions": 2, "produce": "3MB/s"}]}`
+		a := ask(t, load("", file), answer.Cluster{AnswerOnly: true})
+		assert.EqualValues(t, int64(500e9), a.Fullest.Size, dirs)
+		assert.Equal(t, answer.StatusFails, a.Brief().Status, dirs)
+	}
+}

@@ -309,6 +309,7 @@ func (d *decoder) brokers() {
 	count, racks := int64(1), []string(nil)
 	var dirs []string
 	var sizes []dirSize
+	var ofPaths []calc.Bytes
 	given := map[string]bool{}
 	before := len(d.Noted)
 	place, is := d.object(func(key string) bool {
@@ -325,7 +326,7 @@ func (d *decoder) brokers() {
 		case "fenced":
 			b.Fenced = d.flag()
 		case "log.dirs":
-			dirs = d.logDirs()
+			dirs, ofPaths = d.logDirs()
 		case "size":
 			sizes = d.sizes()
 		default:
@@ -366,7 +367,7 @@ func (d *decoder) brokers() {
 		if len(racks) > 0 {
 			next.Rack, next.Racked = racks[int(i)%len(racks)], true
 		}
-		next.Dirs = d.out.sizedDirs(next.ID, dirs, sizes)
+		next.Dirs = withSizesOfPaths(d.out.sizedDirs(next.ID, dirs, sizes), ofPaths)
 		d.out.Brokers = append(d.out.Brokers, next)
 	}
 	d.out.brokerPlaces = append(d.out.brokerPlaces, brokerPlace{b.ID, int32(count), given["id"], place})
@@ -407,8 +408,8 @@ func specsOf(dirs []string, sizes []calc.Bytes) []placement.DirSpec {
 	return specs
 }
 
-// logDirs reads directories as server.properties has them, or a list of paths.
-func (d *decoder) logDirs() []string {
+// logDirs reads directories as server.properties has them, or a list of paths. sizes is as in [CutDirSizes].
+func (d *decoder) logDirs() (paths []string, sizes []calc.Bytes) {
 	text, before := "", len(d.Noted)
 	if d.Peek() == '[' {
 		var list []string
@@ -418,8 +419,9 @@ func (d *decoder) logDirs() []string {
 		text = d.Text()
 	}
 	if d.Err != nil || len(d.Noted) > before {
-		return nil
+		return nil, nil
 	}
+	text, sizes = CutDirSizes(text)
 	version := d.out.Version
 	if version == 0 {
 		version = calc.V4_3
@@ -428,7 +430,7 @@ func (d *decoder) logDirs() []string {
 	if err != nil {
 		d.Note("%v", err)
 	}
-	return dirs.Paths
+	return dirs.Paths, sizes
 }
 
 // topic reads a topic, or several of the same kind.

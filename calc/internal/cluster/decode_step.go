@@ -27,6 +27,7 @@ type stepFields struct {
 	factor                 Traffic
 	stay, racked           bool
 	dirs                   []string
+	ofPaths                []calc.Bytes // the sizes in dirs
 	created                Topic
 }
 
@@ -154,7 +155,7 @@ func (d *decoder) stepField(c *Change, f *stepFields, key string) bool {
 	case "dir", "fail_dir", "add_dir":
 		f.dir = d.Text()
 	case "log.dirs":
-		f.dirs = d.logDirs()
+		f.dirs, f.ofPaths = d.logDirs()
 	case "rack", "lose_rack":
 		f.rack, f.racked = d.Text(), true
 	case "size":
@@ -210,7 +211,8 @@ func (f *stepFields) change() any {
 	case "fail_dir":
 		return placement.FailDir{Broker: id, Path: f.dir}
 	case "add_broker":
-		return placement.AddBroker{Broker: placement.BrokerSpec{ID: id, Rack: f.rack, Racked: f.racked, Dirs: specsOf(f.allDirs(), totals(f.sizes))}}
+		dirs := withSizesOfPaths(specsOf(f.allDirs(), totals(f.sizes)), f.ofPaths)
+		return placement.AddBroker{Broker: placement.BrokerSpec{ID: id, Rack: f.rack, Racked: f.racked, Dirs: dirs}}
 	case "add_dir":
 		return placement.AddDir{Broker: id, Dir: specsOf(f.allDirs(), totals(f.sizes))[0]}
 	case "add_partitions":

@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/placement"
 )
 
 // This file reads log.dirs=/a:500GB,/b:2TB, which has the notation of [AddDirKey].
@@ -35,6 +36,16 @@ func CutDirSizes(text string) (paths string, sizes []calc.Bytes) {
 		return text, nil
 	}
 	return strings.Join(all, ","), sizes
+}
+
+// withSizesOfPaths gives the last of some log directories the sizes of [CutDirSizes].
+func withSizesOfPaths(dirs []placement.DirSpec, sizes []calc.Bytes) []placement.DirSpec {
+	for i, size := range sizes {
+		if k := len(dirs) - len(sizes) + i; k >= 0 && size > 0 {
+			dirs[k].Size = size
+		}
+	}
+	return dirs
 }
 
 // warnOfUnreadSizes leaves the verdict open if a path ends in a figure that is no size, such as /a:500 or /a:2T.
