@@ -44,7 +44,7 @@ func (q Service) check(j *job, c *scenario.ServiceCheck) (*Answer, error) {
 	if err := invalidTopics(&c.Review, calc.Input{}, report.ProblemsJSON); err != nil && !lenient {
 		return nil, err
 	}
-	r := &render.Service{Request: c.Request, Internal: c.Internal, Warnings: c.Warnings}
+	r := &render.Service{Request: c.Request, Internal: c.Internal, Warnings: c.Warnings, WithDisk: j.in.PathsWithoutSizes()}
 	a := &Answer{Warnings: c.Warnings, formats: map[Format]func(io.Writer) error{JSON: writing(r.JSON)}, details: r.WriteDetails}
 	a.draft = func() brief.Draft {
 		d := fit.Service(j.in, c, r)

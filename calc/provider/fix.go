@@ -91,6 +91,9 @@ func (r *Request) Apply(f Fix) error {
 	}
 	// A change sets the placement, a setting of topics, or an option of the instance.
 	for _, p := range f.changes() {
+		if p.Key == "log.dirs" { // it only removes the sizes that the user has typed beside the paths
+			continue
+		}
 		if p.Key == reassign.Key { // placement=balanced is neither an option nor a topic setting
 			r.balance(p.Value == reassign.Value)
 			continue

@@ -17,6 +17,7 @@ type Service struct {
 	PerBroker brief.Usage // the conditions of a broker's usage, such as a lost broker; it has no amount
 	Assumed   []calc.Assumption
 	Warnings  []string
+	WithDisk  []calc.Pair // the settings that a new disk size needs to take effect
 
 	// Rows is the result for all services. The fields below it are for one.
 	Rows     []provider.Row

@@ -252,7 +252,7 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 	hasDisk := c.Decides.Effect != provider.Unknown && slices.ContainsFunc(fixes, func(f provider.Fix) bool { return f.Key == "disk" })
 	if tooFull && (ownTarget || c.Decides.Effect >= provider.Noted && !hasDisk) {
 		size, sold := c.Request.Limits().Purchasable(d.Limit.Disk(c.Usage.Used))
-		disk, changed := provider.Fix{Key: "disk", Value: d.Units.SettingUp(size)}, c.Request
+		disk, changed := provider.Fix{Key: "disk", Value: d.Units.SettingUp(size), Also: c.WithDisk}, c.Request
 		if sold && changed.Apply(disk) == nil && !provider.Decide(provider.Check(changed)).Breach() {
 			all = append(all, c.fix(disk))
 		}
