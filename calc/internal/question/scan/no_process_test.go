@@ -119,3 +119,15 @@ func TestGuardsTheRecoveryNamesWhatAStartDeletes(t *testing.T) {
 	require.NotNil(t, r.Failure, screen)
 	assert.Regexp(t, `Only then start broker 1 A start of broker 1 applies the properties file, and deletes .*1 d`, screen)
 }
+
+func TestExhaustedInodesPrecedeAForecast(t *testing.T) {
+	t.Parallel()
+	growing := healthy
+	growing.config = "retention.ms=-1"
+	for c, status := range map[scripted]string{healthy: answer.StatusUnknown, growing: answer.StatusFails} {
+		file := strings.Replace(c.file(1), "% /data\n", "% /data\n# inodes: 100% used on /data\n", 1)
+		b, _, screen := scanOf(t, []string{file, c.file(2), c.file(3)})
+		assert.Equal(t, status, b.Status, screen)
+		assert.Equal(t, 1, strings.Count(b.Headline, "free inodes"), b.Headline)
+	}
+}

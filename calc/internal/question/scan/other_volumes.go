@@ -11,6 +11,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
 )
 
 // This file names the volumes of df on which no file shows a log directory.
@@ -20,6 +22,7 @@ import (
 func (r *Result) aboutOtherVolumes(own *brief.Entry) (only, causes []brief.Part) {
 	m, w := r.model, brief.Words{Units: r.Units}
 	others := m.otherVolumes()
+	own.Alerts = append(own.Alerts, r.inodeAlerts()...)
 	// A nearly full volume must not be buried below a healthy headline. A failure, or a log directory that is too full, matters more.
 	readsHealthy := len(others) > 0 && r.Failure == nil && r.pressed() == nil
 	if readsHealthy && own.Headline.Fact != nil && isNearlyFull(others[0]) {
@@ -35,6 +38,16 @@ func (r *Result) aboutOtherVolumes(own *brief.Entry) (only, causes []brief.Part)
 	}
 	causes = append(causes, brief.Text(m.describeOthers(others)))
 	return only, causes
+}
+
+// inodeAlerts names a volume without free inodes, which fails sooner than any forecast. Unless a disk is at risk, its gap leads anyway.
+func (r *Result) inodeAlerts() []brief.Part {
+	if inv := r.model.in.Inventory; inv != nil && r.AtRisk {
+		if i := slices.IndexFunc(inv.Warnings, func(n inventory.Notice) bool { return n.Kind == kafkaconf.NoInodes }); i >= 0 {
+			return []brief.Part{brief.Words{}.Say("the volume %s has almost no free inodes", inv.Warnings[i].Subject)}
+		}
+	}
+	return nil
 }
 
 func isNearlyFull(v observe.OtherVolume) bool {
