@@ -185,3 +185,13 @@ func TestTheDiskFixOfAServiceReplacesTheSizesInLogDirs(t *testing.T) {
 		assert.InDelta(t, 0.8, float64(fullest.Peak)/float64(fullest.Size), 0.01, "%s %s", id, fix)
 	}
 }
+
+func TestAnUnknownThroughputDoesNotExcuseTheOtherTopics(t *testing.T) {
+	t.Parallel()
+	const plan = "brokers=3 disk=2TB replicas=3 orders:partitions=4 orders:retention=8d ledger:partitions=3 ledger:retention=-1 ledger:topic.size=3GB "
+	for rate, want := range map[string]string{"31MB/s": answer.StatusFails, "1MB/s": answer.StatusUnknown} {
+		for _, q := range []answer.Question{answer.Cluster{AnswerOnly: true}, answer.Service{ID: "msk"}, answer.Service{ID: "strimzi"}} {
+			assert.Equal(t, want, ask(t, load(plan+"orders:throughput="+rate), q).Brief().Status, "%s %v", rate, q)
+		}
+	}
+}

@@ -175,6 +175,11 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 			fmt.Sprintf("Specify the write throughput%s (topic.produce) to see how much it needs.", r.without()))
 		v.Effect, v.Missing = Blocked, []string{"produce"}
 		return v
+	case !u.known && hasDisk && l.Whose != "instance" && !l.trims() && r.leastOn(l) >= disk: // the others free space themselves
+		v := stating(fmt.Sprintf("%s needs at least %s of %s.", r.subject(l), r.size(r.leastOn(l)), r.size(disk)),
+			fmt.Sprintf("Specify the write throughput%s (topic.produce) to see how much it needs.", r.without()))
+		v.Effect, v.Missing = Blocked, []string{"produce"}
+		return v
 	case !u.known:
 		// A topic has neither a throughput nor a size limit. If a disk size is specified, the result must not read as if the topics fit
 		// on it, so the verdict is decisive.

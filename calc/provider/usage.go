@@ -158,6 +158,16 @@ func (r *Request) measuredOn(l *Ladder) calc.Bytes {
 	return calc.Bytes(r.bytesOnFullestDisk(l, r.measuredAt))
 }
 
+// leastOn returns what the disk that a ladder watches needs at least, although the throughput of some topics is unknown.
+func (r *Request) leastOn(l *Ladder) calc.Bytes {
+	return calc.Bytes(r.bytesOnFullestDisk(l, func(t *Topic, partition int) int64 {
+		if tr := t.Traffic; tr == nil || tr.Worst || tr.example || r.lacksKeys(t) { // its peak is only an upper bound, or an example
+			return r.measuredAt(t, partition)
+		}
+		return r.occupiedAt(t, partition)
+	}))
+}
+
 // occupiedBy returns the sum of the peak sizes of a topic's partitions, with one replica each.
 func (r *Request) occupiedBy(t *Topic) (sum int64) {
 	if t.simulatedSizes() == nil || !t.skewed() {
