@@ -187,6 +187,10 @@ func separateDisksOf(s *scenario.Scenario, a *Answer) []reading {
 	if !isOne {
 		return nil
 	}
+	ifSo := brief.Words{}.Say("on separate disks of %s", p.Each)
+	if slices.ContainsFunc(a.Assumed, cluster.IsCountAssumption) {
+		ifSo = brief.Words{}.Say("on separate disks of %s, and with the assumed number of partitions", p.Each)
+	}
 	next := gap.Set("", separateDisks(p)...)
 	if p.OfLogDir {
 		next = gap.Do("enter each disk as a log directory, or the total size of a RAID volume")
@@ -194,7 +198,7 @@ func separateDisksOf(s *scenario.Scenario, a *Answer) []reading {
 	return []reading{{
 		apply:  (*scenario.Scenario).OnSeparateDisks,
 		gap:    gap.Gap{Missing: "the layout of the disks", Next: next, About: gap.Usage},
-		ifSo:   brief.Words{}.Say("on separate disks of %s", p.Each),
+		ifSo:   ifSo,
 		guess:  oneVolume(p),
 		always: true, onlyIfFull: true,
 	}}

@@ -195,3 +195,19 @@ func TestAnUnknownThroughputDoesNotExcuseTheOtherTopics(t *testing.T) {
 		}
 	}
 }
+
+func TestAProductBesideFewerVolumesMayBeAllDisks(t *testing.T) {
+	t.Parallel()
+	const plan = "throughput=20MB/s partitions=48 replicas=3 brokers=3 disk=8x1TB volumes=4 retention="
+	assert.Equal(t, answer.StatusOK, ask(t, load(plan+"3d"), answer.Cluster{AnswerOnly: true}).Brief().Status)
+	b := ask(t, load(plan+"6d"), answer.Cluster{AnswerOnly: true}).Brief()
+	assert.Equal(t, answer.StatusUnknown, b.Status)
+	assert.Contains(t, allText(b), "disk=1TB volumes=8")
+}
+
+func TestSeparateDisksNameAnAssumedPartitionCount(t *testing.T) {
+	t.Parallel()
+	const plan = "throughput=20MB/s replicas=3 retention=3d brokers=3 disk=8x1TB"
+	assert.Contains(t, allText(ask(t, load(plan), answer.Cluster{AnswerOnly: true}).Brief()), "with the assumed number of partitions")
+	assert.NotContains(t, allText(ask(t, load(plan+" partitions=1"), answer.Cluster{AnswerOnly: true}).Brief()), "assumed number")
+}

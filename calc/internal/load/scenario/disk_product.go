@@ -93,7 +93,9 @@ func (s *Scenario) OneVolume() (p DiskProduct, ok bool) {
 	if p.OfLogDir {
 		return p, true
 	}
-	p.Volumes = p.Count * max(volumes, 1)
+	if p.Volumes = p.Count; p.Count%max(volumes, 1) != 0 { // otherwise the product may well be all disks of a broker
+		p.Volumes *= volumes
+	}
 	return p, volumes > 0 || cluster.BrokersOf(c.Description).FewestDirs() == 1
 }
 

@@ -55,7 +55,7 @@ func (s *Scenario) Link() (l Link, warnings []string, err error) {
 			l.Shared = l.Shared.With(o.Key, o.Value)
 		}
 	}
-	if p, isOne := s.OneVolume(); isOne && p.Volumes == p.Count { // its total would say that it is one volume
+	if p, isOne := s.OneVolume(); isOne && p.Volumes == p.Count && s.Volumes() == 1 { // its total would say that it is one volume
 		l.Shared = l.Shared.With("disk", p.Text())
 	}
 	if end.At > 0 {
