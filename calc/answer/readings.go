@@ -170,8 +170,10 @@ func afterSeries(s *scenario.Scenario) []reading {
 		ifSo:  w.Say("if the throughput of the series continues"),
 		guess: []brief.Part{w.Say("the series ends after %s, and the figures cover only that time", end.At)},
 	}
+	if end.EndsLow {
+		r.gap = gap.Gap{Missing: "the throughput after the series", Next: gap.Do("replace the series with its average throughput, or with a longer one"), About: gap.Usage}
+	}
 	if !end.IsHorizon {
-		r.gap = gap.Gap{Missing: "the throughput after the series", Next: gap.Advise("a longer series"), About: gap.Usage}
 		r.ifSo = w.Say("at the average throughput of the series")
 		r.guess = []brief.Part{w.Say("the series ends after %s, and the figures continue at its last throughput, which is lower", end.At)}
 	}

@@ -211,3 +211,10 @@ func TestSeparateDisksNameAnAssumedPartitionCount(t *testing.T) {
 	assert.Contains(t, allText(ask(t, load(plan), answer.Cluster{AnswerOnly: true}).Brief()), "with the assumed number of partitions")
 	assert.NotContains(t, allText(ask(t, load(plan+" partitions=1"), answer.Cluster{AnswerOnly: true}).Brief()), "assumed number")
 }
+
+func TestASeriesThatEndsLowDoesNotAskForAHorizon(t *testing.T) {
+	t.Parallel()
+	b := ask(t, withSeries("replicas=3 brokers=3 partitions=6 disk=2TB retention=7d", 10, 20, 10, 0), answer.Cluster{AnswerOnly: true}).Brief()
+	assert.Contains(t, fmt.Sprint(b.Gaps), "its average throughput")
+	assert.NotContains(t, fmt.Sprint(b.Gaps), "horizon")
+}

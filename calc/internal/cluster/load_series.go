@@ -80,6 +80,8 @@ type SeriesEnd struct {
 	At calc.Millis
 	// IsHorizon reports that the simulation ends there. Otherwise it continues at the last throughput, which is below the average.
 	IsHorizon bool
+	// EndsLow reports such a last throughput. A longer horizon alone then settles nothing.
+	EndsLow bool
 }
 
 // EndOfSeries returns that guess. [Rules.ContinuesSeries] avoids it.
@@ -95,10 +97,10 @@ func (l *loader) endSeries(s *kafkaconf.Series) string {
 		return s.Text() + "," + length.Text() + ":" + strings.ReplaceAll(average.Counting(s.Unit == kafkaconf.RecordsPerSecond).Text(), " ", "")
 	case l.ContinuesSeries:
 	case l.Horizon == 0:
-		l.Horizon, l.series = length, SeriesEnd{At: length, IsHorizon: true}
+		l.Horizon, l.series = length, SeriesEnd{At: length, IsHorizon: true, EndsLow: endsLow}
 		l.assume("horizon", length.Text(), "The series ends there. Set horizon to continue at its last throughput.")
 	case l.Horizon > length && endsLow:
-		l.series = SeriesEnd{At: length}
+		l.series = SeriesEnd{At: length, EndsLow: true}
 	}
 	return s.Text()
 }
