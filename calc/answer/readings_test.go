@@ -6,10 +6,12 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -217,4 +219,18 @@ func TestASeriesThatEndsLowDoesNotAskForAHorizon(t *testing.T) {
 	b := ask(t, withSeries("replicas=3 brokers=3 partitions=6 disk=2TB retention=7d", 10, 20, 10, 0), answer.Cluster{AnswerOnly: true}).Brief()
 	assert.Contains(t, fmt.Sprint(b.Gaps), "its average throughput")
 	assert.NotContains(t, fmt.Sprint(b.Gaps), "horizon")
+}
+
+func TestAnExportDividesASolvedDiskAmongTheVolumes(t *testing.T) {
+	t.Parallel()
+	const file = `{"format": "partsize-cluster/1", "brokers": [{"id": 1, "count": 3, "log.dirs": "/a,/b"}], "settings": {"retention.ms": "2d"}, "topics": [
+		{"name": "a", "produce": "20MB/s", "partitions": 3, "replication.factor": 2}, {"name": "b", "produce": "1MB/s", "partitions": 8, "replication.factor": 2}]}`
+	warnings := func(settings string) string {
+		s := load("placement=balanced racks=1 "+settings, file)
+		e, err := answer.ExportTopics(t.Context(), s, ask(t, s, answer.Size{}), export.Strimzi)
+		require.NoError(t, err)
+		return strings.Join(e.Warnings, " ")
+	}
+	assert.Regexp(t, `can reach 1\d\d`, warnings("volumes=2"))
+	assert.Equal(t, warnings(""), warnings("volumes=2"))
 }
