@@ -36,6 +36,7 @@ type storedDocument struct {
 	VersionLine    int64                        `json:"version_line,omitempty"`
 	Levels         map[int64]Level              `json:"levels,omitempty"`
 	Brokers        map[int32][]Setting          `json:"brokers,omitempty"`
+	OnlyController bool                         `json:"only_controller,omitempty"`
 	Racks          *Count                       `json:"racks,omitempty"`
 	Unknown        []Unknown                    `json:"unknown,omitempty"`
 	Service        string                       `json:"service,omitempty"`
@@ -91,7 +92,7 @@ func (d *Document) stored() storedDocument {
 		Version: d.Version, VersionLine: d.VersionLine, Levels: d.Levels, Brokers: d.brokers, Racks: d.Racks,
 		Unknown: d.Unknown, Service: d.Service, ServiceOptions: d.ServiceOptions, Pools: d.Pools,
 		Sizes: d.Sizes, Loads: d.Loads, Rates: d.Rates, Series: d.Series,
-		Segments: d.Segments, Warnings: d.Warnings, Unresolved: d.Unresolved, Supporting: d.Supporting,
+		Segments: d.Segments, Warnings: d.Warnings, Unresolved: d.Unresolved, Supporting: d.Supporting, OnlyController: d.onlyController,
 	}
 	s.Workloads, _ = d.Detail.(map[string]map[string]string)
 	if d.Config != nil {
@@ -107,7 +108,7 @@ func (s *storedDocument) document() *Document {
 		Unknown: s.Unknown, Service: s.Service, ServiceOptions: s.ServiceOptions, Pools: s.Pools,
 		Sizes: s.Sizes, Loads: s.Loads, Rates: s.Rates, Series: s.Series,
 		Segments: s.Segments, Warnings: s.Warnings, Unresolved: s.Unresolved, Supporting: s.Supporting,
-		Detail: s.Workloads,
+		Detail: s.Workloads, onlyController: s.OnlyController,
 	}
 	if s.Config != nil {
 		config, err := kafkaconf.DecodeResult(s.Config)

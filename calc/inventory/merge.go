@@ -458,6 +458,7 @@ func (m *merger) finish() *Inventory {
 	m.racks.finish(inv)
 	m.mergeMeasurements()
 	m.settleBrokers()
+	m.compareProperties()
 	if i, ok := m.topics[""]; ok && len(inv.Topics) == 2 { // a list of settings without a name belongs to the only topic
 		first, second := inv.Topics[0], inv.Topics[1]
 		first.Name = inv.Topics[1-i].Name

@@ -86,7 +86,8 @@ type Document struct {
 	// map[string]map[string]string with the settings that are not topic configs, by topic and key.
 	Detail any
 
-	brokers map[int32][]Setting // see [describedBrokers]
+	brokers        map[int32][]Setting // see [describedBrokers]
+	onlyController bool                // the properties are those of a controller without the role of a broker
 
 	//lint:ignore U1000 package private reaches it
 	observed
@@ -212,6 +213,7 @@ func readKafkaFormat(s Source, format kafkaconf.Format, options Options) *Docume
 	if d.Err == nil {
 		d.Format, d.Version, d.Segments = d.Config.Format, d.Config.KafkaVersion, len(d.Config.Read.Events) > 0
 		d.Levels, d.brokers = levelsOf(s.Data, d.Config), describedBrokers(s.Data, d.Config)
+		d.onlyController = d.Format == kafkaconf.FormatProperties && controllerRole.Match(s.Data)
 	}
 	return d
 }

@@ -1,0 +1,50 @@
+package inventory_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+)
+
+// conflictingKeys returns the keys on which some files disagree, and checks that their extracts give the same.
+func conflictingKeys(t *testing.T, files ...string) []string {
+	t.Helper()
+	var sources []inventory.Source
+	for i, text := range files {
+		sources = append(sources, inventory.Source{Name: fmt.Sprint(i), Data: []byte(text)})
+	}
+	var keys [2][]string
+	for pass := range keys {
+		inv := inventory.Read(sources, inventory.Options{Extracts: true})
+		require.NoError(t, inv.Err())
+		for _, n := range inv.Warnings {
+			if n.Effect == kafkaconf.Conflict {
+				keys[pass] = append(keys[pass], n.Key)
+			}
+		}
+		for i, f := range inv.Files {
+			sources[i].Data = []byte(f.Extract)
+		}
+	}
+	assert.Equal(t, keys[0], keys[1])
+	return keys[0]
+}
+
+func TestPropertiesFilesDisagreeUnderDifferentKeys(t *testing.T) {
+	const hour = "node.id=1\nlog.retention.ms=3600000\n"
+	for other, want := range map[string][]string{
+		"log.retention.hours=720\n":                          {"log.retention.ms"},
+		"node.id=2\nlog.dirs=/data\n":                        {"log.retention.ms"},
+		"node.id=2\nlog.retention.hours=1\n":                 nil,
+		"log.dirs=/data\n":                                   nil,
+		"node.id=9\nprocess.roles=controller\nlog.dirs=/m\n": nil,
+	} {
+		assert.Equal(t, want, conflictingKeys(t, hour, other), other)
+		assert.Equal(t, want, conflictingKeys(t, other, hour), other)
+	}
+}
