@@ -2,6 +2,7 @@ package kafkaconf
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -69,6 +70,19 @@ type container struct {
 	other    []given // storage settings that are not simulated
 	line     int     // of the dump's header; 0 for an excerpt without one
 	foreign  bool    // the current dump is a client's or a plugin's
+
+	source         string
+	onlyController bool
+}
+
+// identity tells brokers apart, and is the same for all dumps of one.
+func (c *container) identity() string {
+	for _, key := range []string{"node.id", "broker.id"} {
+		if id, ok := c.settings.get(key); ok && id.value != "-1" {
+			return id.value
+		}
+	}
+	return c.source
 }
 
 type deletedSegment struct {
@@ -128,7 +142,7 @@ func dumpSetting(line string) (key, value string, ok bool) {
 
 func (l *brokerLogReader) container(name string) *container {
 	if l.containers[name] == nil {
-		l.containers[name] = &container{}
+		l.containers[name] = &container{source: name}
 		l.dumps = append(l.dumps, l.containers[name])
 	}
 	return l.containers[name]
@@ -173,6 +187,7 @@ func (l *brokerLogReader) dumpValue(source string, g given) {
 		l.evidence.observe(f, g)
 	}
 	if f == nil {
+		c.onlyController = c.onlyController || g.key == "process.roles" && unbracket(g.value) == "controller"
 		// The dump lists every default. Only a switch that is on shows that another product's feature is in use.
 		if g.value == "true" && (g.key == "confluent.tier.enable" || g.key == "confluent.tier.feature") {
 			c.other = append(c.other, g)
@@ -192,18 +207,27 @@ func unbracket(value string) string {
 	return value
 }
 
-// finishDumps uses the last dump, and warns about earlier dumps that differ.
+// finishDumps uses the last dump of a broker, and warns about other dumps that differ.
 func (l *brokerLogReader) finishDumps() {
+	if slices.ContainsFunc(l.dumps, func(c *container) bool { return c.line > 0 && len(c.settings.all) > 0 && !c.onlyController }) {
+		l.dumps = slices.DeleteFunc(l.dumps, func(c *container) bool { return c.onlyController }) // they store no topics
+	}
 	var last *container
+	current := map[string]*container{} // by identity
 	for _, c := range l.dumps {
 		if len(c.settings.all) > 0 && (last == nil || c.line > 0) {
-			last = c
+			last, current[c.identity()] = c, c
 		}
 	}
 	if last == nil {
 		return
 	}
 	reported := map[string]bool{}
+	for _, c := range l.dumps {
+		if c != last && c.line > 0 && current[c.identity()] == c {
+			l.compareBrokers(last, c, reported)
+		}
+	}
 	for _, c := range l.dumps {
 		for _, g := range c.settings.all {
 			used, _ := last.settings.get(g.key)
@@ -220,6 +244,21 @@ func (l *brokerLogReader) finishDumps() {
 	if l.result.wholeBroker = hasRetentionTime(l.result.Read.Broker); !l.result.wholeBroker {
 		l.notice(Notice{Line: int64(last.line), Effect: Incomplete, Kind: PartialBroker},
 			"the configuration in the log is incomplete: it has no log.retention.hours; Kafka's defaults are used for missing settings")
+	}
+}
+
+// compareBrokers warns of the defaults of topics with which another broker may need more space than the one that is used.
+func (l *brokerLogReader) compareBrokers(used, other *container, reported map[string]bool) {
+	for _, g := range slices.Concat(other.settings.all, used.settings.all) {
+		f := l.known(g.key).broker
+		own, _ := used.settings.get(g.key)
+		theirs, _ := other.settings.get(g.key)
+		// A dump lists every key of its release, so only those that may be null are missing for a reason.
+		isComparable := f.synonym != nil && (own.value != "" && theirs.value != "" || len(f.row.Inherits) > 1)
+		if n := override(g.line, "", g.key, own.value, theirs.value); isComparable && n.Effect == Conflict && !reported[g.key] {
+			reported[g.key] = true
+			l.notice(n, "the brokers in lines %d and %d differ in %s; the configuration of the latter is used for all", other.line, used.line, g)
+		}
 	}
 }
 

@@ -2,6 +2,7 @@ package kafkaconf
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -83,5 +84,29 @@ func TestDeletionIsListedOnce(t *testing.T) {
 		require.NoError(t, err)
 		require.Len(t, r.Read.Events, 1, dir)
 		assert.Equal(t, dir, r.Read.Events[0].Dir)
+	}
+}
+
+func TestDumpsOfSeveralBrokers(t *testing.T) {
+	t.Parallel()
+	dump := func(id int, role string, hours int, ms string) string {
+		return fmt.Sprintf("[2026-04-14 09:00:01,512] INFO KafkaConfig values: \n\tlog.retention.hours = %d\n\tlog.retention.ms = %s\n"+
+			"\tnode.id = %d\n\tprocess.roles = [%s]\n", hours, ms, id, role)
+	}
+	month := dump(1, "broker", 720, "null")
+	for name, test := range map[string]struct {
+		next, retention string
+		conflict        bool
+	}{
+		"shorter on another": {dump(2, "broker", 1, "null"), "3600000", true},
+		"in another unit":    {dump(2, "broker", 720, "3600000"), "3600000", true},
+		"longer on another":  {dump(2, "broker", 1000, "null"), "3600000000", false},
+		"restarted":          {dump(1, "broker", 1, "null"), "3600000", false},
+		"both restarted":     {dump(1, "broker", 1, "null") + dump(2, "broker", 1, "null"), "3600000", false},
+		"controller":         {dump(9, "controller", 168, "null"), "2592000000", false},
+	} {
+		r := parseText(t, month+test.next)
+		assert.Equal(t, test.retention, r.Read.Effective["retention.ms"].String(), name)
+		assert.Equal(t, test.conflict, slices.ContainsFunc(r.Warnings, func(n Notice) bool { return n.Effect == Conflict }), name)
 	}
 }
