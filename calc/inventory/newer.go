@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/newer"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -98,6 +99,11 @@ func (m *merger) findOlderTopics(sources []Source, documents []*Document) {
 				return old.Name != "" && isSameCommand && describesAsMuch(next.Topic, old)
 			})
 			if at < 0 {
+				for _, next := range later[old.Name] {
+					if d.Format == kafkaconf.FormatDescribe && documents[next.document].Format == d.Format {
+						m.compareOverrides(old, next.Topic, sources[i].Name, sources[next.document].Name)
+					}
+				}
 				later[old.Name] = append(later[old.Name], description{old, i})
 				continue
 			}
@@ -110,6 +116,23 @@ func (m *merger) findOlderTopics(sources []Source, documents []*Document) {
 				command = "kafka-topics.sh"
 			}
 			m.noteReplaced(Place{sources[i].Name, topics[0].Line}, Place{File: sources[by].Name}, command, replaced < len(topics))
+		}
+	}
+}
+
+// compareOverrides warns of the overrides of a topic that a later output of kafka-configs.sh lacks. They may have been removed.
+func (m *merger) compareOverrides(old, next *kafkaconf.Topic, oldFile, file string) {
+	if old.Name == "" || next.Filtered() {
+		return
+	}
+	for _, s := range settingsOf(old.Config, oldFile, nil) {
+		n := Notice{
+			Place: Place{file, next.Line}, Key: s.Key, Subject: old.Name, Kind: kafkaconf.Override, Other: s.Place,
+			Effect: kafkaconf.EffectOfOverride(s.Key, s.Value, ""),
+		}
+		if _, both := next.Config[s.Key]; !both && s.Origin == kafkaconf.OriginSet && n.Effect != kafkaconf.Harmless {
+			m.disagree(n, "topic %s: %s=%s from %s is used, although this output lacks it; keep only the current output",
+				textfmt.Clip(old.Name, 80), s.Key, textfmt.Clip(s.Value, 60), oldFile)
 		}
 	}
 }

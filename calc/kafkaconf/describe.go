@@ -1,6 +1,7 @@
 package kafkaconf
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -90,12 +91,13 @@ type describeReader struct {
 	places      map[string]int // of topics in the result, by name
 	topic       int            // the place of the current topic
 	headerLines map[string]int // of topics in kafka-topics.sh output
+	listedAgain map[int]int    // the line of the last list of a topic's overrides, by its place, if the file has described it before
 }
 
 func newDescribeReader(r *reader, several bool) *describeReader {
 	return &describeReader{
 		reader: r, several: several, topic: -1,
-		brokers: map[string][]given{}, places: map[string]int{}, headerLines: map[string]int{},
+		brokers: map[string][]given{}, places: map[string]int{}, headerLines: map[string]int{}, listedAgain: map[int]int{},
 	}
 }
 
@@ -109,6 +111,7 @@ func (r *reader) readDescribe(text string, filtered bool) error {
 	d.unwrap(text, d.record)
 	d.skipPending()
 	d.checkPartitionCounts()
+	d.warnOfRemovedOverrides()
 	d.takeCordons()
 	d.finishBrokers()
 	if len(r.result.Read.Topics) == 0 && r.result.Read.Broker == nil {
@@ -232,6 +235,9 @@ func (d *describeReader) begin(s section, number int) {
 			t.coverage = coversAll
 		default:
 			t.coverage = max(t.coverage, coversOverrides)
+			if len(t.Config) > 0 {
+				d.listedAgain[d.topic] = number
+			}
 		}
 	case brokerSection:
 		if _, ok := d.brokers[s.name]; !ok {
@@ -384,6 +390,20 @@ func (d *describeReader) topicSetting(g given) {
 	if kept && !g.isDefault {
 		d.checkVersion(f, g)
 		d.checkBounds(f, v, g)
+	}
+}
+
+// warnOfRemovedOverrides warns of the overrides that a later list of a topic's overrides lacks.
+func (d *describeReader) warnOfRemovedOverrides() {
+	for _, place := range slices.Sorted(maps.Keys(d.listedAgain)) {
+		t, line := &d.result.Read.Topics[place], d.listedAgain[place]
+		for _, key := range slices.Sorted(maps.Keys(t.Config)) {
+			v := t.Config[key]
+			if n := override(line, t.Name, key, v.String(), ""); v.line < line && v.Origin() == OriginSet && n.Effect != Harmless {
+				d.notice(n, "topic %s: %s=%s from line %d is used, although this output lacks it; keep only the current output",
+					clipped(t.Name), key, clipped(v.String()), v.line)
+			}
+		}
 	}
 }
 
