@@ -284,6 +284,10 @@ func (l *logDirsReader) replica(o replicaObject, broker *int32, dir string) {
 		key.broker = *broker
 	}
 	if at, again := l.replicas[key]; again {
+		if broker == nil && l.result.Read.Sizes[at].Size > size.Size { // the smaller one may be a replica that is catching up
+			l.warn(Harmless, l.line, "partition %s has several sizes and no broker; the largest is used", clipped(o.Partition))
+			return
+		}
 		if l.result.Read.Sizes[at].Line == size.Line || dir == "" { // otherwise the warning about its log directory says it
 			l.warn(Harmless, l.line, "duplicate partition %s on one broker; the last entry is used", clipped(o.Partition))
 		}
