@@ -98,6 +98,7 @@ type seriesReader struct {
 	options SeriesOptions
 	line    int64
 	layout  *layout
+	labels  []labelColumn
 
 	window    []row // rows not yet passed to the reducer
 	disorder  bool  // window needs sorting
@@ -158,7 +159,7 @@ func (s *seriesReader) start(sample []numberedLine) error {
 	if err != nil {
 		return err
 	}
-	s.layout = l
+	s.layout, s.labels = l, l.labelColumns()
 	for _, line := range rows {
 		if err := s.take(line); err != nil {
 			return err
@@ -195,6 +196,11 @@ func (s *seriesReader) take(line numberedLine) error {
 		return nil
 	} else if err != nil {
 		return seriesError(s.line, err)
+	}
+	for _, c := range s.labels {
+		if c.index != l.valueColumn {
+			c.add(cells, at)
+		}
 	}
 	return s.add(row{at, value, s.line})
 }
@@ -294,6 +300,9 @@ func (s *seriesReader) pass(rows []row) error {
 			if length < 0 || length > maxSeriesSpan {
 				return seriesError(r.line, errors.New("the time is more than 1,000 years from the previous row; check the time column"))
 			}
+			if s.layout.measure == measureCounter && later.value < earlier.value && later.value >= earlier.value/2 {
+				return seriesError(later.line, errors.New("the counter falls, but too little for a restart, as a sum over brokers does; export its rate, as from sum(rate(…))"))
+			}
 			if s.usual > 0 && length/3 > s.usual {
 				s.noteAt(r.line, kindGap, length.String())
 			}
@@ -371,7 +380,7 @@ func (s *seriesReader) checkRows() error {
 	case unread >= 3 && 4*unread > s.rows:
 		return seriesError(0, fmt.Errorf("%s of %s rows could not be read%s", textfmt.Number(unread), textfmt.Number(unread+s.rows), s.firstProblem()))
 	}
-	return nil
+	return s.checkLabels()
 }
 
 // Total is the sum of all pieces.

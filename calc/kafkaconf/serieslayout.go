@@ -180,6 +180,7 @@ var arithmetic = regexp.MustCompile(`[)}] ?[*/] ?\(?\d|_[a-z]+ ?[*/] ?\d+\)?$`)
 //text:no
 var (
 	numberedPart = regexp.MustCompile(`(?i)(?:broker|kafka|node|instance|pod|host|partition)[\w ="-]{0,30}?\d|\bb-\d|\d\.\d+:\d{4}`)
+	perPart      = regexp.MustCompile(`(?i)\bper (?:broker|node|instance|host|pod|producer|client|device|tenant)\b`)
 	digits       = regexp.MustCompile(`\d+`)
 	rateWindow   = regexp.MustCompile(`(?i)\d+ ?(?:m|min|minutes?|s|h)\b|p\d\d`)
 )
@@ -226,6 +227,9 @@ func (l *layout) inferValues(fallback RateUnit) error {
 	}
 	l.unit, l.fromCells = c.unit, c.fromCells
 	l.noteColumns(c, all)
+	if scope := perPart.FindString(c.name); scope != "" {
+		l.warn(Incomplete, l.headerLine, "column %s is %s, but is read as the whole throughput; export the sum, or remove those words", quoted(c.name), scope)
+	}
 	if c.unit.caveat != "" {
 		l.noteOnce(l.headerLine, noteBits, "%s", c.unit.caveat)
 	}

@@ -1,0 +1,54 @@
+package kafkaconf
+
+import (
+	"fmt"
+	"regexp"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/parse/tabular"
+)
+
+// This file finds several series in one column of rates. Brokers are sampled at different times, so their rows need not collide.
+
+var labelName = regexp.MustCompile(`(?i)^(?:kafka.?)?(?:topic|partition|broker|node|instance|host|pod|server|series)(?:.?(?:id|name))?$`) //text:no
+
+// labelColumn is a column that says whose throughput a row has.
+type labelColumn struct {
+	index int
+	spans map[string]timeSpan // by label
+}
+
+type timeSpan struct{ first, last calc.Millis }
+
+func (t *table) labelColumns() (all []labelColumn) {
+	for i, name := range t.names[:min(len(t.names), maxColumns)] {
+		if labelName.MatchString(name) && len(all) < 10 {
+			all = append(all, labelColumn{i, map[string]timeSpan{}})
+		}
+	}
+	return all
+}
+
+func (c labelColumn) add(cells []string, at calc.Millis) {
+	label := tabular.CellAt(cells, c.index)
+	if span, known := c.spans[label]; known {
+		c.spans[label] = timeSpan{min(span.first, at), max(span.last, at)}
+	} else if label != "" && len(label) <= 300 && len(c.spans) < maxColumns {
+		c.spans[label] = timeSpan{at, at}
+	}
+}
+
+// checkLabels refuses rows whose labels cover the same time. A label that follows another, as a new pod does, continues its series.
+func (s *seriesReader) checkLabels() error {
+	whole := max(s.first-s.last.time, s.last.time-s.first)
+	for _, c := range s.labels {
+		left := whole + whole/20
+		for _, span := range c.spans {
+			if left -= span.last - span.first; left < 0 {
+				return seriesError(s.layout.headerLine, fmt.Errorf("column %s divides the rows into several series; export their sum, as from sum by (topic), or only one",
+					quoted(s.layout.names[c.index])))
+			}
+		}
+	}
+	return nil
+}
