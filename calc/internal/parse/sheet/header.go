@@ -58,7 +58,7 @@ func columnOf(header string) *column {
 	})
 	if len(c.candidates) > 0 && !strings.EqualFold(c.header, "partition") && !strings.EqualFold(c.header, "replica") { // these have IDs
 		c.Field = c.candidates[0]
-		c.derived = c.Quantity() != figure.Size && derived.MatchString(c.header)
+		c.derived = c.Quantity() != figure.Size && c.Quantity() != figure.Duration && derived.MatchString(c.header)
 	}
 	return c
 }
@@ -134,7 +134,7 @@ func (t *table) chooseMeanings() {
 		}
 	}
 	t.dropRivals()
-	hasPeak := t.has(throughputKey) && t.has("topic.peak.hours")
+	hasPeak := t.has(throughputKey) && (t.has("topic.peak.hours") || t.hasShortRetention())
 	for i, c := range t.columns {
 		isFactor := func(text string) bool { r, _ := c.Read(text); return r.IsFactor }
 		if c.Key == peakKey && !c.chosen && !hasPeak && !t.anyCell(i, isFactor) {
@@ -150,6 +150,20 @@ func (t *table) chooseMeanings() {
 			c.Field = t.sizeField(i)
 		}
 	}
+}
+
+// hasShortRetention reports whether a row keeps its records for less than a day, which does not average out a daily peak.
+func (t *table) hasShortRetention() bool {
+	for i, c := range t.columns {
+		isShort := func(text string) bool {
+			r, err := c.Read(plainText(text))
+			return err == nil && r.Figure.Value > 0 && r.Figure.Value < int64(calc.Day)
+		}
+		if key := settingOf(c.Key); (key == "retention.ms" || key == "local.retention.ms") && t.anyCell(i, isShort) {
+			return true
+		}
+	}
+	return false
 }
 
 // alsoWords are the settings whose headers are common for words too, such as the names of producers or of codecs.

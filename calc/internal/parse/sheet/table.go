@@ -212,11 +212,20 @@ func (t *table) addUnits(r row) bool {
 		return false
 	}
 	for i, c := range t.columns {
-		if with := columnOf(strings.TrimSpace(c.header + " " + tabular.CellAt(r.cells, i))); with.Key != "" && i != t.name {
+		unit := tabular.CellAt(r.cells, i)
+		if with := columnOf(strings.TrimSpace(c.header + " " + unit)); i != t.name && (with.Key != "" || c.isChangedBy(unit)) {
 			t.columns[i] = with
 		}
 	}
 	return true
+}
+
+// isChangedBy reports whether the words below a header may give its figures another scale or scope.
+func (c *column) isChangedBy(unit string) bool {
+	unit = strings.ToLower(strings.Trim(unit, "()[] "))
+	hasUnit := slices.Contains([]figure.Quantity{figure.Rate, figure.Size, figure.Duration}, c.Quantity())
+	isRepeated := strings.Contains(strings.ToLower(c.header), unit) || strings.EqualFold(c.Text, unit)
+	return c.Key != "" && hasUnit && !isRepeated && !tabular.IsEmpty(unit) && !onlyExplains(unit)
 }
 
 // hasValues reports whether a row has a value for any setting.
