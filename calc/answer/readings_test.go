@@ -234,3 +234,9 @@ func TestAnExportDividesASolvedDiskAmongTheVolumes(t *testing.T) {
 	assert.Regexp(t, `can reach 1\d\d`, warnings("volumes=2"))
 	assert.Equal(t, warnings(""), warnings("volumes=2"))
 }
+
+func TestAServiceAsksOnlyForTheThroughputThatIsMissing(t *testing.T) {
+	t.Parallel()
+	const table = "Topic,Partitions,Replicas,Size,Retention\norders,12,3,1.2 TB,7d\nledger,6,3,300 GB,infinite\n"
+	assert.Regexp(t, `ledger:\S+=RATE`, fmt.Sprint(ask(t, load("disk=2TB", table), answer.Service{ID: "msk"}).Brief().Gaps))
+}

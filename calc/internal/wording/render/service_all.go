@@ -44,7 +44,7 @@ func (c *Service) draftOfAll(d brief.Draft, own brief.Entry) brief.Draft {
 	d.Assumed = slices.DeleteFunc(slices.Clone(c.Assumed), func(a calc.Assumption) bool { // if the services differ
 		return slices.ContainsFunc(c.Assumed, func(b calc.Assumption) bool { return a.Key == b.Key && a.Value != b.Value })
 	})
-	d.Figures = layout.Table{Remarks: true, Rows: append(verdictRows(others), rejectionRows(rejected)...)}
+	d.Figures = layout.Table{Remarks: true, Rows: append(c.verdictRows(others), rejectionRows(rejected)...)}
 	d.Next = []brief.Step{{Type: "--service NAME", For: "the rules, fixes and sources of one service"}, {Type: "--details", For: "the deciding rule of every plan"}}
 	return d
 }
@@ -119,7 +119,7 @@ func rejectionRows(rejected []provider.Row) (rows [][]string) {
 }
 
 // verdictRows lists the plans that are not rejected by their verdict. The accepting services come first, and all of them are named.
-func verdictRows(rows []provider.Row) (table [][]string) {
+func (c *Service) verdictRows(rows []provider.Row) (table [][]string) {
 	groups := groupRows(rows, func(row provider.Row) string { return row.Verdict.Effect.Label() })
 	rank := func(group []provider.Row) provider.Effect { return group[0].Verdict.Effect % provider.Unknown } // Unknown is the last
 	slices.SortFunc(groups, func(a, b []provider.Row) int { return cmp.Compare(rank(b), rank(a)) })
@@ -131,7 +131,7 @@ func verdictRows(rows []provider.Row) (table [][]string) {
 		var needs []string
 		for _, row := range group {
 			for _, key := range row.Verdict.Missing {
-				needs = append(needs, missing(key).Next.Text)
+				needs = append(needs, c.missing(key).Next.Text)
 			}
 		}
 		needs = slices.Compact(slices.Sorted(slices.Values(needs)))

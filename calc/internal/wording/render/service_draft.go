@@ -45,7 +45,7 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 		}
 		if v.Effect == provider.Unknown && len(v.Missing) > 0 {
 			// Of all rules that lack input, Decide has selected one that matters.
-			if g := missing(v.Missing[0]); decides.Effect == provider.Unknown && provider.Decide([]provider.Verdict{{Effect: provider.Accepted}, v}).Effect == provider.Unknown {
+			if g := c.missing(v.Missing[0]); decides.Effect == provider.Unknown && provider.Decide([]provider.Verdict{{Effect: provider.Accepted}, v}).Effect == provider.Unknown {
 				d.Gaps = append(d.Gaps, g)
 			} else {
 				d.Say(brief.Detail, fmt.Sprintf("The limits that depend on %s were not checked. Add %s.", g.Missing, g.Next))
@@ -193,10 +193,15 @@ func (c *Service) tightest() brief.Part {
 }
 
 // missing returns the gap for a setting or an option that a rule needs.
-func missing(key string) gap.Gap {
+func (c *Service) missing(key string) gap.Gap {
 	switch key {
 	case "produce":
-		return gap.Gap{Missing: "the throughput", Next: gap.Set("", "topic.produce=RATE")}
+		topic, topics := "", c.Request.Topics
+		hasTraffic := func(t provider.Topic) bool { return t.HasTraffic() }
+		if i := slices.IndexFunc(topics, func(t provider.Topic) bool { return !hasTraffic(t) }); i >= 0 && slices.ContainsFunc(topics, hasTraffic) {
+			topic = topics[i].Name // without it, the setting would replace the throughput of the others
+		}
+		return gap.Gap{Missing: "the throughput", Next: gap.Set(topic, "topic.produce=RATE")}
 	case "disk", "storage":
 		return gap.Gap{Missing: fmt.Sprintf("the size of the %s", key), Next: gap.Set("", key+"=SIZE")}
 	}
