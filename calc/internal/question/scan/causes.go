@@ -169,6 +169,11 @@ func (r *Result) causesOn(v *volume) (all []cause) {
 	slices.SortStableFunc(all, func(a, b cause) int {
 		return cmp.Or(descending(min(len(a.large), 1), min(len(b.large), 1)), descending(a.bytes, b.bytes))
 	})
+	// The growth of some causes is not certain, such as that of expired segments, which the next retention check may delete. A smaller
+	// cause that grows more slowly must not be blamed for that reason.
+	if i := slices.IndexFunc(all, func(c cause) bool { return c.large != nil && c.today > all[0].today && c.peak > all[0].peak }); i > 0 {
+		all = slices.Concat(all[i:i+1], all[:i], all[i+1:])
+	}
 	if all != nil {
 		all[0].blamed = all[0].large != nil
 	}
