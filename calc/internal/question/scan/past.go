@@ -57,6 +57,9 @@ func (m *model) addPast(r *replica) {
 	// The deleted records are estimated from the oldest day of the history. That needs a log that keeps a whole day, and that deletes by
 	// age alone: with a size limit or compaction, the deletions do not repeat the writes of one retention time earlier.
 	keepsDays := limited && sizeLimit < 0 && retention >= calc.Day
+	if !t.today.timeKnown && t.hasRisen() { // a flat line would hide the rise, so the age of the log stands in for its retention
+		keepsDays = sizeLimit < 0 && p.estimate.Oldest != nil && ageOf(p.estimate.Oldest) >= calc.Day
+	}
 	followsHistory := keepsDays && !t.today.log.Compact && t.estimate.History != nil
 	var floor calc.Bytes        // the least that the replica had at any past time
 	var deleted estimate.PerDay // how fast retention has deleted
