@@ -30,6 +30,23 @@ func (m *model) hasCompleteFile(b *snapshot.Broker) bool {
 	return file != nil && file.IsComplete && !file.IsOutdated
 }
 
+// scriptShowsRunning reports whether Kafka's tools in a broker's own output of collect.sh show it in sync, and nothing suggests that
+// it has stopped since. The tools may have asked another broker, so their success alone shows nothing.
+func (m *model) scriptShowsRunning(d place) bool {
+	file := m.fileOf(d.broker)
+	if !m.hasCompleteFile(d.broker) || file.NoProcess || failureOf(file, observe.ToolsStep) != nil || m.lacksRoom(d) || m.anyHasFailed() {
+		return false
+	}
+	for _, t := range m.in.Inventory.Topics {
+		for id, replicas := range t.Replicas {
+			if t.Live && slices.Contains(replicas, d.broker.ID) && !slices.Contains(t.OutOfSync[id], d.broker.ID) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // hasBrokenFile reports whether the output of collect.sh for a broker is cut off, or lacks a volume or a listing.
 func (m *model) hasBrokenFile(b *snapshot.Broker) bool {
 	file := m.fileOf(b)

@@ -201,10 +201,10 @@ func (p *planner) options(moves []Option) []Option {
 	} else if !p.lacksInput(p.dir) { // otherwise the notes of the moves and of the topics say what is missing
 		p.notes = append(p.notes, "No option frees enough. Enlarge the volume, or ask for less.")
 	}
-	// Only a running broker carries out an option, and files alone do not show that it runs.
-	if state := p.dir.Broker.State; state != snapshot.Running && len(all) > 0 {
+	// Only a running broker carries out an option, and a listing does not show that it runs.
+	if at := (place{p.dir.Broker, p.dir.LogDir}); at.broker.State != snapshot.Running && len(all) > 0 && !p.scriptShowsRunning(at) {
 		p.notes = append(p.notes, "Check that the broker is running. If it is stopped, these options free nothing there.")
-		if at := (place{p.dir.Broker, p.dir.LogDir}); p.lacksRoom(at) {
+		if p.lacksRoom(at) {
 			p.notes = append(p.notes, fmt.Sprintf("Do not start it with less than %s free, because a start on a full disk can erase records.",
 				p.units.Size(p.roomSize(p.roomAt(at, nil)))))
 		}
