@@ -130,7 +130,7 @@ var inputForms = map[string]inputForm{
 	"line":  func(s keyValues) (string, string, []string) { return "", "", s.arguments("") },
 	"named": func(s keyValues) (string, string, []string) { return "", "", s.arguments("orders:") },
 	"beside a quiet topic": func(s keyValues) (string, string, []string) {
-		return "", "", append(s.arguments(""), "debug:topic.produce=10B/s", "debug:partitions=1", "debug:replication.factor=1")
+		return "", "", append(s.arguments(""), "debug:topic.produce=10B/s", "debug:partitions=1", "debug:replication.factor=1", "debug:skew=even")
 	},
 	"spreadsheet": func(s keyValues) (string, string, []string) {
 		others, columns := s.split(isOfBrokers)

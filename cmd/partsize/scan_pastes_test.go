@@ -214,10 +214,10 @@ func TestScanNamesWhatIsMissing(t *testing.T) {
 	_, brief = mustScan(t, "s.json", timedOut)
 	assert.Contains(t, fmt.Sprint(brief.Gaps), "broker 1 (a request timed out)")
 
-	// Kafka 2.8 writes no partition.metadata, so nothing dates a log that has not rolled.
+	// Kafka 2.8 writes no partition.metadata, so nothing dates a log that has not rolled. This one is large enough to matter.
 	const date = " 2026-03-09 01:10:00.000000000 +0000 "
 	r, _ := mustScan(t, "ls.txt", "/data:\n-rw-r--r-- 1 k k 9"+date+"replication-offset-checkpoint\n\n/data/orders-0:\n"+
-		"-rw-r--r-- 1 k k 5000"+date+"00000000000000000000.log\n"+pastedDf)
+		"-rw-r--r-- 1 k k 500000000"+date+"00000000000000000000.log\n"+pastedDf)
 	assert.Contains(t, r.Summary, "scan --bootstrap-server")
 	assert.Regexp(t, `throughput of orders \(partsize scan --bootstrap-server`, r.Summary, "another listing would show no more")
 }
