@@ -53,7 +53,7 @@ func (s *Search) storeLess(room calc.Bytes) (o Option) {
 // comes last.
 func (s *Search) retainLess(room calc.Bytes) (attempts [][]calc.Pair) {
 	if outcome.LocalRetention(s.Log).Bytes < 0 {
-		attempts = either(s.timeLimit(room), s.timeLimit(room/4*3)).attempts
+		attempts = either(s.timeLimits(room)...).attempts
 	}
 	return append(attempts, s.sizeLimits(cumulative(s.lessExcess(room/16)))...)
 }
@@ -66,12 +66,30 @@ func (s *Search) localKey(key string) string {
 	return key
 }
 
-// timeLimit returns the retention time with which a replica should fit into some room, in whole hours or days.
-func (s *Search) timeLimit(room calc.Bytes) calc.Pair {
+// timeLimits returns retention times with which a replica should fit into some room, the longest first: for the average throughput,
+// for that of the busiest period, and with a quarter of the room to spare.
+func (s *Search) timeLimits(room calc.Bytes) (limits []calc.Pair) {
 	scenario := s.Simulated.Scenario
 	segment, _ := s.LargestSegment()
-	ms := outcome.TimeFor(room-room/100-segment, scenario.MeanBytes(calc.Day), calc.Day)
-	ms -= limit.Window(s.Log, scenario.Broker().RetentionCheckInterval)
+	retained := func(room calc.Bytes) calc.Bytes { return room - room/100 - segment }
+	onAverage := func(room calc.Bytes) calc.Millis {
+		return outcome.TimeFor(retained(room), scenario.MeanBytes(calc.Day), calc.Day)
+	}
+	longest, shortest := onAverage(room), onAverage(room/4*3)
+	busiest, over := shortest, longest
+	for over-busiest > calc.Minute {
+		if middle := busiest + (over-busiest)/2; scenario.MostBytes(middle) > retained(room) {
+			over = middle
+		} else {
+			busiest = middle
+		}
+	}
+	return slices.Compact([]calc.Pair{s.timeLimit(longest), s.timeLimit(busiest), s.timeLimit(shortest)})
+}
+
+// timeLimit returns the retention time, in whole hours or days, with which a replica keeps the writes of at most some time.
+func (s *Search) timeLimit(ms calc.Millis) calc.Pair {
+	ms -= limit.Window(s.Log, s.Simulated.Scenario.Broker().RetentionCheckInterval)
 	unit := calc.Hour
 	if ms >= 4*calc.Day {
 		unit = calc.Day
