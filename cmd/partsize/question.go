@@ -39,8 +39,9 @@ func (t *terminal) ask(s *answer.Scenario, q answer.Question, format string) (*a
 func (t *terminal) askOr(s *answer.Scenario, q answer.Question, format string, other answer.Question, answers func(*answer.Invalid) bool) (*answer.Answer, error) {
 	a, err := answer.Ask(context.Background(), s, q)
 	if invalid, ok := errors.AsType[*answer.Invalid](err); ok && other != nil && len(invalid.Problems) == 1 && answers(invalid) {
-		if instead, otherErr := answer.Ask(context.Background(), s, other); otherErr == nil {
-			a, err = instead, nil
+		// Naming a topic may avoid the other question's error. Otherwise that error is the one that the user must correct.
+		if instead, otherErr := answer.Ask(context.Background(), s, other); otherErr == nil || !invalid.NeedsTopic {
+			a, err = instead, otherErr
 		}
 	}
 	if t.endProgress(); err != nil {
