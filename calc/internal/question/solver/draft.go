@@ -134,7 +134,10 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		// can grow, and a factor below 1 means that it is too high. Otherwise a.traffic is a rate, and there is nothing to judge.
 		peak := calc.Bytes(intmath.MulDiv(int64(a.limiting.Scaled), factorOne, a.traffic))
 		own.Status = d.Limit.Status(peak, a.disk)
-		own.Alerts = []brief.Part{brief.TooSmallToday{}}
+		if a.byQuota && own.Status != brief.Fails {
+			own.Status = s.statusOfTodaysUploads(a)
+		}
+		own.Alerts = []brief.Part{brief.TooSmallToday{Quota: a.byQuota}}
 	}
 	growing := a.workload.growing()
 	if growing || hasGrowth(a.workload) { // the data or the throughput still rises when the simulation ends

@@ -63,6 +63,7 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	}
 	r.Sentence = strings.TrimSpace(r.order+" "+r.Sentence) + cluster.Premise(r.Assumed, len(r.Topics)) + "."
 	r.gist = r.Sentence
+	s.explainQuota(r, a)
 
 	// The notes say what the figure includes, and what it assumes.
 	// If a failure decides a solved disk, the note gives the size without it, which follows from the normal peak. Another target would need

@@ -35,6 +35,7 @@ type Solved struct {
 	AtLeast  bool   // some topics are left out, or higher values were not tried
 	Topics   string // those that it applies to, unless that is all
 	AtLimits bool   // the topics count at their size limits
+	ByQuota  bool   // the upload quota limits the throughput, and not the disks
 }
 
 // Phrase returns words such as "each broker needs 8.14 TB".
@@ -63,6 +64,8 @@ func (s Solved) Phrase(w Words) (p Phrase) {
 		p = w.Say("the instance needs %s of storage", value)
 	case s.Sought == BrokerCount:
 		p = w.Say("the cluster needs %s", value)
+	case s.Sought == Throughput && s.ByQuota:
+		p = w.Say("the upload quota allows up to %s", value)
 	case s.Sought == Throughput && s.AtLeast:
 		p = w.Say("the disks allow %s", value)
 	case s.Sought == Throughput:
@@ -213,6 +216,12 @@ type OnlyUntil calc.Millis
 // Phrase returns the condition.
 func (t OnlyUntil) Phrase(w Words) Phrase { return w.Say("for the next %s only", calc.Millis(t)) }
 
+// ForUploads follows a number of brokers that the upload quota decides.
+type ForUploads struct{}
+
+// Phrase returns the condition.
+func (ForUploads) Phrase(w Words) Phrase { return w.Say("to stay within the upload quota") }
+
 // WithRoomFor is the failure that decides a solution.
 type WithRoomFor Lost
 
@@ -296,9 +305,14 @@ func (at TodaysDisksFill) Phrase(w Words) Phrase {
 }
 
 // TooSmallToday precedes a highest throughput that is below the measured one.
-type TooSmallToday struct{}
+type TooSmallToday struct {
+	Quota bool // the upload quota is the limit, and not the disks
+}
 
 // Phrase returns the sentence.
-func (TooSmallToday) Phrase(w Words) Phrase {
+func (t TooSmallToday) Phrase(w Words) Phrase {
+	if t.Quota {
+		return w.Say("today's throughput is too high")
+	}
 	return w.Say("the disks are too small for today's throughput")
 }
