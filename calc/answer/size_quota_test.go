@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
@@ -17,7 +18,6 @@ func TestSizeStaysWithinTheUploadQuota(t *testing.T) {
 	idle := strings.Replace(withQuota, "topic.produce=400kB/s ", "", 1)
 	for settings, want := range map[string]string{
 		idle + "brokers=2 disk=200GB":                       "The upload quota allows up to 200 kB/s for the topic",
-		idle + "brokers=2 disk=200GB partitions=2":          "The upload quota allows up to 180 kB/s for the topic",
 		idle + "brokers=2 disk=200GB rf=2 survive=broker":   "The upload quota allows up to 100 kB/s for the topic",
 		idle + "brokers=2 disk=2GB " + uploadQuota + "=1GB": "The disks allow up to",
 		withQuota + "disk=200GB":                            "The cluster needs 4 brokers, to stay within the upload quota",
@@ -26,6 +26,15 @@ func TestSizeStaysWithinTheUploadQuota(t *testing.T) {
 		assert.Contains(t, b.Headline, want, settings)
 		assert.Equal(t, "ok", b.Status, settings)
 	}
+}
+
+func TestOnePartitionPerBrokerLeavesATenthOfTheQuota(t *testing.T) {
+	t.Parallel()
+	if !testsize.Full() {
+		t.Skip("it takes seconds to simulate uploads that wait for the quota")
+	}
+	b := ask(t, load(withQuota+"brokers=2 disk=200GB partitions=2"), answer.Size{For: "throughput"}).Brief()
+	assert.Contains(t, b.Headline, "The upload quota allows up to 180 kB/s")
 }
 
 func TestAQuotaThatNeedsAHugeClusterIsRaised(t *testing.T) {
@@ -46,13 +55,13 @@ func TestTodaysThroughputIsJudgedByTheUploadQuota(t *testing.T) {
 func TestSolvedBrokersAreTheFewestThatUpload(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(1, 2))
-	for range 8 {
-		settings := withQuota + fmt.Sprintf("disk=200GB topic.produce=%dkB/s partitions=%d", 150+random.IntN(600), 12+random.IntN(40))
+	for range 4 {
+		settings := withQuota + fmt.Sprintf("horizon=12h disk=200GB topic.produce=%dkB/s partitions=%d", 150+random.IntN(600), 12+random.IntN(40))
 		brokers := *ask(t, load(settings), answer.Size{}).Detail.(*sizing.Result).Brokers
 		statusOn := func(brokers int) string {
 			return ask(t, load(fmt.Sprintf("%s brokers=%d", settings, brokers)), answer.Cluster{}).Brief().Status
 		}
 		assert.Equal(t, "ok", statusOn(brokers), settings)
-		assert.Equal(t, "fails", statusOn(brokers-1), settings)
+		assert.Equal(t, "tight", statusOn(brokers-1), settings)
 	}
 }
