@@ -73,6 +73,8 @@ func (r *reading) brokerConfigs(inv *inventory.Inventory) (all []brokerConfig, h
 		}
 	}
 	var merged []inventory.Setting // of the files that complete each other, as those of Helm values do
+	// Properties files with neither an ID nor a log directory are parts of one config, so one may set what another leaves out.
+	var fragments []inventory.Setting
 	for _, f := range inv.Files {
 		inUse := slices.DeleteFunc(slices.Clone(inv.Broker), func(s inventory.Setting) bool { return s.File != f.Name })
 		if f.Document == nil { // the inventory has crossed a program boundary as JSON
@@ -105,7 +107,14 @@ func (r *reading) brokerConfigs(inv *inventory.Inventory) (all []brokerConfig, h
 		}
 		c.broker = idAmong(c.settings)
 		isWhole := !c.isReport && !f.Document.PartialBroker && (at < 0 || r.rows[at].pasted == nil || isWholeFile(r.rows[at].pasted))
-		c.shows = func(string) bool { return isWhole }
+		isFragment := !c.isReport && c.broker == nil && !slices.ContainsFunc(c.settings, func(s inventory.Setting) bool { return strings.HasPrefix(s.Key, "log.dir") })
+		if isFragment {
+			fragments = append(fragments, c.settings...)
+		}
+		c.shows = func(key string) bool {
+			isSetElsewhere := slices.ContainsFunc(fragments, func(s inventory.Setting) bool { return effect.IsInheritedFrom(key, s.Key) })
+			return isWhole && !(isFragment && isSetElsewhere)
+		}
 		all = append(all, c)
 	}
 	if merged != nil {
