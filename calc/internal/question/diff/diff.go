@@ -164,7 +164,7 @@ func Compare(c *pullrequest.Change, maxIncrease *calc.Bytes, progress func(done,
 		r.inputGaps = append(r.inputGaps, c.OfOthers...)
 	}
 	r.outcomeGaps = r.departureGaps(saving)
-	r.sizeGaps = append(r.unknownSizes(), r.stepGaps(after, progress)...)
+	r.sizeGaps = slices.Concat(r.unknownSizes(), r.stepGaps(after, progress), r.unexplainedSizes(after))
 	return r, err
 }
 
