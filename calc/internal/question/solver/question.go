@@ -27,6 +27,8 @@ type solver struct {
 	target   Target
 	ofFix    bool // the solver tests a fix or an alternative, and not the user's own question
 
+	internalMayOverlap bool // no retention fits beside the bound of the internal topics, so only max.disk.usage limits the disk
+
 	topics       *cluster.Description // without brokers, and without the steps that change them
 	template     usage.Cluster        // the brokers of the input; at least one
 	service      scenario.Service

@@ -62,7 +62,7 @@ func (s *solver) checkService() error {
 // at most half of the disk, because a small cluster rarely has enough consumer groups to come near their bound. A
 // max.disk.usage that the user sets is the headroom as it is.
 func (s *solver) limit(a *attempt) calc.Bytes {
-	if !s.usageAssumed { // the user has set max.disk.usage
+	if !s.usageAssumed || s.internalMayOverlap {
 		return s.usageLimit(a.disk)
 	}
 	return min(s.usageLimit(a.disk), a.disk-min(a.internal, a.disk/2)-1)
