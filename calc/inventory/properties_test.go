@@ -48,3 +48,10 @@ func TestPropertiesFilesDisagreeUnderDifferentKeys(t *testing.T) {
 		assert.Equal(t, want, conflictingKeys(t, other, hour), other)
 	}
 }
+
+func TestJoinedPropertiesFilesDisagree(t *testing.T) {
+	const month, day = "log.retention.hours=720\n", "log.retention.hours=24\n"
+	assert.Equal(t, []string{"log.retention.hours"}, conflictingKeys(t, "node.id=1\nlog.dirs=/a\n"+month+"node.id=2\nlog.dirs=/b\n"+day))
+	assert.Empty(t, conflictingKeys(t, "node.id=1\n"+day+"node.id=2\n"+month), "the longer one is used")
+	assert.Empty(t, conflictingKeys(t, "node.id=1\n"+month+day), "one broker uses its last value")
+}

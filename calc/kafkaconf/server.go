@@ -13,6 +13,7 @@ func (r *reader) readProperties(text Text) error {
 	var settings settingList
 	var oddSpaces tally
 	count, brokerKeys := 0, 0
+	joined := hasSeveralIDs(text.Body)
 	for p := range properties(text.Body) {
 		count++
 		r.yield(count)
@@ -51,7 +52,9 @@ func (r *reader) readProperties(text Text) error {
 		if p.slipped && (f.typ == listType || f.typ == stringType) {
 			r.warn(Harmless, p.line, "%s has a single backslash, so Kafka reads %s; use \\\\ or /", g, quoted(p.value))
 		}
-		if before, again := settings.put(g); again {
+		if before, again := settings.put(g); again && joined && IsStorageKey(g.key) {
+			r.warnDuplicate(override(p.line, "", g.key, javaTrim(g.value), javaTrim(before.value)), g, before.value, before.line)
+		} else if again {
 			r.warnDuplicate(Notice{Effect: Harmless}, g, before.value, before.line) // Kafka also uses the last
 		}
 	}
@@ -68,6 +71,17 @@ func (r *reader) readProperties(text Text) error {
 	r.takeBroker(settings.all)
 	r.warnIfNoStorageSettings()
 	return nil
+}
+
+// hasSeveralIDs reports whether properties name more than one broker, as the output of cat for several files does.
+func hasSeveralIDs(text string) bool {
+	ids := map[string]bool{}
+	for p := range properties(text) {
+		if p.key == "broker.id" || p.key == "node.id" {
+			ids[javaTrim(p.value)] = true
+		}
+	}
+	return len(ids) > 1
 }
 
 // isLogged reports whether a value has the notation of "KafkaConfig values", and cannot be meant literally.
