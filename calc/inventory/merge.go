@@ -35,6 +35,7 @@ type merger struct {
 	filtered      map[string]bool           // the topics whose unknown settings may be overrides that a filter has removed
 	declared      map[string]Topic          // the last declaration of each topic that has both counts
 	outdated      map[*kafkaconf.Topic]bool // see [merger.findOlderTopics]
+	notOverridden []notOverridden
 }
 
 func newMerger() *merger {
@@ -459,6 +460,7 @@ func (m *merger) finish() *Inventory {
 	m.mergeMeasurements()
 	m.settleBrokers()
 	m.compareProperties()
+	m.compareNotOverridden()
 	if i, ok := m.topics[""]; ok && len(inv.Topics) == 2 { // a list of settings without a name belongs to the only topic
 		first, second := inv.Topics[0], inv.Topics[1]
 		first.Name = inv.Topics[1-i].Name

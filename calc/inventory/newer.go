@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/parse/newer"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -100,7 +101,7 @@ func (m *merger) findOlderTopics(sources []Source, documents []*Document) {
 			})
 			if at < 0 {
 				for _, next := range later[old.Name] {
-					if d.Format == kafkaconf.FormatDescribe && documents[next.document].Format == d.Format {
+					if documents[next.document].Format == kafkaconf.FormatDescribe {
 						m.compareOverrides(old, next.Topic, sources[i].Name, sources[next.document].Name)
 					}
 				}
@@ -120,7 +121,7 @@ func (m *merger) findOlderTopics(sources []Source, documents []*Document) {
 	}
 }
 
-// compareOverrides warns of the overrides of a topic that a later output of kafka-configs.sh lacks. They may have been removed.
+// compareOverrides notes the settings of a topic that a later output of kafka-configs.sh lacks.
 func (m *merger) compareOverrides(old, next *kafkaconf.Topic, oldFile, file string) {
 	if old.Name == "" || next.Filtered() {
 		return
@@ -130,9 +131,27 @@ func (m *merger) compareOverrides(old, next *kafkaconf.Topic, oldFile, file stri
 			Place: Place{file, next.Line}, Key: s.Key, Subject: old.Name, Kind: kafkaconf.Override, Other: s.Place,
 			Effect: kafkaconf.EffectOfOverride(s.Key, s.Value, ""),
 		}
-		if _, both := next.Config[s.Key]; !both && s.Origin == kafkaconf.OriginSet && n.Effect != kafkaconf.Harmless {
-			m.disagree(n, "topic %s: %s=%s from %s is used, although this output lacks it; keep only the current output",
-				textfmt.Clip(old.Name, 80), s.Key, textfmt.Clip(s.Value, 60), oldFile)
+		if _, both := next.Config[s.Key]; !both && n.Effect != kafkaconf.Harmless {
+			m.notOverridden = append(m.notOverridden, notOverridden{s, n})
+		}
+	}
+}
+
+// notOverridden is a topic's setting that a later list of its overrides lacks, and the notice of that.
+type notOverridden struct {
+	Setting
+	notice Notice
+}
+
+// compareNotOverridden warns of the settings that may have been removed. kafka-topics.sh also shows inherited values,
+// so one of those is in doubt only if the brokers' own value keeps more data.
+func (m *merger) compareNotOverridden() {
+	for _, s := range m.notOverridden {
+		inherited := valueAmong(m.inv.Broker, s.Key)
+		keepsMore := slices.Contains(effect.KeepingKeys, s.Key) && inherited.isSet && effect.CompareKept(s.Key, inherited.value, s.Value) > 0
+		if s.Origin == kafkaconf.OriginSet || s.Origin == kafkaconf.OriginUnclear && keepsMore {
+			m.disagree(s.notice, "topic %s: %s=%s from %s is used, although this output lacks it; keep only the current output",
+				textfmt.Clip(s.notice.Subject, 80), s.Key, textfmt.Clip(s.Value, 60), s.File)
 		}
 	}
 }

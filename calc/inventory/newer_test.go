@@ -6,6 +6,17 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
+func TestListedValueThatALaterListOfOverridesLacks(t *testing.T) {
+	const (
+		listed = "Topic: orders\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: retention.ms=3600000\n"
+		none   = "Dynamic configs for topic orders are:\n"
+	)
+	assert.Equal(t, []string{"retention.ms"}, conflictingKeys(t, "log.retention.hours=720\n", listed, none))
+	assert.Empty(t, conflictingKeys(t, "log.retention.ms=3600000\n", listed, none), "the value is inherited")
+	assert.Empty(t, conflictingKeys(t, "log.dirs=/data\n", listed, none), "it may be a dynamic default")
+	assert.Empty(t, conflictingKeys(t, "log.retention.hours=720\n", none, listed), "it was set afterwards")
+}
+
 func TestOverrideThatALaterOutputLacks(t *testing.T) {
 	const (
 		header   = "Dynamic configs for topic orders are:\n"
