@@ -1,6 +1,7 @@
 package formats
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,6 +17,8 @@ var (
 	// envOption matches the options of docker run, and several assignments on one line.
 	envOption = regexp.MustCompile(`(?:^|[\s"'=])(KAFKA_\w+)=("[^"]*"|'[^']*'|[^\s"']*)`)
 	imageName = regexp.MustCompile(`(?:^|\s)((?:[\w.:-]+/)+[\w.-]+(?::[\w.-]+)?)`)
+	// runCommand matches the start of a command that starts a container.
+	runCommand = regexp.MustCompile(`\b(?:docker|podman|nerdctl) +(?:container +)?(?:run|create)\b`)
 )
 
 // loadEnvironment parses a file of environment variables.
@@ -30,19 +33,34 @@ func (f *file) loadEnvironment() {
 		return value, ok
 	}
 	budget := maxDocumentBytes // for the values that references add
+	var shared []variable      // those outside of commands
+	var running *container     // whose command is being read
 	add := func(name, value string, line int) {
 		if expanded, defaulted, ok := interpolate(value, lookup); ok && defaulted == nil && budget > 0 {
 			budget, value = budget-len(expanded), expanded
 		}
 		f.assigned[name] = value
-		f.variables = append(f.variables, variable{name: name, value: value, line: line, file: f})
+		v := variable{name: name, value: value, line: line, file: f}
+		f.variables = append(f.variables, v)
+		if running != nil {
+			running.variables = append(running.variables, v)
+		} else {
+			shared = append(shared, v)
+		}
 	}
-	number := 0
+	number, continued := 0, false
 	for line := range strings.Lines(f.Body) {
 		number++
-		line = strings.TrimSpace(strings.TrimSuffix(strings.TrimSpace(line), `\`))
-		if line == "" || line[0] == '#' {
+		if !continued {
+			running = nil
+		}
+		line, continued = strings.CutSuffix(strings.TrimSpace(line), `\`)
+		if line = strings.TrimSpace(line); line == "" || line[0] == '#' {
 			continue
+		}
+		if runCommand.MatchString(line) {
+			f.started = append(f.started, container{name: fmt.Sprintf("the container in line %d", number), line: number, variables: slices.Clone(shared)})
+			running = &f.started[len(f.started)-1]
 		}
 		m := envLine.FindStringSubmatch(line)
 		if m == nil {
@@ -62,6 +80,9 @@ func (f *file) loadEnvironment() {
 		for _, m := range imageName.FindAllStringSubmatch(uncommented, -1) {
 			if rule := ruleOf(m[1]); rule.broker || rule.foreign {
 				f.image = m[1]
+				if running != nil {
+					running.image = m[1]
+				}
 			}
 		}
 		f.unapplied = append(f.unapplied, storageKeysIn(envOption.ReplaceAllString(uncommented, " "), number)...)
@@ -97,7 +118,10 @@ func (f *file) readEnvironment() {
 		}
 		return
 	}
-	if settings, isBroker := f.containerSettings(c); isBroker {
+	if started := slices.DeleteFunc(slices.Clone(f.started), func(c container) bool { return !c.isBroker(true) }); len(started) > 1 {
+		f.wholeBrokers = true
+		f.addContainers(started)
+	} else if settings, isBroker := f.containerSettings(c); isBroker {
 		f.addBroker("", settings)
 	}
 }

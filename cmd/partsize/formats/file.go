@@ -57,6 +57,7 @@ type file struct {
 	variables   []variable        // of an environment file
 	assigned    map[string]string // the last value of each variable
 	image       string            // that a docker run command or a Dockerfile names
+	started     []container       // by each docker run command, with the variables of that command
 	module      *moduleFile
 	planModule  string              // the address of the module that is being read from a plan or a state
 	used        map[*yaml.Node]bool // nodes that were applied, or that are known not to matter
