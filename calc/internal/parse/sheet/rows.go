@@ -68,6 +68,7 @@ func (rr *rowReader) read(t *table, r row) reading {
 	}
 	rr.readName(t, &read)
 	t.readValues(&read)
+	t.compareWithRecords(&read)
 	read.includePeak()
 	t.findSuspects(&read)
 	return read
@@ -164,6 +165,31 @@ func (t *table) readValues(read *reading) {
 		t.columns[v.column].used = true
 		if v.factor {
 			read.resolvePeak(&read.values[i])
+		}
+	}
+}
+
+// bestCompression is how many times larger a row's records may be than its throughput in bytes, which may be compressed.
+const bestCompression = 10
+
+// compareWithRecords finds a rate of records that a throughput in bytes replaces, although the records need far more.
+func (t *table) compareWithRecords(read *reading) {
+	at := slices.IndexFunc(read.values, func(v value) bool { return v.setting == throughputKey && !v.records && v.problem == nil })
+	size, err := calc.ParseBytes(read.stored(recordSizeKey))
+	if at < 0 || err != nil || read.stored("compression.ratio") != "" {
+		return
+	}
+	used := read.values[at]
+	bytes, _ := calc.ParseRate(used.stored)
+	for i, c := range t.columns {
+		v, ok := t.cellAt(read.row, i)
+		if !ok || !v.records || v.Key != used.Key || v.problem != nil || c.peak || c.derived {
+			continue
+		}
+		if records, _ := calc.ParseRate(v.stored); records.Scaled(int64(size), bestCompression).Counting(false).Above(bytes) {
+			v.problem = units.Invalid("", fmt.Sprintf("these messages need far more than the throughput in the column %q", t.columns[used.column].header)).
+				WithHint("correct or remove one of them")
+			read.problems = append(read.problems, value{v, i})
 		}
 	}
 }

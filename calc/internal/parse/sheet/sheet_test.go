@@ -126,3 +126,10 @@ func TestUnusedColumns(t *testing.T) {
 	assert.Equal(t, kafkaconf.Incomplete, s.Warnings[0].Effect, "the default retention must not decide in silence")
 	assert.Equal(t, kafkaconf.Notice{Line: 1, Text: `unused columns: "Owner", "Peak MB/s" and "Producers"`, Effect: kafkaconf.Harmless}, s.Warnings[1])
 }
+
+func TestThroughputFarBelowItsMessages(t *testing.T) {
+	const header = "Topic,Throughput (MB/s),Messages per second,Message size (bytes)\n"
+	_, err := Read([]byte(header + "orders,1,50000,1000\n"))
+	assert.ErrorContains(t, err, `column "Messages per second": these messages need far more than the throughput in the column "Throughput (MB/s)"`)
+	assert.Contains(t, summary(t, header+"orders,10,50000,1000\n"), "topic.produce=10MB/s", "compression explains it")
+}
