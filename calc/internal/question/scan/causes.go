@@ -44,7 +44,7 @@ func causeTable() []causeRow {
 		{id: AboveSizeLimit, class: classPending, pausesRetention: true, hidesExplanations: true,
 			find: (*model).aboveSizeLimit, explains: (*model).bytesOverLimit, step: (*adviser).awaitCheck},
 		{id: RetentionPending, class: classPending,
-			find: (*model).retentionPending, explains: (*model).bytesExpired, step: (*adviser).awaitCheck},
+			find: (*model).retentionPending, explains: (*model).bytesPending, step: (*adviser).awaitCheck},
 		{id: RetentionPaused, class: classFault, pausesRetention: true, hidesExplanations: true,
 			find: (*model).retentionPaused, explains: (*model).bytesOfMove, step: (*adviser).awaitMove},
 		{id: StrayDirectory, class: classFault, step: (*adviser).moveStrays},
@@ -377,6 +377,14 @@ func (m *model) bytesExpired(r *replica) calc.Bytes {
 		expired = max(expired, r.Bytes-written(p.rate.Mean, retention), 1)
 	}
 	return expired
+}
+
+// bytesPending returns the expired part of a replica, unless something keeps the next retention check from deleting it.
+func (m *model) bytesPending(r *replica) calc.Bytes {
+	if p := r.partition; p.blocked() || p.movesBetweenDirs() {
+		return 0
+	}
+	return m.bytesExpired(r)
 }
 
 // bytesOfMove returns the copy of a moving replica, or by how much the replica exceeds those on which retention runs.

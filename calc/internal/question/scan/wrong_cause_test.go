@@ -1,0 +1,50 @@
+package scan_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/question/scan"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// piece is a partition with one replica.
+type piece struct {
+	broker int32
+	size   calc.Bytes
+	edit   func(*snapshot.Partition)
+}
+
+// addPieces adds a topic whose partitions differ.
+func (c *cluster) addPieces(t topic, pieces ...piece) *cluster {
+	var partitions []snapshot.Partition
+	for i, piece := range pieces {
+		t.rate, t.history, t.edit = piece.size/calc.Bytes(t.age/calc.Second), true, piece.edit
+		c.add(t)
+		p := c.Topics[len(c.Topics)-1].Partitions[0]
+		p.ID, p.Replicas[0], p.Logs[0].Broker = int32(i), piece.broker, piece.broker
+		partitions = append(partitions, p)
+		if i < len(pieces)-1 {
+			c.Topics = c.Topics[:len(c.Topics)-1]
+		}
+	}
+	added := &c.Topics[len(c.Topics)-1]
+	added.Partitions, added.PartitionCount = partitions, int32(len(partitions))
+	return c
+}
+
+func TestGuardsALoweredRetentionDoesNotFreeABlockedPartition(t *testing.T) {
+	t.Parallel()
+	c := newCluster(1, 1, 1e12).addPieces(topic{name: "orders", age: 7 * day, config: "retention.ms=1d"},
+		piece{1, 700e9, futureRecord(400 * day)}, piece{1, 40e9, nil})
+	_, screen, r := c.lead(t)
+	assert.Contains(t, found(r), scan.RetentionPending+" orders")
+	assert.Equal(t, scan.RetentionBlocked, r.Cause.ID, screen)
+	assert.NotEqual(t, scan.FirstWait, r.FirstStep.Kind, screen)
+}
