@@ -396,6 +396,9 @@ func (l *listing) addLooseFiles(r *listingReader, dir *listedDir, d *directory) 
 				dir.complete = false
 				l.missing++
 			}
+		case f.Type == 'l' && r.lacksReplica(f.Name): // ls does not follow the link
+			dir.complete = false
+			l.missing++
 		case f.Size >= units.MiB:
 			dir.other = append(dir.other,
 				snapshot.Entry{Name: f.Name, Kind: snapshot.KindOther, Bytes: f.Size, Modified: max(f.Modified, 0)})
@@ -406,6 +409,12 @@ func (l *listing) addLooseFiles(r *listingReader, dir *listedDir, d *directory) 
 	if small.Bytes > 0 {
 		dir.other = append(dir.other, small)
 	}
+}
+
+// lacksReplica reports whether a name is that of a partition whose directory is listed nowhere.
+func (r *listingReader) lacksReplica(name string) bool {
+	_, isPartition := parsePartitionDir(name)
+	return isPartition && !slices.ContainsFunc(r.dirs, func(d *directory) bool { return path.Base(d.path) == name })
 }
 
 func (d *directory) latest() (date units.Millis) {

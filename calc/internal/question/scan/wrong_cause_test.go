@@ -48,3 +48,16 @@ func TestGuardsALoweredRetentionDoesNotFreeABlockedPartition(t *testing.T) {
 	assert.Equal(t, scan.RetentionBlocked, r.Cause.ID, screen)
 	assert.NotEqual(t, scan.FirstWait, r.FirstStep.Kind, screen)
 }
+
+func TestGuardsALinkedReplicaIsNotOtherData(t *testing.T) {
+	t.Parallel()
+	file := strings.NewReplacer(
+		" meta.properties\n", " meta.properties\nlrwxrwxrwx 1 k k 20 2026-03-01 12:00:00.000000000 +0000 orders-3 -> /data/moved/orders-3\n",
+		healthy.df(), scripted{days: 28, capacity: healthy.capacity}.df(),
+	).Replace(healthy.withoutTools("TimeoutException"))
+	b, r, screen := scanOf(t, []string{file})
+	assert.Empty(t, found(r), screen)
+	assert.Nil(t, r.LogDirs[0].NotInReplicas)
+	assert.Equal(t, scan.UnknownCause, r.Cause.ID)
+	assert.NotEqual(t, answer.StatusOK, b.Status)
+}
