@@ -51,17 +51,7 @@ func (m *model) mostReplicas(v *volume) (most calc.Bytes, ok bool) {
 // largestOnAll returns the topic that is the largest on a volume for every candidate, and its least size there, or nil.
 func (m *model) largestOnAll(v *volume) (largest *topic, least calc.Bytes) {
 	for i, dirs := range m.candidateDirs(v) {
-		var own *topic
-		sizes := map[*topic]calc.Bytes{}
-		for _, d := range dirs {
-			for _, r := range d.replicas {
-				t := r.partition.topic
-				sizes[t] = sum(sizes[t], r.size())
-				if own == nil || sizes[t] > sizes[own] {
-					own = t
-				}
-			}
-		}
+		own, sizes := m.largestIn(dirs)
 		if own == nil || i > 0 && own != largest {
 			return nil, 0
 		} else if i == 0 || sizes[own] < least {

@@ -68,7 +68,7 @@ func causeTable() []causeRow {
 		{id: UnlimitedGrowth, class: classFault,
 			find: (*model).unlimitedGrowth, explains: (*model).bytesWithoutLimit, step: (*adviser).endGrowth},
 		{id: SizeLimits, class: classExplanation,
-			find: (*model).sizeLimits, explains: (*model).wholeReplica, step: (*adviser).makeRoomForGrowth},
+			find: (*model).sizeLimits, explains: (*model).bytesOvercommitted, step: (*adviser).makeRoomForGrowth},
 		{id: HotPartition, class: classExplanation,
 			find: (*model).hotPartition, explains: (*model).bytesAboveSiblings, step: (*adviser).makeRoomForPartition},
 		{id: UnevenDisks, class: classPlacement, step: (*adviser).balance},

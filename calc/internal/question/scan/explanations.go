@@ -198,6 +198,14 @@ func (m *model) findOvercommitted() {
 	}
 }
 
+// bytesOvercommitted returns the size of a replica, unless its volume has room for all that the size limits allow.
+func (*model) bytesOvercommitted(r *replica) calc.Bytes {
+	if r.dir.volume.overcommitted == 0 {
+		return 0
+	}
+	return r.size()
+}
+
 // sizeLimits returns the finding for a topic that still grows on an overcommitted volume, or nil. For example, 12 partitions with a
 // retention.bytes of 100 GiB can grow to 1,200 GiB on a disk of 1 TiB. It names the volume of which the topic can use the largest share.
 func (m *model) sizeLimits(t *topic) *Finding {
@@ -322,6 +330,16 @@ func (m *model) hotPartition(t *topic) *Finding {
 	if p == nil {
 		return nil
 	}
+	// Of several hot partitions, the largest need not be on the disk that is too full.
+	pressure := func(r *replica) int64 { return millionths(r.dir.volume.used(), r.dir.volume.total) }
+	worst := p.fullest()
+	for r := range t.replicas {
+		if excess := m.bytesAboveSiblings(r); excess > 0 && !r.orphan && r.dir.volume.total > 0 &&
+			cmp.Or(cmp.Compare(pressure(r), pressure(worst)), cmp.Compare(excess, m.bytesAboveSiblings(worst))) > 0 {
+			worst = r
+		}
+	}
+	p = worst.partition
 	size, _ := p.smallestSize()
 	median := t.medianSize()
 	title := fmt.Sprintf("Partition %s-%d is large while others are empty", t.Name, p.ID)

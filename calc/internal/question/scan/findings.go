@@ -256,15 +256,20 @@ func (m *model) unlimitedGrowth(t *topic) *Finding {
 	return f
 }
 
-// growthOn returns the size of a topic's replicas on a volume, and how much is written to them per day.
-func (t *topic) growthOn(v *volume) (size, daily calc.Bytes) {
+// growthOn states the size of a topic's replicas on a volume, and how much is written to them per day.
+func (m *model) growthOn(t *topic, v *volume) brief.Part {
+	var size, daily calc.Bytes
 	for r := range t.replicas {
-		if r.dir.volume == v {
+		if r.dir.volume == v && !r.orphan {
 			size = sum(size, r.Bytes)
 			daily = sum(daily, written(r.partition.rate.Mean, calc.Day))
 		}
 	}
-	return size, daily
+	w := brief.Words{Units: m.units}
+	if daily == 0 {
+		return w.Say("on that disk, the topic uses %s", size)
+	}
+	return w.Say("on that disk, the topic uses %s, and grows by %s per day", size, daily)
 }
 
 // hasLocalLimit reports whether a topic is tiered, and a local retention limits what the brokers keep.

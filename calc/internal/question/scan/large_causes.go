@@ -2,6 +2,7 @@ package scan
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -178,7 +179,14 @@ func (r *Result) causeLine(c largeCause) brief.Part {
 		if f.short != nil && !needsName {
 			title = f.short
 		}
-		return brief.Text(w.Sentences(title, brief.Text(f.evidenceBesideTitle())))
+		evidence := brief.Part(brief.Text(f.evidenceBesideTitle()))
+		if f.ID == UnlimitedGrowth { // its evidence has the size in the whole cluster
+			evidence = r.model.growthOn(c.topic, d.dir.volume)
+			if needsName {
+				title = brief.Text(fmt.Sprintf("%s in %s", f.Title, d.Name))
+			}
+		}
+		return brief.Text(w.Sentences(title, evidence))
 	} else if r.growsMost(c.topic, d) {
 		return r.growth
 	}

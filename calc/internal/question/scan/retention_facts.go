@@ -8,15 +8,30 @@ import (
 
 // This file has what a scan says about retention if it blames no cause.
 
-// largestOn returns the largest topic that has a replica on a volume of known size. It is nil without one, and beside a what-if,
-// whose effect is the answer.
+// largestIn returns the topic that uses most of some log directories, or nil if they are empty, and the size of each topic there.
+func (m *model) largestIn(dirs []*logDir) (largest *topic, sizes map[*topic]calc.Bytes) {
+	sizes = map[*topic]calc.Bytes{}
+	for _, d := range dirs {
+		for _, r := range d.replicas {
+			sizes[r.partition.topic] = sum(sizes[r.partition.topic], r.size())
+		}
+	}
+	for _, t := range m.largest {
+		if sizes[t] > sizes[largest] {
+			largest = t
+		}
+	}
+	return largest, sizes
+}
+
+// largestOn returns the topic that uses most of a volume of known size. It is nil without one, and beside a what-if, whose effect is
+// the answer.
 func (r *Result) largestOn(v *volume) *topic {
-	names := v.topicsWhere(func(t *topic) bool { return t.bytes > 0 })
-	if v.total == 0 || names == nil || len(r.WhatIf) > 0 {
+	if v.total == 0 || len(r.WhatIf) > 0 {
 		return nil
 	}
-	i, _ := r.model.TopicIndex(names[0])
-	return r.model.topics[i]
+	t, _ := r.model.largestIn(v.dirs)
+	return t
 }
 
 // whyRecordsStay explains a disk that its topics make too full. It is nil for other disks. With namesTopic, it names the largest

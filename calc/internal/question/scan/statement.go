@@ -329,7 +329,7 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 		st.Fact = brief.EquallyFull{Brokers: r.equallyFull(d), Amount: brief.Amount(d.levelOf(d.used()))}
 		st.dir = nil
 	}
-	share := r.largestShare()
+	share := r.largestShare(st.dir)
 	timeLeft := cmp.Or(r.fullAtGrowth(st.dir), r.roomFor(now))
 	// With du | tail, the largest listed topic can be a small part of the disk, and its share of the listing would blame it.
 	listed := m.storedOn(d.dir.volume)
@@ -439,11 +439,7 @@ func (r *Result) explanation(f *Finding) []brief.Part {
 	case f.isOfPlacement(), f.ID == NotInReplicas && !isBlamed:
 		return nil
 	case f.ID == UnlimitedGrowth && isBlamed: // the table has its size in the whole cluster
-		size, daily := r.causes[0].topic.growthOn(r.pressed().dir.volume)
-		if daily == 0 {
-			return []brief.Part{brief.Words{Units: r.Units}.Say("on that disk, the topic uses %s", size)}
-		}
-		return []brief.Part{brief.Words{Units: r.Units}.Say("on that disk, the topic uses %s, and grows by %s per day", size, daily)}
+		return []brief.Part{r.model.growthOn(r.causes[0].topic, r.pressed().dir.volume)}
 	// The first step may be about another cause, so it cannot be left to name the files.
 	case f.ID == NotInReplicas && f.entries != "" && r.model.otherDataStep(f.volume, f.bytes) != nil && len(r.causesBeside(f)) > 0:
 		return []brief.Part{brief.Text(f.entries)}
@@ -532,10 +528,17 @@ func (r *Result) onlyInTotals() (size calc.Bytes) {
 	return size
 }
 
-// largestShare returns the share of the largest topic, or nil if there is no other one to compare it with.
-func (r *Result) largestShare() brief.Part {
+// largestShare returns the share of the largest topic, or nil if there is no other one to compare it with. d is the disk that
+// it must explain, or nil.
+func (r *Result) largestShare(d *LogDir) brief.Part {
 	if len(r.Topics) < 2 || valueOf(r.Topics[1].Bytes) == 0 {
 		return nil
+	}
+	if m := r.model; d != nil && !m.isPartial(d.dir.volume) {
+		// The largest topic of the cluster may be mostly on other disks. It stays the answer if it is nearly the largest on this one.
+		if own, sizes := m.largestIn(d.dir.volume.dirs); sizes[m.largest[0]] < sizes[own]-sizes[own]/10 {
+			return brief.Words{Units: r.Units}.Say("%s uses %s of that disk", textfmt.Clip(calc.Printable(own.Name), 60), sizes[own])
+		}
 	}
 	t := r.largestTopic()
 	if r.onlyInTotals() > 0 { // the omitted lines may be its replicas too

@@ -61,3 +61,36 @@ func TestGuardsALinkedReplicaIsNotOtherData(t *testing.T) {
 	assert.Equal(t, scan.UnknownCause, r.Cause.ID)
 	assert.NotEqual(t, answer.StatusOK, b.Status)
 }
+
+func TestGuardsACauseIsOnTheDiskThatItExplains(t *testing.T) {
+	t.Parallel()
+	week := func(name string) topic { return topic{name: name, age: 7 * day} }
+	c := newCluster(3, 1, 1e12).addPieces(week("local"), piece{1, 850e9, nil})
+	lead, _, _ := c.addPieces(week("wide"), piece{2, 800e9, nil}, piece{3, 800e9, nil}).lead(t)
+	assert.Equal(t, "Broker 1 is 85 % full, and local uses 792 GiB of that disk", oneLine(lead[0]))
+
+	pieces := []piece{{1, 800e9, nil}, {2, 420e9, nil}, {2, 410e9, nil}}
+	for range 6 {
+		pieces = append(pieces, piece{2, 5e9, nil})
+	}
+	r := newCluster(2, 1, 1e12).addPieces(week("orders"), pieces...).scan(t)
+	assert.Equal(t, int32(2), *r.Cause.Broker)
+	assert.Contains(t, r.Cause.Text, "Partition orders-1 is 84 times")
+
+	// Only the limits on broker 2 exceed the disk.
+	c = newCluster(2, 1, 1e12).addPieces(topic{name: "orders", age: 100 * day, config: "retention.ms=-1 retention.bytes=430GB"},
+		piece{1, 430e9, nil}, piece{1, 430e9, nil}, piece{2, 200e9, nil}, piece{2, 200e9, nil}, piece{2, 200e9, nil})
+	r = c.scan(t)
+	assert.Contains(t, found(r), scan.SizeLimits+" orders")
+	assert.Equal(t, int32(1), *r.Cause.Broker)
+	assert.NotEqual(t, scan.SizeLimits, r.Cause.ID)
+}
+
+func TestASecondCauseHasItsSizeOnTheDisk(t *testing.T) {
+	t.Parallel()
+	c := newCluster(3, 1, 1e12).addPieces(topic{name: "audit", age: 100 * day, young: true, config: "retention.ms=-1"},
+		piece{1, 200e9, nil}, piece{2, 200e9, nil}, piece{3, 200e9, nil})
+	c.outside[[2]int32{1, 0}] = 700e9
+	lead, _, _ := c.lead(t)
+	assert.Contains(t, oneLine(lead...), "Topic audit grows without limit. On that disk, the topic uses 186 GiB, and grows by 1.86 GiB per day.")
+}
