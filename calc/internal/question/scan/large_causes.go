@@ -132,8 +132,12 @@ func (r *Result) largeTopics(d *LogDir, found []largeCause) (all []largeCause) {
 func (d *LogDir) measuredCapacity() calc.Bytes { return valueOf(cmp.Or(d.Capacity, d.at.Total)) }
 
 // isFillingUp reports whether the oldest record of a topic is under nine tenths of its retention time, as with records of 3 days and a
-// retention of 7. If its retention is blocked, the growth does not end there.
+// retention of 7. If its retention is blocked, the growth does not end there. At its size limit, the growth has ended already.
 func (t *topic) isFillingUp() bool {
+	_, limit := t.planned.log.LocalRetention()
+	if t.planned.isLimitedBySize() && !t.any(func(p *partition) bool { return p.size() > 0 && p.size() < limit }) {
+		return false
+	}
 	retention, limited := t.planned.localTime()
 	return limited && t.estimate.Oldest != nil && !t.isBlocked() && ageOf(t.estimate.Oldest) < retention-retention/10
 }

@@ -71,8 +71,10 @@ func (r *Result) generousLimit(d *LogDir) brief.Part {
 	_, key := t.today.log.LocalRetentionKeys()
 	limit := brief.LimitPerPartition{Topic: calc.Printable(t.Name), Key: key}
 	for replica := range t.replicas {
-		if replica.dir.volume == v && perPartition >= 0 { // a negative limit is none
-			limit.Total = sum(limit.Total, replica.partition.mostWithinLimit())
+		p := replica.partition
+		expiresFirst := isLimited && !p.hasUnmeasuredRate() && written(p.rate.Mean, retention) <= perPartition
+		if replica.dir.volume == v && perPartition >= 0 && !expiresFirst { // a negative limit is none
+			limit.Total = sum(limit.Total, p.mostWithinLimit())
 		}
 	}
 	if limit.Total <= r.model.limit().Of(v.total) {

@@ -94,3 +94,15 @@ func TestASecondCauseHasItsSizeOnTheDisk(t *testing.T) {
 	lead, _, _ := c.lead(t)
 	assert.Contains(t, oneLine(lead...), "Topic audit grows without limit. On that disk, the topic uses 186 GiB, and grows by 1.86 GiB per day.")
 }
+
+func TestOnlyTheLimitThatAppliesFirstExplainsATopic(t *testing.T) {
+	t.Parallel()
+	young := topic{name: "orders", age: 4 * day, young: true, config: "retention.bytes=5TB"}
+	lead, _, _ := newCluster(1, 1, 1e12).addPieces(young, piece{1, 400e9, nil}, piece{1, 400e9, nil}).lead(t)
+	assert.Contains(t, oneLine(lead...), "holds only 4 days")
+	assert.NotContains(t, oneLine(lead...), "retention.bytes")
+
+	capped := topic{name: "orders", age: 3 * day, config: "retention.bytes=499GB"}
+	lead, _, _ = newCluster(1, 1, 1e12).addPieces(capped, piece{1, 500.2e9, nil}, piece{1, 500.2e9, nil}).lead(t)
+	assert.Contains(t, oneLine(lead...), "its oldest record is 3 days old")
+}
