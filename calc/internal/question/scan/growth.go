@@ -34,15 +34,13 @@ func (m *model) judge(v *volume, u usage) (Verdict, Period) {
 	case verdict != Unknown && full.Earliest != nil && *full.Earliest < at:
 		return Fills, Period{full.Earliest, &at}
 	}
-	return Fills, Period{&at, &at}
+	return Fills, Period{&at, &at} // see [model.isByGrowth]
 }
 
-// isByGrowth reports whether a time is that of disk.growth.
+// isByGrowth reports whether a time is that of disk.growth, for which both bounds are the same pointer. Equal values do not show
+// that, because a forecast at a constant throughput has them too.
 func (m *model) isByGrowth(full Period) bool {
-	if m.growth <= 0 || full.Earliest == nil || full.Latest == nil {
-		return false
-	}
-	return *full.Earliest == *full.Latest && *full.Latest > 0 // disk.growth gives one time, and a full disk has 0
+	return m.growth > 0 && full.Latest != nil && full.Earliest == full.Latest && *full.Latest > 0
 }
 
 // fullAtGrowth returns when disk.growth fills the first disk, or nil if that is unknown. named is the subject of the headline.

@@ -106,3 +106,12 @@ func TestOnlyTheLimitThatAppliesFirstExplainsATopic(t *testing.T) {
 	lead, _, _ = newCluster(1, 1, 1e12).addPieces(capped, piece{1, 500.2e9, nil}, piece{1, 500.2e9, nil}).lead(t)
 	assert.Contains(t, oneLine(lead...), "its oldest record is 3 days old")
 }
+
+func TestAFasterForecastIsNotBlamedOnTheDiskGrowth(t *testing.T) {
+	t.Parallel()
+	files := []inventory.Source{newCluster(1, 1, 1e12).withSteady(500e9).file()}
+	alone, _ := briefOf(t, answer.Scan{}, files, "healthy:topic.produce=50MB/s")
+	both, _ := briefOf(t, answer.Scan{}, files, "healthy:topic.produce=50MB/s", "disk.growth=1GB/day")
+	assert.Equal(t, alone.Headline, both.Headline)
+	assert.NotContains(t, both.Cause, "usage grows by")
+}
