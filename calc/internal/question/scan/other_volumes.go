@@ -54,6 +54,11 @@ func isNearlyFull(v observe.OtherVolume) bool {
 	return scaled(int64(1000), v.Used, v.Size) >= nearlyFull
 }
 
+// isRoomy reports whether a volume is within the usage limit. No limit excuses one that is nearly full.
+func (m *model) isRoomy(v observe.OtherVolume) bool {
+	return v.Used <= m.limit().Of(v.Size) && !isNearlyFull(v)
+}
+
 // isFromScript reports whether a complete output of collect.sh shows a volume. The script prints only those that Kafka writes to.
 func (m *model) isFromScript(v observe.OtherVolume) bool {
 	return slices.ContainsFunc(m.in.Reading.Collected, func(file observe.Collected) bool {
@@ -85,7 +90,7 @@ func (m *model) otherVolumeGaps() []gap.Gap {
 func (m *model) describeSpareVolumes() string {
 	var names []string
 	for _, v := range m.in.Reading.Others {
-		if v.IsData && v.Used <= m.limit().Of(v.Size) && !m.hasCompleteFile(m.Broker(v.Broker)) {
+		if v.IsData && m.isRoomy(v) && !m.hasCompleteFile(m.Broker(v.Broker)) {
 			names = append(names, m.volumeLevel(v))
 		}
 	}
@@ -99,9 +104,9 @@ func (m *model) volumeLevel(v observe.OtherVolume) string {
 	return fmt.Sprintf("%s (%s)", m.volumeName(v), format.Share(v.Used, v.Size))
 }
 
-// otherVolumes returns the volumes above the usage limit on which no file shows a log directory, the fullest first.
+// otherVolumes returns the volumes without room on which no file shows a log directory, the fullest first.
 func (m *model) otherVolumes() []observe.OtherVolume {
-	others := slices.DeleteFunc(slices.Clone(m.in.Reading.Others), func(v observe.OtherVolume) bool { return v.Used <= m.limit().Of(v.Size) })
+	others := slices.DeleteFunc(slices.Clone(m.in.Reading.Others), m.isRoomy)
 	share := func(v observe.OtherVolume) int64 { return scaled(int64(1_000_000), v.Used, v.Size) }
 	slices.SortStableFunc(others, func(a, b observe.OtherVolume) int { return descending(share(a), share(b)) })
 	return others

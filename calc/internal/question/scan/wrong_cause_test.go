@@ -115,3 +115,15 @@ func TestAFasterForecastIsNotBlamedOnTheDiskGrowth(t *testing.T) {
 	assert.Equal(t, alone.Headline, both.Headline)
 	assert.NotContains(t, both.Cause, "usage grows by")
 }
+
+// withFullRoot returns the outputs of a healthy cluster in which the root volume of broker 1 is 97 % full.
+func withFullRoot() []string {
+	return []string{strings.Replace(healthy.file(1), "% /data\n", "% /data\n/dev/sda 1000000 970000 30000 97% /\n", 1), healthy.file(2), healthy.file(3)}
+}
+
+func TestGuardsNoUsageLimitExcusesANearlyFullRootVolume(t *testing.T) {
+	t.Parallel()
+	b, _, screen := scanOf(t, withFullRoot(), "max.disk.usage=98%")
+	assert.Equal(t, answer.StatusUnknown, b.Status, screen)
+	assert.Contains(t, screen, "The volume / on broker 1 is 97 % full")
+}
