@@ -21,6 +21,7 @@ import (
 // summary is the parts of a scan's headline, and of the sentences that follow it. Each may be nil.
 type summary struct {
 	alerts   []brief.Part // what has failed, and what risks data
+	fullest  brief.Part   // a disk above the usage limit, if state is about one without a verdict
 	state    brief.Forecast
 	allClear brief.Part
 	unknown  brief.Part // other log directories that have no forecast
@@ -39,7 +40,8 @@ type summary struct {
 func (r *Result) Headline(now calc.Millis) (headline, rest string) {
 	s := r.summary(now)
 	w := brief.Words{Units: r.Units}
-	headline = sentences(w.Sentences(s.alerts...), w.Sentences(r.processAlerts()...), w.Sentences(s.fact(), s.allClear, s.unknown))
+	headline = sentences(w.Sentences(s.alerts...), w.Sentences(r.processAlerts()...), w.Sentences(r.model.volumeAlerts()...),
+		w.Sentences(s.fullest, s.fact(), s.allClear, s.unknown))
 	rest = sentences(w.Sentences(s.dated...), w.Sentences(s.doubt, s.notice, s.growth, s.missing, s.atRisk, s.unseen))
 	return advice.WhatIf(r.WhatIf, headline), rest
 }
@@ -109,12 +111,18 @@ func (r *Result) summary(now calc.Millis) summary {
 		return s
 	}
 	worst := &r.LogDirs[online]
-	until := ""
+	taken, until := "", ""
 	if r.IsOld(now) {
 		r.describePast(&s, worst, now)
-		until = r.date(r.Horizon)
+		taken, until = r.date(0), r.date(r.Horizon)
 	} else {
 		r.describe(&s, worst)
+	}
+	// An unknown verdict sorts before one that fits, even if its disk is nearly empty.
+	if r.Failure == nil && worst.Verdict == Unknown && !r.isAboveLimit(*worst) {
+		if d := r.fullestBy((*LogDir).used); r.isAboveLimit(*d) {
+			s.fullest = r.usage(d, taken)
+		}
 	}
 	s.notice = r.earlyNotice(now)
 	s.doubt = r.doubt()

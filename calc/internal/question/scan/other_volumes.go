@@ -22,13 +22,15 @@ import (
 func (r *Result) aboutOtherVolumes(own *brief.Entry) (only, causes []brief.Part) {
 	m, w := r.model, brief.Words{Units: r.Units}
 	others := m.otherVolumes()
-	own.Alerts = append(own.Alerts, r.inodeAlerts()...)
+	if r.AtRisk { // otherwise, the gap for the inodes leads anyway
+		own.Alerts = append(own.Alerts, m.inodeAlert()...)
+	}
 	// A nearly full volume must not be buried below a healthy headline. A failure, or a log directory that is too full, matters more.
 	readsHealthy := len(others) > 0 && r.Failure == nil && r.pressed() == nil
 	if readsHealthy && own.Headline.Fact != nil && isNearlyFull(others[0]) {
 		name, level, mount := m.volumeName(others[0]), format.Share(others[0].Used, others[0].Size), calc.Printable(others[0].Mount)
 		if m.isFromScript(others[0]) { // Kafka writes to it, so it comes first. A long headline would lose a clause.
-			own.Alerts = append(own.Alerts, w.Say("the volume %s is %s full", name, level))
+			own.Alerts = append(own.Alerts, m.levelAlert(others[0]))
 			causes = append(causes, w.Say("there is no log directory on %s, but Kafka may write its own logs or other files there", mount))
 		} else {
 			only = append(only, w.Say("but %s is %s full", name, level))
@@ -40,9 +42,22 @@ func (r *Result) aboutOtherVolumes(own *brief.Entry) (only, causes []brief.Part)
 	return only, causes
 }
 
-// inodeAlerts names a volume without free inodes, which fails sooner than any forecast. Unless a disk is at risk, its gap leads anyway.
-func (r *Result) inodeAlerts() []brief.Part {
-	if inv := r.model.in.Inventory; inv != nil && r.AtRisk {
+// volumeAlerts names the volumes on which a write may fail, whatever the forecast for the log directories is.
+func (m *model) volumeAlerts() []brief.Part {
+	all := m.inodeAlert()
+	if others := m.otherVolumes(); len(others) > 0 && isNearlyFull(others[0]) {
+		all = append(all, m.levelAlert(others[0]))
+	}
+	return all
+}
+
+func (m *model) levelAlert(v observe.OtherVolume) brief.Part {
+	return brief.Words{}.Say("the volume %s is %s full", m.volumeName(v), format.Share(v.Used, v.Size))
+}
+
+// inodeAlert names a volume without free inodes, which fails sooner than any forecast.
+func (m *model) inodeAlert() []brief.Part {
+	if inv := m.in.Inventory; inv != nil {
 		if i := slices.IndexFunc(inv.Warnings, func(n inventory.Notice) bool { return n.Kind == kafkaconf.NoInodes }); i >= 0 {
 			return []brief.Part{brief.Words{}.Say("the volume %s has almost no free inodes", inv.Warnings[i].Subject)}
 		}

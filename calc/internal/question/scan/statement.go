@@ -40,7 +40,7 @@ func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brie
 		st = statement{Finding: deleted.Headline, losses: deleted.Causes, next: []brief.Part{s.fact()}}
 		// A disk above the usage limit must not be buried, so its usage becomes an alert, which precedes the headline.
 		if slices.ContainsFunc(r.LogDirs, r.isAboveLimit) {
-			entry.Alerts = []brief.Part{s.fact()}
+			entry.Alerts = []brief.Part{cmp.Or(s.fullest, s.fact())}
 			st.next = nil
 		}
 	case len(r.LogDirs) == 0:

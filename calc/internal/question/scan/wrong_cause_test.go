@@ -127,3 +127,17 @@ func TestGuardsNoUsageLimitExcusesANearlyFullRootVolume(t *testing.T) {
 	assert.Equal(t, answer.StatusUnknown, b.Status, screen)
 	assert.Contains(t, screen, "The volume / on broker 1 is 97 % full")
 }
+
+func TestGuardsTheSummaryNamesWhatIsFull(t *testing.T) {
+	t.Parallel()
+	_, r, _ := scanOf(t, withFullRoot())
+	assert.Regexp(t, `^The volume / on broker 1 is 97 % full\. `, oneLine(r.Summary))
+
+	_, r, _ = scanOf(t, []string{strings.Replace(healthy.file(1), "% /data\n", "% /data\n# inodes: 100% used on /data\n", 1)})
+	assert.Contains(t, r.Summary, "has almost no free inodes")
+
+	unmeasured := func(p *snapshot.Partition) { p.Readings, p.Lookups, p.Newest = nil, nil, nil }
+	c := newCluster(2, 1, 1e12).addPieces(topic{name: "a", age: 7 * day}, piece{1, 920e9, nil})
+	r = c.addPieces(topic{name: "b", age: 7 * day}, piece{2, 100e9, unmeasured}).scan(t)
+	assert.Regexp(t, `^/data/a on broker 1 is 92 % full\. `, oneLine(r.Summary))
+}
