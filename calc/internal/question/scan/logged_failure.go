@@ -60,10 +60,11 @@ func (m *model) loggedDirs() (dirs []string) {
 	return dirs
 }
 
-// hasFullVolume reports whether any volume was measured as full.
-func (m *model) hasFullVolume() bool {
+// hasFullVolume reports whether a volume that may be on some broker was measured as full. With nil, any broker counts.
+func (m *model) hasFullVolume(broker *int32) bool {
 	for i := range m.Brokers {
-		if slices.ContainsFunc(placesOf(&m.Brokers[i]), m.isFull) {
+		b := &m.Brokers[i]
+		if (broker == nil || b.ID < 0 || b.ID == *broker) && slices.ContainsFunc(placesOf(b), m.isFull) {
 			return true
 		}
 	}
@@ -74,9 +75,7 @@ func (m *model) hasFullVolume() bool {
 func (m *model) writeFailed() *Finding {
 	failed := m.failedWrites()
 	// A volume that was measured as full already reports the lack of space. It does not explain another I/O error, which keeps its finding.
-	if m.hasFullVolume() {
-		failed = slices.DeleteFunc(failed, func(i observe.Incident) bool { return i.NoSpace })
-	}
+	failed = slices.DeleteFunc(failed, func(i observe.Incident) bool { return i.NoSpace && m.hasFullVolume(i.Broker) })
 	if len(failed) == 0 {
 		return nil
 	}
@@ -88,6 +87,8 @@ func (m *model) writeFailed() *Finding {
 		Next:     "Follow the recovery steps. If the broker has started since, add its newer log.",
 	}
 	switch dirs := calc.Printable(firstOf(first.Dirs, 2)); {
+	case first.NoSpace && m.hasFullVolume(nil): // that volume is on another broker, which the headline names next
+		f.Title = fmt.Sprintf("Broker %d has run out of disk space", *first.Broker)
 	case first.NoSpace && dirs == "":
 		f.Title = "A broker has run out of disk space"
 	case first.NoSpace:
@@ -124,7 +125,7 @@ func lineName(p inventory.Place) string {
 // check that the log directory is still offline.
 func (m *model) afterCheck(step Step) Step {
 	failed := m.failedWrites()
-	if failed == nil || m.hasFullVolume() {
+	if failed == nil || m.hasFullVolume(nil) {
 		return step
 	}
 	where := cmp.Or(calc.Printable(firstOf(m.loggedDirs(), 2)), "the log directory")

@@ -141,3 +141,19 @@ func TestGuardsTheSummaryNamesWhatIsFull(t *testing.T) {
 	r = c.addPieces(topic{name: "b", age: 7 * day}, piece{2, 100e9, unmeasured}).scan(t)
 	assert.Regexp(t, `^/data/a on broker 1 is 92 % full\. `, oneLine(r.Summary))
 }
+
+func TestGuardsAFullDiskDoesNotHideTheFailureOfAnotherBroker(t *testing.T) {
+	t.Parallel()
+	const log = "[2026-10-13 14:20:00,000] ERROR Error while appending records to orders-1 in dir /data/a (kafka.server.LogDirFailureChannel)\n" +
+		"java.io.IOException: No space left on device\n"
+	c := newCluster(2, 1, 1e12).addPieces(topic{name: "orders", age: 7 * day}, piece{1, 1001e9, nil}, piece{2, 500e9, nil})
+	r := ask(t, answer.Scan{}, []inventory.Source{c.file(), pastedText("broker-2.log", log)})
+	assert.Contains(t, oneLine(r.Summary), "Broker 2 has run out of disk space. /data/a on broker 1 is full.")
+
+	full := healthy
+	full.capacity = calc.Bytes(full.days) * GiB
+	own := strings.NewReplacer("2026-10-13 14:20", "2026-03-30 12:00", "/data/a", full.dir).Replace(log)
+	_, r, screen := scanOf(t, []string{full.withoutTools(noBroker), "node.id=1\n" + own})
+	require.NotNil(t, r.Failure, screen)
+	assert.NotContains(t, found(r), scan.WriteFailed, "the broker's own full volume reports it")
+}
