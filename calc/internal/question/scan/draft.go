@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -30,8 +31,10 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 		d.Add(brief.Entry{Rank: brief.Detail, Says: s.unseen})
 		s.unseen = nil
 	}
-	if usage, ok := s.state.Usage.(brief.VolumeUsage); ok && r.isOnlyDisk(r.worstOnline()) {
-		usage.Subject = r.subject(r.worstOnline())
+	// An alert has named a stopped broker already, so the next sentence names its disk.
+	worst := r.worstOnline()
+	if usage, ok := s.state.Usage.(brief.VolumeUsage); ok && r.isOnlyDisk(worst) && worst.at.broker.State != snapshot.Stopped {
+		usage.Subject = r.subject(worst)
 		s.state.Usage = usage
 	}
 	deleted := "" // the sentences about the records that the what-ifs delete

@@ -157,3 +157,9 @@ func TestGuardsAFullDiskDoesNotHideTheFailureOfAnotherBroker(t *testing.T) {
 	require.NotNil(t, r.Failure, screen)
 	assert.NotContains(t, found(r), scan.WriteFailed, "the broker's own full volume reports it")
 }
+
+func TestTheHeadlineNamesTheDiskOfAStoppedBroker(t *testing.T) {
+	t.Parallel()
+	b, _ := briefOf(t, answer.Scan{}, read(t, "../../../../docs/examples/stopped.json", "../../../../docs/examples/broker-1.txt"))
+	assert.Equal(t, "Broker 1 is down. /data/a on broker 1 is full", oneLine(b.Headline))
+}
