@@ -283,7 +283,7 @@ func (r *Result) misplaced(v *volume, own []explained) (*Finding, calc.Bytes) {
 	weight := cmp.Or(v.total, calc.TiB) // volumes of unknown capacity count as equal to this one
 	for _, other := range r.model.volumes {
 		// A volume with unseen replicas would lower the average. v always counts, so that there is at least one volume to average.
-		if other == v || !r.model.isPartial(other) {
+		if other == v || !r.model.isLeftOutOfBalance(other) {
 			used = sum(used, rest(other, r.explain(other, false)))
 			capacity = sum(capacity, cmp.Or(other.total, weight))
 		}

@@ -51,10 +51,13 @@ func (m *model) emptyBrokers() []Finding {
 	return []Finding{f}
 }
 
+// isOnlyController reports whether a node's own config shows that it is no broker, although it has a log directory.
+func isOnlyController(b *snapshot.Broker) bool { return b.Config["process.roles"] == "controller" }
+
 // isSpare reports whether a broker without data can take replicas. One that is assigned data has lost it, or is catching up.
 func (m *model) isSpare(b *snapshot.Broker) bool {
 	unusable := func(d snapshot.LogDir) bool { return d.Error != "" || d.Cordoned }
-	if b.ID < 0 || b.State == snapshot.Stopped { // a reassignment needs the broker's ID
+	if b.ID < 0 || b.State == snapshot.Stopped || isOnlyController(b) { // a reassignment needs the broker's ID
 		return false
 	}
 	if slices.ContainsFunc(b.LogDirs, unusable) || m.notGiven(snapshot.GapLogDirs, b) { // the files may not show all its replicas

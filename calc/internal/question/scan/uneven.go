@@ -29,11 +29,16 @@ type spread struct {
 // level returns the usage of a volume.
 func (v *volume) level() brief.Level { return brief.Level{Bytes: v.used(), Size: v.total} }
 
+// isLeftOutOfBalance reports whether a volume would look emptier than it is, or cannot take replicas.
+func (m *model) isLeftOutOfBalance(v *volume) bool {
+	return m.isPartial(v) || isOnlyController(v.dirs[0].Broker)
+}
+
 // findSpread returns the fullest and the emptiest volume, and the effect of balancing. It is nil unless several volumes are known with all
 // their replicas, and nothing has failed.
 func (m *model) findSpread() *spread {
 	spansBrokers := func(v *volume) bool { return v.dirs[0].Broker != v.dirs[len(v.dirs)-1].Broker }
-	volumes := slices.DeleteFunc(slices.Clone(m.volumes), m.isPartial)
+	volumes := slices.DeleteFunc(slices.Clone(m.volumes), m.isLeftOutOfBalance)
 	// The planner gives each disk to one broker. And after a failure, the recovery comes before any balancing.
 	if len(volumes) < 2 || m.anyHasFailed() || slices.ContainsFunc(volumes, spansBrokers) {
 		return nil

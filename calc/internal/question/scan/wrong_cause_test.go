@@ -1,6 +1,8 @@
 package scan_test
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -162,4 +164,23 @@ func TestTheHeadlineNamesTheDiskOfAStoppedBroker(t *testing.T) {
 	t.Parallel()
 	b, _ := briefOf(t, answer.Scan{}, read(t, "../../../../docs/examples/stopped.json", "../../../../docs/examples/broker-1.txt"))
 	assert.Equal(t, "Broker 1 is down. /data/a on broker 1 is full", oneLine(b.Headline))
+}
+
+func TestGuardsAControllerIsNoEmptyBroker(t *testing.T) {
+	t.Parallel()
+	const date = "2026-03-30 12:00:00.000000000 +0000"
+	var files []string
+	for _, id := range []int{1, 2, 3} { // each gets a second replica, so that one could move
+		own, _, _ := strings.Cut(healthy.file(id), "\nTopic: ")
+		second := fmt.Sprintf("/data/kafka/logs-%d:\ntotal 8388608\n-rw-r--r-- 1 k k %d %s %020d.log\n\n# From ", id, 8*GiB-1024, date, 0)
+		files = append(files, strings.NewReplacer("# From ", second, healthy.df(), scripted{days: 16, capacity: 18 * GiB}.df()).Replace(own)+"# partsize-collect end\n")
+	}
+	node := "# partsize-collect/1\n== kafka-100\n# 2026-03-30 12:00:00 UTC\n" + scripted{capacity: 18 * GiB}.df() +
+		"node.id=100\n/data/kafka/:\ntotal 4\n-rw-r--r-- 1 k k 122 " + date + " meta.properties\n\n" +
+		"# From /etc/kafka/server.properties\nlog.dirs=/data/kafka\nprocess.roles=ROLES\n# partsize-collect end\n"
+	for roles, isEmpty := range map[string]bool{"controller": false, "broker,controller": true} {
+		_, r, screen := scanOf(t, append(files[:3:3], strings.Replace(node, "ROLES", roles, 1)))
+		assert.Equal(t, isEmpty, slices.Contains(found(r), scan.EmptyBroker), screen)
+		assert.NotContains(t, found(r), scan.UnevenDisks, screen)
+	}
 }
