@@ -42,7 +42,9 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 		d.WhatIf = r.WhatIf
 		d.Tried = r.effect()
 		deleted, _ = r.model.whatIfDeletion()
-		d.Say(brief.Loss, deleted)
+		if r.Failure == nil {
+			d.Say(brief.Loss, deleted)
+		}
 	}
 	// A draft with neither a failure nor a gap has the status ok. That would be wrong while some log directory has no forecast.
 	if !r.AtRisk && !r.Decided() && len(d.Gaps) == 0 {
@@ -74,6 +76,9 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	r.addFindings(&d, named, beside)
 	// What the input leaves in doubt precedes the cause. No screen leaves these sentences out, as it may do with findings.
 	own.Causes = slices.Concat(r.addOtherData(&d), aboutReading, own.Causes)
+	if r.Failure != nil && deleted != "" { // the recovery steps displace the findings, but no cause
+		own.Causes = slices.Insert(own.Causes, 0, brief.Part(brief.Text(deleted)))
+	}
 	d.Say(brief.Note, r.model.deletedUnread())
 	// Both are sentences about the throughput of topics. The forecast rests on the changes, and the dips hardly affect it.
 	changes, dips := r.model.observations()

@@ -184,3 +184,12 @@ func TestGuardsAControllerIsNoEmptyBroker(t *testing.T) {
 		assert.NotContains(t, found(r), scan.UnevenDisks, screen)
 	}
 }
+
+func TestGuardsRecoveryStepsDoNotDisplaceTheLossOfAWhatIf(t *testing.T) {
+	t.Parallel()
+	_, a := briefOf(t, answer.Scan{}, read(t, "../../../../docs/examples/stopped.json", "../../../../docs/examples/broker-1.txt"), "orders:retention.ms=1h")
+	var screen strings.Builder
+	require.NoError(t, answer.Terminal{}.Write(&screen, a))
+	assert.Contains(t, oneLine(screen.String()), "Recovery steps")
+	assert.Contains(t, oneLine(screen.String()), "Permanently lost")
+}
