@@ -163,14 +163,13 @@ func (m *merger) settleBrokers() {
 	ids = slices.Compact(ids)
 	for _, key := range effect.KeepingKeys {
 		values := m.valuesOf(key, ids)
-		byKept := func(a, b brokerValue) int { return effect.CompareKept(key, a.value, b.value) }
 		// A static value that only another file contradicts may be a planned change, and has its warning.
 		described := slices.DeleteFunc(slices.Clone(values), func(v brokerValue) bool { _, ok := m.brokers.own[v.id]; return !ok })
 		if !slices.ContainsFunc(described, func(v brokerValue) bool { return v.Level == DynamicBroker }) {
 			values = described
 		}
-		most, least := slices.MaxFunc(values, byKept), slices.MinFunc(values, byKept)
-		if byKept(most, least) == 0 {
+		least, most, differ := extremesOf(key, values)
+		if !differ {
 			continue
 		}
 		isOfKey := func(s Setting) bool { return effect.IsInheritedFrom(key, s.Key) }
@@ -187,12 +186,22 @@ func (m *merger) settleBrokers() {
 			inv.Broker = slices.Insert(inv.Broker, at, most.Setting)
 		}
 		inv.Warnings = append(slices.DeleteFunc(inv.Warnings, isChoice), Notice{
-			Text: fmt.Sprintf("broker %d has %s, and broker %d has %s; the latter keeps more data, and is used for all brokers",
-				least.id, least.text(), most.id, most.text()),
-			Key: least.Key, Place: cmp.Or(least.Place, most.Place), Other: cmp.Or(most.Place, least.Place),
+			Text: describeChoice(least, most), Key: least.Key, Place: cmp.Or(least.Place, most.Place), Other: cmp.Or(most.Place, least.Place),
 			Kind: kafkaconf.Override, Effect: kafkaconf.EffectOfOverride(key, most.value, least.value),
 		})
 	}
+}
+
+// extremesOf returns the values of a topic config that keep the least and the most data.
+func extremesOf(key string, values []brokerValue) (least, most brokerValue, differ bool) {
+	byKept := func(a, b brokerValue) int { return effect.CompareKept(key, a.value, b.value) }
+	least, most = slices.MinFunc(values, byKept), slices.MaxFunc(values, byKept)
+	return least, most, byKept(most, least) != 0
+}
+
+func describeChoice(least, most brokerValue) string {
+	return fmt.Sprintf("broker %d has %s, and broker %d has %s; the latter keeps more data, and is used for all brokers",
+		least.id, least.text(), most.id, most.text())
 }
 
 func (v brokerValue) text() string {

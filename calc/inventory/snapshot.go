@@ -10,6 +10,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -74,19 +75,51 @@ func (r *snapshotReader) settings(config map[string]string) []kafkaconf.Setting 
 	return all
 }
 
-// brokerSettings returns the settings of the first broker that shows them, or nil.
-func (r *snapshotReader) brokerSettings() (first []kafkaconf.Setting) {
-	var firstID int32
-	warned := map[string]kafkaconf.Effect{}
+// brokerConfigs returns the config of each broker that shows one, by ID. Where their defaults for a topic differ, all get the one that
+// keeps the most data. settled has those defaults under their topic keys.
+func (r *snapshotReader) brokerConfigs() (configs map[int32]map[string]string, settled map[string]string) {
+	configs, settled = map[int32]map[string]string{}, map[string]string{}
 	for i := range r.Brokers {
-		b := &r.Brokers[i]
-		config := r.BrokerConfig(b)
-		if config == nil {
+		if config := r.BrokerConfig(&r.Brokers[i]); config != nil {
+			configs[r.Brokers[i].ID] = config
+		}
+	}
+	if len(configs) < 2 {
+		return configs, settled
+	}
+	ids := slices.Sorted(maps.Keys(configs))
+	for _, key := range effect.KeepingKeys {
+		var values []brokerValue
+		for _, id := range ids {
+			value, from, isSet := effect.Inherited(key, func(key string) (string, bool) { value, ok := configs[id][key]; return value, ok })
+			values = append(values, brokerValue{Setting{Key: from.Key, Value: from.Value}, value, id, isSet})
+		}
+		least, most, differ := extremesOf(key, values)
+		if !differ {
 			continue
 		}
-		own := slices.DeleteFunc(r.settings(config), r.isMinorDefault)
+		settled[key] = most.value
+		for _, config := range configs {
+			maps.DeleteFunc(config, func(brokerKey, _ string) bool { return effect.IsInheritedFrom(key, brokerKey) })
+			if most.isSet {
+				config[most.Key] = most.Value
+			}
+		}
+		r.Warnings = append(r.Warnings, kafkaconf.Notice{
+			Text: describeChoice(least, most), Key: most.Key, Effect: kafkaconf.EffectOfOverride(key, most.value, least.value),
+		})
+	}
+	return configs, settled
+}
+
+// brokerSettings returns the settings of the first broker that shows them, or nil.
+func (r *snapshotReader) brokerSettings(configs map[int32]map[string]string) (first []kafkaconf.Setting) {
+	var firstID int32
+	warned := map[string]kafkaconf.Effect{}
+	for _, id := range slices.Sorted(maps.Keys(configs)) {
+		own := slices.DeleteFunc(r.settings(configs[id]), r.isMinorDefault)
 		if first == nil {
-			first, firstID = own, b.ID
+			first, firstID = own, id
 			continue
 		}
 		for _, s := range slices.Concat(own, first) {
@@ -97,7 +130,7 @@ func (r *snapshotReader) brokerSettings() (first []kafkaconf.Setting) {
 			}
 			warned[s.Key] = effect
 			r.Warnings = append(r.Warnings, kafkaconf.Notice{
-				Text: fmt.Sprintf("the brokers %d and %d differ in %s; the configs of broker %[1]d are used for all", firstID, b.ID, s.Key),
+				Text: fmt.Sprintf("the brokers %d and %d differ in %s; the configs of broker %[1]d are used for all", firstID, id, s.Key),
 				Key:  s.Key, Effect: effect,
 			})
 		}
@@ -131,9 +164,14 @@ func (r *snapshotReader) isMinorDefault(s kafkaconf.Setting) bool {
 
 func (r *snapshotReader) readConfigs(options Options) {
 	check := kafkaconf.Options{Version: cmp.Or(r.version, options.Version)}
-	broker := r.brokerSettings()
+	configs, settled := r.brokerConfigs()
+	broker := r.brokerSettings(configs)
 	effective := kafkaconf.Assemble(snapshot.Format, broker, nil, check).Read.Effective
 	inherited := slices.DeleteFunc(r.settings(r.TopicDefaults), func(s kafkaconf.Setting) bool {
+		// The topics' defaults are those of the one broker that was asked for them.
+		if most, ok := settled[s.Key]; ok && effect.CompareKept(s.Key, most, s.Value) >= 0 {
+			return true
+		}
 		if v, ok := effective[s.Key]; ok {
 			return v.String() == s.Value
 		}
