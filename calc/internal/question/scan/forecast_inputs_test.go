@@ -5,6 +5,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 )
 
@@ -20,4 +22,25 @@ func TestBrokersWithDifferentDefaultsAreForecastWithTheLongest(t *testing.T) {
 		assert.Equal(t, 30*day, *r.Topics[0].RetentionMs)
 		assert.Equal(t, scan.Fills, r.LogDirs[0].Verdict)
 	}
+}
+
+// withSizes returns a cluster of which only the configs and the sizes are known. Each broker has one partition of orders.
+func withSizes(config string, sizes ...calc.Bytes) *cluster {
+	c := newCluster(len(sizes), 1, 1000e9)
+	c.BootstrapServer = ""
+	return c.add(topic{name: "orders", partitions: len(sizes), config: config, edit: func(p *snapshot.Partition) {
+		p.Readings, p.Lookups, p.Newest = nil, nil, nil
+		p.Logs[0].Bytes = sizes[p.ID]
+	}})
+}
+
+func TestSpecifiedThroughputKeepsAHotPartition(t *testing.T) {
+	t.Parallel()
+	hot := withSizes("", 600e9, 30e9, 30e9).scan(t, "orders:topic.produce=3MB/s").LogDirs[0]
+	assert.Equal(t, scan.MayFill, hot.Verdict)
+	assert.InEpsilon(t, 1.65e12, float64(*hot.PeakHigh), 0.02)
+
+	even := withSizes("", 230e9, 220e9, 210e9).scan(t, "orders:topic.produce=3MB/s").LogDirs[0]
+	assert.Equal(t, scan.Fits, even.Verdict)
+	assert.Equal(t, *even.Peak, *even.PeakHigh)
 }

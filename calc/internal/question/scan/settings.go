@@ -202,12 +202,32 @@ func (t *topic) setRates(metrics *int64, settings []calc.Pair) {
 			p.rate.Source = estimate.Idle
 		}
 	}
+	if given.Known() && !knowsShares && !t.today.log.Compact { // the size of a compacted log follows its keys
+		t.keepHotPartitions()
+	}
 	// Empty replicas show that a topic is idle, so it need not leave the forecast of its disks open. That does not follow if the topic has
 	// partitions that the input does not show, or if some traffic was measured (AtLeast).
 	isEmpty := t.logs > 0 && t.bytes == 0
 	mayReceiveElsewhere := e.Unmeasured > len(t.partitions) || e.AtLeast != 0
 	if !t.rate.Known() && isEmpty && !mayReceiveElsewhere {
 		t.rate.Source = estimate.Idle
+	}
+}
+
+// keepHotPartitions raises the highest throughput of the partitions that store clearly more than an equal share of their topic. The
+// others keep that share, because they may only be younger.
+func (t *topic) keepHotPartitions() {
+	var total calc.Bytes
+	for i := range t.partitions {
+		total = sum(total, t.partitions[i].size())
+	}
+	total = scaled(total, t.partitionCount(), t.seenPartitions())
+	for i := range t.partitions {
+		p := &t.partitions[i]
+		// Logs of equal throughput differ by up to a segment.
+		if hot := scaled(t.rate.Mean, p.size()-t.today.log.SegmentBytes, total); hot > sum(p.rate.High, p.rate.High/10) {
+			p.rate.High = hot
+		}
 	}
 }
 
