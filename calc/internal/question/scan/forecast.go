@@ -167,6 +167,7 @@ func (m *model) forecast(progress Progress) bool {
 				r := &p.replicas[k]
 				u, layer := f.usageOf(r, &t.planned), r.dir.layers[t.layer]
 				r.dir.add(u, r.size(), 1)
+				r.growth = u[len(u)-1].high - r.size()
 				// An unknown retention matters if it lets the replica grow by over a tenth. A guess can also rest on unknown keys, and v.guessed
 				// must not name a topic whose retention is known.
 				if v := r.dir.volume; u[len(u)-1].guess > r.size()/10 && !t.planned.limitKnown() {

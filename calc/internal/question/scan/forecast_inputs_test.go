@@ -44,3 +44,20 @@ func TestSpecifiedThroughputKeepsAHotPartition(t *testing.T) {
 	assert.Equal(t, scan.Fits, even.Verdict)
 	assert.Equal(t, *even.Peak, *even.PeakHigh)
 }
+
+func TestPendingRetentionCountsBesideOtherGrowth(t *testing.T) {
+	t.Parallel()
+	c := newCluster(1, 1, 1000e9).add(topic{name: "lowered", rate: 200_000, age: 3 * day, config: "retention.ms=1d", history: true})
+	assert.Equal(t, scan.Fits, c.scan(t).LogDirs[0].Verdict)
+	c.add(topic{name: "unlimited", rate: 200_000, age: 3 * day, config: "retention.ms=-1", young: true, history: true})
+	assert.Equal(t, scan.Unknown, c.scan(t).LogDirs[0].Verdict, "each reaches 570 GB if the check never runs")
+}
+
+func TestUnknownRetentionCountsItsGrowthOnce(t *testing.T) {
+	t.Parallel()
+	for rate, want := range map[calc.Bytes]scan.Verdict{250_000: scan.Fits, 400_000: scan.Unknown} { // 713 GB and 1.14 TB without retention
+		c := newCluster(1, 1, 1000e9).add(topic{name: "orders", rate: rate, age: 3 * day, young: true, history: true})
+		c.Topics[0].Config = nil
+		assert.Equal(t, want, c.scan(t).LogDirs[0].Verdict, rate)
+	}
+}

@@ -193,17 +193,9 @@ func (m *model) isPartial(v *volume) bool {
 
 // unreadConfigs returns the topics of unknown retention on a volume, if it fills up in case they have none.
 func (m *model) unreadConfigs(v *volume) []string {
-	_, peak := v.peak()
-	unbounded := false
-	for _, d := range v.dirs {
-		for _, r := range d.replicas {
-			if p := r.partition; !p.topic.planned.limitKnown() && !r.orphan {
-				peak = sum(peak, written(p.rate.High, m.horizon))
-				unbounded = unbounded || p.lacksRate()
-			}
-		}
-	}
-	if peak < sum(v.replicas, v.usable) && !unbounded {
+	isUnread := func(p *partition) bool { return !p.topic.planned.limitKnown() }
+	unbounded := v.has(func(r *replica) bool { return !r.orphan && isUnread(r.partition) && r.partition.lacksRate() })
+	if !unbounded && m.fillingIfKept(v, isUnread) == nil {
 		return nil
 	}
 	return v.topicsWhere(func(t *topic) bool {

@@ -14,20 +14,28 @@ func fullBelow(total calc.Bytes) calc.Bytes { return measured.FullBelow(total) }
 
 // pendingTopics returns the topics on a volume whose expired segments await a retention check, if they would fill it without
 // one. A single scan cannot tell whether that check runs.
-func (m *model) pendingTopics(v *volume) (names []string) {
-	var growth calc.Bytes
+func (m *model) pendingTopics(v *volume) []string {
+	return m.fillingIfKept(v, func(p *partition) bool { return p.pending > 0 })
+}
+
+// fillingIfKept returns the topics of the partitions on a volume that meet a condition, if it fills up in case nothing is ever deleted
+// from those.
+func (m *model) fillingIfKept(v *volume, condition func(*partition) bool) []string {
+	total := v.replicas
+	if v.usage != nil {
+		total = v.usage[len(v.usage)-1].highest()
+	}
 	for _, d := range v.dirs {
 		for _, r := range d.replicas {
-			if p := r.partition; p.pending > 0 {
-				names = appendNew(names, p.topic.Name)
-				growth = sum(growth, written(p.rate.High, m.horizon))
+			if p := r.partition; !r.orphan && condition(p) {
+				total = sum(total, max(sum(written(p.rate.High, m.horizon), -r.growth), 0)) // the total has the forecast growth already
 			}
 		}
 	}
-	if growth < v.usable { // the volume lasts until the horizon even if the check never runs
+	if _, peak := v.peak(); max(total, peak) < v.room() {
 		return nil
 	}
-	return names
+	return v.topicsWithPartition(condition)
 }
 
 // judgeForecast returns whether and when a volume is full, if its replicas have the usage u.

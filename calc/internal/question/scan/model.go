@@ -87,6 +87,7 @@ type replica struct {
 	stalled   bool // the log cleaner does not clean it
 	// overLimit is its size above the size limit, if only a throughput that nobody has measured could explain that.
 	overLimit calc.Bytes
+	growth    calc.Bytes // until the horizon, at the upper end of the forecast; negative if it shrinks
 	pause
 }
 
