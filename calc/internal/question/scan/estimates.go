@@ -36,6 +36,7 @@ func (m *model) estimateRates(r *resolver) {
 	var cache infer.Cache
 	for _, t := range m.topics {
 		c := &t.planned
+		t.unexplained = m.BootstrapServer == "" && t.exceedsSettings(r, m.settingsOf(t.Name), &cache)
 		// Only the retention time turns a size into a throughput: 700 GB that are kept for 7 days imply about 100 GB per day. The size of
 		// a topic with another product's tiered storage follows other rules.
 		mayInfer := m.BootstrapServer == "" && c.timeKnown
@@ -83,6 +84,29 @@ func (m *model) estimateRates(r *resolver) {
 			}
 		}
 	}
+}
+
+// exceedsSettings reports whether a topic is larger than its specified throughput and key count allow, and no date shows why. Its
+// retention or compaction may then not work.
+func (t *topic) exceedsSettings(r *resolver, settings []calc.Pair, cache *infer.Cache) bool {
+	isSpecified := t.rate.Mean > 0 && !t.estimate.Throughput.Known() && t.estimate.Oldest == nil
+	if !isSpecified || t.bytes == 0 || !t.planned.limitKnown() || t.today.log.Compact && t.keyBytes == 0 {
+		return false
+	}
+	measure := infer.Topic{Name: t.Name, Input: r.whenMeasured(t, settings)}
+	for _, p := range settings {
+		if slices.Contains([]string{"topic.keys", "record.keys", "record.value"}, p.Key) {
+			_ = measure.Input.Set(p.Key, p.Value) // readSettings has checked it
+		}
+	}
+	for i := range t.partitions {
+		if p := &t.partitions[i]; len(p.Logs) > 0 {
+			measure.Sizes = append(measure.Sizes, p.size())
+			measure.Rates = append(measure.Rates, measured.PerDay(p.rate.Mean))
+		}
+	}
+	size := cache.Explain(measure)
+	return size != nil && size.Agreement == measured.Larger
 }
 
 // whenMeasured returns the settings that explain a topic's size. A setting is a what-if only if the files show the real value.

@@ -61,3 +61,20 @@ func TestUnknownRetentionCountsItsGrowthOnce(t *testing.T) {
 		assert.Equal(t, want, c.scan(t).LogDirs[0].Verdict, rate)
 	}
 }
+
+func TestSizeThatTheSettingsDoNotExplainWithholdsTheVerdict(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		config   string
+		settings []string
+		want     scan.Verdict
+	}{
+		{"", []string{"topic.produce=1MB/s"}, scan.Fits},
+		{"", []string{"topic.produce=1MB/s", "retention.ms=1d"}, scan.Fits},
+		{"", []string{"topic.produce=500kB/s"}, scan.Unknown},
+		{"", []string{"topic.produce=50kB/s"}, scan.Fits}, // even without retention
+		{"cleanup.policy=compact", []string{"topic.produce=1MB/s", "topic.keys=1000000"}, scan.Unknown},
+	} {
+		assert.Equal(t, c.want, withSizes(c.config, 600e9).scan(t, c.settings...).LogDirs[0].Verdict, c)
+	}
+}

@@ -103,6 +103,9 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 	if unread := m.unreadConfigs(v); unread != nil {
 		add("configs", "the retention of "+firstOf(unread, 2), m.toCollect(configsCommand), snapshot.GapTopicConfig)
 	}
+	if names := m.fillingIfKept(v, func(p *partition) bool { return p.topic.unexplained }); names != nil {
+		add("rates", "the age of the records of "+firstOf(names, 2), m.rateAdvice(v))
+	}
 	if names := v.undecidedKeys(); names != nil {
 		all = append(all, volumeGap{"keys", keysGap(names)})
 	}

@@ -51,6 +51,7 @@ type topic struct {
 	partitions     []partition
 	// estimated reports whether a partition's throughput is from its size, and steady whether that assumes the steady state.
 	estimated, steady bool
+	unexplained       bool // see [topic.exceedsSettings]
 
 	bytes       calc.Bytes // of all .log files
 	logs        int
