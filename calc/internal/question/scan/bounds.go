@@ -71,7 +71,7 @@ func (m *model) runs(p *partition, log *snapshot.Log, stalled bool, c *config) (
 		stalled = !c.cleanerOn
 	}
 	if c.log.Compact && !stalled {
-		p.setKeys(log, &low, &high)
+		p.setKeys(log, c, &low, &high)
 	}
 	return low, high
 }
@@ -117,12 +117,12 @@ func (p *partition) hasDeleted(log *snapshot.Log) bool {
 }
 
 // setKeys sets what compaction leaves. Until the log shows that keys repeat, the upper bound takes every key as new.
-func (p *partition) setKeys(log *snapshot.Log, low, high *run) {
+func (p *partition) setKeys(log *snapshot.Log, c *config, low, high *run) {
 	t := p.topic
 	switch keys := p.estimate.Keys; {
 	case t.keyBytes > 0: // the user has set record.keys
 		low.keys, high.keys = t.keyBytes, t.keyBytes
-	case keys != nil && t.keysRepeat(): // at least 1 byte, because 0 means that compaction removes nothing
+	case keys != nil && t.keysRepeat() && !p.keepsOtherKeys(log, c): // at least 1 byte, because 0 means that compaction removes nothing
 		low.keys = max(keys.LowBytes, 1)
 		high.keys = max(keys.Likely, 1)
 	case keys != nil: // every key may be new, so high.keys stays 0 and the upper bound keeps all records
@@ -151,15 +151,33 @@ func (p *partition) setKeys(log *snapshot.Log, low, high *run) {
 	}
 }
 
-// awaitsCompaction reports whether a compacted log is too young to show whether its keys repeat.
+// keepsOtherKeys reports whether a what-if keeps keys that today's log cannot show: it replaces deletion by compaction, or retention has
+// deleted keys that would now stay.
+func (p *partition) keepsOtherKeys(log *snapshot.Log, c *config) bool {
+	today := &p.topic.today
+	if !today.policyKnown || !today.log.Delete {
+		return false
+	}
+	if !today.log.Compact {
+		return !c.log.Delete
+	}
+	keepsLonger := today.timeKnown && isTighter(today.log.RetentionMs, c.log.RetentionMs)
+	keepsMore := today.sizeKnown && isTighter(today.log.RetentionBytes, c.log.RetentionBytes)
+	return (!c.log.Delete || keepsLonger || keepsMore) && p.hasDeleted(log) && p.topic.keysRepeat()
+}
+
+// awaitsCompaction reports whether a log has yet to show how many keys compaction leaves under a config.
 func (p *partition) awaitsCompaction(log *snapshot.Log, c *config) bool {
 	t, lag := p.topic, c.log.MinCompactionLagMs
 	if !c.log.Compact || !c.cleanerOn {
 		return false
 	}
 	// Behind an open transaction, the log cleaner is blocked, and does not merely await its first cleaning.
-	if knowsKeys := t.keyBytes > 0 || t.keysRepeat(); knowsKeys || p.openTransaction {
+	if t.keyBytes > 0 || p.openTransaction {
 		return false
+	}
+	if isOpen := p.keepsOtherKeys(log, c); isOpen || t.keysRepeat() {
+		return isOpen
 	}
 	// A cleaning needs a closed segment that is older than min.compaction.lag.ms. The log gets two roll times or three segments beyond
 	// that lag, whichever comes first.

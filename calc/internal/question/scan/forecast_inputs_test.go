@@ -78,3 +78,19 @@ func TestSizeThatTheSettingsDoNotExplainWithholdsTheVerdict(t *testing.T) {
 		assert.Equal(t, c.want, withSizes(c.config, 600e9).scan(t, c.settings...).LogDirs[0].Verdict, c)
 	}
 }
+
+func TestWhatIfThatKeepsOtherKeysNeedsTheirCount(t *testing.T) {
+	t.Parallel()
+	windows := newCluster(1, 1, TiB).add(topic{name: "windows", rate: 2e6, age: day + hour, history: true,
+		config: "cleanup.policy=compact,delete retention.ms=1d", edit: compactedTo(80e9)})
+	assert.Equal(t, scan.Fits, windows.scan(t).LogDirs[0].Verdict)
+	assert.Equal(t, scan.Fits, windows.scan(t, "retention.ms=2d").LogDirs[0].Verdict)
+	assert.Equal(t, scan.Unknown, windows.scan(t, "retention.ms=30d").LogDirs[0].Verdict)
+	assert.Equal(t, scan.Unknown, windows.scan(t, "cleanup.policy=compact").LogDirs[0].Verdict)
+	assert.Equal(t, scan.Fits, windows.scan(t, "retention.ms=30d", "topic.keys=80000000").LogDirs[0].Verdict)
+
+	orders := newCluster(1, 1, TiB).add(topic{name: "orders", rate: 500_000, age: 3 * day, history: true, config: "retention.ms=3d"})
+	r := orders.scan(t, "cleanup.policy=compact")
+	assert.Equal(t, scan.Unknown, r.LogDirs[0].Verdict)
+	assert.Equal(t, "the key count of orders", scan.GapsOf(r)[0].Missing)
+}
