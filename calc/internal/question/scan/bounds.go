@@ -143,6 +143,10 @@ func (p *partition) setKeys(log *snapshot.Log, c *config, low, high *run) {
 			}
 			r.clean = min(r.clean, cleaned)
 		}
+		// Under a compaction lag, the log cleaner has stopped at the future record, so the replay must not clean it.
+		if p.estimate.Future > 0 && t.today.log.MinCompactionLagMs > 0 {
+			r.clean = 0
+		}
 		if r.keys == 0 { // only retention removes anything
 			// max.compaction.lag.ms also rolls the segments of a compacted log, and must keep doing so.
 			r.log.SegmentMs = r.log.MaxSegmentMs()

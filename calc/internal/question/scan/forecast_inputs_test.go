@@ -94,3 +94,17 @@ func TestWhatIfThatKeepsOtherKeysNeedsTheirCount(t *testing.T) {
 	assert.Equal(t, scan.Unknown, r.LogDirs[0].Verdict)
 	assert.Equal(t, "the key count of orders", scan.GapsOf(r)[0].Missing)
 }
+
+// Kafka: LogCleanerManager.cleanableOffsets.
+func TestFutureRecordBlocksCompactionOnlyWithALag(t *testing.T) {
+	t.Parallel()
+	for lag, want := range map[string]scan.Verdict{"0": scan.Fits, "1h": scan.Fills} {
+		c := newCluster(1, 1, TiB).add(topic{name: "users", rate: 1e6, age: 100 * day, young: true, history: true,
+			config: "cleanup.policy=compact min.compaction.lag.ms=" + lag, edit: func(p *snapshot.Partition) {
+				compactedTo(20 * GiB)(p)
+				p.Newest = &snapshot.Record{Offset: p.Readings[0].End - 1e6, Timestamp: now + 900*day}
+				p.Lookups = append(p.Lookups, snapshot.Lookup{Time: now + calc.Minute, Offset: p.Newest.Offset, Timestamp: p.Newest.Timestamp})
+			}})
+		assert.Equal(t, want, c.scan(t).LogDirs[0].Verdict, lag)
+	}
+}

@@ -90,11 +90,19 @@ func (r *run) segmentSpan() calc.Millis {
 // happen. It only decides how long and how finely to simulate.
 func (r *run) lifetime() calc.Millis {
 	log := &r.log
+	ahead := max(r.shift, 0) // a future timestamp delays the deletion, and the end of a compaction lag, by as much as it is ahead
+	for _, p := range r.history {
+		ahead = max(ahead, p.to)
+	}
 	if r.keys > 0 {
+		lag := log.MinCompactionLagMs
+		if lag > 0 { // otherwise, the log cleaner ignores timestamps
+			lag = sum(lag, ahead)
+		}
 		// A compacted log first grows to one record per key. It is cleaned once the dirty part has the share min.cleanable.dirty.ratio: with
 		// 0.5, once that is as large as the clean part.
 		dirty := scaled(r.keys, log.MinCleanableRatio, calc.WholeRatio-log.MinCleanableRatio)
-		return sum(timeToWrite(r.keys-r.size(), r.rate), log.MinCompactionLagMs, timeToWrite(dirty, r.rate), r.segmentSpan(), r.backoff)
+		return sum(timeToWrite(r.keys-r.size(), r.rate), lag, timeToWrite(dirty, r.rate), r.segmentSpan(), r.backoff)
 	}
 	life := calc.Never
 	// A log that is compacted and has no keys here is one that the log cleaner skips, so not even retention applies to it. Without uploads,
@@ -104,10 +112,6 @@ func (r *run) lifetime() calc.Millis {
 	}
 	ms, bytes := log.LocalRetention()
 	if ms >= 0 {
-		ahead := max(r.shift, 0) // a future timestamp delays the deletion by as much as it is ahead
-		for _, p := range r.history {
-			ahead = max(ahead, p.to)
-		}
 		life = sum(ms, ahead)
 	}
 	if bytes >= 0 {
