@@ -152,7 +152,8 @@ func (m *model) hasOpenTransaction(p *partition) bool {
 	if standsStill := last.Stable == p.Readings[0].Stable && last.Stable < p.Readings[0].End; !standsStill {
 		return false
 	}
-	limit := max(m.TakenAt, last.At) - m.transactionTimeout(p)
+	// If new records have old timestamps, so has the first record of a transaction that has just begun.
+	limit := max(m.TakenAt, last.At) - m.transactionTimeout(p) - p.behind()
 	if p.hasNewest() && p.Newest.Timestamp < limit { // all records are too old, including that of the transaction
 		return true
 	}

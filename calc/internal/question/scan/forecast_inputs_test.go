@@ -1,6 +1,7 @@
 package scan_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -106,5 +107,20 @@ func TestFutureRecordBlocksCompactionOnlyWithALag(t *testing.T) {
 				p.Lookups = append(p.Lookups, snapshot.Lookup{Time: now + calc.Minute, Offset: p.Newest.Offset, Timestamp: p.Newest.Timestamp})
 			}})
 		assert.Equal(t, want, c.scan(t).LogDirs[0].Verdict, lag)
+	}
+}
+
+func TestOldTimestampsMakeNoTransactionHang(t *testing.T) {
+	t.Parallel()
+	for open, hangs := range map[calc.Offset]bool{5000: false, 3 * 86_400_000: true} { // the records of 5 s, and of 3 d
+		c := newCluster(1, 1, TiB).add(topic{name: "users", rate: 1e6, age: 100 * day, young: true, history: true,
+			config: "cleanup.policy=compact", edit: func(p *snapshot.Partition) {
+				compactedTo(20 * GiB)(p)
+				p.Newest.Timestamp -= hour
+				for i := range p.Readings {
+					p.Readings[i].Stable = p.Readings[0].End - open
+				}
+			}})
+		assert.Equal(t, hangs, slices.Contains(found(c.scan(t)), "open-transaction users"), open)
 	}
 }
