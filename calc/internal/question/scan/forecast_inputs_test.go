@@ -124,3 +124,14 @@ func TestOldTimestampsMakeNoTransactionHang(t *testing.T) {
 		assert.Equal(t, hangs, slices.Contains(found(c.scan(t)), "open-transaction users"), open)
 	}
 }
+
+func TestRecordSizeOfATopicWinsOverThatForAll(t *testing.T) {
+	t.Parallel()
+	c := newCluster(1, 1, 0).add(topic{name: "orders", rate: 500_000, age: 6 * day, history: true, edit: func(p *snapshot.Partition) {
+		p.Logs = nil
+		for i := range p.Readings {
+			p.Readings[i].Bytes = snapshot.None
+		}
+	}})
+	assert.InEpsilon(t, 5_000_000, *c.scan(t, "record.value=100", "orders:record.value=10kB").Topics[0].Produce, 0.01)
+}

@@ -156,6 +156,7 @@ func (t *topic) setRates(metrics *int64, settings []calc.Pair) {
 			recordBytes = p.RecordBytes
 		}
 	}
+	hasRecordSize := false
 	for _, s := range settings {
 		switch s.Key {
 		case "topic.produce", "produce":
@@ -172,12 +173,13 @@ func (t *topic) setRates(metrics *int64, settings []calc.Pair) {
 			keys, _ = calc.ParseBytes(s.Value)
 		case "record.value":
 			recordBytes, _ = calc.ParseBytes(s.Value)
-			// A service that hides sizes still shows records per second, which the record size turns into bytes. That is the weakest
-			// source, so it replaces no other.
-			if !given.Known() && !e.Throughput.Known() && e.Records.Known() {
-				given = estimate.Rate{Mean: scaled(e.Records.Mean, estimate.PerDay(recordBytes), 1), Source: sourceSetting}
-			}
+			hasRecordSize = true
 		}
+	}
+	// A service that hides sizes still shows records per second, which the record size turns into bytes. That is the weakest source, so
+	// it replaces no other.
+	if hasRecordSize && !given.Known() && !e.Throughput.Known() && e.Records.Known() {
+		given = estimate.Rate{Mean: scaled(e.Records.Mean, estimate.PerDay(recordBytes), 1), Source: sourceSetting}
 	}
 	t.rate = e.Throughput
 	t.keyBytes = scaled(keys, max(recordBytes, 1), 1)
