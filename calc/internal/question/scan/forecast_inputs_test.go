@@ -135,3 +135,10 @@ func TestRecordSizeOfATopicWinsOverThatForAll(t *testing.T) {
 	}})
 	assert.InEpsilon(t, 5_000_000, *c.scan(t, "record.value=100", "orders:record.value=10kB").Topics[0].Produce, 0.01)
 }
+
+func TestOfflineLogDirKeepsItsShareOfTheDiskSize(t *testing.T) {
+	t.Parallel()
+	c := newCluster(1, 2, 0).add(topic{name: "orders", rate: 1000, age: day})
+	c.Brokers[0].LogDirs[1].Error = "KafkaStorageException"
+	assert.Equal(t, calc.Bytes(300e9), *c.scan(t, "disk=2x300GB").LogDirs[1].Capacity)
+}

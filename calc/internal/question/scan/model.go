@@ -236,6 +236,13 @@ func (m *model) addVolumes() map[dirID]*logDir {
 			dirs[dirID{d.Broker.ID, d.Index}] = dir
 		}
 	}
+	for _, b := range m.Brokers {
+		for _, d := range b.LogDirs {
+			if d.Error != "" { // it is on no volume, but its disk is part of disk=SIZE
+				perBroker[b.ID]++
+			}
+		}
+	}
 	for i := 0; i < len(m.volumes) && m.disk > 0; i++ {
 		v := m.volumes[i]
 		v.total = max(m.disk/perBroker[v.dirs[0].Broker.ID], 1) // 0 would mean unknown
