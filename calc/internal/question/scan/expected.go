@@ -68,7 +68,8 @@ func (f *forecaster) setExpected(t *topic) {
 	// high is 0 if no replica has traffic, which gives no range. A compacted topic was simulated with the likely number of keys. With the
 	// fewest keys, its size is low, which can be below the simulated minimum.
 	if high > 0 && c.log.Compact {
-		t.expected = Range{new(min(low, steadyLow)), &high}
+		idle := groups[0].keys // partitions without traffic keep their keys
+		t.expected = Range{new(min(low, sum(steadyLow, idle))), new(sum(high, idle))}
 	} else if high > 0 {
 		t.expected = Range{&steadyLow, &high}
 	}

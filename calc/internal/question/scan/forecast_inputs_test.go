@@ -142,3 +142,17 @@ func TestOfflineLogDirKeepsItsShareOfTheDiskSize(t *testing.T) {
 	c.Brokers[0].LogDirs[1].Error = "KafkaStorageException"
 	assert.Equal(t, calc.Bytes(300e9), *c.scan(t, "disk=2x300GB").LogDirs[1].Capacity)
 }
+
+func TestExpectedSizeIncludesIdleCompactedPartitions(t *testing.T) {
+	t.Parallel()
+	c := newCluster(1, 1, TiB).add(topic{name: "users", partitions: 2, rate: 100_000, age: 100 * day, young: true,
+		config: "cleanup.policy=compact", edit: func(p *snapshot.Partition) {
+			compactedTo(20 * GiB * calc.Bytes(1+9*p.ID))(p)
+			if p.ID == 1 {
+				silentFor(200 * day)(p)
+			}
+		}})
+	users := c.scan(t).Topics[0]
+	assert.Less(t, *users.Expected.Low, *users.Bytes)
+	assert.InEpsilon(t, int64(240*GiB), int64(*users.Expected.High), 0.02)
+}
