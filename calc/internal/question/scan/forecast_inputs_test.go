@@ -156,3 +156,13 @@ func TestExpectedSizeIncludesIdleCompactedPartitions(t *testing.T) {
 	assert.Less(t, *users.Expected.Low, *users.Bytes)
 	assert.InEpsilon(t, int64(240*GiB), int64(*users.Expected.High), 0.02)
 }
+
+func TestSmallTopicsKeepTheirSizeLimitInASharedForecast(t *testing.T) {
+	t.Parallel()
+	const limited = "retention.ms=-1 retention.bytes=10GB segment.bytes=100MB"
+	c := newCluster(1, 1, 2*TiB).add(topic{name: "large", partitions: 501, rate: 100, age: 7 * day, edit: silentFor(hour), config: "retention.ms=-1"})
+	c.add(topic{name: "faster", partitions: 20, rate: 14_400, age: day / 400, config: limited, young: true, history: true})
+	c.add(topic{name: "slower", partitions: 100, rate: 12_200, age: day / 400, config: limited, young: true, history: true})
+	peak := *c.scan(t, "large:topic.produce=0/s").LogDirs[0].Peak
+	assert.InEpsilon(t, 30e9+120*10.1e9, float64(peak), 0.04)
+}

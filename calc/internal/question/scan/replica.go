@@ -169,6 +169,14 @@ func (f *forecaster) shapeOf(r *replica, c *config) (s shape, ok bool) {
 		past: t.today.log, config: *c, margin: f.hasMargin(t), size: rounded(size, 2), span: rounded(timeToWrite(size, p.rate.Mean), 5),
 		low: int(scaled(int64(32), p.rate.Low, p.rate.Mean)), high: int(scaled(int64(32), p.rate.High, p.rate.Mean)),
 	}
+	// A size limit is not scaled with the log, so logs that can reach one must have nearly the same size.
+	reach := sum(size, written(p.rate.High, f.horizon))
+	if retention, limited := c.localTime(); limited {
+		reach = min(reach, sum(size, written(p.rate.High, retention)))
+	}
+	if _, limit := c.log.LocalRetention(); 0 <= limit && limit <= reach {
+		s.size = rounded(size, 5)
+	}
 	if e.Oldest != nil {
 		s.age = rounded(ageOf(e.Oldest), 4)
 	}
