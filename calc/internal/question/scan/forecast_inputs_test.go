@@ -166,3 +166,10 @@ func TestSmallTopicsKeepTheirSizeLimitInASharedForecast(t *testing.T) {
 	peak := *c.scan(t, "large:topic.produce=0/s").LogDirs[0].Peak
 	assert.InEpsilon(t, 30e9+120*10.1e9, float64(peak), 0.04)
 }
+
+func TestObservedGrowthRaisesThePeak(t *testing.T) {
+	t.Parallel()
+	c := newCluster(1, 1, 1000e9).add(topic{name: "orders", rate: 500_000, age: 7 * day, history: true})
+	d := c.scan(t, "disk.growth=20GB/day").LogDirs[0]
+	assert.Equal(t, *d.VolumeUsed+600e9, *d.VolumePeak)
+}
