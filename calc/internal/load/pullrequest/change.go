@@ -22,7 +22,9 @@ type Change struct {
 	Departures    []Departure
 	// Rebalances reports that an operator moves replicas to added brokers.
 	Rebalances bool
-	Warnings   []string
+	// Relocates reports that a reassignment empties brokers or log directories of the running cluster, which After then lacks.
+	Relocates bool
+	Warnings  []string
 	// Gaps are input that changes and is not applied, or that can hide a change.
 	Gaps []gap.Gap
 	// Standing are the gaps of both sides, such as a value on which the files disagree. They matter only if something changes.
@@ -33,6 +35,7 @@ type Change struct {
 	Undeclared bool
 
 	before, after *side
+	resized       bool               // After has another number of brokers than the running cluster
 	requests      []provider.Request // both sides for their service; nil without one
 }
 
@@ -55,7 +58,7 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 	resources := paired.changes()
 	c := &Change{
 		Departures: slices.Concat(planned.destroyedClusters(), after.applyTopicChanges(before, paired, planned), after.refuseStorage(before, resources)),
-		Undeclared: len(after.running) == 0 && paired.createsTopics(),
+		Undeclared: len(after.running) == 0 && !turnsOff(paired.now, "auto.create.topics.enable"),
 		Rebalances: slices.ContainsFunc(paired.now, func(r inventory.Resource) bool { return r.Rebalances }),
 		before:     before, after: after,
 	}
@@ -80,12 +83,16 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 	}
 	c.Before.Topics = before.existing(c.Before, after)
 	c.After.Topics = after.existing(c.After, before)
+	c.resizeRunning()
 	cluster.Align(c.Before.Description, c.After.Description)
 	if len(c.Before.Topics)+len(c.After.Topics) == 0 && !before.hasBrokers() && !after.hasBrokers() {
 		return c, scenario.InputError("", "no topics or brokers were found before or after the change; specify the files that declare them")
 	}
 	c.Departures = append(c.Departures, c.refusals()...)
 	stays := func(topic string) bool {
+		if topic == "" {
+			return before.hasBrokers() && after.hasBrokers()
+		}
 		return before.declared.Topics[topic] != nil && after.declared.Topics[topic] != nil
 	}
 	overridden, disagreement := overrides(defined, common, stays)
@@ -200,6 +207,23 @@ func (s *side) repartition(before *side) {
 		}
 		if now.Partitions != max(running[t.Name], int64(len(t.Replicas))) {
 			t.Replicas, changed[t.Name] = nil, true
+		}
+	}
+	// A merge would take the space of those replicas for other data, which is not part of the capacity.
+	type dirID struct {
+		broker int32
+		path   string
+	}
+	unlisted := map[dirID]calc.Bytes{}
+	for _, size := range inv.Sizes {
+		if changed[size.Topic] && size.Broker != nil {
+			unlisted[dirID{*size.Broker, size.Dir}] += size.Bytes
+		}
+	}
+	inv.LogDirs = slices.Clone(inv.LogDirs)
+	for i, dir := range inv.LogDirs {
+		if dir.Usable > 0 { // otherwise it is unknown
+			inv.LogDirs[i].Usable = min(dir.Usable+unlisted[dirID{dir.Broker, dir.Path}], max(dir.Total, dir.Usable))
 		}
 	}
 	inv.Sizes = without(inv.Sizes, func(size inventory.Size) bool { return changed[size.Topic] })

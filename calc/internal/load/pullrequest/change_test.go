@@ -182,6 +182,54 @@ func TestChangeCountsOnlyWhatAppliesInPlace(t *testing.T) {
 	})
 }
 
+func TestExistingTopicKeepsWhatKafkaDoesNotChange(t *testing.T) {
+	t.Parallel()
+	bare := func(spec string) string { return pr.Object("KafkaTopic", "a", spec) }
+	check(t, []testCase{
+		{"counts are removed", pr.YAML(bare("«partitions: 6, replicas: 3|»")), ""},
+		{"other defaults", pr.YAML(pr.Kafka("1Ti", "num.partitions: «6|12», default.replication.factor: «3|1»"), bare(""), pr.Added(pr.Object("KafkaTopic", "b", ""))), "+b 12×1"},
+		{"fewer than the default", pr.YAML(pr.Kafka("1Ti", "num.partitions: 6"), bare("«|partitions: 2»")), "PartitionsRefused a"},
+		{"fewer are supplied", pr.TF(block("a", `"a"`, "partitions = «6|var.x»")).With("a:partitions=2"), "+a 2×1; Recreated a"},
+		{"no deletion", pr.YAML(pr.Kafka("1Ti", "delete.topic.enable: false"), pr.Removed(other)), "Retained other"},
+		{"deletion is enabled", pr.YAML(pr.Kafka("1Ti", "delete.topic.enable: «false|true»"), pr.Removed(other)), "-other"},
+		{"a paused topic loses a config", pr.YAML(pr.Topic("a"+paused, 1, 2, pr.Removed("retention.ms: 9"))).On(listing), "+a 1×2 placed; Unaltered a"},
+	})
+}
+
+func TestRemovedBrokersMustBeEmpty(t *testing.T) {
+	t.Parallel()
+	on := func(topic, brokers string) string {
+		return fmt.Sprintf("Topic: %s\tPartitionCount: 1\tReplicationFactor: %d\tConfigs: \n\tTopic: %[1]s\tPartition: 0\tLeader: %[3]c\tReplicas: %[4]s\tIsr: %[4]s\n",
+			topic, strings.Count(brokers, ",")+1, brokers[0], brokers)
+	}
+	const dirs = `{"version":1,"brokers":[{"broker":0,"logDirs":[{"logDir":"/d","partitions":[]}]},` +
+		`{"broker":1,"logDirs":[{"logDir":"/d","partitions":[{"partition":"a-0","size":1}]}]}]}`
+	for name, c := range map[string]struct {
+		pr.Input
+		loses bool
+	}{
+		"another pool grows":    {pr.YAML(pr.Pool("p", "«2|1»", volume), pr.Pool("q", "«1|2»", volume)).On(on("a", "0,1,2")), true},
+		"another pool is empty": {pr.YAML(pr.Pool("p", "«2|1»", volume), pr.Pool("q", 2, volume)).On(on("a", "0,1")), true},
+		"a drained pool":        {pr.YAML(pr.Removed(pr.Pool("p", 2, volume)), pr.Pool("q", 2, volume)).On(on("a", "2,3")), false},
+		"more partitions":       {pr.YAML(pr.Pool("p", "«3|2»", volume), pr.Topic("b", "«1|2»", 1, "")).On(on("a", "0,1") + on("b", "2")), true},
+		"a lower ID is empty":   {pr.Files("a.yaml", pr.Pool("p", "«2|1»", volume), "dirs.json", dirs).On(on("a", "1")), true},
+	} {
+		assert.Equal(t, c.loses, strings.Contains(facts(t, c.Input), "? the replicas"), name)
+	}
+}
+
+func TestNoOtherValueHidesAChange(t *testing.T) {
+	t.Parallel()
+	broker := func(line string) string { return "log.retention.hours=1\n" + line }
+	check(t, []testCase{
+		{"one of two brokers", pr.Files("a.properties", broker("log.dirs=/a«,/b|»"), "b.properties", broker("log.dirs=/a,/b")), "? the effect of changing log.dirs in a.properties"},
+		{"False", pr.Files("a.properties", broker("log.cleaner.enable=«true|False»")), "? the effect of changing log.cleaner.enable in a.properties"},
+		{"True", pr.Files("a.properties", broker("remote.log.storage.system.enable=«True|false»")), "? the effect of changing remote.log.storage.system.enable in a.properties"},
+		{"an added default", pr.YAML(pr.Kafka("1Ti", pr.Added("log.retention.ms: 9")), other).With("retention.ms=5"), "? the effect of changing the default retention.ms, which your setting overrides"},
+		{"an added pool", pr.YAML(pr.Pool("p", 3, volume), pr.Added(pr.Pool("q", 3, "{id: 0, size: 1Gi}"))).With("disk=100GiB"), "+brokers 6×100GiB; ? the effect of changing the storage of q, which your setting overrides"},
+	})
+}
+
 func TestChangeBelievesAPlan(t *testing.T) {
 	t.Parallel()
 	plan := func(kind, actions, before, after string) string {

@@ -76,13 +76,28 @@ func (c *resourceChange) fields() (changed []fieldChange) {
 	}
 	old, now := valuesOf(c.old), valuesOf(c.now)
 	for _, key := range slices.Sorted(maps.Keys(paths)) {
-		f := fieldChange{path: paths[key], old: distinct(old[key]), now: distinct(now[key])}
+		was, is := old[key], now[key]
+		if len(was) == len(is) { // as with a file for each broker, where the others must not hide the change of one
+			was, is = unmatched(was, is), unmatched(is, was)
+		}
+		f := fieldChange{path: paths[key], old: distinct(was), now: distinct(is)}
 		if !slices.Equal(f.old, f.now) {
 			f.Place = c.placeOf(f)
 			changed = append(changed, f)
 		}
 	}
 	return changed
+}
+
+// unmatched returns the values that remain after each of the others has removed an equal one.
+func unmatched(values, others []string) []string {
+	values = slices.Clone(values)
+	for _, other := range others {
+		if i := slices.Index(values, other); i >= 0 {
+			values = slices.Delete(values, i, i+1)
+		}
+	}
+	return values
 }
 
 func distinct(values []string) []string { return slices.Compact(slices.Sorted(slices.Values(values))) }

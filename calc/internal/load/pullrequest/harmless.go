@@ -151,13 +151,16 @@ func isHarmless(tool inventory.Tool, f fieldChange) bool {
 // isHarmlessSetting is [isHarmless] for a setting of a broker or a topic.
 func isHarmlessSetting(key string, f fieldChange) bool {
 	row, _, known := calc.SettingOf(scenario.KafkaKey(key))
+	has := func(values []string, value bool) bool {
+		return slices.ContainsFunc(values, func(v string) bool { return isBool(v, value) })
+	}
 	switch {
 	case row.Key == "compression.type":
 		return !isCodec(f.old) && (isCodec(f.now) || !slices.Contains(f.now, "uncompressed"))
 	case row.Key == "log.cleaner.enable": // __consumer_offsets needs it
-		return !slices.Contains(f.now, "false")
+		return !has(f.now, false)
 	case row.Key == tieringKey: // there may be tiered topics that the files do not declare
-		return !slices.Contains(f.old, "true")
+		return !has(f.old, true)
 	case known && row.Group == calc.Tiering && row.Broker: // only the metadata check applies some of them
 		return strings.HasPrefix(row.Key, "rlmm.config.")
 	case known:

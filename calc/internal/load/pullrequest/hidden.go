@@ -234,7 +234,7 @@ func (d definition) hiddenChange() (changed inventory.Setting, text string) {
 }
 
 // overrides returns a gap for each changed value that a setting overrides, and one for a value on which the files disagree.
-// stays reports whether both sides declare a topic, so that to add or remove one of its configs is a change too.
+// stays reports whether both sides declare a topic, or brokers if that is "", so that to add or remove a value is a change too.
 func overrides(all []definition, settings []calc.Pair, stays func(topic string) bool) (gaps, disagreement []gap.Gap) {
 	for _, d := range all {
 		i := firstOverridden(d.now)

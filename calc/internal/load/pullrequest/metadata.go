@@ -29,7 +29,7 @@ func (c *Change) Metadata(wanted func() bool) MetadataChange {
 	m := MetadataChange{Before: c.before.MetadataRisk(wanted), After: c.after.MetadataRisk(wanted)}
 	old := c.before.brokerValue(effect.MetadataRetention)
 	now := c.after.brokerValue(effect.MetadataRetention)
-	exists := m.Before != nil || c.before.brokerValue(tieringKey) == "true"
+	exists := m.Before != nil || isBool(c.before.brokerValue(tieringKey), true)
 	if !exists || old == "" || old == now || m.After != nil && m.After.Orphans || hasKey(c.after.Settings, effect.MetadataRetention) {
 		return m
 	}

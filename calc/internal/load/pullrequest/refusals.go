@@ -3,6 +3,7 @@ package pullrequest
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -27,6 +28,9 @@ func (c *Change) refusals() (departures []Departure) {
 	service, _ := provider.ServiceOf(cmp.Or(c.after.ServiceID, c.after.Inventory.Service)) // nil is Apache Kafka
 	old := c.before.Service(service, nil).Request
 	now := c.after.Service(service, nil).Request
+	if c.resized {
+		_ = now.Set("brokers", strconv.Itoa(len(c.After.Brokers))) // it is a valid count
+	}
 	old.Service = withoutUsageRules(service)
 	now.Service = old.Service
 	oldTopics := map[string][]provider.Topic{}
@@ -149,14 +153,14 @@ func newRefusal(old, now provider.Request, topic string) string {
 // Source: LogConfig.validateRemoteStorageOnlyIfSystemEnabled.
 func (s *side) untieredBrokers(before *side) (departures []Departure) {
 	inv := s.Inventory
-	turnedOff := before.brokerValue(tieringKey) == "true" && inv.HasBroker
+	turnedOff := isBool(before.brokerValue(tieringKey), true) && inv.HasBroker
 	isKnown := turnedOff || inv.CompleteBroker || inv.Service == "amazon-msk" && inv.Pools != nil
-	if !isKnown || cmp.Or(link.Pairs(s.Settings).Get(tieringKey), s.brokerValue(tieringKey)) == "true" {
+	if !isKnown || isBool(cmp.Or(link.Pairs(s.Settings).Get(tieringKey), s.brokerValue(tieringKey)), true) {
 		return nil
 	}
 	isTiered := func(t *inventory.Topic) bool {
 		setting, _ := cmp.Or(t, &inventory.Topic{}).Setting("remote.storage.enable")
-		return setting.Value == "true"
+		return isBool(setting.Value, true)
 	}
 	old := topicsByName(before.Inventory)
 	for _, t := range inv.Topics {

@@ -4,6 +4,7 @@ import (
 	"path"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc/inventory"
@@ -134,13 +135,23 @@ func kindOf(r *inventory.Resource) string {
 	return string(r.Tool)
 }
 
-// createsTopics reports whether the new brokers may create topics by themselves, as they do by default.
-func (p *pairing) createsTopics() bool {
-	return !slices.ContainsFunc(p.now, func(r inventory.Resource) bool {
-		return slices.ContainsFunc(r.Fields, func(f inventory.Field) bool {
-			return slices.Contains(f.Path, "auto.create.topics.enable") && f.Value == "false"
-		})
-	})
+// turnsOff reports whether some resources set a broker setting to false, and none sets it to another value.
+func turnsOff(resources []inventory.Resource, key string) (off bool) {
+	for _, r := range resources {
+		for _, f := range r.Fields {
+			if slices.Contains(f.Path, key) {
+				if off = isBool(f.Value, false); !off {
+					return false
+				}
+			}
+		}
+	}
+	return off
+}
+
+// isBool reports whether Kafka reads a text as a truth value. It ignores the case and surrounding space.
+func isBool(text string, value bool) bool {
+	return strings.EqualFold(strings.TrimSpace(text), strconv.FormatBool(value))
 }
 
 // terraformDirs returns the directories of the side's Terraform files, each as a list of names.

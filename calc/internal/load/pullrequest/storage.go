@@ -3,6 +3,7 @@ package pullrequest
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -162,7 +163,7 @@ func lostStorage(before, after *inventory.Inventory, oldResources []inventory.Re
 	const migrated = "kafka" //text:no
 	isNew := func(p inventory.Pool) bool { return poolNamed(before.Pools, p.Name) == nil }
 	moveFirst := gap.Advise("placement=balanced, after a reassignment")
-	brokersAreEmpty := reassigned || fitsRunningReplicas(after)
+	brokersAreEmpty := reassigned || removesOnlyEmptyBrokers(before, after)
 	for i := range before.Pools {
 		old := &before.Pools[i]
 		now := poolNamed(after.Pools, old.Name)
@@ -195,15 +196,34 @@ func lostStorage(before, after *inventory.Inventory, oldResources []inventory.Re
 	return gaps
 }
 
-// fitsRunningReplicas reports whether the input shows where the replicas are, and they use no more brokers than it declares.
-func fitsRunningReplicas(inv *inventory.Inventory) bool {
-	used := map[int32]bool{}
-	for _, t := range inv.Topics {
+// removesOnlyEmptyBrokers reports whether the running cluster shows that the brokers which remain have all replicas. A pool
+// loses its highest IDs, but nothing shows which IDs belong to which of several pools.
+func removesOnlyEmptyBrokers(before, after *inventory.Inventory) bool {
+	var remaining int64
+	for _, p := range before.Pools {
+		if now := poolNamed(after.Pools, p.Name); now != nil {
+			remaining += min(p.Brokers, now.Brokers)
+		}
+	}
+	needed := map[int32]bool{}
+	for _, t := range before.Topics {
 		for _, ids := range t.Replicas {
 			for _, id := range ids {
-				used[id] = true
+				needed[id] = true
 			}
 		}
 	}
-	return len(used) > 0 && int64(len(used)) <= inv.BrokerCount()
+	if len(needed) == 0 {
+		return false
+	}
+	if len(before.Pools) > 1 {
+		return int64(len(needed)) == remaining
+	}
+	highest := slices.Max(slices.Collect(maps.Keys(needed)))
+	for _, dir := range before.LogDirs {
+		if dir.Broker < highest {
+			needed[dir.Broker] = true
+		}
+	}
+	return int64(len(needed)) <= remaining
 }

@@ -65,6 +65,7 @@ type topicChange struct {
 	successors    map[identity]string // the topic of each new resource
 	protected     map[identity]bool   // by the address of the block
 	cruiseControl bool
+	keepsTopics   bool // the brokers refuse to delete a topic
 }
 
 // applyTopicChanges applies the change of each topic as its tool does, and returns where that departs from the files.
@@ -73,6 +74,7 @@ func (s *side) applyTopicChanges(before *side, p *pairing, planned plan) (depart
 		before: before, after: s, old: byTopic(p.old), now: byTopic(p.now), oldTopics: topicsByName(before.Inventory),
 		position: map[string]int{}, successors: map[identity]string{}, protected: map[identity]bool{},
 		cruiseControl: slices.ContainsFunc(p.now, func(r inventory.Resource) bool { return r.CruiseControl }),
+		keepsTopics:   turnsOff(p.old, "delete.topic.enable") && turnsOff(p.now, "delete.topic.enable"),
 	}
 	for i, t := range s.Inventory.Topics {
 		c.position[t.Name] = i
@@ -154,6 +156,9 @@ func (c *topicChange) apply(name string) []Departure {
 	case old.Tool == inventory.ToolTerraform:
 		return []Departure{{Outcome: NameReplaced, Tool: old.Tool, Topic: name, To: successor}}
 	}
+	if c.keepsTopics {
+		return c.keep(old, Retained)
+	}
 	return nil
 }
 
@@ -180,15 +185,21 @@ func (c *topicChange) alter(name string, r *inventory.Resource) (departures []De
 	}
 	r = cmp.Or(r, &inventory.Resource{Tool: listOfTopics})
 	known := inPlace[kindOf(r)]
-	old, now := c.oldTopics[name], &c.after.Inventory.Topics[i]
+	old, now := new(*c.oldTopics[name]), &c.after.Inventory.Topics[i]
+	old.Partitions, now.Partitions = c.counts(name, "partitions", "num.partitions", old.Partitions, now.Partitions)
+	old.Replication, now.Replication = c.counts(name, "replication.factor", "default.replication.factor", old.Replication, now.Replication)
 	depart := func(o Outcome) { departures = append(departures, Departure{Outcome: o, Tool: r.Tool, Topic: name}) }
 	written := *now
 	c.ignore(old, now, r.Ignored)
 	if !sameTopic(&written, now) {
 		depart(Ignored)
 	}
+	// The running cluster may still supply such a config, so that both topics have it.
+	removesConfig := slices.ContainsFunc(old.Settings, func(s inventory.Setting) bool {
+		return scenario.AffectsSize(s.Key) && c.before.declared.Sets(name, s.Key) && !c.after.declared.Sets(name, s.Key)
+	})
 	if r.Unmanaged {
-		if !sameTopic(old, now) {
+		if !sameTopic(old, now) || removesConfig {
 			depart(Unaltered)
 		}
 		return departures
@@ -213,10 +224,7 @@ func (c *topicChange) alter(name string, r *inventory.Resource) (departures []De
 		}
 		depart(ReplicasStay)
 	}
-	isRemoved := func(s inventory.Setting) bool {
-		return scenario.AffectsSize(s.Key) && c.before.declared.Sets(name, s.Key) && !c.after.declared.Sets(name, s.Key)
-	}
-	if !known.removedConfig && slices.ContainsFunc(old.Settings, isRemoved) {
+	if !known.removedConfig && removesConfig {
 		depart(ConfigsStay)
 	}
 	return departures

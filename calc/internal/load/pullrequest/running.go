@@ -1,0 +1,72 @@
+package pullrequest
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// This file applies a change of the pools to a running cluster. The merge alone keeps the brokers and log directories that
+// a snapshot or a listing shows.
+
+// resizeRunning adds the brokers that the change adds. After a reassignment, it also removes brokers, and gives the others
+// their new volumes. Without one, [lostStorage] decides.
+func (c *Change) resizeRunning() {
+	old, now := volumesByBroker(c.before.Inventory), volumesByBroker(c.after.Inventory)
+	brokers := cluster.BrokersOf(c.After.Description)
+	isRunning := len(c.after.Inventory.LogDirs) > 0 || len(now) < len(old)
+	if !isRunning || old == nil || now == nil || len(brokers.Brokers) != len(old) || hasKey(c.after.Settings, "brokers") ||
+		len(now) < len(old) && !brokers.Balanced {
+		return
+	}
+	resized := brokers.Resized(len(now)).Brokers
+	c.resized, c.Relocates = len(now) != len(old), len(now) < len(old)
+	sameSize := func(a, b inventory.Volume) bool { return a.Bytes == b.Bytes }
+	for i, volumes := range now {
+		switch {
+		case volumes == nil || hasKey(c.after.Settings, "disk", "volumes", "log.dirs"):
+		case slices.EqualFunc(volumes, old[i%len(old)], sameSize): // the measured sizes are more exact
+		case i >= len(old):
+			setVolumes(&resized[i], volumes)
+		case brokers.Balanced:
+			c.Relocates = c.Relocates || len(volumes) < len(resized[i].Dirs)
+			setVolumes(&resized[i], volumes)
+		}
+	}
+	c.After.Brokers = resized
+	if c.Relocates {
+		for i := range c.After.Topics {
+			c.After.Topics[i].Assignment, c.After.Topics[i].Dirs = nil, nil
+		}
+	}
+}
+
+// volumesByBroker returns the volumes of each broker in the order of the pools, or nil if the number of brokers is not known.
+func volumesByBroker(inv *inventory.Inventory) (all [][]inventory.Volume) {
+	if count := inv.BrokerCount(); count <= 0 || count > cluster.MaxDirs {
+		return nil
+	}
+	for _, p := range inv.Pools {
+		all = append(all, slices.Repeat([][]inventory.Volume{p.Volumes}, int(p.Brokers))...)
+	}
+	return all
+}
+
+// setVolumes gives a broker one log directory for each volume. The existing ones keep their paths.
+func setVolumes(b *placement.BrokerSpec, volumes []inventory.Volume) {
+	hasDir := func(path string) bool {
+		return slices.ContainsFunc(b.Dirs, func(d placement.DirSpec) bool { return d.Path == path })
+	}
+	b.Dirs = b.Dirs[:min(len(b.Dirs), len(volumes))]
+	for n := len(b.Dirs); len(b.Dirs) < len(volumes); n++ {
+		if path := cluster.CountedDir(n); !hasDir(path) {
+			b.Dirs = append(b.Dirs, placement.DirSpec{Path: path})
+		}
+	}
+	for k, v := range volumes {
+		b.Dirs[k].Size = v.Bytes
+	}
+	b.Cordoned = without(b.Cordoned, func(path string) bool { return !hasDir(path) })
+}
