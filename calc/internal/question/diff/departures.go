@@ -48,7 +48,7 @@ func dropUncertainSavings(topics []Topic) map[string]bool {
 		saving[t.Name] = true
 		*t.after = *t.before
 		t.after.was = t.before
-		t.Settings = nil
+		t.Settings, t.today = nil, nil
 	}
 	return saving
 }

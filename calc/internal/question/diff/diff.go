@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/pullrequest"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/fit"
@@ -61,6 +62,7 @@ type Topic struct {
 
 	before, after *state // nil where it does not exist
 	outcomes      []pullrequest.Outcome
+	today         *calc.LogConfig // see [Topic.findDrift]; nil without one
 }
 
 // Setting is the effective value of a setting on both sides, in Kafka's notation.
@@ -130,6 +132,7 @@ func Compare(c *pullrequest.Change, maxIncrease *calc.Bytes, progress func(done,
 	if err := errors.Join(newErr, oldErr); err != nil {
 		return r, err
 	}
+	after.relocates = c.Relocates
 	r.measured = slices.ContainsFunc(after.topics, func(s *state) bool { return s.hasOwnThroughput || s.measured != nil })
 	topics := match(before, after, c.Departures)
 	r.looseLimit = ignoreLooseLimit(before, after)
@@ -181,6 +184,7 @@ func match(before, after *side, departures []pullrequest.Departure) (topics []To
 			shareThroughput(t.before, now)
 			shareMeasured(t.before, now)
 			t.Settings = changedSettings(t.before, now)
+			t.findDrift(before)
 		}
 		topics = append(topics, t)
 	}
@@ -190,6 +194,18 @@ func match(before, after *side, departures []pullrequest.Departure) (topics []To
 		}
 	}
 	return topics
+}
+
+// findDrift notes the config of the running topic if a new limit or policy deletes records that the old files do not show, as
+// after somebody has raised the retention by hand.
+func (t *Topic) findDrift(before *side) {
+	setsLimit := slices.ContainsFunc(t.Settings, func(s Setting) bool { return slices.Contains(effect.DeletingKeys(), s.Key) })
+	if !setsLimit || t.loss() != "" {
+		return
+	}
+	if today := cluster.LogToday(before.Description, &t.before.Topic); fit.Deletes(today, t.after.log) != "" {
+		t.today = &today
+	}
 }
 
 func (t *Topic) unchanged() bool { return t.before != nil && t.after != nil && t.Settings == nil }

@@ -46,7 +46,7 @@ type Disk struct {
 type tally struct {
 	uncounted     []*state   // have no figure and no measured size
 	atCurrentSize int        // topics that have no figure, and count with their measured size
-	grows         bool       // some topic needs more space
+	grows         bool       // some topic needs more space, or its replicas move
 	increase      calc.Bytes // of all topics that are counted
 }
 
@@ -75,6 +75,13 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 	located := slices.ContainsFunc(oldTopics, func(t usage.Topic) bool { return t.Assignment != nil })
 	part := existingPart(old, now, located, r.change.Rebalances)
 	d.reassigned = now.Balanced && now.DirCount() > old.DirCount() || r.change.Rebalances && len(now.Brokers) > len(old.Brokers)
+	now.Balanced = now.Balanced || d.reassigned && located // the operator moves the replicas whose place is known too
+	if after.relocates {
+		for i := range newTopics {
+			newTopics[i].Assignment, newTopics[i].Dirs = nil, nil
+		}
+	}
+	kept := keepReplicas(newTopics, before, now)
 	if len(part.Brokers) > 0 && part.DirCount() < now.DirCount() && !now.Balanced {
 		var err error
 		newTopics, d.stayEmpty, err = l.stay(part, newTopics, r.existingPartitions(before), progress)
@@ -87,6 +94,16 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 	newDirs, err := peaks(r.placed, d.survives)
 	if err != nil {
 		return err
+	}
+	if kept != nil && !now.Balanced {
+		placed := l.evaluate(now, kept, progress)
+		dirs, err := peaks(placed, d.survives)
+		if err != nil {
+			return err
+		}
+		if fullest(dirs).share() > fullest(newDirs).share() {
+			r.placed, newDirs = placed, dirs
+		}
 	}
 	oldDirs, err := peaks(l.evaluate(old, oldTopics, progress), d.survives)
 	if err != nil {
@@ -134,7 +151,8 @@ func brokersOf(before, after *side) (old, now usage.Cluster) {
 	old = cluster.BrokersOf(before.Description)
 	now = cluster.BrokersOf(after.Description)
 	isOutside := func(t *state) bool { return !isWithin(t.Assignment, now) }
-	if len(before.Brokers) > 0 && slices.ContainsFunc(before.topics, isOutside) { // a listing shows them only through topics whose partition count changes
+	// A listing may show some brokers only through topics whose partition count changes.
+	if len(before.Brokers) > 0 && !after.relocates && slices.ContainsFunc(before.topics, isOutside) {
 		disk := now.Disk()
 		now.Brokers = old.Resized(max(len(old.Brokers), len(now.Brokers))).Brokers
 		if disk != old.Disk() {
@@ -196,6 +214,7 @@ func (l *layout) topics(before, after *side) (old, now []usage.Topic) {
 			profiles, _ = l.profilesOf(was, s, false)
 			kept = append(kept, place(was, nil, profiles))
 			growth -= sizeOf(l.Workload, profiles, was.Replication)
+			l.grows = l.grows || moves(was, s)
 		}
 		l.grows = l.grows || growth > 0
 		l.increase += growth
@@ -213,11 +232,21 @@ func (l *layout) topics(before, after *side) (old, now []usage.Topic) {
 	return old, now
 }
 
+// moves reports whether both sides assign a partition, and it gets another broker.
+func moves(before, after *state) bool {
+	for n, ids := range after.Assignment[:min(len(before.Assignment), len(after.Assignment))] {
+		if old := before.Assignment[n]; len(old) > 0 && slices.ContainsFunc(ids, func(id int32) bool { return !slices.Contains(old, id) }) {
+			return true
+		}
+	}
+	return false
+}
+
 // profilesOf returns the profile of each partition. other is the topic on the other side, or nil. counted is false if
 // nothing is known about the size.
 //
 // A topic without a figure counts with its measured size. It also counts with its figure on the other side, unless it may be
-// smaller: to remove a limit frees no space, and to add one needs none.
+// smaller: to remove a limit frees no space, and to add one needs none, unless it replaces compaction.
 func (l *layout) profilesOf(s, other *state, isAfter bool) (profiles []int, counted bool) {
 	if s.profiles != nil {
 		return s.profiles, true
@@ -225,7 +254,8 @@ func (l *layout) profilesOf(s, other *state, isAfter bool) (profiles []int, coun
 	overhead := usage.OverheadOf(s.input.Given)
 	each := overhead.On(s.sizeLimit)
 	if !s.hasSizeLimit && other != nil && other.figure().addsUp() {
-		if isAfter || !s.hasTimeLimit || other.hasTimeLimit && other.atOneMBPerSecond() <= s.atOneMBPerSecond() {
+		keptAsLong := !s.hasTimeLimit || other.hasTimeLimit && other.atOneMBPerSecond() <= s.atOneMBPerSecond()
+		if isAfter || keptAsLong && (!s.log.Compact || other.log.Compact) {
 			each = other.figure().Bytes / calc.Bytes(other.Replication*s.Partitions)
 			if other.profiles == nil { // a simulated peak already has it
 				each = overhead.On(each)

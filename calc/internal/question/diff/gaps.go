@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/changes"
@@ -38,9 +39,20 @@ func (t *Topic) compactsLess() bool {
 		return false
 	}
 	return !t.after.log.Compact || slices.ContainsFunc(t.Settings, func(s Setting) bool {
-		row, _, _ := calc.SettingOf(s.Key)
-		return (row.Group == calc.Compacting || s.Key == "segment.ms" || s.Key == "segment.bytes") && !s.isLowered()
+		return s.delaysCleaning() || (s.Key == "segment.ms" || s.Key == "segment.bytes") && !s.isLowered()
 	})
+}
+
+// delaysCleaning reports whether a change of a setting can make the log cleaner remove records later.
+func (s Setting) delaysCleaning() bool {
+	switch s.Key {
+	case "log.cleaner.enable":
+		return s.After == "false"
+	case "log.cleaner.threads", "log.cleaner.dedupe.buffer.size", "log.cleaner.io.buffer.size", "log.cleaner.io.buffer.load.factor":
+		return s.isLowered() // these are its resources
+	}
+	row, _, _ := calc.SettingOf(s.Key)
+	return row.Group == calc.Compacting && !s.isLowered()
 }
 
 // isLowered reports whether a setting is a number that gets smaller.
@@ -51,9 +63,9 @@ func (s Setting) isLowered() bool {
 }
 
 // moreSegments returns the most that more partitions or larger segments can add to a log directory, for a topic that only
-// time limits. Each replica keeps up to one segment beyond its retention.
+// time or compaction limits. Each replica keeps up to one segment that is neither deleted nor cleaned.
 func (t *Topic) moreSegments() calc.Bytes {
-	if t.Before.Basis != TimeLimit || t.After.Basis != TimeLimit {
+	if t.Before.addsUp() || t.After.addsUp() || !t.before.deletes() || !t.after.deletes() {
 		return 0
 	}
 	old, now := t.before.log, t.after.log
@@ -64,10 +76,44 @@ func (t *Topic) moreSegments() calc.Bytes {
 	return times(now.SegmentBytes, partitions)
 }
 
-// keepsLonger reports whether a topic gets a longer retention time that its figure, a size limit, does not show.
+// keepsLonger reports whether a topic keeps its records longer, which its figure, a size limit, does not show.
 func (t *Topic) keepsLonger() bool {
-	isCapped := t.Before.Basis == SizeLimit && t.After.Basis == SizeLimit
-	return isCapped && t.before.hasTimeLimit && (!t.after.hasTimeLimit || t.after.retention > t.before.retention)
+	return t.Before.Basis == SizeLimit && t.After.Basis == SizeLimit && t.deletesLater()
+}
+
+// deletesLater reports whether a topic gets a longer retention time or less compaction.
+func (t *Topic) deletesLater() bool {
+	return t.before.hasTimeLimit && (!t.after.hasTimeLimit || t.after.retention > t.before.retention) || t.compactsLess()
+}
+
+// growsFromUnknown reports whether a topic can need more space, and has a size only after the change. No total has its increase.
+func (t *Topic) growsFromUnknown() bool {
+	return t.after != nil && !t.Before.addsUp() && t.After.addsUp() && (t.deletesLater() || t.after.Replication > t.before.Replication)
+}
+
+// mayExceedIncrease reports whether growth that is in no total, but has a known maximum, can exceed MaxIncrease.
+func (r *Result) mayExceedIncrease() bool {
+	if r.MaxIncrease == nil || r.ExceedsMaxIncrease() {
+		return false
+	}
+	most := r.Increase()
+	for _, t := range r.Topics {
+		if t.growsFromUnknown() {
+			most = intmath.Add(most, t.After.Bytes)
+		} else if segments := t.moreSegments(); segments > 0 {
+			most = intmath.Add(most, times(segments, t.after.Replication))
+		}
+	}
+	return most > *r.MaxIncrease
+}
+
+// defaultsGrow reports whether a topic that uses the defaults can need more space, also if it is tiered or compacted.
+func (r *Result) defaultsGrow() bool {
+	old, now := r.defaults.before.log, r.defaults.after.log
+	old.RemoteStorage, now.RemoteStorage = true, true
+	oldTime, oldSize := old.LocalRetention()
+	newTime, newSize := now.LocalRetention()
+	return r.defaults.grows() || isLonger(newTime, oldTime) || isLonger(newSize, oldSize) || slices.ContainsFunc(r.defaults.Settings, Setting.delaysCleaning)
 }
 
 // losesStorage reports whether the change removes brokers or makes their disks smaller.
@@ -101,7 +147,7 @@ func (r *Result) fillsAnyDisk() bool {
 // mayAdd reports whether the change can raise the usage of a disk. A topic that loses a config inherits the brokers' value,
 // which may be in a file that was not read.
 func (r *Result) mayAdd() bool {
-	return r.losesStorage() || r.defaults.grows() || r.addsToDisks() || slices.ContainsFunc(r.Topics, func(t Topic) bool {
+	return r.losesStorage() || r.defaultsGrow() || r.addsToDisks() || slices.ContainsFunc(r.Topics, func(t Topic) bool {
 		isInherited := func(s Setting) bool { return t.before.input.IsSet(s.Key) && !t.after.input.IsSet(s.Key) }
 		return t.grows() || t.moreSegments() > 0 || slices.ContainsFunc(t.Settings, isInherited)
 	})
@@ -118,10 +164,10 @@ func (r *Result) addsToDisks() bool {
 // affectsUndeclared reports whether the change can fill the disks through topics that the input does not have.
 func (r *Result) affectsUndeclared() bool {
 	if r.Unchanged+len(r.Topics) == 0 {
-		return r.losesStorage() || r.defaults.grows()
+		return r.losesStorage() || r.defaultsGrow()
 	}
 	isInherited := func(s Setting) bool { return s.Key != "partitions" && s.Key != "replication.factor" }
-	return r.change.Undeclared && r.defaults.grows() && slices.ContainsFunc(r.defaults.Settings, isInherited)
+	return r.change.Undeclared && r.defaultsGrow() && slices.ContainsFunc(r.defaults.Settings, isInherited)
 }
 
 // unknownSizes returns the gaps of all sizes that the check depends on, also those that matter only once the others are known.
@@ -137,16 +183,19 @@ func (r *Result) unknownSizes() (gaps []gap.Gap) {
 		gaps = append(gaps, gap.Gap{Missing: "the topics that the files do not declare", About: gap.Usage, Next: gap.Advise("a snapshot of partsize scan")})
 	}
 	unprotected := r.Disk != nil && r.Disk.above(r.Disk.Fullest) // by the size limits
-	isOpen := r.some(func(t *Topic) bool { return t.mayGrow() || unprotected && t.keepsLonger() }) ||
+	mayExceed := r.mayExceedIncrease()
+	isOpen := mayExceed || r.some(func(t *Topic) bool { return t.mayGrow() || unprotected && t.keepsLonger() }) ||
 		r.Disk != nil && r.Disk.uncounted != nil && (r.addsToDisks() || r.losesStorage())
 	var changed, others []*state
 	var segments calc.Bytes
 	isChanged := map[*state]bool{}
 	for _, t := range r.Topics {
-		if t.mayGrow() || onDisks && (t.keepsLonger() || t.moreSegments() > 0) {
+		if t.mayGrow() || onDisks && t.keepsLonger() || (onDisks || mayExceed) && t.moreSegments() > 0 {
 			changed = append(changed, t.after)
 			isChanged[t.after] = true
 			segments += t.moreSegments()
+		} else if mayExceed && t.growsFromUnknown() {
+			changed = append(changed, t.before)
 		}
 	}
 	if !isOpen && segments == 0 {

@@ -46,8 +46,8 @@ func (t *Topic) losesLocalRecords() bool {
 		return false
 	}
 	tiered := t.after.log
-	tiered.RemoteStorage = t.before.log.RemoteStorage
-	return fit.Deletes(t.before.log, tiered) != ""
+	tiered.RemoteStorage = t.logToday().RemoteStorage
+	return fit.Deletes(t.logToday(), tiered) != ""
 }
 
 // finding returns what the change does: first what makes it fail, then its brokers and its main topic. It has no fact if an
@@ -114,7 +114,7 @@ func (r *Result) totalParts() []brief.Part {
 
 // grows reports whether the topic may need more space after the change.
 func (t *Topic) grows() bool {
-	return t.mayGrow() || t.keepsLonger() || t.comparable() && t.After.Bytes > t.Before.Bytes
+	return t.mayGrow() || t.keepsLonger() || t.growsFromUnknown() || t.comparable() && t.After.Bytes > t.Before.Bytes
 }
 
 // trend returns what happens to the size of a topic that is not removed, and the ratio if one is known.
@@ -129,6 +129,8 @@ func (t *Topic) trend() (changes.Trend, int64) {
 		return changes.Grows, t.ratio()
 	case sameBasis && t.After.Bytes < t.Before.Bytes:
 		return changes.Shrinks, t.ratio()
+	case t.keepsLonger() && t.compactsLess():
+		return changes.Differs, 0
 	case t.keepsLonger():
 		return changes.KeepsLonger, t.retentionRatio()
 	case t.Before.Basis != t.After.Basis:

@@ -26,8 +26,8 @@ func (r *Result) orphans() bool {
 		})
 }
 
-// isLonger compares two retention times. A negative one is unlimited.
-func isLonger(a, b calc.Millis) bool { return b >= 0 && (a < 0 || a > b) }
+// isLonger compares two retention times or sizes. A negative one is unlimited.
+func isLonger[T calc.Millis | calc.Bytes](a, b T) bool { return b >= 0 && (a < 0 || a > b) }
 
 // limitsMetadata reports whether the change gives the metadata a size limit, which is unsafe at a higher throughput.
 func (r *Result) limitsMetadata() bool {

@@ -21,6 +21,8 @@ type side struct {
 	topics   []*state // in order of creation, with numbered topics expanded
 	byName   map[string]*state
 	defaults *state // a topic without settings of its own
+	// relocates is as in [pullrequest.Change], and false on the old side.
+	relocates bool
 }
 
 // state is a topic on one side.
@@ -175,13 +177,16 @@ func shareThroughput(before, after *state) {
 	if !before.HasThroughput() {
 		from, to = after, before
 	}
+	if before.Skew.Kind == cluster.Weights && before.Partitions != after.Partitions {
+		after.todaysWeights = before.Skew.Weights // see [Result.tryHotPartitions]
+	}
 	if !from.HasThroughput() || to.HasThroughput() && (to.hasOwnThroughput || from.measured == nil) {
 		return
 	}
 	_ = to.Set("topic.produce", "0/s") // marks it as specified
 	to.Produce, to.Skew = from.Produce, from.Skew
 	if to.Skew.Kind == cluster.Weights && to.Partitions != from.Partitions {
-		to.Skew, to.todaysWeights = cluster.Skew{}, from.Skew.Weights // see [Result.tryHotPartitions]
+		to.Skew = cluster.Skew{}
 	}
 }
 

@@ -23,7 +23,7 @@ func (r *Result) simulate(before, after *side, topics []Topic, progress func(don
 		for _, s := range []*state{t.before, t.after} {
 			switch {
 			case s == nil || s.Produce.Zero():
-			case t.onlyRaisesLimits() || !s.hasSizeLimit && !s.hasTimeLimit && !s.log.Compact:
+			case t.onlyRaisesLimits() || !s.hasSizeLimit && !s.hasTimeLimit && !s.log.Compact || !s.turnsOverWithin(after.Horizon):
 				s.Present = s.measured
 			default:
 				s.Present = nil // today's data would hide a lower steady state
@@ -71,6 +71,15 @@ func (t *Topic) onlyRaisesLimits() bool {
 			now.hasSizeLimit && (!old.hasSizeLimit || now.sizeLimit < old.sizeLimit)
 	}
 	return lowers(t.after, t.before) && !lowers(t.before, t.after)
+}
+
+// turnsOverWithin reports whether retention deletes all of today's records within the simulated time. Otherwise, a log that starts
+// empty stays too small. A horizon of 0 lasts until the steady state.
+func (s *state) turnsOverWithin(horizon calc.Millis) bool {
+	shift, _ := calc.ParseMillis(s.input.Get("timestamp.shift"))                                      // 0 without one
+	written := calc.Bytes(intmath.MulDiv(s.Produce.Amount(), int64(horizon), int64(s.Produce.Per()))) // less, for a rate in records
+	return horizon == 0 || s.hasTimeLimit && intmath.Add(s.retention, max(shift, 0)) < horizon ||
+		s.hasSizeLimit && times(s.sizeLimit, s.Partitions) < written
 }
 
 // sizeOf adds up the peaks of all replicas of some partitions. The result leaves room for differences.

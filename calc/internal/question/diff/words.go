@@ -1,6 +1,7 @@
 package diff
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -70,12 +71,15 @@ func (t *Topic) loss() string {
 	if t.before == nil || t.after == nil || t.isReplaced() || slices.Contains(t.outcomes, pullrequest.Rejected) {
 		return ""
 	}
-	return fit.Deletes(t.before.log, t.after.log)
+	return fit.Deletes(t.logToday(), t.after.log)
 }
+
+// logToday returns the config against which a loss is measured.
+func (t *Topic) logToday() calc.LogConfig { return *cmp.Or(t.today, &t.before.log) }
 
 // defaultsLoss is the loss of a topic that uses the defaults, if the files declare no topic that shows it.
 func (r *Result) defaultsLoss() string {
-	if r.Unchanged+len(r.Topics) > 0 {
+	if r.Unchanged+len(r.Topics) > 0 && !r.change.Undeclared || r.some(func(t *Topic) bool { return t.loss() != "" }) {
 		return ""
 	}
 	return r.defaults.loss()
@@ -168,7 +172,7 @@ func (r *Result) tellsWholeLoss(alert brief.Part) bool {
 			return false
 		}
 		t := r.Topics[0]
-		return len(alert.Whole) == 1 || len(t.Settings) == 1 && t.Settings[0].Key == "retention.ms"
+		return len(alert.Whole) == 1 && r.defaultsLoss() == "" || len(t.Settings) == 1 && t.Settings[0].Key == "retention.ms" && t.today == nil
 	case changes.DeletesRemote:
 		return len(alert) == 1 && !r.some(func(t *Topic) bool { return t.after == nil })
 	}

@@ -1,0 +1,126 @@
+package diff_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/partsize/partsize/calc"
+	pr "github.com/partsize/partsize/calc/internal/load/pullrequest/changetest"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// listed returns what kafka-topics.sh prints for the topic a, given the brokers of each partition.
+func listed(config string, partitions ...string) string {
+	text := fmt.Sprintf("Topic: a\tPartitionCount: %d\tReplicationFactor: %d\tConfigs: %s\n",
+		len(partitions), strings.Count(partitions[0], ",")+1, strings.ReplaceAll(config, ": ", "="))
+	for n, brokers := range partitions {
+		leader, _, _ := strings.Cut(brokers, ",")
+		text += fmt.Sprintf("\tTopic: a\tPartition: %d\tLeader: %s\tReplicas: %s\tIsr: %[3]s\n", n, leader, brokers)
+	}
+	return text
+}
+
+// logDirs returns what kafka-log-dirs.sh prints if each log directory of 100 GiB has one partition of a with 49 GiB, which is at its limit.
+func logDirs(brokers, dirs int) string {
+	var all []string
+	for b := range brokers {
+		var own []string
+		for k := range dirs {
+			own = append(own, fmt.Sprintf(`{"logDir":"/d%d","totalBytes":%d,"usableBytes":%d,"partitions":[{"partition":"a-%d","size":%d}]}`,
+				k, int64(100*calc.GiB), int64(51*calc.GiB), b*dirs+k, int64(49*calc.GiB)))
+		}
+		all = append(all, fmt.Sprintf(`{"broker":%d,"logDirs":[%s]}`, b, strings.Join(own, ",")))
+	}
+	return `{"version":1,"brokers":[` + strings.Join(all, ",") + "]}"
+}
+
+// checkUsage compares the status and the usage, which are the first two facts.
+func checkUsage(t *testing.T, cases []testCase) {
+	for _, c := range cases {
+		assert.Equal(t, c.want, strings.Join(strings.Split(facts(compare(t, c.Input, nil)), "; ")[:2], "; "), c.name)
+	}
+}
+
+func TestChangeOfARunningCluster(t *testing.T) {
+	t.Parallel()
+	const balanced, another = "placement=balanced", ", {id: 1, size: 100Gi}"
+	half, growing := pr.Topic("a", 4, 1, limit(50)), pr.Topic("a", 2, 1, limits(50, 70))
+	rebalancing := pr.Object("Kafka", "k", "kafka: {}, cruiseControl: {autoRebalance: [{mode: add-brokers}]}")
+	const year = "retention.ms: 31536000000, segment.ms: «604800000|604000000»"
+	checkUsage(t, []testCase{
+		{"fewer brokers", pr.YAML(pr.Pool("p", "«4|3»", volume), half).With(balanced).On(logDirs(4, 1)), "fails, exceeded; 50 → 100"},
+		{"fewer listed brokers", pr.YAML(pr.Pool("p", "«4|3»", volume), half).With(balanced).On(listed(limit(50), "0", "1", "2", "3")), "fails, exceeded; 50 → 100"},
+		{"fewer volumes", pr.YAML(pr.Pool("p", 2, volume+pr.Removed(another)), half).With(balanced).On(logDirs(2, 2)), "fails, exceeded; 50 → 100"},
+		{"the capacity stays with more partitions", pr.YAML(pr.Topic("a", "«2|3»", 1, limits(50, 40))).On(logDirs(2, 1)), "ok; 50 → 80"},
+		{"more brokers", pr.YAML(pr.Pool("p", "«2|4»", volume), pr.Topic("a", "«2|4»", 1, limit(50))).With(balanced).On(logDirs(2, 1)), "ok; 50 → 50"},
+		{"smaller brokers", pr.YAML(pr.Pool("p", 2, volume), pr.Added(pr.Pool("q", 2, "{id: 0, size: 50Gi}")), pr.Topic("a", 2, 1, limit(50)), pr.Added(pr.Topic("b", 1, 4, limit(60)))).On(logDirs(2, 1)), "fails, exceeded; 0 → 60"},
+		{"more volumes", pr.YAML(pr.Pool("p", 2, volume+pr.Added(another)), pr.Topic("a", "«2|4»", 1, limit(50))).With(balanced).On(logDirs(2, 1)), "ok; 50 → 50"},
+		{"replicas for the added brokers", pr.YAML(pr.Pool("p", "«2|4»", volume), growing, pr.Added(pr.Topic("b", 1, 4, limit(5)))).On(logDirs(2, 1)), "ok; 50 → 75"},
+		{"a rebalance", pr.YAML(rebalancing, pr.Pool("p", "«1|2»", volume), pr.Topic("a", 2, 1, limits(30, 60))).On(listed(limit(30), "0", "0")), "ok; 60 → 60"},
+		{"existing replicas stay", pr.YAML(pr.Pool("p", 4, volume), pr.Topic("a", 4, "«1|2»", limits(10, 25))).On(listed(limit(10), "0", "0", "0", "0")), "fails, exceeded; 40 → 100"},
+		{"replicas move", pr.Files("a.txt", listed(limit(50), "0", "«1|0»")).With("brokers=2 disk=100GiB"), "fails, exceeded; 50 → 100"},
+		{"a short horizon", pr.YAML(pr.Topic("a", 1, 1, year), pr.Added(pr.Topic("b", 1, 1, limit(60)))).With("disk=100GiB horizon=1d").On(sizes), "tight, exceeded; 30 → 90"},
+	})
+}
+
+func TestScannedHotPartitionStaysHot(t *testing.T) {
+	t.Parallel()
+	var partitions []string
+	for n, bytes := range []int64{36e9, 36e7, 36e7} { // written within the last hour, in records of 1 kB
+		end := bytes / 1000
+		partitions = append(partitions, fmt.Sprintf(`{"id":%d,"leader":%[1]d,"replicas":[%[1]d],"isr":[%[1]d],"readings":[[1791900590000,0,%[4]d,%[4]d,%[4]d000],[1791900600000,0,%[2]d,%[2]d,%[3]d]],`+
+			`"max_timestamp":[%[5]d,1791900600000],"lookups":[[0,0,1791897000000]],"logs":[{"broker":%[1]d,"bytes":%[3]d}]}`, n, end, bytes, end-end/360, end-1))
+	}
+	var brokers []string
+	for id := range 3 {
+		brokers = append(brokers, fmt.Sprintf(`{"id":%d,"state":"running","log_dirs":[{"path":"/d"}]}`, id))
+	}
+	snapshot := fmt.Sprintf(`{"format":"partsize-snapshot/1","taken_at_ms":1791900600000,"brokers":[%s],"topics":[{"name":"a","partition_count":3,"config":{"retention.ms":"3600000"},"partitions":[%s]}]}`,
+		strings.Join(brokers, ","), strings.Join(partitions, ","))
+	in := pr.YAML(pr.Topic("a", "«3|6»", 1, "retention.ms: «3600000|14400000»")).With("disk=120GiB").On(snapshot)
+	assert.Contains(t, facts(compare(t, in, nil)), "a:skew=even")
+	_, b := compare(t, in.With("a:skew=even"), nil)
+	assert.Equal(t, brief.OK, b.Status)
+}
+
+func TestGrowthThatNoFigureShows(t *testing.T) {
+	t.Parallel()
+	brokers := func(config string) pr.Input { return pr.YAML(pr.Kafka("100Gi", config)) }
+	checkUsage(t, []testCase{
+		{"a limit replaces compaction", onDisks(topic("«" + compact + "|" + limit(150) + "»")), "fails, exceeded; 0 → 150"},
+		{"no compaction within a loose limit", onDisks(topic("cleanup.policy: '«compact,|»delete'", limit(150))), "unknown; 150 → 150"},
+		{"a few compacted partitions", onDisks(pr.Topic("a", "«1|10»", 3, compact), limited), "ok; 10 → 10"},
+		{"many compacted partitions", onDisks(pr.Topic("a", "«1|100»", 3, compact), limited), "unknown; 10 → 10"},
+		{"a longer local default", brokers("log.local." + longer), "unknown; 0 → 0"},
+		{"a shorter local default", brokers("log.local." + shorter), "ok; 0 → 0"},
+		{"later compaction by default", brokers("log.cleaner.min.compaction.lag.ms: «0|86400000»"), "unknown; 0 → 0"},
+		{"more cleaner threads", pr.YAML(pr.Kafka("100Gi", "log.cleaner.threads: «1|2»"), topic(compact)), "ok; 0 → 0"},
+		{"a smaller dedupe buffer", pr.YAML(pr.Kafka("100Gi", "log.cleaner.dedupe.buffer.size: «134217728|13421772»"), topic(compact)), "unknown; 0 → 0"},
+	})
+	for config, want := range map[string]string{
+		topic(longer, pr.Added(limit(11))): "unknown; a:topic.produce=RATE",
+		topic(longer, pr.Added(limit(10))): "ok",
+		topic(hour, pr.Added(limit(11))):   "ok",
+		pr.Topic("a", "«1|12»", 3, hour):   "unknown; a:topic.produce=RATE",
+		pr.Topic("a", "«1|11»", 3, hour):   "ok",
+	} {
+		assert.Equal(t, want, facts(compare(t, pr.YAML(config), new(30*calc.GiB))), config)
+	}
+}
+
+func TestLossThatTheDeclaredTopicsDoNotShow(t *testing.T) {
+	t.Parallel()
+	for _, c := range []testCase{
+		{"raised by hand", pr.YAML(topic(longer)).On(listed("retention.ms: 86400000", "0,1,2")), "a (retention.ms 1 d → 2 h)"},
+		{"as in the old files", pr.YAML(topic(longer)).On(listed(hour, "0,1,2")), ""},
+		{"undeclared topics", pr.YAML(pr.Kafka("100Gi", "log."+shorter), topic(hour)), "topics that use the defaults (retention.ms 2 h → 1 h)"},
+		{"no undeclared topics", pr.YAML(pr.Kafka("100Gi", "auto.create.topics.enable: false, log."+shorter), topic(hour)), ""},
+	} {
+		r, b := compare(t, c.Input, nil)
+		comment := strings.ReplaceAll(string(r.Markdown(b)), "`", "")
+		assert.Equal(t, c.want != "", strings.Contains(comment, "deletes records of "+c.want), "%s: %s", c.name, comment)
+	}
+}
