@@ -238,15 +238,16 @@ func TestGuardsOfRemovingAFollower(t *testing.T) {
 			g.partition.ISR = []int32{1, 2}
 			g.topic.Config["min.insync.replicas"] = "2"
 		},
-		"no longer assigned": func(g *guarded) { g.partition.Replicas = []int32{2} },
-		"unknown assignment": func(g *guarded) { g.partition.Replicas = nil },
-		"being reassigned":   func(g *guarded) { g.partition.Adding = []int32{2} },
-		"being moved":        func(g *guarded) { g.partition.Logs[0].Future = true },
-		"unknown leader":     func(g *guarded) { g.partition.Leader = nil },
-		"no leader":          func(g *guarded) { g.partition.Leader = new(int32(snapshot.None)) },
-		"itself the leader":  func(g *guarded) { g.partition.Leader = new(int32(1)) },
-		"unreachable leader": func(g *guarded) { g.Brokers[1].State = snapshot.Unreachable },
-		"leader is behind":   func(g *guarded) { g.editFiles(fmt.Sprintf("%020d", 9_000_000), fmt.Sprintf("%020d", 12_000_000)) },
+		"no longer assigned":              func(g *guarded) { g.partition.Replicas = []int32{2} },
+		"unknown assignment":              func(g *guarded) { g.partition.Replicas = nil },
+		"being reassigned":                func(g *guarded) { g.partition.Adding = []int32{2} },
+		"being moved":                     func(g *guarded) { g.partition.Logs[0].Future = true },
+		"unknown leader":                  func(g *guarded) { g.partition.Leader = nil },
+		"no leader":                       func(g *guarded) { g.partition.Leader = new(int32(snapshot.None)) },
+		"itself the leader":               func(g *guarded) { g.partition.Leader = new(int32(1)) },
+		"unreachable leader":              func(g *guarded) { g.Brokers[1].State = snapshot.Unreachable },
+		"leader is behind":                func(g *guarded) { g.editFiles(fmt.Sprintf("%020d", 9_000_000), fmt.Sprintf("%020d", 12_000_000)) },
+		"leader lacks the active segment": func(g *guarded) { g.editFiles(fmt.Sprintf("%020d", 9_000_000), fmt.Sprintf("%020d", 11_000_000)) },
 		"another replica is stopped": func(g *guarded) {
 			g.Brokers = append(g.Brokers, snapshot.Broker{ID: 3, State: snapshot.Stopped})
 			g.partition.Replicas = []int32{1, 2, 3}

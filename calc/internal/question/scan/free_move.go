@@ -32,6 +32,10 @@ func (p *planner) moves() []Option {
 	if moves == nil {
 		return nil
 	}
+	if len(moves) >= maxMoves && freed < p.need { // an option that frees enough hides this one, even if it deletes records
+		p.notes = append(p.notes, fmt.Sprintf("Moving %d replicas frees %s, and loses nothing. An option lists no more, so ask for that size, "+
+			"and scan again after the moves.", len(moves), p.units.Size(p.units.Down(freed))))
+	}
 	after := slices.Clone(p.dir.volume.usage)
 	for _, m := range moves {
 		after.add(p.usageOf(m.replica, &m.partition.topic.planned), m.size(), -1)

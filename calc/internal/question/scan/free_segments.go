@@ -120,8 +120,11 @@ func (p *planner) trimObstacle(t *topic) string {
 	switch {
 	case p.foreignStorage(t.Topic) != "":
 		return p.foreignStorage(t.Topic)
-	case t.today.log.RemoteStorage:
+	// While Kafka's tools cannot show a config, a setting is the only way to state it, so the planned config forbids a deletion too.
+	case t.today.log.RemoteStorage || t.planned.log.RemoteStorage:
 		return "tiered storage, which may lack the oldest segments"
+	case t.planned.log.Compact:
+		return "compaction"
 	case p.policyObstacle(t) != "":
 		return p.policyObstacle(t)
 	case p.mayTier(p.dir.Broker) && !p.hasToday(t.Topic, "remote.storage.enable", "false"):

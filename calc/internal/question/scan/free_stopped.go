@@ -41,7 +41,11 @@ func (m *model) emptyPlan(at place, size calc.Bytes) *plan {
 // newPlan returns a plan with the files that the broker does not need.
 func (m *model) newPlan(at place, size calc.Bytes) *plan {
 	p := m.emptyPlan(at, size)
-	p.removeDeleted()
+	for _, d := range placesOf(at.broker) {
+		if d.sharesVolume(at) {
+			p.removeDeleted(d)
+		}
+	}
 	p.moveOtherFiles()
 	p.lacking = p.shortfall()
 	return p
@@ -84,13 +88,13 @@ func (p *plan) onFiles(kind StepKind, title, text string, a advice.Advice) Step 
 
 // removeDeleted removes the segments and the replicas that Kafka has deleted, but whose files are still there. Kafka first
 // renames a segment to *.deleted and a replica to *-delete, and removes them after a delay, which a failed broker does not reach.
-func (p *plan) removeDeleted() {
+func (p *plan) removeDeleted(at place) {
 	var files, dirs calc.Bytes
 	var names []string
-	for _, r := range p.dirAt(p.at).replicas {
+	for _, r := range p.dirAt(at).replicas {
 		files = sum(files, r.DeletedBytes)
 	}
-	for _, e := range p.at.Other {
+	for _, e := range at.Other {
 		if e.Kind == snapshot.KindDelete && e.Bytes > 0 {
 			dirs = sum(dirs, e.Bytes)
 			names = append(names, e.Name)
@@ -108,7 +112,7 @@ func (p *plan) removeDeleted() {
 	if dirs > 0 {
 		text = sentences(text, fmt.Sprintf("The -delete directories use %s.", p.units.Size(dirs)))
 	}
-	p.lossless = append(p.lossless, p.onFiles(StepRemoveDeleted, title, text, advice.RemoveDeleted(p.at.Path, files > 0, names)))
+	p.lossless = append(p.lossless, p.onFiles(StepRemoveDeleted, title, text, advice.RemoveDeleted(at.Path, files > 0, names)))
 }
 
 // otherFiles returns the listed entries on the volume that the broker does not use, and whether any is a replica.
@@ -190,6 +194,7 @@ func (p *plan) moveOtherFiles() {
 		step.Text = sentences(step.Text, "If the files must stay, add their size to the space that you ask for.")
 	}
 	if len(open) > 0 {
+		p.freed = sum(p.freed, sizeOf(asEntries(open)))
 		step.Text = sentences(step.Text, fmt.Sprintf("Stopping %s frees the deleted %s.", processesOf(open), p.largestEntries(asEntries(open))))
 	}
 	if unlisted > 0 {
@@ -242,25 +247,36 @@ func (p *planner) byHand(at place) *plan {
 	}
 	plan := p.newPlan(at, p.need)
 	if *at.Usable >= plan.goal() {
-		hasRoom := fmt.Sprintf("The volume already has %s free.", p.units.Size(*at.Usable))
-		p.notes = append(p.notes, sentences(hasRoom, p.startLoss(at.broker), "Start the broker, and scan again."))
+		// Only the recovery steps start a broker, because another of its volumes may be full.
+		p.notes = append(p.notes, fmt.Sprintf("The volume already has %s free. Follow the recovery steps, and scan again.", p.units.Size(*at.Usable)))
 		return nil
 	}
-	p.relocate(plan)
+	hasMore := p.relocate(plan)
 	plan.lacking = plan.shortfall()
-	if plan.lacking > 0 {
+	if plan.lacking > 0 && hasMore {
+		p.notes = append(p.notes, fmt.Sprintf("Another %s is needed. No segment is deleted, because more replicas can leave than one step lists. "+
+			"Enlarge the volume, or follow the other ways in --details, and then list the files and scan again.", p.units.Size(plan.lacking)))
+	} else if plan.lacking > 0 {
 		p.deleteSegments(plan)
 	}
 	return plan
 }
 
 // relocate adds the steps that take whole replicas off the volume without losing a record. It moves replicas to other volumes, then
-// gives up followers if that is not enough, and last removes the directories that stay behind.
-func (p *planner) relocate(plan *plan) {
+// gives up followers if that is not enough, and last removes the directories that stay behind. hasMore reports that a step has
+// reached [maxMoves], so that a later plan may take further replicas away.
+func (p *planner) relocate(plan *plan) (hasMore bool) {
 	p.need = plan.shortfall()
 	if p.need == 0 { // the earlier steps free enough
-		return
+		return false
 	}
+	// The target shrinks by what the replicas that leave have missed, and is then rounded up again, by at most a hundredth. Without a
+	// margin, the last resort would delete a segment for that rest.
+	var margin calc.Bytes
+	if p.roomAt(plan.at, nil).missed > 0 {
+		margin = plan.goal() / 100
+	}
+	p.need += margin
 	notes := p.notes
 	moves, _, _ := p.planMoves()
 	p.notes = notes // the plan has other ways, so it does not say why no replica moves
@@ -285,13 +301,17 @@ func (p *planner) relocate(plan *plan) {
 		plan.lossless = append(plan.lossless, newStep(StepReassign, title, sentences(o.Title+".", o.Loss, o.Note), o.Commands...))
 	}
 	// The reassigned replicas count as freed only in the last step, so their size is subtracted here.
-	dropped := p.followersToDrop(plan, plan.shortfall()-bytesOf(left))
+	var dropped []*replica
+	if rest := plan.shortfall() - bytesOf(left); rest > 0 {
+		dropped = p.followersToDrop(plan, rest+margin)
+	}
 	if dropped != nil {
 		plan.lossless = append(plan.lossless, p.dropFollowers(dropped))
 		left = append(left, dropped...)
 	}
+	hasMore = max(len(moves), len(dropped)) >= maxMoves
 	if left == nil {
-		return
+		return hasMore
 	}
 	var paths []string
 	for _, r := range left {
@@ -300,6 +320,7 @@ func (p *planner) relocate(plan *plan) {
 	title := fmt.Sprintf("Then remove the old %s", textfmt.Plural(len(left), "copy", "copies")) //text:yes
 	step := plan.onFiles(StepRemoveReplicas, title, plan.frees(bytesOf(left)), p.printer().RemoveReplicas(paths))
 	plan.lossless = append(plan.lossless, step)
+	return hasMore
 }
 
 func (p *plan) moveLocally(moves []move) {
@@ -329,8 +350,10 @@ func replicaList(replicas []*replica) string {
 }
 
 // isWorthMoving reports whether a replica of a log directory that is down frees enough to justify a command. With
-// maxMoves at 50, that is a hundredth of the need.
-func (p *planner) isWorthMoving(r *replica) bool { return r.Bytes >= p.need/(2*maxMoves) }
+// maxMoves at 50, that is a hundredth of the need. If the log directory has many small replicas, half of their average is enough.
+func (p *planner) isWorthMoving(r *replica) bool {
+	return r.Bytes >= min(p.need/(2*maxMoves), p.dir.Replicas/calc.Bytes(2*len(p.dir.replicas)))
+}
 
 // hasOtherCopy reports whether a running leader on another broker has all committed records of a listed replica.
 func (m *model) hasOtherCopy(r *replica) bool {
@@ -343,8 +366,10 @@ func (m *model) hasOtherCopy(r *replica) bool {
 	if valueOf(m.Broker(*p.Leader)).State != snapshot.Running || m.lostMetadata() != "" || m.wasEmptied(p) {
 		return false
 	}
-	// A leader whose high watermark is before this replica's active segment has lost records.
-	return p.last() == nil || p.last().End >= r.Segments[len(r.Segments)-1].Base
+	// A leader whose high watermark has not reached this replica's active segment has lost records. Only the last batch of that segment, of
+	// up to about 1 MiB, may never have been committed.
+	active := r.Segments[len(r.Segments)-1]
+	return p.last() == nil || p.last().End > active.Base || p.last().End == active.Base && active.Bytes <= calc.MiB
 }
 
 // mayDrop reports whether a partition still accepts writes without one of its replicas.
