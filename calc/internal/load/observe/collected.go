@@ -22,6 +22,9 @@ type Collected struct {
 	UnusedFile string
 	Mounts     []string // of the rows of df
 
+	// Settings are those of the properties file, or nil. A snapshot's configs replace them, but the broker's next start applies them.
+	Settings map[string]string
+
 	Failures []Failure
 	Open     []OpenFile // each once
 }

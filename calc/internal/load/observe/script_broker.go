@@ -89,6 +89,8 @@ func (r *reading) addScripts(b *builder, m *matcher, inv *inventory.Inventory) e
 		}
 		if s.MayBeUnused() {
 			c.UnusedFile = s.Properties
+		} else {
+			c.Settings = s.settingsByKey()
 		}
 		for _, v := range s.out.volumes {
 			c.Mounts = append(c.Mounts, v.mount)
@@ -182,6 +184,18 @@ func (r *reading) joinedTo(s *script, broker int32, m *matcher) (all []replacedR
 	return all
 }
 
+// settingsByKey returns the settings of the properties file, or nil if they are unknown.
+func (s *script) settingsByKey() map[string]string {
+	if s.Settings == nil {
+		return nil
+	}
+	values := map[string]string{}
+	for _, setting := range s.Settings {
+		values[setting.Key] = setting.Value
+	}
+	return values
+}
+
 // addToBroker adds the settings, the rows of du, and the volume of the metadata log.
 func (r *reading) addToBroker(s *script, b *builder, broker *snapshot.Broker, inv *inventory.Inventory) {
 	for _, e := range s.Du {
@@ -199,10 +213,7 @@ func (r *reading) addToBroker(s *script, b *builder, broker *snapshot.Broker, in
 	if s.Settings == nil {
 		return
 	}
-	source, own := r.settingsSource(), map[string]string{}
-	for _, setting := range s.Settings {
-		own[setting.Key] = setting.Value
-	}
+	source, own := r.settingsSource(), s.settingsByKey()
 	for _, setting := range slices.Concat(s.Settings, source.Settings) {
 		key := setting.Key
 		used, unused := source.Setting(key), own[key]

@@ -370,7 +370,7 @@ func (o *outage) start() {
 			effect, _ := o.stopEffect(stopped[i])
 			restart = sentences(textfmt.Plural(len(stopped), "If it still runs, restart it.", "Restart any that still runs, one at a time."), effect)
 		}
-		o.add(newStep(StepStart, fmt.Sprintf("Only then start %s", which), sentences(o.startLoss(stopped...), o.on.start(false), restart, caution)))
+		o.add(newStep(StepStart, fmt.Sprintf("Only then start %s", which), sentences(o.recoveryLoss(stopped...), o.on.start(false), restart, caution)))
 		caution = ""
 	}
 	for _, b := range running {
@@ -379,7 +379,7 @@ func (o *outage) start() {
 		if blocked != nil {
 			title = fmt.Sprintf("Only then restart %s, which blocks writes to %s", brokerName(b), firstOf(blocked, 1))
 		}
-		o.add(newStep(StepRestart, title, sentences(o.startLoss(b), "A log directory stays offline until then.", o.on.start(true), effect, caution)))
+		o.add(newStep(StepRestart, title, sentences(o.recoveryLoss(b), "A log directory stays offline until then.", o.on.start(true), effect, caution)))
 		caution = ""
 	}
 }

@@ -3,10 +3,14 @@ package scan
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/observe"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -67,6 +71,71 @@ func (m *model) startLoss(brokers ...*snapshot.Broker) string {
 			which, d.Lost(), d.Restoring()))
 	}
 	return text
+}
+
+// recoveryLoss is [model.startLoss] for brokers that have failed. A stopped broker cannot report the values that it ran with, so without
+// such a report, the evidence of a lowered retention is segments that the file's value would have deleted before the stop.
+func (m *model) recoveryLoss(brokers ...*snapshot.Broker) string {
+	if loss := m.startLoss(brokers...); loss != "" {
+		return loss
+	}
+	var lost []string
+	for _, b := range brokers {
+		for _, key := range []string{"retention.ms", "retention.bytes"} {
+			if d := m.outlivedDefault(b, key); d.Topics != nil {
+				lost = appendNew(lost, d.Lost())
+			}
+		}
+	}
+	if lost == nil {
+		return ""
+	}
+	return fmt.Sprintf("A start applies the retention in the properties file. Unless that is overridden, it deletes %s. "+
+		"To keep them, first check that nobody has lowered it there.", strings.Join(lost, ", and "))
+}
+
+// outlivedDefault returns the value that a broker's properties file has for retention.ms or retention.bytes, with the topics that may
+// inherit it, and whose listed segments were already beyond it at the broker's last write.
+func (m *model) outlivedDefault(b *snapshot.Broker, key string) observe.Difference {
+	config := m.BrokerConfig(b)
+	if file := m.fileOf(b); file != nil && file.Settings != nil {
+		config = file.Settings
+	}
+	value, _, isSet := effect.Inherited(key, func(key string) (string, bool) { value, ok := config[key]; return value, ok })
+	d := observe.Difference{Key: key, InFile: value, Other: "-1", AppliesAtStart: true}
+	most, err := strconv.ParseInt(value, 10, 64)
+	if !isSet || err != nil || most < 0 {
+		return d
+	}
+	var replicas []*replica
+	var lastWrite calc.Millis
+	for _, at := range placesOf(b) {
+		for _, r := range m.dirAt(at).replicas {
+			if n := len(r.Segments); n > 0 && !r.orphan {
+				replicas = append(replicas, r)
+				lastWrite = max(lastWrite, r.Segments[n-1].Modified)
+			}
+		}
+	}
+	slices.SortStableFunc(replicas, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
+	for _, r := range replicas {
+		t, oldest := r.partition.topic, r.Segments[0]
+		allowed := sum(calc.Millis(most), limit.Patience(calc.Millis(most), t.today.broker.RetentionCheckInterval))
+		isBeyond := oldest.Bytes > 0 && oldest.Modified > 0 && lastWrite-oldest.Modified > allowed
+		today := int64(t.today.log.RetentionMs)
+		if key == "retention.bytes" {
+			today = int64(t.today.log.RetentionBytes)
+			count, _ := trimmed(r.Log, calc.Bytes(most))
+			isBeyond = count > 1 // one segment may have waited for the next check
+		}
+		isOwn := slices.ContainsFunc(m.todays(t.Name).Overrides, func(p calc.Pair) bool { return p.Key == key })
+		keptMore := !t.KnowsConfig(key) || isTighter(most, today)
+		// The applications that create topics for their state set the retention there.
+		if isBeyond && !isOwn && keptMore && !t.holdsState() {
+			d.Topics = appendNew(d.Topics, t.Name)
+		}
+	}
+	return d
 }
 
 // needsStart reports whether the remedy for a finding can be a start or a restart of its broker.

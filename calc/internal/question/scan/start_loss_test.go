@@ -164,3 +164,27 @@ func TestGuardsEveryReportOfTheScriptCounts(t *testing.T) {
 	require.NotNil(t, got.Failure, screen)
 	assert.Contains(t, stepOf(t, got.Result, scan.StepStart).Text, "older than 1 d. To keep them, first set log.retention.ms=259200000 there.")
 }
+
+func TestAStartNamesWhatThePropertiesFileMayDelete(t *testing.T) {
+	t.Parallel()
+	for properties, want := range map[string]string{
+		"":                                 "",
+		"log.retention.hours=168\n":        "",
+		"log.retention.hours=8\n":          "",
+		"log.retention.hours=2\n":          "the records of orders that are older than 2 h",
+		"log.retention.bytes=8000000000\n": "",
+		"log.retention.bytes=2147483648\n": "the records of orders beyond 2 GiB per partition",
+	} {
+		text := stepOf(t, ask(t, answer.Scan{}, []inventory.Source{stoppedFile("", properties)}), scan.StepStart).Text
+		assert.Contains(t, text, want, properties)
+		assert.Equal(t, want != "", strings.Contains(text, "properties file"), text)
+	}
+
+	c, _ := failedCluster(2, 1, "retention.ms=7d")
+	r := ask(t, answer.Scan{}, []inventory.Source{c.file(), stoppedFile("", "log.retention.hours=2\n")})
+	assert.NotContains(t, stepOf(t, r, scan.StepStart).Text, "orders", "the topic has its own retention")
+
+	c, _ = failedCluster(2, 1, "")
+	r = ask(t, answer.Scan{}, []inventory.Source{c.file(), stoppedFile("", "log.retention.hours=2\n")})
+	assert.Equal(t, 1, strings.Count(stepOf(t, r, scan.StepStart).Text, "older than 2 h"), stepOf(t, r, scan.StepStart).Text)
+}
