@@ -3,6 +3,7 @@ package scan
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -40,21 +41,37 @@ func (m *model) deletionBy(t *topic, log calc.LogConfig) (d deletion) {
 			c.value = int64(log.RetentionBytes)
 		default: // such as cleanup.policy; any record can be affected, so every group that is not at the log end is named
 			d.records = append(d.records, noLongerKept(t, c.key))
-			d.groups = append(d.groups, m.groupsBehind(t, func(p *partition) calc.Offset { return valueOf(p.last()).End })...)
+			d.groups = append(d.groups, m.groupsBehind(t, (*partition).logEnd)...)
 			continue
 		}
 		p.bound(&c)
-		// The bounds cover only the local log, and need the offsets of a scan. Without those, all records may be lost.
-		if t.today.log.RemoteStorage || t.any(func(p *partition) bool { return p.last() == nil }) {
+		// The bounds cover only the local log, and need the offsets of a scan. Without those, all records may be lost. A size cannot be
+		// turned into offsets either if compaction has left gaps in them.
+		bySize := c.key == "retention.bytes"
+		if t.today.log.RemoteStorage || bySize && t.today.log.Compact || t.any(func(p *partition) bool { return p.last() == nil }) {
 			c.kind = KindRetention
 			c.lost = wholeTopic
 			c.unbounded = true
 		}
 		_, records := p.describe(&c)
 		d.records = append(d.records, records)
-		d.groups = append(d.groups, m.groupsBehind(t, func(p *partition) calc.Offset { return c.firstKept[p] })...)
+		d.groups = append(d.groups, m.groupsBehind(t, func(p *partition) calc.Offset {
+			lacksLocalOffsets := t.today.log.RemoteStorage && p.LocalStart == nil
+			if p.last() == nil || bySize && (t.today.log.Compact || lacksLocalOffsets) {
+				return p.logEnd()
+			}
+			return c.firstKept[p]
+		})...)
 	}
 	return d
+}
+
+// logEnd returns the log end offset, or the largest offset if it was not read.
+func (p *partition) logEnd() calc.Offset {
+	if last := p.last(); last != nil {
+		return last.End
+	}
+	return math.MaxInt64
 }
 
 func noLongerKept(t *topic, key string) string {

@@ -455,7 +455,9 @@ func (p *planner) bound(c *change) {
 	c.freed = max(c.freed, 0)
 	c.lost = min(wholeTopic, scaled(wholeTopic, lost, all)+1) // rounded up
 	// If records arrive with old timestamps, a record that looks old may just have been written.
-	c.unbounded = c.unbounded || t.any((*partition).isBackdated)
+	// During a replay, the timestamps overstate the time since any record was written. A lag of up to a tenth of that time is tolerated.
+	isReplayed := bySize && t.any(func(p *partition) bool { return p.behind() > c.safe/10 })
+	c.unbounded = c.unbounded || isReplayed || t.any((*partition).isBackdated)
 	switch retention, limited := t.today.localTime(); {
 	case c.kind == KindLocal, c.key == "segment.ms": // neither shortens the retention of any record
 		c.unbounded = false
@@ -568,7 +570,7 @@ func (t *topic) keptAtPresentRate(limit calc.Bytes) calc.Millis {
 
 // whyUnbounded returns the sentence that says why the loss of a change has no bound.
 func (p *planner) whyUnbounded(t *topic) string {
-	if t.any((*partition).isBackdated) {
+	if t.any((*partition).isBackdated) || t.any((*partition).isReplay) {
 		return fmt.Sprintf("Records of %s arrive with old timestamps, so those that were just written can be lost too.", t.Name)
 	}
 	if t.PartitionCount == 0 || len(t.partitions) < int(t.PartitionCount) || t.any(func(p *partition) bool { return p.largest == nil }) {

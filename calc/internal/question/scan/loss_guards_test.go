@@ -126,3 +126,61 @@ func TestGuardsAStartAfterOnlyDfNeedsTheLargestReserve(t *testing.T) {
 	require.Equal(t, "stop-restarts list-files enlarge-volume copy-log-directory check-room check-room start-broker remove-cause", kinds(r))
 	assert.Equal(t, "Check that each log directory has 1.01 GiB free, plus what it has missed", r.Failure.Steps[5].Title)
 }
+
+// All records were written in the last 10 hours, although their timestamps are days old.
+func TestGuardsOldTimestampsDoNotDateTheLossOfASizeLimit(t *testing.T) {
+	t.Parallel()
+	for _, lag := range []calc.Millis{0, 5 * day} {
+		g := guard(newCluster(1, 1, TiB).add(topic{name: "orders", rate: 1e6, age: 10 * hour, history: true}))
+		g.partition.Newest.Timestamp -= lag
+		for i := range g.partition.Lookups {
+			l := &g.partition.Lookups[i]
+			l.Time, l.Timestamp = max(l.Time-lag, 0), l.Timestamp-lag
+		}
+		options := g.ask(t, 10*GiB).Free
+		require.Len(t, options, 1, lag)
+		assert.Equal(t, lag == 0, options[0].Bounded, options[0].Loss)
+		assert.Equal(t, lag > 0, strings.Contains(options[0].Note, "those that were just written can be lost too"), options[0].Note)
+	}
+}
+
+// The group has read nine tenths of the offsets. It is named unless the input shows that the records after them stay.
+func TestGuardsAGroupIsBehindUnlessItsRecordsAreKnownToStay(t *testing.T) {
+	t.Parallel()
+	const byTime, bySize = "orders:retention.ms=1d", "orders:retention.bytes=5GB"
+	for name, test := range map[string]struct {
+		setting string
+		edit    func(*guarded)
+	}{
+		"no offsets":             {byTime, func(g *guarded) { g.partition.Readings, g.partition.Lookups, g.partition.Newest = nil, nil, nil }},
+		"no offsets, new policy": {"orders:cleanup.policy=compact", func(g *guarded) { g.partition.Readings, g.partition.Lookups, g.partition.Newest = nil, nil, nil }},
+		"tiered, no local start": {bySize, func(g *guarded) {
+			g.topic.Config["remote.storage.enable"] = "true"
+			compactedTo(4e9)(g.partition)
+		}},
+		"gaps in the offsets": {bySize, func(g *guarded) {
+			g.topic.Config["cleanup.policy"] = "compact,delete"
+			silentFor(hour)(g.partition)
+			compactedTo(10e9)(g.partition)
+		}},
+	} {
+		g := runningTopic()
+		last := g.partition.Readings[2]
+		g.Groups = []snapshot.Group{{Name: "slow", Offsets: map[string][]snapshot.Commit{"orders": {{Offset: last.End - (last.End-last.Start)/10}}}}}
+		test.edit(g)
+		screen, _ := firstScreen(t, []inventory.Source{g.file()}, test.setting)
+		assert.Contains(t, screen, "Not yet read by group slow", name)
+	}
+}
+
+// 14 days are more than broker 1 keeps, but less than broker 2 does.
+func TestGuardsAWhatIfOfADisputedDefaultHasNoCommand(t *testing.T) {
+	t.Parallel()
+	for hours, hasCommand := range map[string]bool{"168": true, "720": false} {
+		g := runningTopic()
+		g.Brokers = append(g.Brokers, snapshot.Broker{ID: 2, State: snapshot.Running, Config: map[string]string{"log.retention.hours": hours}})
+		change := scan.Changes(g.ask(t, 0, "orders:retention.ms=14d"), false)[0]
+		assert.Equal(t, hasCommand, change.Commands != nil, hours)
+		assert.Equal(t, !hasCommand, strings.Contains(change.Note, "differs between the brokers"), change.Note)
+	}
+}

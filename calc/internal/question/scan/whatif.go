@@ -208,11 +208,16 @@ func (m *model) addCommands(c *Change, t *topic, p calc.Pair) {
 	if today.Unknown == "" {
 		today.Values["retention.ms"] = fmt.Sprint(int64(t.today.log.RetentionMs))
 	}
+	// If the brokers' defaults differ, a value above the one in the snapshot may still be below that of another broker.
+	if key := m.disputedDefault(t); key != "" {
+		delete(today.Values, key)
+		today.Unknown = cmp.Or(today.Unknown, m.readingObstacle(t))
+	}
 	a, ok := m.alterTopic(printer, today, loss, p)
 	switch {
 	case !ok:
 		c.Note = fmt.Sprintf("This can delete records. There is no command, because of %s.",
-			cmp.Or(m.unknownStorage(t.Topic), "the state that an application keeps in this topic"))
+			cmp.Or(today.Unknown, "the state that an application keeps in this topic"))
 	case a.Loss != "":
 		a.Loss += " " + unread
 		fallthrough
