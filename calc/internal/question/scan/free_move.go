@@ -5,11 +5,13 @@ import (
 	"fmt"
 	"slices"
 	"sort"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/permit"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 )
 
 const (
@@ -235,11 +237,21 @@ func (p *planner) mayMove(m move, ledger *permit.Ledger) bool {
 	case m.to.volume.total == 0 || len(m.Segments) == 0: // work by hand needs a measured destination, and a listing of the replica
 		return false
 	case m.to.Broker == p.dir.Broker: // a move within one mount would free nothing
-		return !p.IsCordoned(m.to.Broker, m.to.LogDir) && (m.to.Mount == "" || m.to.Mount != p.dir.Mount)
+		return !m.to.hasCopyOf(m.replica) && !p.IsCordoned(m.to.Broker, m.to.LogDir) && (m.to.Mount == "" || m.to.Mount != p.dir.Mount)
 	case !p.hasOtherCopy(m.replica):
 		return false
 	}
 	return ledger.Check(p.permitOf(m)) == permit.None
+}
+
+// hasCopyOf reports whether a listing shows the unfinished copy of a replica in a log directory. Once the replica is assigned to that
+// log directory, a start can take the copy for the result of a move, and replace the replica with it.
+//
+// Kafka: LogManager.recoverAbandonedFutureLogs.
+func (d *logDir) hasCopyOf(r *replica) bool {
+	return slices.ContainsFunc(d.Other, func(e snapshot.Entry) bool {
+		return e.Kind == snapshot.KindFuture && strings.HasPrefix(e.Name, r.name()+".")
+	})
 }
 
 // assignedTo returns an assignment of a partition that leaves the choice of log directories to the brokers.

@@ -544,3 +544,11 @@ func TestFailedWriteInABrokersLog(t *testing.T) {
 		assert.NotContains(t, found(r), scan.WriteFailed, name)
 	}
 }
+
+func TestNoReplicaIsMovedBesideItsUnfinishedCopy(t *testing.T) {
+	for copied, isMoved := range map[string]bool{"orders-0": false, "orders-1": true} {
+		c, listing := failedCluster(2, 1, "")
+		listing.Data = append(listing.Data, "\n"+listed("/data/b", copied+".0123456789abcdef0123456789abcdef-future", 1, 100e9)...)
+		assert.Equal(t, isMoved, strings.Contains(commandsOf(askToFree(t, 1e9, c, listing)), "mv /data/a/orders-0 /data/b/"), copied)
+	}
+}
