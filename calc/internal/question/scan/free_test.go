@@ -188,3 +188,12 @@ func TestFreeReusesAForecast(t *testing.T) {
 	_, err = answer.Ask(t.Context(), s, answer.Scan{Free: GiB, On: "7:/data/a", Earlier: earlier})
 	assert.ErrorContains(t, err, "--on 7:/data/a: no such log directory")
 }
+
+func TestNoReplicaIsMovedToAController(t *testing.T) {
+	t.Parallel()
+	for roles, isMoved := range map[string]bool{"controller": false, "broker,controller": true} {
+		c := newCluster(2, 1, TiB).add(topic{name: "orders", rate: 1e5, age: 7 * day, config: "cleanup.policy=compact"})
+		c.Brokers[1].Config = map[string]string{"process.roles": roles}
+		assert.Equal(t, isMoved, len(c.free(t, GiB, "1").Free) > 0, roles)
+	}
+}

@@ -35,7 +35,7 @@ func (m *model) newLedger() *permit.Ledger {
 		})
 	}
 	for i := range m.Brokers {
-		if b := &m.Brokers[i]; b.ID >= 0 { // a reassignment needs the ID, which a listing may not show
+		if b := &m.Brokers[i]; b.ID >= 0 && !isOnlyController(b) { // a reassignment needs a broker's ID, which a listing may not show
 			c.Brokers = append(c.Brokers, permit.Broker{ID: b.ID, Rack: b.Rack, State: stateOf(b), Dirs: dirs[b]})
 		}
 	}
