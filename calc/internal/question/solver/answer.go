@@ -272,7 +272,7 @@ func (s *solver) addAssumptions(r *Solution, a *attempt) {
 		r.Warnings = append(r.Warnings, fmt.Sprintf("uploads to remote storage fall behind, so the disks keep filling; %s", remedy))
 	}
 	if s.topics.Horizon > 0 && !cluster.HorizonAssumed(s.topics) && a.topics.Horizon > s.topics.Horizon {
-		// The search has extended the horizon; see [retentionSearch.try]. That needs a warning only if the user has specified the horizon.
+		// The search has extended the horizon; see [solver.simulateSettled]. That needs a warning only if the user has specified the horizon.
 		r.Warnings = append(r.Warnings, fmt.Sprintf("horizon=%s ends before any data expires, so the simulation, with any growth, continues until %s",
 			s.topics.Horizon.Text(), format.Duration(a.topics.Horizon)))
 	}

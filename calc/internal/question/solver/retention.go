@@ -193,19 +193,7 @@ func (q *retentionSearch) try(retention calc.Millis) (*attempt, error) {
 	if q.shortened {
 		d = cluster.Shortened(d)
 	}
-	w, err := q.simulate(d)
-	if err == nil && d.Horizon > 0 {
-		// A horizon that ends before anything is deleted would let every retention fit. So a specified one is extended to
-		// the steady state. With a horizon of 0, the simulation runs until then by itself.
-		for _, p := range w.Profiles {
-			if p.Settles != calc.Never { // a topic without any limit never settles, and cannot extend the horizon
-				d.Horizon = max(d.Horizon, p.Settles)
-			}
-		}
-		if d.Horizon > w.Horizon { // the horizon was extended
-			w, err = q.simulate(d)
-		}
-	}
+	w, err := q.simulateSettled(d)
 	if err != nil {
 		return nil, err
 	}
@@ -215,6 +203,24 @@ func (q *retentionSearch) try(retention calc.Millis) (*attempt, error) {
 	a, err := q.solver.try(d, w, q.placement, false)
 	a.retention = retention
 	return a, err
+}
+
+// simulateSettled extends the horizon of d to the steady state, and simulates d. With a horizon that ends before anything is deleted,
+// every retention would fit. With a horizon of 0, the simulation runs until then by itself.
+func (s *solver) simulateSettled(d *cluster.Description) (*workload, error) {
+	w, err := s.simulate(d)
+	if err != nil || d.Horizon == 0 {
+		return w, err
+	}
+	for _, p := range w.Profiles {
+		if p.Settles != calc.Never { // a topic without any limit never settles, and cannot extend the horizon
+			d.Horizon = max(d.Horizon, p.Settles)
+		}
+	}
+	if d.Horizon > w.Horizon {
+		return s.simulate(d)
+	}
+	return w, nil
 }
 
 // withRetention returns a copy of the topics with a retention time for the varied ones.

@@ -41,27 +41,28 @@ func (s *solver) chooseTimed() error {
 // sizeLimitsForTime sets the size limit of each varied topic to the maximum bytes that one of its partitions receives within the
 // retention time, and then solves for the disk. The sizeLimit of the attempt is the largest of those limits.
 func (s *solver) sizeLimitsForTime() (*attempt, error) {
-	w, err := s.simulate(s.topics)
-	if err != nil {
-		return nil, err
-	}
-	// The topics without the new limits show what each partition receives.
-	today, err := s.try(s.topics, w, s.place(w, s.brokers), false)
+	// The simulation must cover a whole retention time. Today's limits would end it sooner, and today's data would count as written.
+	unlimited := s.withSizeLimit(calc.Unlimited)
+	w, err := s.simulateSettled(unlimited)
 	if err != nil {
 		return nil, err
 	}
 	limits := map[int]calc.Bytes{} // by index of the topic
 	next := 0                      // index in the workload, where a topic with a Count has that many entries
-	for i, described := range today.topics.Topics {
+	for i, described := range unlimited.Topics {
 		if slices.Contains(s.varied, i) {
-			for _, profile := range today.workload.Topics[next].Profiles {
-				partition := today.workload.Profiles[profile].Scenario
+			for _, profile := range w.Topics[next].Profiles {
+				partition := w.Profiles[profile].Scenario
 				retention, _ := partition.Log().LocalRetention()
 				written := partition.MostBytes(retention)
 				// MostBytes includes one more batch, which must not round 100MB up to 101MB.
 				written -= written / 10_000
 				size, _ := calc.ParseBytes(s.units.SettingUp(max(written, 1))) // SettingUp prints a valid size
 				limits[i] = max(limits[i], size)
+			}
+			if log := cluster.LogOf(unlimited, &described); log.TieredCopy() && 0 <= log.RetentionBytes && log.RetentionBytes < limits[i] {
+				return nil, scenario.InputError("retention.bytes", "retention.bytes=%s deletes records of topic %q before its local retention time ends; raise it to at least %s",
+					log.RetentionBytes.ShortText(), described.Name, s.units.SettingUp(limits[i]))
 			}
 		}
 		next += max(described.Count, 1)
@@ -70,6 +71,7 @@ func (s *solver) sizeLimitsForTime() (*attempt, error) {
 	// Size the disk for the topics with those limits.
 	limited := *s
 	limited.topics = s.withSizeLimits(func(i int) calc.Bytes { return limits[i] })
+	limited.topics.Horizon = unlimited.Horizon
 	if w, err = limited.simulate(limited.topics); err != nil {
 		return nil, err
 	}
