@@ -134,11 +134,14 @@ func (s *solver) retentionStates(idle bool) (open, limited, deleting bool) {
 			continue
 		}
 		deleting = true
-		open = open || !in.IsSet(key) || s.service.IsDefault(t, key)
+		open = open || (!in.IsSet(key) || s.service.IsDefault(t, key)) && !s.isSpared(t)
 		limited = limited || slices.ContainsFunc([]string{key, "retention.ms", "retention.bytes", "local.retention.bytes"}, in.IsSet)
 	}
 	return open, limited, deleting
 }
+
+// isSpared reports whether a topic keeps its retention while that of the others is solved for.
+func (s *solver) isSpared(t *cluster.Topic) bool { return len(s.topics.Topics) > 1 && !s.mayCut(t) }
 
 // assumeBrokers supplies the fewest brokers that the topics need.
 func (s *solver) assumeBrokers() {
@@ -156,10 +159,9 @@ func (s *solver) chooseVaried() error {
 		t := &s.topics.Topics[i]
 		in := s.topics.TopicInput(t)
 		key := retentionKey(in)
-		isSpared := cluster.IsCreatedByKafka(t.Name) && len(s.topics.Topics) > 1 // Kafka's own topics keep their retention beside others
 		// Retention does not size a topic that is only compacted (no key), that is idle, or that Kafka Streams purges.
 		retentionMatters := key != "" && s.written(t) && !estimate.IsRepartition(t.Name)
-		if !retentionMatters || isSpared {
+		if !retentionMatters || s.isSpared(t) {
 			continue
 		}
 		deleting = append(deleting, i)
