@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -233,9 +232,8 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 	if s.skipsSteps {
 		s.warn(`steps that change brokers or replicas are not used; "partsize cluster" simulates them`)
 	}
-	steps := cluster.TopicSteps(d)
-	if usable := slices.DeleteFunc(slices.Clone(steps), s.setsSolved); len(usable) < len(steps) {
-		steps = usable
+	steps, skipsChanges := s.changesBesideSolved(cluster.TopicSteps(d))
+	if s.dropSolvedSteps() || skipsChanges {
 		s.warn("steps that change the retention are not used, because it is solved for")
 	}
 
@@ -279,25 +277,6 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 		brokers = s.fewestBrokers() // the search starts there
 	}
 	s.topics = cluster.OnBrokers(d, s.template.Resized(min(brokers, maxBrokers)))
-}
-
-// setsSolved reports whether a step changes the retention setting that is solved for.
-func (s *solver) setsSolved(c cluster.Change) bool {
-	set, _ := c.Do.(cluster.Set)
-	// The retention of only one topic is solved for, and the step is for another. A step without a topic is for all.
-	if s.question.Topic != "" && set.Topic != "" && set.Topic != s.question.Topic {
-		return false
-	}
-	return slices.ContainsFunc(set.Settings, func(p calc.Pair) bool {
-		switch s.target {
-		case SizeLimit:
-			return strings.HasSuffix(p.Key, "retention.bytes")
-		case Retention:
-			// The suffix includes local.retention.ms. delete.retention.ms is only the lifetime of tombstones.
-			return strings.HasSuffix(p.Key, "retention.ms") && p.Key != "delete.retention.ms"
-		}
-		return false
-	})
 }
 
 // written reports whether anything is produced to a topic.

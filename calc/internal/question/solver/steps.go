@@ -1,0 +1,72 @@
+package solver
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+)
+
+// This file removes the scheduled changes that would replace the solved value during the simulation.
+
+// isSolved reports whether a setting is the retention that is solved for.
+func (s *solver) isSolved(p calc.Pair) bool {
+	row, _, _ := calc.SettingOf(p.Key)
+	key := strings.TrimPrefix(row.Key, "local.")
+	return s.target == Retention && key == "retention.ms" || s.target == SizeLimit && key == "retention.bytes"
+}
+
+// changesBesideSolved returns the steps of a cluster without the solved setting of the varied topics. The other settings of a step
+// stay, and so does its effect on the other topics.
+func (s *solver) changesBesideSolved(changes []cluster.Change) (kept []cluster.Change, dropped bool) {
+	for _, c := range changes {
+		set, _ := c.Do.(cluster.Set)
+		if !slices.ContainsFunc(set.Settings, s.isSolved) {
+			kept = append(kept, c)
+			continue
+		}
+		others := slices.DeleteFunc(slices.Clone(set.Settings), s.isSolved)
+		if len(others) > 0 {
+			kept = append(kept, cluster.Change{At: c.At, Do: cluster.Set{Topic: set.Topic, Settings: others}, Place: c.Place})
+		}
+		for i := range s.topics.Topics {
+			switch t := &s.topics.Topics[i]; {
+			case !set.AppliesTo(t):
+			case slices.Contains(s.varied, i):
+				dropped = true
+			default:
+				kept = append(kept, cluster.Change{At: c.At, Do: cluster.Set{Topic: t.Name, Settings: set.Settings}, Place: c.Place})
+			}
+		}
+	}
+	return kept, dropped
+}
+
+// dropSolvedSteps removes the solved setting from the setting steps of the varied topics, and reports whether one had it.
+func (s *solver) dropSolvedSteps() (dropped bool) {
+	isSolved := func(field string) bool {
+		key, _, _ := strings.Cut(field, "=")
+		return s.isSolved(calc.Pair{Key: key})
+	}
+	for _, i := range s.varied {
+		t := &s.topics.Topics[i]
+		text, _ := s.topics.TopicInput(t).Given("steps")
+		var kept []string
+		changed := false
+		for step := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ';' || r == '\n' }) {
+			if fields := strings.Fields(step); !slices.ContainsFunc(fields, isSolved) {
+				kept = append(kept, step)
+				continue
+			} else if fields = slices.DeleteFunc(fields, isSolved); len(fields) > 1 { // the first field is the time
+				kept = append(kept, strings.Join(fields, " "))
+			}
+			changed = true
+		}
+		if changed {
+			_ = t.Set("steps", strings.Join(kept, ";")) // the remaining steps were valid
+			dropped = true
+		}
+	}
+	return dropped
+}
