@@ -125,7 +125,7 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	}
 	r.noDisks = !s.service.PerBroker()
 	// These are calculated only if the caller asks for them.
-	r.Draft = func() brief.Draft { return s.draft(r, a) }
+	r.Draft = func() brief.Draft { return s.withServiceStatus(s.draft(r, a), r, a) }
 	r.Plan = func() *Plan { return s.plan(r, a) }
 	if r.StorageBytes != nil { // the service sells the storage of a whole instance
 		r.Storage = func() []Line { return s.breakdown(r, a, mostTopicLines) }

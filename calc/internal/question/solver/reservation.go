@@ -100,7 +100,7 @@ func (s *solver) reservationDraft(r *Solution, a *attempt, misfit func() brief.D
 	}
 	own.Holds = own.Headline
 	d.Add(own)
-	return d
+	return s.withServiceStatus(d, r, a)
 }
 
 // reservedUnits returns the units of a reservation. For a plan, the page draws the reservation within the storage to order, so it has

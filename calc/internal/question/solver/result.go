@@ -97,6 +97,9 @@ type Solution struct {
 	request *provider.Request // that order
 	offered []provider.Fix    // for its violations
 
+	advice    string // why the service advises against the order, or ""
+	throttled bool   // the service slows down its producers
+
 	// TopicProduce is the solved throughput, if all topics have the same. Factor is that by which known throughputs can grow.
 	TopicProduce *measured.PerDay      `json:"topic_produce_bytes_per_second"`
 	Factor       *json.Number          `json:"throughput_factor"`

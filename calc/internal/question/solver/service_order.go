@@ -107,6 +107,7 @@ func (s *solver) checkAgainstService(r *Solution, a *attempt) {
 	}
 	// A violation makes the answer fail. Any other finding of a rule is a warning, with two exceptions.
 	for _, v := range verdicts {
+		r.throttled = r.throttled || v.Effect == provider.Slowed
 		switch {
 		case v.Breach() && len(v.Fixes) > 0:
 			r.offered = append(r.offered, v.Fixes...)
@@ -122,6 +123,9 @@ func (s *solver) checkAgainstService(r *Solution, a *attempt) {
 			r.Notes = append(r.Notes, v.Sentence)
 		case v.Rule != "": // the summary and Kafka's own limits have no rule ID
 			r.Warnings = append(r.Warnings, v.Sentence)
+			if v.Effect <= provider.Advised {
+				r.advice = cmp.Or(r.advice, v.Sentence)
+			}
 		}
 	}
 	s.assumeBrokerSize(r, req)
@@ -240,6 +244,12 @@ func (s *solver) order(a *attempt) *Solution {
 
 // accepted reports whether the service accepts an attempt that fits.
 func (s *solver) accepted(a *attempt) bool { return s.order(a).Fits }
+
+// throttled reports whether the service throttles the busiest broker of an attempt that fits. Its rules take time, so they are
+// checked only if the writes of all brokers together are too much for one.
+func (s *solver) throttled(a *attempt) bool {
+	return s.service.Throttles(a.workload.sizes.Load(1).Rate) && s.order(a).throttled
+}
 
 // moreBrokers yields broker counts to try if an attempt does not fit. If its disk is larger than the service sells, they start
 // with the fewest brokers that fit on the largest disk.

@@ -21,22 +21,26 @@ func (s *solver) backlog(d *cluster.Description, on usage.Cluster) *cluster.Back
 	return nil
 }
 
-// fewestThatUpload returns the fewest brokers whose disks hold the topics, and whose uploads keep up. If only an unreasonable number
-// would keep up, the quota is what must change, and the result is the number that the disks need.
+// fewestThatUpload returns the fewest brokers whose disks hold the topics, whose uploads keep up, and whose busiest is not throttled.
+// If only an unreasonable number would do, something else must change, and the result is the number that the disks need.
 func (s *solver) fewestThatUpload(w *workload) (*attempt, error) {
 	a, err := s.fewestThatFit(w)
-	if err != nil || !a.fits || s.backlog(a.topics, a.placement.Cluster) == nil {
+	if err != nil || !a.fits {
 		return a, err
+	}
+	fallsBehind := s.backlog(a.topics, a.placement.Cluster) != nil
+	if !fallsBehind && !s.throttled(a) {
+		return a, nil
 	}
 	search := s.brokerSearch(w)
 	search.Least, search.Most = a.brokers+1, usage.ReasonableBrokers(a.brokers)
 	best := a
 	_, err = search.Fewest(func(brokers int) (bool, error) {
 		more, err := s.tryBrokers(w, brokers)
-		if err != nil || !more.fits || s.backlog(more.topics, more.placement.Cluster) != nil {
+		if err != nil || !more.fits || s.backlog(more.topics, more.placement.Cluster) != nil || s.throttled(more) {
 			return false, err
 		}
-		more.byQuota, more.brokersForDisks = true, a.brokers
+		more.byQuota, more.brokersForDisks = fallsBehind, a.brokers
 		best = more
 		return true, nil
 	})

@@ -1,0 +1,58 @@
+package solver
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+func solutionAt(t *testing.T, service string, target Target, settings string) *Solution {
+	req := ask(target, settings)
+	req.Service = service
+	in, q := Load(req)
+	q.AnswerOnly = true
+	r, err := SolveScenario(in, q, nil)
+	require.NoError(t, err, settings)
+	return r
+}
+
+func TestADefaultSizeLimitThatCutsTheRetentionIsNoAllClear(t *testing.T) {
+	t.Parallel()
+	for settings, want := range map[string]string{
+		"topic.produce=20MB/s retention.ms=7d":                      brief.Unknown,
+		"topic.produce=20MB/s retention.ms=-1":                      brief.Unknown,
+		"topic.produce=20MB/s retention.ms=7d retention.bytes=1GiB": brief.OK,
+		"topic.produce=20kB/s retention.ms=7d":                      brief.OK,
+		"retention.ms=7d":                                           brief.OK,
+	} {
+		r := solutionAt(t, "ibm-event-streams", Disk, "partitions=30 "+settings)
+		assert.Equal(t, want, r.Draft().Brief().Status, settings)
+	}
+}
+
+func TestAnOrderThatTheServiceAdvisesAgainstIsTight(t *testing.T) {
+	t.Parallel()
+	const plan = "topic.produce=10MB/s retention.ms=1d partitions=1200 replication.factor=3 brokers=3 "
+	for settings, want := range map[string]string{"broker.size=large": brief.Tight, "": brief.OK} {
+		assert.Equal(t, want, solutionAt(t, "amazon-msk", Disk, plan+settings).Draft().Brief().Status, settings)
+	}
+}
+
+func TestTheSearchesStayBelowAServicesLimitOnWrites(t *testing.T) {
+	t.Parallel()
+	const plan = "replication.factor=3 disk=10TB broker.size=large "
+	r := solutionAt(t, "amazon-msk", Throughput, plan+"partitions=12 brokers=3 retention.ms=1h")
+	require.True(t, r.Fits)
+	assert.InEpsilon(t, 250<<20, int64(r.BrokerWrites), 0.01)
+	assert.Contains(t, r.Headline, "throttles")
+
+	assert.False(t, solutionAt(t, "amazon-msk", "", plan+"partitions=12 brokers=3 retention.bytes=10GB").Fails())
+
+	// With 6 brokers, the average is 250 MB/s, but the busiest has three of the five partitions.
+	r = solutionAt(t, "amazon-msk", Brokers, plan+"partitions=5 topic.produce=500MB/s retention.ms=1h")
+	require.True(t, r.Fits)
+	assert.Greater(t, *r.Brokers, 6)
+}
