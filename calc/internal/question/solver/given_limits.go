@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -16,8 +17,9 @@ import (
 // givenLimits is the cluster with every partition at its size limit.
 type givenLimits struct {
 	*attempt
-	sketch *Solution
-	status string
+	sketch  *Solution
+	status  string
+	growing []string // the topics whose growth neither a limit nor the solved throughput covers
 }
 
 // judgeLimits makes the size limits the verdict of a solution, if that is the question.
@@ -32,7 +34,7 @@ func (s *solver) judgeLimits(r *Solution, solved *attempt) error {
 	if err != nil {
 		return err
 	}
-	l := &givenLimits{}
+	l := &givenLimits{growing: cluster.NamesOf(cluster.UnknownRatesOf(solved.topics).Open)}
 	if l.attempt, err = s.try(s.topics, w, solved.placement, false); err != nil {
 		return err
 	}
@@ -82,6 +84,9 @@ func (s *solver) addLimits(d *brief.Draft, r *Solution) {
 	d.Sum = s.sumTable(l.sketch, l.attempt)
 	s.addBars(d, l.sketch, l.attempt)
 	d.Add(s.faults(r, l.attempt)...)
+	if len(l.growing) > 0 {
+		d.Gaps = append(d.Gaps, fit.ThroughputGap(l.growing, true))
+	}
 	own := brief.Entry{Rank: brief.Answer, Status: l.status, Headline: s.limitsFinding(l)}
 	own.Holds = own.Headline
 	if assumed := s.decidingAssumptions(r, s.sum(l.sketch, l.attempt)); assumed != nil {
