@@ -23,6 +23,11 @@ func (s *solver) doubledCase(a *attempt) (DiskCase, error) {
 	if s.question.AnswerOnly {
 		return pendingCase(TrafficDoubled), nil
 	}
+	if cluster.HasUploadQuota(a.topics) { // the simulation gives each partition the whole quota, and so would find a peak
+		if b := cluster.UploadBacklog(cluster.WithFactor(a.topics, 2, 1), a.placement.Cluster, usage.NoFailure); b != nil && b.Shared && b.Lasting {
+			return caseOf(TrafficDoubled, "Uploads to remote storage fall behind, so disk usage never stops growing."), nil
+		}
+	}
 	d := flattened(a, s.progress.alive)
 	at, horizon := cluster.DoublingTime(a.workload.settled())
 	// If every log reaches the same peak with twice the throughput from the start, that is simulated instead (fromEmpty). It saves
