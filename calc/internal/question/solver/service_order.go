@@ -27,6 +27,10 @@ func (s *solver) request(a *attempt) *provider.Request {
 	for i := range req.Topics {
 		t, config := &a.topics.Topics[i], &req.Topics[i].Config
 		*config = cluster.InputOf(a.topics, t)
+		if config.IsSet("topic.size") && cluster.SizeOf(t) != nil { // the service simulates one replica, and topic.size counts all
+			config.Reset("topic.size")
+			_ = config.Set("partition.size", max(1, cluster.MeanSize(t)).ShortText()) // it is a valid size
+		}
 		for _, key := range []string{"retention.ms", "retention.bytes"} {
 			// Kafka ignores the service's default on a topic that is only compacted, and a rule would report that.
 			if s.service.IsDefault(t, key) && !cluster.LogOf(a.topics, t).Delete {

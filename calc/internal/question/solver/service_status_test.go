@@ -56,3 +56,14 @@ func TestTheSearchesStayBelowAServicesLimitOnWrites(t *testing.T) {
 	require.True(t, r.Fits)
 	assert.Greater(t, *r.Brokers, 6)
 }
+
+func TestAServiceCountsAMeasuredSizeOnce(t *testing.T) {
+	t.Parallel()
+	const plan = "topic.size=2550GB oldest.record=1d retention.ms=1d partitions=3 replication.factor=3 brokers=3 "
+	r := solutionAt(t, "amazon-msk", Disk, plan)
+	require.True(t, r.Fits, r.Sentence)
+	assert.InEpsilon(t, 850e9/0.8, int64(*r.DiskBytes), 0.02)
+
+	r = solutionAt(t, "amazon-msk", Throughput, plan+"disk=920GiB max.disk.usage=95%")
+	assert.True(t, r.Fits, r.Sentence)
+}
