@@ -167,8 +167,9 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	solved := slices.IndexFunc(r.Topics, func(t TopicResult) bool { return t.Config != nil })
 	ofOneTopic := solved >= 0 && (len(r.Topics) == 1 || s.question.Topic != "")
 	if ofOneTopic && a.retention != calc.Unlimited && r.Paused == nil {
-		purpose := brief.SetOnTopic{Deletes: losses != nil, MayDelete: s.mayLose(a)}
-		step := brief.Step{Type: s.settingsOf(r.Topics[solved].Config), For: purpose.Phrase(d.Words()).String()}
+		config, replacesTotal := s.withoutDefaultTotal(r.Topics[solved].Config)
+		purpose := brief.SetOnTopic{Deletes: losses != nil, MayDelete: replacesTotal || s.mayLose(a)}
+		step := brief.Step{Type: s.settingsOf(config), For: purpose.Phrase(d.Words()).String()}
 		if leading != a { // the configs are for the second figure of the headline
 			step.For = fmt.Sprintf("without balancing, %s", step.For)
 		}
@@ -360,6 +361,23 @@ func (s *solver) words(a *attempt, topics []calc.Input) string {
 		return text + ", " + fmt.Sprintf("on brokers with %s", s.diskSize(s.disk))
 	}
 	return text + fit.Brokers(brokers, s.units)
+}
+
+// withoutDefaultTotal leaves an assumed retention.ms out of the solved configs of a tiered topic, whose real one may be longer. It
+// stays if the local retention needs more than the default, which replaces reports.
+func (s *solver) withoutDefaultTotal(solved map[string]int64) (config map[string]int64, replaces bool) {
+	t := &s.topics.Topics[s.varied[0]]
+	in := s.topics.TopicInput(t)
+	_, tiered := solved["local.retention.ms"]
+	if !tiered || in.IsSet("retention.ms") && !s.service.IsDefault(t, "retention.ms") {
+		return solved, false
+	}
+	if solved["retention.ms"] != int64(millisOf(in, "retention.ms")) {
+		return solved, true
+	}
+	config = maps.Clone(solved)
+	delete(config, "retention.ms")
+	return config, false
 }
 
 // settingsOf returns the solved configs of a topic. The size limit beside a solved time is optional, and the details explain it.

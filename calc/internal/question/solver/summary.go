@@ -156,11 +156,15 @@ func remoteGrows(w *workload) bool {
 
 // summarizeRetention sets the solved retention time as the value of the headline, and adds the notes on how to apply it.
 func (s *solver) summarizeRetention(r *Solution, a *attempt) {
-	// Only the topics whose retention is solved for have a Config. The first of them decides which keys the notes name.
-	config := r.Topics[slices.IndexFunc(r.Topics, func(t TopicResult) bool { return t.Config != nil })].Config
+	var tiered []string
+	for _, i := range s.varied {
+		if t := &s.topics.Topics[i]; retentionKey(s.topics.TopicInput(t)) == "local.retention.ms" {
+			tiered = append(tiered, t.Name)
+		}
+	}
 	timeKey, sizeKey := "retention.ms", "retention.bytes"
 	r.value = brief.Solved{Sought: brief.Retention, Time: a.retention}
-	if _, local := config["local.retention.ms"]; local { // a tiered topic
+	if len(tiered) == len(s.varied) {
 		timeKey, sizeKey = "local.retention.ms", "local.retention.bytes"
 		r.value.Sought = brief.LocalRetention
 	}
@@ -191,15 +195,23 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 		r.value.Topics = cmp.Or(s.variedNames(), "every topic")
 		r.value.Chosen = textfmt.Clip(s.question.Topic, longestTopicName)
 	}
-	// The size limit is missing from the config if it would not keep the disks from filling up; see [solver.guardsProtect].
-	if _, guarded := config[sizeKey]; !guarded {
-		r.Notes = append(r.Notes, fmt.Sprintf("Set %s=%d. %s cannot protect the disk without deleting data earlier: "+
-			"every partition may grow to the limit that the hottest needs, plus a segment.", timeKey, a.retention, sizeKey))
-	} else if len(r.Topics) == 1 {
-		r.Notes = append(r.Notes, fmt.Sprintf("Set %s=%d. Set %s=%d as a guard: it limits each partition if the throughput rises.", timeKey, config[timeKey], sizeKey, config[sizeKey]))
-	} else {
-		r.Notes = append(r.Notes, fmt.Sprintf("Set %s=%d. Set each topic's %s as a guard: it limits each partition if the throughput rises.", timeKey, a.retention, sizeKey))
+	set := fmt.Sprintf("Set %s=%d.", timeKey, a.retention)
+	if tiered != nil && len(tiered) < len(s.varied) {
+		r.say(fmt.Sprintf("For %s, this time is local.retention.ms. A shorter retention.ms would delete records in remote storage.", cluster.TopicList(tiered)))
+		set = fmt.Sprintf("Set local.retention.ms=%d on the tiered topics, and retention.ms=%d on those without tiered storage.", a.retention, a.retention)
+		sizeKey = "retention.bytes or local.retention.bytes"
 	}
+	var guard string
+	switch {
+	case r.RetentionBytes == nil: // it would not keep the disks from filling up; see [solver.guardsProtect]
+		guard = fmt.Sprintf("%s cannot protect the disk without deleting data earlier: "+
+			"every partition may grow to the limit that the hottest needs, plus a segment.", sizeKey)
+	case len(r.Topics) == 1:
+		guard = fmt.Sprintf("Set %s=%d as a guard: it limits each partition if the throughput rises.", sizeKey, r.Topics[0].Config[sizeKey])
+	default:
+		guard = fmt.Sprintf("Set each topic's %s as a guard: it limits each partition if the throughput rises.", sizeKey)
+	}
+	r.Notes = append(r.Notes, set+" "+guard)
 }
 
 // keptBySize returns the shortest time for which the size limit of a topic keeps its data, which may be Never.
