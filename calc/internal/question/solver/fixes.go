@@ -102,6 +102,10 @@ func briefFix(settings []calc.Pair, result string, change effect.Effect) brief.F
 	fix := brief.Fix{Settings: entered(settings), Effect: result, Change: change}
 	if last := settings[len(settings)-1]; len(settings) > mostListedSettings && topicOf(settings[0].Key) != "" {
 		fix.Short = "TOPIC:" + withoutTopic(last.Key) + "=" + last.Value
+		differs := func(p calc.Pair) bool { return p.Value != last.Value || withoutTopic(p.Key) != withoutTopic(last.Key) }
+		if slices.ContainsFunc(settings, differs) { // one topic's value or key could delete another's records
+			fix.Short = asEntered(settings[:1]) + " …"
+		}
 		fix.Effect = fmt.Sprintf("%s, if set for %d topics", result, len(settings))
 	}
 	return fix

@@ -18,8 +18,9 @@ type cuttable struct {
 	*cluster.Topic
 	key       string // a tiered topic gets a local retention, and keeps its records
 	retention calc.Millis
-	isGiven   bool       // the time is not a default
-	bytes     calc.Bytes // by which it contributes to the problem
+	isGiven   bool        // the time is not a default
+	bytes     calc.Bytes  // by which it contributes to the problem
+	shorter   calc.Millis // the time that a fix sets
 }
 
 // mayCut is [effect.MayCut] for one of the solver's topics.
@@ -58,54 +59,79 @@ func (s *solver) cuttableTopics(a *attempt) (all []cuttable) {
 	return all
 }
 
-// shorterRetention returns the fix with a shorter retention time, in whole hours. It first finds a time that is short enough if all
-// topics get it, and then the fewest of the largest topics that need it.
+// shorterRetention returns the fix with shorter retention times, in whole hours. It first finds a share of its own time that is small
+// enough if every topic keeps it, and then the fewest of the largest topics that need it. One time for all would leave a topic that
+// keeps months with the hours of a larger one.
 func (s *solver) shorterRetention(a *attempt) (fix testedFix, ok bool) {
+	const whole = 1 << 40
 	all := s.cuttableTopics(a)
-	if len(all) == 0 || all[0].retention <= 2*calc.Hour {
-		return fix, false
-	}
-	start := int64(all[0].retention) / 2
+	start := int64(whole / 2)
 	if largest := s.service.Limits.MaxDisk; s.target == Disk && 0 < largest && largest < a.disk {
 		// a.disk is the solved size, so the excess is known: 20 TB on a service that sells 16 TB needs 80 % of the time. A margin of 2 %
 		// covers whole segments.
-		start = intmath.MulDiv(int64(all[0].retention), int64(largest)*98/100, int64(a.disk))
+		start = intmath.MulDiv(whole, int64(largest)*98/100, int64(a.disk))
 	}
-	for retention := range geometric(start, 1, 2, func(n int64) calc.Millis { return max(calc.Hour, calc.Millis(n)/calc.Hour*calc.Hour) }) {
-		longer := slices.DeleteFunc(slices.Clone(all), func(c cuttable) bool { return c.retention <= retention })
-		if fix, ok = s.test(a, s.cut(longer, retention)); ok {
-			return s.cutFewest(a, fix, longer, retention), true
+	for share := range geometric(start, 1, 2, func(n int64) int64 { return n }) {
+		var longer []cuttable
+		for _, c := range all {
+			c.shorter = max(calc.Hour, calc.Millis(intmath.MulDiv(int64(c.retention), share, whole))/calc.Hour*calc.Hour)
+			if c.shorter < c.retention {
+				longer = append(longer, c)
+			}
 		}
-		if retention == calc.Hour || !s.mayTryAgain(a) {
+		if longer == nil {
+			break
+		}
+		if s.fitsWith(s.cut(longer)) {
+			if fix, ok = s.cutFewest(a, longer); ok {
+				return fix, true
+			}
+		}
+		if !slices.ContainsFunc(longer, func(c cuttable) bool { return c.shorter > calc.Hour }) || !s.mayTryAgain(a) {
 			break
 		}
 	}
 	return fix, false
 }
 
-// cutFewest narrows a fix that cuts all of some topics. One topic is usually enough, so it is tried before the bisection.
-func (s *solver) cutFewest(a *attempt, fix testedFix, topics []cuttable, retention calc.Millis) testedFix {
+// fitsWith reports whether the disks are large enough with some settings. It leaves out the service's other rules, which take far
+// longer to check.
+func (s *solver) fitsWith(settings []calc.Pair) bool {
+	other, err := s.with(settings...)
+	if err != nil {
+		return false
+	}
+	a, err := other.search()
+	return err == nil && a.fits
+}
+
+// cutFewest returns the fix for the fewest of some topics, which fit if all are cut. One topic is usually enough, so it is tried
+// before the bisection.
+func (s *solver) cutFewest(a *attempt, topics []cuttable) (fix testedFix, ok bool) {
 	tooFew, enough := 0, len(topics)
 	for n := 1; enough-tooFew > 1 && s.progress.alive(); n = (tooFew + enough) / 2 {
-		if fewer, ok := s.test(a, s.cut(topics[:n], retention)); ok {
-			fix, enough = fewer, n
+		if s.fitsWith(s.cut(topics[:n])) {
+			enough = n
 		} else {
 			tooFew = n
 		}
 	}
-	return fix
+	if fix, ok = s.test(a, s.cut(topics[:enough])); ok || enough == len(topics) {
+		return fix, ok
+	}
+	return s.test(a, s.cut(topics)) // the service may accept less data, such as on fewer brokers
 }
 
-// cut returns the settings that give some topics a retention time. They name each topic, unless they are for all topics, and replace one
-// value that the user has given all of them.
-func (s *solver) cut(topics []cuttable, retention calc.Millis) (settings []calc.Pair) {
+// cut returns the settings that give some topics their shorter time. They name each topic, unless they are for all topics, and replace
+// one value that the user has given all of them.
+func (s *solver) cut(topics []cuttable) (settings []calc.Pair) {
 	first := topics[0]
 	differs := func(c cuttable) bool { return !c.isGiven || c.key != first.key || c.retention != first.retention }
 	if len(topics) == len(s.topics.Topics) && !slices.ContainsFunc(topics, differs) {
-		return s.forAll(first.key, retention.Text())
+		return s.forAll(first.key, first.shorter.Text())
 	}
 	for _, c := range topics {
-		settings = append(settings, calc.Pair{Key: s.keyOf(c.Topic, c.key), Value: retention.Text()})
+		settings = append(settings, calc.Pair{Key: s.keyOf(c.Topic, c.key), Value: c.shorter.Text()})
 	}
 	return settings
 }
