@@ -79,12 +79,24 @@ func shorterTime(key string, current, want calc.Millis) calc.Pair {
 	return calc.Pair{}
 }
 
-// powerOfTwo returns the largest power of two that is at most want, raised to the setting's minimum.
+// powerOfTwo returns the largest power of two that is at most want, raised to the least value that a fix may set.
 func (s *Search) powerOfTwo(key string, want calc.Bytes) calc.Bytes {
 	row, _, _ := calc.SettingOf(key)
 	row = row.In(s.Simulated.Scenario.Version())
 	n := calc.Bytes(1) << (bits.Len64(uint64(max(min(want, calc.Bytes(row.Max)), 1))) - 1)
+	if key == "segment.bytes" {
+		n = max(n, LeastSegment(s.Log))
+	}
 	return max(n, calc.Bytes(row.Min))
+}
+
+// LeastSegment returns the smallest segment.bytes that a fix may set, or 0. Kafka rejects a batch that is larger than a segment, and a
+// raised max.message.bytes shows that the producers send large ones.
+func LeastSegment(log calc.LogConfig) calc.Bytes {
+	if log.MaxMessageBytes < 2*calc.MiB { // the default is just above 1 MiB
+		return 0
+	}
+	return min((log.MaxMessageBytes+calc.MiB-1)/calc.MiB*calc.MiB, log.SegmentBytes)
 }
 
 // value formats a size exactly, as the value of a fix.

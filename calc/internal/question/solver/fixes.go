@@ -1,6 +1,7 @@
 package solver
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,6 +11,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/question/remedy"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -22,9 +25,29 @@ type testedFix struct {
 	change   effect.Effect
 }
 
-// with returns the solver for the same question with some settings added.
+// errHarmfulSegments rejects a fix. Nobody sees its text.
+var errHarmfulSegments = errors.New("segments are too small") //text:no
+
+// with returns the solver for the same question with some settings added. It refuses segments that a batch may exceed, or with which
+// the uploads fall behind: Kafka lets one segment through whatever the quota, so smaller ones upload less.
 func (s *solver) with(settings ...calc.Pair) (*solver, error) {
-	return s.withScenario(s.scenario.With(nil, settings))
+	o, err := s.withScenario(s.scenario.With(nil, settings))
+	if err != nil || !changesSegments(settings) {
+		return o, err
+	}
+	for i := range min(len(s.topics.Topics), len(o.topics.Topics)) {
+		if cluster.LogOf(o.topics, &o.topics.Topics[i]).SegmentBytes < remedy.LeastSegment(cluster.LogOf(s.topics, &s.topics.Topics[i])) {
+			return o, errHarmfulSegments
+		}
+	}
+	if o.backlog(o.topics, o.brokersOf(max(o.brokers, o.fewestBrokers()))) != nil {
+		return o, errHarmfulSegments
+	}
+	return o, nil
+}
+
+func changesSegments(settings []calc.Pair) bool {
+	return slices.ContainsFunc(settings, func(p calc.Pair) bool { return strings.HasPrefix(withoutTopic(p.Key), "segment.") })
 }
 
 // hasOwn reports whether the user has entered a key with the name of a topic. That wins over the same key without a name, except in a plan.
@@ -73,6 +96,9 @@ func (s *solver) test(a *attempt, settings []calc.Pair) (fix testedFix, ok bool)
 // answerAfter returns the answer that some settings lead to. before is the attempt without them.
 func (s *solver) answerAfter(before, found *attempt, settings []calc.Pair) string {
 	answer := s.shortAnswer(found)
+	if changesSegments(settings) && s.exceedsMaps(found) {
+		return fmt.Sprintf("%s, if you raise vm.max_map_count", answer)
+	}
 	if _, addsBrokers := typedValue(settings, "brokers"); !addsBrokers {
 		return answer
 	}
@@ -82,6 +108,12 @@ func (s *solver) answerAfter(before, found *attempt, settings []calc.Pair) strin
 		answer = fmt.Sprintf("%s with partitions=%d", answer, t[0].Partitions)
 	}
 	return brief.OnMoreBrokers{Effect: answer}.Phrase(brief.Words{Units: s.units}).String()
+}
+
+// exceedsMaps reports whether a broker of an attempt needs more memory maps than Linux allows. No other fault of a topic is a failure.
+func (s *solver) exceedsMaps(a *attempt) bool {
+	fails := func(e brief.Entry) bool { return e.Rank == brief.Failure }
+	return s.service.PerBroker() && slices.ContainsFunc(fit.FaultsWhile(fit.Suspects(a.topics), a.brokers, s.units, s.progress.alive), fails)
 }
 
 func (s *solver) fix(settings []calc.Pair, answer string) testedFix {
