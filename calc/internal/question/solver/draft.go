@@ -76,6 +76,8 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		own.Headline.Fact = r.misfit
 		if r.blamed != nil {
 			own.Headline.Only = []brief.Part{brief.Assuming{Values: r.blamed}}
+		} else if s.onlyLoad && r.Problems[0].Key == "brokers" { // the disk is too large for the assumed count
+			own.Headline.Only = []brief.Part{brief.Assuming{Values: []string{fmt.Sprintf("brokers=%d", a.brokers)}}}
 		}
 		own.Causes = []brief.Part{brief.Text(format.Sentence(r.Problems[0].Text))}
 		fixes, position := s.misfitFixes(r), 0
