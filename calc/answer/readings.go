@@ -88,6 +88,7 @@ func (j *job) weigh(r reading, q Question, a *Answer, d brief.Draft) brief.Entry
 	}
 	if solves && isSolved(a) { // no bar shows the solution that the figures are for
 		entry.Causes = append(slices.Clip(entry.Causes), w.Say("by these figures, %s", own.Leading().Fact))
+		entry.Refutes = brief.ItsFixes
 	}
 	return entry
 }

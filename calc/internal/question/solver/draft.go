@@ -218,6 +218,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		own.Headline.Only = slices.DeleteFunc(slices.Clone(own.Headline.Only), isInLogDirs)
 	}
 	d.Say(brief.Note, s.volumeLimit(r, a))
+	own.Next, own.ToTryFixes = nil, own.Next // these steps apply the solution, so they are withdrawn if it is refuted
 	d.Add(own)
 	return d
 }
