@@ -50,6 +50,10 @@ func loadOf(p *cluster.Profile, horizon calc.Millis) replicaLoad {
 	l.rate, _ = calc.ParseRate(in.Get("produce")) // the scenario is valid
 	if in.IsSet("produce.series") {
 		l.rate = calc.RateOf(calc.Bytes(p.Rate), calc.Second) // a series counts with its average
+		if !limit.Expires(log) && p.Rate > 0 {                // the average is for the time with writes, which is shorter for a topic that a step creates
+			writing := min(keptAt(p.Scenario.MostBytes(horizon), p.Rate), horizon)
+			l.retention = min(max((writing+calc.Hour/2)/calc.Hour, 1)*calc.Hour, horizon)
+		}
 	}
 	l.addDailyPeak()
 
@@ -179,13 +183,35 @@ func (l *replicaLoad) divide(from basis, add func(kind string, b calc.Bytes)) (p
 	default:
 		add("segments", rest)
 		// Of that rest, at most the writes of one window wait for a retention check, at the daily peak if there is one.
-		add(betweenChecks, min(rest, l.stored(cmp.Or(l.peak, l.rate), l.window())))
+		waiting := l.stored(cmp.Or(l.peak, l.rate), l.window())
+		add(betweenChecks, min(rest, waiting))
+		if i := slices.IndexFunc(otherCauses, l.Scenario.Input().IsSet); i >= 0 {
+			add(otherCauses[i], min(rest, 0)+max(rest-waiting-2*log.SegmentBytes, 0))
+		}
 	}
 	return product
 }
 
 // betweenChecks is the part of "segments" that waits for a retention check or for file.delete.delay.ms. It has no line of its own.
 const betweenChecks = "checks"
+
+// otherCauses are the settings that explain the part of "segments" that is negative, or more than the oldest and the active segment
+// can hold. They have no lines of their own.
+var otherCauses = []string{"timestamp.shift", "backlog", "steps"}
+
+// otherCause returns a clause about the setting that explains most of the data past retention, or "".
+func (c *clusterSum) otherCause() string {
+	explains := func(key string) bool { return magnitude(c.additions[key]) > magnitude(c.additions["segments"])/2 }
+	switch {
+	case explains("timestamp.shift"):
+		return "Kafka deletes records by their shifted timestamps"
+	case explains("backlog"):
+		return "the backlog stays until it expires"
+	case explains("steps"):
+		return "the scheduled changes decide what Kafka retains"
+	}
+	return ""
+}
 
 // window returns the time until the next retention check, plus file.delete.delay.ms.
 func (l *replicaLoad) window() calc.Millis {
