@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -221,7 +222,7 @@ func (s *solver) keptBySize(a *attempt) brief.Keeps {
 		for _, k := range t.Profiles {
 			p := &a.workload.Profiles[k]
 			if ms, size := p.Scenario.Log().LocalRetention(); size >= 0 && p.Rate > 0 {
-				kept := keptAt(size, p.Rate)
+				kept := keptAt(size, fillingRate(p))
 				// Without a retention time (ms < 0), the size limit always decides. One that cuts a time short counts only if it is the answer.
 				sizeDecides := ms < 0 || (kept < ms && s.target == SizeLimit)
 				if sizeDecides && kept < shortest.Time {
@@ -234,6 +235,16 @@ func (s *solver) keptBySize(a *attempt) brief.Keeps {
 		shortest.Topic = ""
 	}
 	return shortest
+}
+
+// fillingRate returns the throughput at which a partition fills its size limit: the average with its peaks, or with growth that of the
+// busiest week. p.Rate is only the one at the start.
+func fillingRate(p *cluster.Profile) calc.ByteRate {
+	s := &p.Scenario
+	if week := min(7*calc.Day, s.Horizon()); s.Input().IsSet("produce.growth") {
+		return max(p.Rate, calc.ByteRate(intmath.MulDiv(int64(s.MostBytes(week)), int64(calc.Second), int64(week))))
+	}
+	return max(p.Rate, s.MeanRate())
 }
 
 // variedNames names the topics that a solved retention applies to, or returns "" if that is all.
