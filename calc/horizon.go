@@ -267,9 +267,7 @@ func (w *workload) finalByteRate() Rate {
 	if n := len(w.series); n > 0 {
 		rate = w.series[n-1].rate
 	}
-	if w.every != Never { // recurring bursts add their average: 10 MB/s for 6 min of every hour is 1 MB/s
-		rate = rate.Plus(w.burst.Scaled(int64(min(w.lasts, w.every)), int64(w.every)))
-	}
+	rate = rate.Plus(w.burstAverage())
 	if rate.Records() { // the bytes per record depend on how full the batches are at this rate
 		b := w.batching.at(rate)
 		rate = rate.Scaled(int64(b.bytes), b.records)

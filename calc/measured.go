@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
 )
 
@@ -38,37 +39,13 @@ func (r *resolver) measuredSize(s *Scenario) (h history) {
 	return h
 }
 
-// startFrom makes a valid scenario start with a history. It starts empty instead if its settings would delete
-// much of that data at once, so that the figures are those of the steady state. A tiered log would first have to upload its
-// history, so it has one only while it is still filling up.
+// startFrom makes a valid scenario start with a history, unless its steady state stands for it.
 func (r *resolver) startFrom(s *Scenario, h history) {
-	if h.bytes == 0 || s.work.stamp.Kind != AppendTimestamp {
-		return // no size was measured, or the timestamps do not follow the clock and cannot give the history its age
+	if local, _ := s.log.LocalRetention(); s.log.TieredCopy() && local >= 0 && h.age > local {
+		h.age = 0 // the oldest record is only in remote storage, so the age of the local data is derived from the throughput
 	}
-	// The bound is the most that these settings keep on disk. OK is false if there is no such limit.
-	bound := BoundOf(*s)
-	if s.log.Compact {
-		bound = CompactedOf(*s)
-	}
-	if local, _ := s.log.LocalRetention(); s.log.TieredCopy() {
-		if bound.OK && h.bytes > bound.OnDisk/10*9 {
-			return // at 90 % of its worst case, the local log counts as full, and the steady state describes it
-		}
-		if local >= 0 && h.age > local {
-			h.age = 0 // the oldest record is only in remote storage, so the age of the local data is derived from the throughput
-		}
-	}
-	// The bound follows from the current throughput, so an idle log, or one whose traffic has dropped, can exceed it and still be
-	// retained. An age within retention.ms shows that, unless retention.bytes or the cleaner can delete younger records. An age of 0
-	// is unknown, and shows nothing.
-	withinRetentionTime := h.age > 0 && h.age-h.age/10 <= s.log.RetentionMs // with a tolerance of 10 %
-	onlyTimeDeletes := s.log.RetentionBytes < 0 && !s.log.Compact
-	retained := s.work.mean().Zero() || (withinRetentionTime && onlyTimeDeletes)
-	aboveBound := bound.OK && h.bytes-h.bytes/50 > bound.OnDisk // by more than 2 %
-	// A bound is capped at what is written within the horizon. It shows that the history is too large only if the horizon reaches
-	// the steady state.
-	if aboveBound && !retained && s.horizon >= s.settlingTime(s.retentionCycle) {
-		return // the settings would delete much of the history at once
+	if h.bytes == 0 || s.startsEmpty(h) {
+		return
 	}
 	s.work.history = h
 	b := s.work.played().backlog // the history as b.calls appends, whose timestamps span b.age
@@ -88,25 +65,76 @@ func (r *resolver) startFrom(s *Scenario, h history) {
 	}
 }
 
+// startsEmpty reports whether a history is left out, so that the figures are those of the steady state. That is so if the
+// settings would delete much of it at once, and for a full tiered log, which would first have to upload it.
+func (s *Scenario) startsEmpty(h history) bool {
+	// The bound is the most that these settings keep on disk. OK is false if there is no such limit.
+	bound := BoundOf(*s)
+	if s.log.Compact {
+		bound = CompactedOf(*s)
+	}
+	switch {
+	case !bound.OK || !s.writesUntilSettled():
+		return false // a bound is capped at what is written, so it then says nothing about the history
+	case h.bytes-h.bytes/50 > bound.OnDisk: // by more than 2 %
+		return !s.retains(h)
+	}
+	return s.log.TieredCopy() && h.bytes > bound.OnDisk/10*9 // at 90 % of its worst case, the local log counts as full
+}
+
+// writesUntilSettled reports whether both the simulation and the producers go on until the local log has reached its steady state.
+func (s *Scenario) writesUntilSettled() bool {
+	endless, work := *s, *s.work
+	work.stop, endless.work = Never, &work
+	return min(s.horizon, s.work.stop) >= endless.settlingTime(endless.localRetentionCycle)
+}
+
+// retains reports whether the settings keep a history that exceeds the bound. The bound follows from the coming throughput, so an
+// idle log, or one whose traffic drops, can exceed it.
+func (s *Scenario) retains(h history) bool {
+	rate := s.work.pastRate()
+	if rate.Zero() {
+		return true
+	}
+	age := h.age - h.age/10 // with a tolerance of 10 %
+	if age == 0 {
+		age = intmath.Add(timeToWrite(h.bytes, s.work.batching.counting(rate, false)), s.MostBehind())
+	}
+	ms, bytes := s.log.LocalRetention()
+	return !s.log.Compact && (ms < 0 || age <= ms) && (bytes < 0 || h.bytes <= bytes)
+}
+
+// pastRate returns the average throughput that has written the history.
+func (w *workload) pastRate() Rate {
+	rate := w.mean()
+	if len(w.series) > 0 {
+		rate = usage.RateBefore(func(yield func(Millis, Rate) bool) {
+			for _, p := range w.series {
+				if !yield(p.at, p.rate) {
+					return
+				}
+			}
+		})
+	}
+	if rate.Zero() && w.first < w.every { // bursts are the only traffic, and do not begin later
+		return w.burstAverage()
+	}
+	return rate
+}
+
 // played returns the workload with its history as a backlog that is written at once.
 func (w *workload) played() *workload {
 	if w.history.bytes == 0 {
 		return w
 	}
-	all, rate := *w, w.mean()
-	if len(w.series) > 0 {
-		rate = w.series[0].rate // mean ignores a series, whose first rate is the closest to the past
-	}
+	all, rate := *w, w.pastRate()
 	// The calls are num/den = 1/calls ms apart, so all fall in the first millisecond.
 	b := backlog{batch: w.batching.at(rate), age: w.history.age, num: 1, end: 1, stored: true}
 	b.calls = intmath.MulDivUp(int64(w.history.bytes), 1, int64(b.bytes)*w.perCall)
 	b.den = b.calls
-	if rate.Records() { // timeToWrite needs bytes
-		rate = rate.Scaled(int64(b.bytes), b.records)
-	}
 	if b.age == 0 && !rate.Zero() {
 		// No age was specified. The limit of 50 years keeps the timestamps after 1970.
-		b.age = min(timeToWrite(w.history.bytes, rate), Millis(century/2))
+		b.age = min(timeToWrite(w.history.bytes, w.batching.counting(rate, false)), Millis(century/2))
 	}
 	all.backlog = b
 	all.runCache = nil // the cached runs do not include the history

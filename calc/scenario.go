@@ -133,6 +133,9 @@ func (s Scenario) Plan() Plan {
 	source := s.work.played().newSource(s.steps)
 	// A running topic may just have been changed to LogAppendTime, and its stored records then have the timestamps that were observed.
 	source.storedAtAppendTime = s.log.LogAppendTime && !s.work.follower && s.site().Continuer == nil
+	if s.work.history.bytes > 0 && s.work.stamp.Kind == AbsentTimestamp {
+		source.storedAtAppendTime = true // timestamps stand for the modification times that give these segments their age
+	}
 	return Plan{
 		Log: s.log, Broker: s.broker, Version: s.version, Epoch: Epoch, Until: s.horizon, Seed: s.seed,
 		Steps: source, Remote: s.remote, Cleaner: s.cleanerConfig(),

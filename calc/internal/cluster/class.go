@@ -210,7 +210,7 @@ func (r *runner) inputOf(t *Topic, p partition, rates []rateStep) []calc.Pair {
 			if !own {
 				series = points
 			}
-			rate = firstRate(series)
+			rate = rateBefore(series)
 		}
 		if age := r.ageOf(t, present, rate); age > 0 {
 			pairs = append(pairs, calc.Pair{Key: "backlog.age", Value: age.Text()})
@@ -231,12 +231,17 @@ func withoutCleaning(log calc.LogConfig) []calc.Pair {
 	return []calc.Pair{{Key: "cleanup.policy", Value: "delete"}, {Key: "retention.ms", Value: "-1"}, {Key: "retention.bytes", Value: "-1"}}
 }
 
-// firstRate returns the first throughput of a value of produce.series.
-func firstRate(series string) calc.Rate {
-	point, _, _ := strings.Cut(series, ",")
-	_, value, _ := strings.Cut(point, ":")
-	rate, _ := calc.ParseRate(value) // calc.NewScenario reports an invalid series
-	return rate
+// rateBefore returns the throughput that is assumed before a value of produce.series.
+func rateBefore(series string) calc.Rate {
+	return usage.RateBefore(func(yield func(calc.Millis, calc.Rate) bool) {
+		for _, point := range seriesEntries(series) {
+			time, value, _ := strings.Cut(strings.TrimSpace(point), ":")
+			at, _ := calc.ParseMillis(time) // calc.NewScenario reports an invalid series
+			if rate, err := calc.ParseRate(value); err == nil && !yield(at, rate) {
+				return
+			}
+		}
+	})
 }
 
 // ageOf returns the age of a partition's initial data: that of the topic's oldest record, or else the time in which a

@@ -163,7 +163,7 @@ func longestList(assignment [][]int32) (most int) {
 
 // scaleSeries multiplies the rates of a value of produce.series by num/den. It keeps invalid rates for calc.NewScenario.
 func scaleSeries(series string, num, den int64) string {
-	points := strings.Split(series, ",")
+	points := seriesEntries(series)
 	for i, point := range points {
 		at, value, _ := strings.Cut(point, ":")
 		if rate, err := calc.ParseRate(value); err == nil && !rate.Zero() {
@@ -171,4 +171,9 @@ func scaleSeries(series string, num, den int64) string {
 		}
 	}
 	return strings.Join(points, ",")
+}
+
+// seriesEntries splits a value of produce.series at each of its separators.
+func seriesEntries(series string) []string {
+	return strings.FieldsFunc(series, func(r rune) bool { return r == ',' || r == ';' || r == '\n' })
 }
