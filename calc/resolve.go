@@ -485,6 +485,10 @@ func (s *Scenario) whyUnused(key string) string {
 		if !s.tieredEver() {
 			return "it has no effect without remote.storage.enable=true"
 		}
+	case "remote.upload.rate", "remote.upload.latency", "remote.log.manager.copy.max.bytes.per.second":
+		if s.remote == nil && s.tieredEver() {
+			return "it has no effect, because the steps copied-to and copy-every replace the simulated uploads"
+		}
 	case "topic.peak":
 		// peakTime stays 0 if the peak is not above the throughput of the other hours. With a throughput of 0, the advice to lower it
 		// could not be followed.

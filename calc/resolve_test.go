@@ -209,6 +209,8 @@ func TestSettingsWithoutEffectAreNamed(t *testing.T) {
 		{"local.retention.ms", false, []string{"local.retention.ms", "-2"}},
 		{"local.retention.ms", false, []string{"local.retention.ms", "1h", "steps", "1d remote.storage.enable=true"}},
 		{"log.local.retention.ms", false, []string{"log.local.retention.ms", "1h"}},
+		{"remote.upload.rate", true, []string{"remote.upload.rate", "1kB/s", "remote.storage.enable", "true", "steps", "1d copy-every 30s"}},
+		{"remote.upload.rate", false, []string{"remote.upload.rate", "9MB/s", "remote.storage.enable", "true"}},
 		{"record.keys", true, []string{"record.keys", "5"}},
 		{"record.keys.distribution", true, []string{"record.keys.distribution", "zipf"}},
 		{"record.keys", false, []string{"record.keys", "5", "cleanup.policy", "compact"}},
