@@ -27,8 +27,8 @@ func (in *Input) MarkUnknown(key, why string) {
 // IsSet reports whether a setting or one of its broker synonyms has a value.
 func (in Input) IsSet(key string) bool {
 	given := func(key string) bool {
-		_, ok := in.Given(key)
-		return ok
+		text, ok := in.Given(key)
+		return ok && (key != "produce.series" || strings.TrimFunc(text, betweenRatePoints) != "") // a series needs an entry
 	}
 	if key == "record.keys" && given("topic.keys") { // it implies the keys of each partition
 		return true

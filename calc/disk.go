@@ -123,13 +123,13 @@ func momentTimes(m Moment, n int64) Moment {
 	return Moment{At: m.At, Bytes: Bytes(intmath.MulDiv(int64(m.Bytes), n, 1))}
 }
 
-// Doubled returns the input with twice the throughput, including its series and its bursts.
+// Doubled returns the input with twice the throughput, including its daily peak, its series and its bursts.
 func (in Input) Doubled() Input {
 	produce := "produce"
 	if in.IsSet("topic.produce") {
 		produce = "topic.produce" // the two cannot be combined
 	}
-	for _, key := range [...]string{produce, "burst.rate"} {
+	for _, key := range [...]string{produce, "topic.peak", "burst.rate"} {
 		if r, err := parseRate(in.Get(key)); err == nil && !r.Zero() {
 			_ = in.Set(key, r.Scaled(2, 1).Text()) // NewScenario reports a rate above the limit
 		}

@@ -35,7 +35,9 @@ func (r *resolver) workload(s *Scenario) *workload {
 		linger: Millis(r.number("linger.ms")), producers: r.number("producers"),
 		tombstones: r.number("record.tombstones"), poisson: r.word("producer.arrivals") == "poisson", transaction: Millis(r.number("transaction.interval.ms")),
 	}
-	if w.batching.shape.Key == Null && !s.log.Compact && s.shares == nil {
+	_, text = r.usable("skew")
+	skew, _ := parseSkew(text)
+	if w.batching.shape.Key == Null && !s.log.Compact && s.shares == nil && skew.Keys == nil {
 		// Records without a key go to one partition at a time, so batches fill at the throughput of the whole topic. A
 		// compacted topic and a skew both imply keys.
 		w.batching.sticky = s.partitions
@@ -114,7 +116,7 @@ func (r *resolver) checkTraffic(w *workload) {
 		kind, from = seriesKind(w.series), "produce.series"
 		// A series replaces all of these. One that merely repeats its default is no contradiction.
 		for _, key := range [...]string{"produce", "topic.produce", "topic.peak", "produce.daily", "produce.weekly", "produce.growth"} {
-			if text, ok := r.in.Given(key); ok && text != settings[slotRow(key)].Default {
+			if text, ok := r.in.Given(key); ok && text != settings[slotRow(key)].Default && !slots[slotOf[key]].isDefault(text, r.version) {
 				r.addTo(key, bad("", "cannot be combined with produce.series, which sets the throughput").WithHint("remove one of them"))
 			}
 		}

@@ -3,6 +3,7 @@ package calc
 import (
 	"fmt"
 	"strings"
+	"unicode"
 
 	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -60,6 +61,9 @@ func parseSeries(text string) (points []ratePoint, err *FieldError) {
 	})
 	return points, err
 }
+
+// betweenRatePoints reports whether a character is no part of an entry of a series.
+func betweenRatePoints(r rune) bool { return r == ',' || r == ';' || unicode.IsSpace(r) }
 
 func parseRatePoints(text string) ([]ratePoint, *FieldError) {
 	var points []ratePoint
@@ -142,7 +146,7 @@ func parseHeaders(text string) ([]Header, *FieldError) {
 			wrong.Add(i, part, err)
 			continue
 		}
-		if int64(len(headers))+count > maxHeaders {
+		if count > maxHeaders-int64(len(headers)) {
 			return nil, bad(text, fmt.Sprintf("has more than %d headers", maxHeaders))
 		}
 		for range count {
