@@ -47,17 +47,28 @@ type UnknownRates struct {
 // UnknownRatesOf returns the topics of a description whose throughput is unknown.
 func UnknownRatesOf(d *Description) UnknownRates {
 	u := UnknownRates{d: d}
+	hasSteps := hasKey(d.Settings, "steps") || len(TopicSteps(d)) > 0
 	for i := range d.Topics {
 		t := &d.Topics[i]
 		if !Unknown(d, t) {
 			u.Others = u.Others || !t.Produce.Zero() || hasKey(t.Settings, "produce.series")
-		} else if _, limited := limit.OfReplica(LogOf(d, t)); limited {
+		} else if _, limited := limit.OfReplica(LogOf(d, t)); limited && (!hasSteps && !hasKey(t.Settings, "steps") || staysLimited(d, t)) {
 			u.Limited = append(u.Limited, t)
 		} else {
 			u.Open = append(u.Open, t)
 		}
 	}
 	return u
+}
+
+// staysLimited reports whether a size limit applies to a topic despite its steps.
+func staysLimited(d *Description, t *Topic) bool {
+	s, err := calc.NewScenario(InputOf(d, t))
+	if err != nil { // every question reports that itself
+		return true
+	}
+	_, limited := limit.Throughout(s)
+	return limited
 }
 
 // LogOf returns a topic's log configuration, or the zero one if its settings are invalid.

@@ -105,6 +105,34 @@ func LongestAge(s calc.Scenario) (calc.Millis, bool) {
 	return age, age < Forever
 }
 
+// Throughout returns the configuration with the largest size limit that a log has during a scenario. It is false if the log has no
+// limit for some time, or if a step keeps Kafka from deleting its segments.
+func Throughout(s calc.Scenario) (largest calc.LogConfig, limited bool) {
+	largest = s.Log()
+	most, limited := OfReplica(largest)
+	tiered, holdsUploads := largest.TieredCopy(), false
+	for _, step := range s.Steps() {
+		if step.At > s.Horizon() {
+			break
+		}
+		switch do := step.Do.(type) {
+		case calc.Configure:
+			size, hasLimit := OfReplica(do.Log)
+			if size > most {
+				largest, most = do.Log, size
+			}
+			limited, tiered = limited && hasLimit, tiered || do.Log.TieredCopy()
+		case calc.HighWatermark:
+			limited = limited && do.Offset == -1
+		case calc.LastStable:
+			holdsUploads = holdsUploads || do.Offset != -1
+		case calc.RemoteStore:
+			holdsUploads = holdsUploads || do.Down != 0
+		}
+	}
+	return largest, limited && !(tiered && holdsUploads)
+}
+
 // IsEven reports whether all partitions of a topic have the same throughput at all times.
 func IsEven(s calc.Scenario) bool {
 	from, period, steady := s.Steady()

@@ -56,7 +56,8 @@ func OfTopic(s *scenario.Scenario, input *scenario.Topic, a *calc.Answer) *Topic
 	t.remote = t.remoteOfAll()
 	t.Normal = usage.Case{Fullest: placed.Dir.Fullest}
 	t.Worst = placed.Worst
-	if size, limited := outcome.ReplicaAtLimit(a.Scenario, a.Scenario.Log()); !input.HasThroughput() && limited {
+	if log, limited := limit.Throughout(a.Scenario); !input.HasThroughput() && limited {
+		size, _ := outcome.ReplicaAtLimit(a.Scenario, log)
 		size = usage.OverheadOf(a.Scenario.Input().Given).On(size)
 		t.Normal.Fullest = placed.AtSize(size).Fullest
 		t.limited = true
@@ -315,7 +316,7 @@ func (t *Topic) addGaps(d *brief.Draft, own *brief.Entry, given *why.Topic, answ
 	holds := own.Headline
 	atLeast := t.Usage(t.Worst, brief.LowerBound)
 	isVerdict := answer.Subject == why.Disk && t.input.HasThroughput()
-	if _, limited := limit.OfReplica(t.answer.Scenario.Log()); !t.input.HasThroughput() && (!limited || given.Overruns()) {
+	if _, limited := limit.Throughout(t.answer.Scenario); !t.input.HasThroughput() && (!limited || given.Overruns()) {
 		open = append(open, brief.Open{Gap: ThroughputGap(nil, false), Tells: tells})
 	} else if !t.input.HasThroughput() {
 		d.Add(brief.Entry{Rank: brief.Risk, Wants: []brief.Step{{Type: "topic.produce=RATE", For: tells}}})
