@@ -100,7 +100,7 @@ func (o *Outcome) EventualSize() calc.Bytes {
 // most half of the space that other topics leave or, without a disk, 100 GiB. Such a topic is often meant to keep all its records.
 func (o *Outcome) SlowGrowth() (size calc.Bytes, slow bool) {
 	s, room := o.Simulated.Scenario, 100*calc.GiB
-	size = Times(s.MeanBytes(usage.LongestFill), o.Replicas)
+	size = usage.OverheadOf(s.Input().Given).On(Times(s.MeanBytes(usage.LongestFill), o.Replicas))
 	if u := o.Simulated.Disk; u != nil {
 		room = (u.Size - Placed(o.Simulated).Dir.Others) / 2
 	}

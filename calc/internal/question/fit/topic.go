@@ -197,6 +197,7 @@ func (t *Topic) Why() *why.Topic {
 		Outcome: outcome.Of(t.answer, t.run), Age: t.input.Age, Typed: t.input.Specifies, Described: t.input.Described(), Listed: t.input.Listed, Disks: t.forWhy(t.Worst),
 		Fails: t.Fails() || t.limit().Status(t.Worst.Peak, t.Worst.Size) == brief.Fails, OthersGrowUntil: t.input.OthersGrowUntil,
 	}
+	t.why.Disks.Overhead = usage.OverheadOf(t.answer.Scenario.Input().Given)
 	t.why.Name, _ = t.input.Input.Given("topic.name")
 	if t.input.Read != nil {
 		t.why.Name = t.input.Read.Name

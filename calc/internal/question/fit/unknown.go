@@ -24,7 +24,7 @@ func (c *Cluster) answer(d *brief.Draft, verdict brief.Finding, topics int) (own
 	if unknown.Limited != nil { // that is their largest size, and not their smallest
 		atLeast.Basis = brief.AtLimits
 	}
-	given := &why.Cluster{Description: c.input.Description, Unknown: unknown, Disks: c.forWhy(c.Worst)}
+	given := why.NewCluster(c.input.Description, unknown, c.forWhy(c.Worst))
 	given.Highest = cluster.Highest(c.result)
 	if !c.Fails() {
 		own, answered = forAnyThroughput(d, given, topics > 1)
@@ -125,7 +125,7 @@ func AddOverrun(d *brief.Draft, all *cluster.Description, disk usage.Fullest) {
 		return
 	}
 	disks := why.Disks{Fullest: Disks{Cluster: cluster.BrokersOf(all)}.Fullest(), Worst: usage.Case{Fullest: disk}, Limit: d.Limit, Units: d.Units}
-	if overrun, found := forAnyThroughput(d, &why.Cluster{Description: all, Unknown: unknown, Disks: disks}, len(all.Topics) > 1); found {
+	if overrun, found := forAnyThroughput(d, why.NewCluster(all, unknown, disks), len(all.Topics) > 1); found {
 		overrun.Despite = append(overrun.Despite, d.Answer().Despite...)
 		d.Add(overrun)
 	}

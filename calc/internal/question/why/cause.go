@@ -63,7 +63,7 @@ func (t *Topic) peakCause() []brief.Part {
 	if !full {
 		room = remedy.Room(t.placed().Goals, t.placed().Worst, dir.Peak)
 	}
-	fact := explain.MostlyRetained{Key: key, Bytes: outcome.Times(retained, u.Replicas), Replicas: u.Replicas}
+	fact := explain.MostlyRetained{Key: key, Bytes: t.onDisk(outcome.Times(retained, u.Replicas)), Replicas: u.Replicas}
 	fact.WouldFit = fact.Bytes < room-dir.Others
 	if fact.WouldFit {
 		return []brief.Part{fact, top}

@@ -21,6 +21,37 @@ type Cluster struct {
 	// Highest is the throughput of each topic that fills a disk in normal operation. It is 0 if some topics have a throughput.
 	Highest measured.PerDay
 	Disks
+
+	window calc.Millis // the longest time whose writes come on top of the size limits
+}
+
+// NewCluster returns a cluster without its highest throughput.
+func NewCluster(d *cluster.Description, unknown cluster.UnknownRates, disks Disks) *Cluster {
+	c := &Cluster{Description: d, Unknown: unknown, Disks: disks}
+	for _, t := range unknown.Limited {
+		log := cluster.LogOf(d, t)
+		window := limit.Window(log, cluster.CheckInterval(d, t))
+		if alone := c.ifDelayed(t); alone != nil {
+			window = alone.window()
+		}
+		c.window = max(c.window, window)
+		c.Overhead = max(c.Overhead, usage.OverheadOf(d.TopicInput(t).Given))
+	}
+	return c
+}
+
+// ifDelayed returns a topic by itself if uploads or timestamps can delay its deletions. Otherwise it returns nil, which saves
+// resolving every topic of a large cluster.
+func (c *Cluster) ifDelayed(t *cluster.Topic) *Topic {
+	in := c.Description.TopicInput(t)
+	if !cluster.LogOf(c.Description, t).RemoteStorage && !in.IsSet("timestamp.shift") {
+		return nil
+	}
+	s, err := calc.NewScenario(in)
+	if err != nil {
+		return nil
+	}
+	return NewTopic(outcome.OfSettings(s), c.Units)
 }
 
 func (c *Cluster) highest() explain.Throughput {
@@ -32,23 +63,15 @@ func (c *Cluster) highest() explain.Throughput {
 
 func (c *Cluster) isCompacted(t *cluster.Topic) bool { return cluster.LogOf(c.Description, t).Compact }
 
-// window returns the longest time whose writes come on top of the size limits.
-func (c *Cluster) window() (longest calc.Millis) {
-	for _, t := range c.Unknown.Limited {
-		longest = max(longest, limit.Window(cluster.LogOf(c.Description, t), cluster.CheckInterval(c.Description, t)))
-	}
-	return longest
-}
-
 // UpTo returns the condition under which the disks hold the size limits.
-func (c *Cluster) UpTo() brief.Part { return c.upTo(c.window()) }
+func (c *Cluster) UpTo() brief.Part { return c.upTo(c.window) }
 
 // overruns is [Topic.Overruns] for the topics of a cluster that have a size limit and no throughput.
 func (c *Cluster) overruns() bool {
 	if c.Unknown.Limited == nil {
 		return false
 	}
-	_, plausible := c.overrunRate(c.window())
+	_, plausible := c.overrunRate(c.window)
 	return plausible
 }
 
@@ -60,7 +83,7 @@ func (c *Cluster) overrun() *Finding {
 	if c.Worst.Failure != usage.NoFailure {
 		found.Rate = 0
 	}
-	fact := c.Disks.overrun(found, c.window())
+	fact := c.Disks.overrun(found, c.window)
 	fact.Others = c.Unknown.Others
 	return headlineOnly(Disk, fact)
 }
@@ -103,8 +126,10 @@ func (c *Cluster) perRate() *Finding {
 	}
 	var sum explain.PerRate
 	for _, t := range open {
-		ahead, _ := calc.ParseMillis(c.Description.TopicInput(t).Get("timestamp.shift")) // 0 if they are behind
-		one := perRate(cluster.LogOf(c.Description, t), intmath.Add(cluster.CheckInterval(c.Description, t), max(ahead, 0)), int64(t.Partitions), int64(t.Replication))
+		one := perRate(cluster.LogOf(c.Description, t), cluster.CheckInterval(c.Description, t), int64(t.Partitions), int64(t.Replication))
+		if alone := c.ifDelayed(t); alone != nil {
+			one = perRate(alone.Log, alone.delay(), int64(t.Partitions), int64(t.Replication))
+		}
 		count := max(t.Count, 1)
 		if one.Endless && len(open) == 1 && count == 1 {
 			return headlineOnly(Size, one)

@@ -56,9 +56,15 @@ func (t *Topic) Overruns() bool {
 	return limited && !t.hasRate() && (plausible || t.copies() != nil)
 }
 
+// room returns the data that the fullest disk can take on top of its peak.
+func (d Disks) room() calc.Bytes {
+	free := max(d.Worst.Size-d.Worst.Peak, 0)
+	return free - d.Overhead.In(free)
+}
+
 // overrunRate returns the writes to the fullest disk that fill it within some time.
 func (d Disks) overrunRate(window calc.Millis) (rate measured.PerDay, plausible bool) {
-	perSecond, plausible := limit.Overrun(d.Worst.Size-d.Worst.Peak, window)
+	perSecond, plausible := limit.Overrun(d.room(), window)
 	return measured.Over(calc.Bytes(perSecond), calc.Second), plausible && d.Worst.Peak < d.Worst.Size
 }
 

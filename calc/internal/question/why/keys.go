@@ -97,7 +97,7 @@ func (t *Topic) mostCompacted() (most calc.Bytes) {
 
 // withCopies answers for disks that hold the size limits, but not the copy that the log cleaner makes of some bytes.
 func (d Disks) withCopies(copies calc.Bytes) *Finding {
-	if d.Worst.Peak >= d.Worst.Size || copies < d.Worst.Size-d.Worst.Peak {
+	if d.Worst.Peak >= d.Worst.Size || copies < d.room() {
 		return nil
 	}
 	return say(Disk, explain.CopiesFill{Disk: d.Fullest, Amount: brief.Amount{Bytes: d.Worst.Peak, Size: d.Worst.Size}}).about(sizeLimit)
@@ -121,5 +121,5 @@ func (c *Cluster) copies() *Finding {
 			copies = intmath.Add(copies, outcome.Times(replica, onDisk))
 		}
 	}
-	return c.withCopies(min(copies, c.Worst.Peak))
+	return c.withCopies(min(copies, c.Worst.Peak-c.Overhead.In(c.Worst.Peak)))
 }

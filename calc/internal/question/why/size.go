@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -29,7 +28,7 @@ func (t *Topic) sizeLimits() (l explain.Limits, limited bool) {
 	l.Segment = log.SegmentBytes
 	l.Cleaned = log.Compact
 	l.Topic = outcome.Times(l.Replica, t.replicas())
-	l.Window = intmath.Add(limit.Window(log, limit.CheckInterval(s, log)), limit.UploadWait(s, log))
+	l.Window = t.window()
 	l.PerRate = limit.During(l.Window, s.ReplicationFactor())
 	if _, given := s.Brokers(); given && t.placed().Evaluation != nil {
 		if t.atLimits == nil {

@@ -53,6 +53,8 @@ type Disks struct {
 	Worst   usage.Case // without a throughput, topics count at their size limits
 	Limit   brief.Limit
 	Units   format.Units
+	// Overhead is that of the topics which count at their size limits.
+	Overhead usage.Overhead
 }
 
 func (t *Topic) scenario() calc.Scenario { return t.Simulated.Scenario }
@@ -122,12 +124,23 @@ func (t *Topic) agesOf(log calc.LogConfig) (limit.Ages, bool) {
 	return ages, expires && !t.IsPurged()
 }
 
+// delay returns how long an expired segment waits for its deletion.
+func (t *Topic) delay() calc.Millis {
+	ages, _ := t.ages()
+	upload := max(limit.UploadWait(t.scenario(), t.Log)-ages.Retention, 0)
+	return intmath.Add(ages.Check, intmath.Add(ages.Ahead, upload))
+}
+
+// window returns the time whose writes come on top of a size limit.
+func (t *Topic) window() calc.Millis {
+	s := t.scenario()
+	return intmath.Add(limit.Window(t.Log, limit.CheckInterval(s, t.Log)), limit.UploadWait(s, t.Log))
+}
+
 // perRate returns the size for each 1 MB/s.
 func (t *Topic) perRate() explain.PerRate {
 	s := t.scenario()
-	ages, _ := t.ages()
-	upload := max(limit.UploadWait(s, t.Log)-ages.Retention, 0)
-	size := perRate(t.Log, intmath.Add(ages.Check, intmath.Add(ages.Ahead, upload)), s.Partitions(), s.ReplicationFactor())
+	size := perRate(t.Log, t.delay(), s.Partitions(), s.ReplicationFactor())
 	size.Grows = t.isSet("produce.growth")
 	return size
 }
