@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -128,21 +129,28 @@ func (t *Topic) youngRecord() *Finding {
 }
 
 // CutShort returns the fact that retention.bytes deletes records before a specified retention time ends, or nil. It uses the
-// mean throughput, or with growth that of the busiest week.
+// mean throughput or, if that varies, the busiest retention period of at most a week.
 func CutShort(s calc.Scenario) *brief.CutShort {
 	log := s.Log()
 	if !log.Delete || log.RetentionBytes < 0 || !s.Input().IsSet("retention.ms") || limit.IsForever(log.RetentionMs) || s.MeanBytes(calc.Day) == 0 {
 		return nil
 	}
 	kept := outcome.TimeFor(log.RetentionBytes, s.MeanBytes(calc.Day), calc.Day)
-	if week := min(7*calc.Day, s.Horizon()); s.Input().IsSet("produce.growth") {
-		kept = min(kept, outcome.TimeFor(log.RetentionBytes, s.MostBytes(week), week))
+	if varies(s) {
+		if log.RetentionMs <= s.Horizon() && s.MostBytes(log.RetentionMs) <= log.RetentionBytes { // the writes end before the limit is reached
+			return nil
+		}
+		busiest := min(7*calc.Day, log.RetentionMs, s.Horizon())
+		kept = min(kept, outcome.TimeFor(log.RetentionBytes, s.MostBytes(busiest), busiest))
 	}
 	if kept >= log.RetentionMs-log.RetentionMs/20 {
 		return nil
 	}
 	return &brief.CutShort{Topic: "the topic", Kept: kept, Wanted: log.RetentionMs, Limit: log.RetentionBytes}
 }
+
+// varies reports whether the throughput changes over time.
+func varies(s calc.Scenario) bool { return slices.ContainsFunc(cluster.CurveKeys, s.Input().IsSet) }
 
 // deletedEarly finds a size limit that ends the retention time early. It leads if it at least halves a specified one.
 func (t *Topic) deletedEarly() *Finding {
@@ -151,11 +159,18 @@ func (t *Topic) deletedEarly() *Finding {
 		return nil
 	}
 	fact := explain.DeletedEarly{Retention: retention, Replica: s.MeanBytes(retention)}
+	if varies(s) && retention <= s.Horizon() {
+		fact.Replica = s.MostBytes(retention)
+	}
 	cut := CutShort(s)
-	switch ages := t.Ages.Readable; {
-	case !t.IsSimulated() && cut != nil:
+	ages := t.Ages.Readable
+	always := t.IsSimulated() && outcome.DeletionReason(t.Simulated) == calc.BySize && !ages.Empty() && ages.High < retention
+	// The local deletions do not show a limit that applies in remote storage, and their majority misses one that only busy times reach.
+	hidden := !t.hasSteps() && (t.Log.TieredCopy() || varies(s) && t.Counts.DeletionsBy.Of(calc.BySize) > 0)
+	switch {
+	case !always && cut != nil && (!t.IsSimulated() || hidden):
 		fact.To = cut.Kept
-	case !t.IsSimulated() || outcome.DeletionReason(t.Simulated) != calc.BySize || ages.Empty() || ages.High >= retention:
+	case !always:
 		return nil
 	case t.size() != nil: // the simulation counts the age of measured data from its own start
 		fact.To = ages.High
