@@ -3,6 +3,7 @@ package why
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -25,7 +26,9 @@ func (t *Topic) shifts(by calc.Millis) bool {
 	return by > t.Log.RetentionMs/4 && t.Log.RetentionMs <= limit.Forever && t.isSet("timestamp.shift")
 }
 
-func (t *Topic) hasOneTimestamp() bool { return t.scenario().Input().Get("timestamps") == "fixed" }
+func (t *Topic) hasOneTimestamp() bool {
+	return strings.EqualFold(strings.TrimSpace(t.scenario().Input().Get("timestamps")), "fixed")
+}
 
 // oldTimestamps finds records that are old when they are written, as in a replay or with timestamps in seconds.
 func (t *Topic) oldTimestamps() *Finding {
