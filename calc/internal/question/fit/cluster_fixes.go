@@ -42,8 +42,7 @@ func (c *Cluster) largest() (largest *cluster.Topic, share calc.Bytes) {
 // advise adds the cause and the fixes for disks that are too full.
 func (c *Cluster) advise(e *brief.Entry, t *cluster.Topic, share calc.Bytes) {
 	var name, prefix string
-	overrides := slices.ContainsFunc(c.Settings, func(p calc.Pair) bool { return strings.HasPrefix(p.Key, t.Name+":") })
-	if len(c.input.Topics) > 1 || overrides || len(c.Files) > 0 && !cluster.Unnamed(t) {
+	if len(c.input.Topics) > 1 || c.hasOwnSettings(t.Name) || len(c.Files) > 0 && !cluster.Unnamed(t) {
 		name = t.Name
 		prefix = name + ":"
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -119,7 +120,7 @@ func (t *Topic) addFixes(e *brief.Entry, f *why.Finding) {
 		if f.Problem().Kind.IsOfDisk() {
 			found.Until = cmp.Or(found.Until, t.input.OthersGrowUntil)
 		}
-		fix := t.describe(s.Trial, found, "")
+		fix := t.describe(s.Trial, found, t.prefix())
 		switch {
 		case found.OnlyHorizon():
 			e.Next = append(e.Next, brief.Step{Type: fix.Settings[0], For: "simulate further"})
@@ -135,6 +136,20 @@ func (t *Topic) addFixes(e *brief.Entry, f *why.Finding) {
 	if f.Problem().Kind.IsOfDisk() {
 		brief.LosslessFirst(e.Fixes)
 	}
+}
+
+// prefix returns what a setting needs in front to change this topic, and no other. Among named topics, a setting without a name is
+// the default of all, and loses to a topic's own.
+func (t *Topic) prefix() string {
+	if t.SharesSettings || t.TypedTopics() != nil || t.hasOwnSettings(t.input.Name) {
+		return t.input.Name + ":"
+	}
+	return ""
+}
+
+// hasOwnSettings reports whether some settings name a topic.
+func (d Disks) hasOwnSettings(topic string) bool {
+	return slices.ContainsFunc(d.Settings, func(p calc.Pair) bool { return strings.HasPrefix(p.Key, topic+":") })
 }
 
 // describe returns a fix for a first screen. prefix names the topic among several.
