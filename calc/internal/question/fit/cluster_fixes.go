@@ -3,7 +3,6 @@ package fit
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -221,7 +220,7 @@ func (c *Cluster) try(s calc.Scenario, change []calc.Pair) *remedy.Trial {
 
 // includes reports whether a name is that of a topic, or of one of its numbered copies.
 func includes(t *cluster.Topic, name string) bool {
-	return t.Name == name && t.Count <= 1 || t.Count > 1 && strings.HasPrefix(name, t.Name+"-")
+	return t.Name == name && t.Count <= 1 || cluster.HasMember(t, name)
 }
 
 // keepThroughput returns the step for trying a fix on a topic whose throughput is inferred. Otherwise the new settings would
