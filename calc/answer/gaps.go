@@ -85,7 +85,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	}
 	o.Gaps = append(o.Gaps, fit.Qualify(d, s, o.Description, !solved && disk.Size > 0)...)
 	if survive != usage.NoFailure {
-		fit.Survive(d, survive, o.Brokers, cluster.AsMeasured(o.Description).Topics, cluster.AssumesOneReplica(o.Description))
+		fit.Survive(d, survive, o.Brokers, fit.AtFewestReplicas(o.Description), cluster.AssumesOneReplica(o.Description))
 	}
 	if !solved && disk.Peak < disk.Size && j.fillsIfReplicated(q, o.Description) {
 		fact := explain.FillsIfReplicated{Amount: brief.Amount{Bytes: disk.Peak, Size: disk.Size}, Replicas: min(3, len(o.Brokers))}

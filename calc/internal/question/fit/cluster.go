@@ -144,7 +144,9 @@ func (c *Cluster) Draft() brief.Draft {
 func (c *Cluster) uncheckedFailure() []gap.Gap {
 	isLoss := func(change cluster.Change) bool {
 		switch change.Do.(type) {
-		case placement.LoseBroker, placement.LoseRack:
+		case placement.LoseBroker:
+			return c.Scenario.Goals.OfDisks().Survive == usage.BrokerLost
+		case placement.LoseRack:
 			return true
 		}
 		return false
@@ -160,6 +162,7 @@ func (c *Cluster) uncheckedFailure() []gap.Gap {
 		g.AtMost = max(g.AtMost, stored[dir.Broker]) // no log directory receives more than a lost broker had
 	}
 	if c.Scenario.Goals.OfDisks().Survive == usage.RackLost {
+		g.Next = gap.Advise("a step that loses a rack")
 		g.AtMost = outcome.Times(g.AtMost, int64(len(stored)/max(len(c.Cluster.Racks()), 1)+1))
 	}
 	return []gap.Gap{g}

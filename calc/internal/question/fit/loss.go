@@ -25,7 +25,7 @@ func Survive(d *brief.Draft, failure usage.Failure, brokers []placement.BrokerSp
 	}
 	i := slices.IndexFunc(topics, func(t usage.Topic) bool {
 		inOneRack := func(ids []int32) bool { // Kafka's own placement uses two racks if there are two
-			return len(ids) == t.Replication && !slices.ContainsFunc(ids, func(id int32) bool { return rackOf[id] != rackOf[ids[0]] })
+			return len(ids) >= t.Replication && !slices.ContainsFunc(ids, func(id int32) bool { return rackOf[id] != rackOf[ids[0]] })
 		}
 		return t.Replication == 1 || failure == usage.RackLost && len(brokers) > 0 && brokers[0].Racked && (racks == 1 || slices.ContainsFunc(t.Assignment, inOneRack))
 	})
@@ -43,6 +43,22 @@ func Survive(d *brief.Draft, failure usage.Failure, brokers []placement.BrokerSp
 	loss := brief.Finding{Verdict: brief.DoesNotSurvive(failure), Fact: lost}
 	d.Add(brief.Entry{Rank: brief.Loss, Status: brief.Fails, Headline: loss, Next: []brief.Step{next}, Refutes: brief.ItsFixes})
 	d.Unused = slices.DeleteFunc(d.Unused, func(key string) bool { return key == "survive" })
+}
+
+// AtFewestReplicas returns the topics for [Survive]. One whose assignment is complete has the replicas of its weakest partition. A
+// listing of sizes may lack some brokers.
+func AtFewestReplicas(d *cluster.Description) []usage.Topic {
+	topics := cluster.AsMeasured(d).Topics
+	for i := range topics {
+		t := &topics[i]
+		if isMeasured := slices.Max(t.Profiles) > 0; isMeasured { // the first profile is the empty one
+			continue
+		}
+		for _, ids := range t.Assignment {
+			t.Replication = min(t.Replication, max(len(ids), 1))
+		}
+	}
+	return topics
 }
 
 // ReplicationGap is the gap for a replication factor that nobody specified.
