@@ -7,9 +7,11 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/question/solver"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -62,6 +64,7 @@ func (q Service) check(j *job, c *scenario.ServiceCheck) (*Answer, error) {
 		for i := range r.Rows {
 			r.Rows[i].Verdict.Fixes = c.AsSettings(r.Rows[i].Verdict.Fixes)
 		}
+		j.rejectFullDisks(r.Rows)
 		r.Assumed = sharedAssumptions(r.Rows)
 		a.Detail = r.Rows
 		violations := slices.DeleteFunc(slices.Clone(r.Rows), func(row provider.Row) bool { return !row.Verdict.Breach() })
@@ -144,6 +147,38 @@ func checkOne(r *render.Service, c *scenario.ServiceCheck) {
 	}
 	if usage, ok := r.Request.DiskUsage(); ok {
 		r.Usage = &usage
+	}
+}
+
+// rejectFullDisks gives a row the verdict of its own check if the disks fill up for a reason that the rules of a service do not see:
+// an upload quota, or a measured size that the settings do not explain.
+func (j *job) rejectFullDisks(rows []provider.Row) {
+	all := j.in.Omissions(scenario.Plan{}).Description
+	overflows := false
+	if cluster.Unexplained(all) != nil {
+		today := fit.MeasuredFullest(all)
+		overflows = 0 < today.Size && today.Size <= today.Peak
+	}
+	if !overflows && cluster.UploadBacklog(all, cluster.BrokersOf(all), usage.NoFailure) == nil {
+		return
+	}
+	for i := range rows {
+		v := &rows[i].Verdict
+		if v.Breach() {
+			continue
+		}
+		q, own := Service{ID: v.Service, FirstScreen: true}, j
+		if v.Plan != "" {
+			own = &job{j.ctx, j.With(nil, calc.Pair{Key: "plan", Value: v.Plan})}
+		}
+		a, err := q.ask(own)
+		if err != nil || a.Status == Fails || a.Fullest == nil { // its rules have already been checked
+			continue
+		}
+		own.checkUploadQuota(q, a)
+		if b := a.draft().Brief(); b.Status == brief.Fails {
+			*v = provider.Verdict{Service: v.Service, Plan: v.Plan, Effect: provider.Blocked, Sentence: format.Sentence(b.Headline)}
+		}
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -83,6 +84,9 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 	if r.Rows == nil && r.Judged() && s.Goals.OfDisks().Survive != usage.NoFailure && (raising != usage.NoFailure || slices.ContainsFunc(c.Request.Topics, canMove)) {
 		d.Add(OnlyLostReplicas(0, 0, d.Units))
 	}
+	if r.Rows == nil && r.Usage == nil && !r.Breach() && c.Request.Limits().Scope == provider.BrokerStorage && !c.Request.Service.AlwaysTiered {
+		addMeasured(&d, s, s.Omissions(scenario.Plan{Service: c.Request.Service.ID}).Description)
+	}
 	if fullAnyway {
 		d.Add(brief.Entry{Rank: brief.Failure, Clause: brief.FullAnyway{}})
 	}
@@ -103,6 +107,31 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 		})
 	}
 	return d
+}
+
+// addMeasured says that the measured sizes alone exceed the maximum usage, for a check that lacks a throughput.
+func addMeasured(d *brief.Draft, s *scenario.Scenario, all *cluster.Description) {
+	disks := Disks{Scenario: s, Goals: s.Goals, Cluster: cluster.BrokersOf(all)}
+	today := usage.Case{Fullest: MeasuredFullest(all)}
+	if disks.limit().Status(today.Peak, today.Size) == brief.OK || cluster.Unexplained(all) != nil { // [Qualify] adds that
+		return
+	}
+	now := disks.Usage(today, brief.Measured)
+	d.Add(brief.Entry{Rank: brief.Risk, Holds: brief.Finding{Fact: now}, Despite: d.Answer().Despite})
+}
+
+// MeasuredFullest returns the fullest log directory with the topics at their measured sizes. It is empty without disks.
+func MeasuredFullest(all *cluster.Description) usage.Fullest {
+	brokers := cluster.BrokersOf(all)
+	if brokers.Disk() == 0 {
+		return usage.Fullest{}
+	}
+	w := cluster.AsMeasured(all)
+	fullest, err := usage.Evaluate(w, usage.NewPlacement(brokers, w.Topics)).Fullest(usage.LogDir, usage.NoFailure)
+	if err != nil {
+		return usage.Fullest{}
+	}
+	return fullest
 }
 
 // decidingFailure returns the failure that raises the usage of a check, and whether the disk is full even without that one.
