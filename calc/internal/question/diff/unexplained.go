@@ -1,13 +1,13 @@
 package diff
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 )
 
 // unexplainedSizes returns a gap for each topic that stores more than the figure with which it counts on the disks. It matters only if the
@@ -26,10 +26,9 @@ func (r *Result) unexplainedSizes(after *side) (gaps []gap.Gap) {
 			oneCopy = intmath.Add(oneCopy, size)
 		}
 		if excess := times(oneCopy, s.Replication) - s.figure().Bytes; excess > 0 {
-			gaps = append(gaps, gap.Gap{
-				Missing: fmt.Sprintf("the reason why %s keeps more than retention explains", cluster.TopicList([]string{name})),
-				Of:      name, Next: gap.Run("partsize scan"), About: gap.Usage, AtMost: min(oneCopy, excess),
-			})
+			g := fit.UnexplainedGap(name)
+			g.AtMost = min(oneCopy, excess)
+			gaps = append(gaps, g)
 		}
 	}
 	return gaps

@@ -68,12 +68,12 @@ func (t *Topic) addUnexplainedBaseline(d *brief.Draft, before *Topic) {
 		return
 	}
 	if before.Why().TooOld() && !t.Why().TooOld() {
-		d.Gaps = append(d.Gaps, unexplainedGap(before.input.Name))
+		d.Gaps = append(d.Gaps, UnexplainedGap(before.input.Name))
 	}
 	plan := scenario.Plan{OneTopic: true}
 	old := before.Omissions(plan).Description
 	if stuck := cluster.Unexplained(old); stuck != nil && cluster.Unexplained(t.Omissions(plan).Description) == nil { // otherwise [Qualify] adds it
-		d.Gaps = append(d.Gaps, unexplainedGap(stuck[0]))
+		d.Gaps = append(d.Gaps, UnexplainedGap(stuck[0]))
 		t.addUnexplained(d, stuck[0], cluster.AsMeasured(old))
 	}
 }

@@ -173,8 +173,8 @@ func keysGap(mayExcuse bool) gap.Gap {
 	return gap.Gap{Missing: "the number of keys per partition", Next: gap.Set("", "record.keys=N"), About: gap.Usage, MayExcuse: mayExcuse}
 }
 
-// unexplainedGap is the gap for a topic whose size or age shows that retention may not work.
-func unexplainedGap(topic string) gap.Gap {
+// UnexplainedGap is the gap for a topic whose size or age shows that retention may not work.
+func UnexplainedGap(topic string) gap.Gap {
 	missing := fmt.Sprintf("the reason why %s keeps more than retention explains", cluster.TopicList([]string{topic}))
 	return gap.Gap{Missing: missing, Of: topic, Next: gap.Run("partsize scan"), About: gap.Usage}
 }

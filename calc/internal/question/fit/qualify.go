@@ -63,7 +63,7 @@ func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, jud
 			"Add the output of kafka-log-dirs.sh, or set throughput, which applies to each topic.")
 	}
 	if stuck := cluster.Unexplained(all); stuck != nil {
-		gaps = append(gaps, unexplainedGap(stuck[0]))
+		gaps = append(gaps, UnexplainedGap(stuck[0]))
 		if disks := (Disks{Scenario: s, Cluster: cluster.BrokersOf(all), Units: d.Units}); judged && disks.Cluster.Disk() > 0 {
 			disks.addUnexplained(d, stuck[0], cluster.AsMeasured(all))
 		}
@@ -122,7 +122,7 @@ func (d Disks) addUnexplained(draft *brief.Draft, topic string, w *usage.Workloa
 	own := draft.Answer()
 	now := d.Usage(usage.Case{Fullest: fullest}, brief.Measured)
 	entry := brief.Entry{Rank: brief.Cause, Holds: own.Holds}
-	entry.Despite = append(own.Despite, brief.Open{Gap: unexplainedGap(topic), Tells: explain.TellsCause})
+	entry.Despite = append(own.Despite, brief.Open{Gap: UnexplainedGap(topic), Tells: explain.TellsCause})
 	if own.Hypotheses == nil { // otherwise the answer is about this topic
 		entry.Holds = brief.Finding{Fact: explain.UnexplainedTopic{Topic: cluster.TopicList([]string{topic}), Now: now}}
 	} else if draft.Limit.Status(now.Bytes, now.Size) == brief.Tight {

@@ -323,7 +323,7 @@ func (t *Topic) addGaps(d *brief.Draft, own *brief.Entry, given *why.Topic, answ
 		d.Add(brief.Entry{Rank: brief.Risk, Wants: []brief.Step{{Type: "topic.produce=RATE", For: tells}}})
 	}
 	if given.TooOld() && t.Cluster.Disk() > 0 {
-		open = append(open, brief.Open{Gap: unexplainedGap(t.input.Name), Tells: explain.TellsCause})
+		open = append(open, brief.Open{Gap: UnexplainedGap(t.input.Name), Tells: explain.TellsCause})
 	}
 	longEnough := t.answer.Scenario.HorizonGiven() || given.Endless() && t.answer.Timeline.Until() >= usage.LongestFill
 	if given.EndsEarly() && !longEnough && t.Worst.Size > 0 {
