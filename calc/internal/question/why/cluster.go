@@ -40,11 +40,11 @@ func NewCluster(d *cluster.Description, unknown cluster.UnknownRates, disks Disk
 	return c
 }
 
-// ifDelayed returns a topic by itself if uploads or timestamps can delay its deletions. Otherwise it returns nil, which saves
-// resolving every topic of a large cluster.
+// ifDelayed returns a topic by itself, with the settings that its steps end with, if more than the retention check can delay its
+// deletions. Otherwise it returns nil, which saves resolving every topic of a large cluster.
 func (c *Cluster) ifDelayed(t *cluster.Topic) *Topic {
-	in := c.Description.TopicInput(t)
-	if !cluster.LogOf(c.Description, t).RemoteStorage && !in.IsSet("timestamp.shift") {
+	in, log := cluster.InputOf(c.Description, t), cluster.LogOf(c.Description, t)
+	if !log.RemoteStorage && !log.Compact && !in.IsSet("timestamp.shift") && !in.IsSet("steps") {
 		return nil
 	}
 	s, err := calc.NewScenario(in)
@@ -128,7 +128,10 @@ func (c *Cluster) perRate() *Finding {
 	for _, t := range open {
 		one := perRate(cluster.LogOf(c.Description, t), cluster.CheckInterval(c.Description, t), int64(t.Partitions), int64(t.Replication))
 		if alone := c.ifDelayed(t); alone != nil {
-			one = perRate(alone.Log, alone.delay(), int64(t.Partitions), int64(t.Replication))
+			one = perRate(alone.scenario().Log(), alone.delay(), int64(t.Partitions), int64(t.Replication))
+			if later := perRate(alone.Log, alone.delay(), int64(t.Partitions), int64(t.Replication)); later.Endless || one.Endless || later.Bytes > one.Bytes {
+				one = later
+			}
 		}
 		count := max(t.Count, 1)
 		if one.Endless && len(open) == 1 && count == 1 {
