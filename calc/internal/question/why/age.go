@@ -181,8 +181,8 @@ func (t *Topic) deletedEarly() *Finding {
 		fact.From, fact.To = ages.Low, ages.High
 	}
 	fact.Topic = outcome.Times(fact.Replica, t.replicas())
-	if rate := s.TopicRate(); s.Skewed() && !rate.Records() && !rate.Zero() {
-		fact.Topic = outcome.Times(measured.Over(calc.Bytes(rate.Amount()), rate.Per()).In(retention), s.ReplicationFactor())
+	if s.Skewed() {
+		fact.Topic = outcome.Times(t.topicRate().In(retention), s.ReplicationFactor())
 	}
 	if !t.isSet("retention.ms") {
 		return note(fact).withoutNote()

@@ -111,6 +111,20 @@ func (t *Topic) measuredSize() calc.Bytes {
 	return size
 }
 
+// topicRate returns the throughput of the whole topic. With a skew, the simulated partition has more than the average.
+func (t *Topic) topicRate() measured.PerDay {
+	s := t.scenario()
+	rate := s.TopicRate()
+	amount := calc.Bytes(rate.Amount())
+	switch {
+	case rate.Zero() || rate.Records() && !s.Skewed():
+		return measured.Over(outcome.Times(s.MeanBytes(calc.Day), s.Partitions()), calc.Day)
+	case rate.Records():
+		amount = calc.Bytes(intmath.MulDiv(rate.Amount(), s.Batch().MilliBytesPerRecord, 1000))
+	}
+	return measured.Over(amount, rate.Per())
+}
+
 func (t *Topic) replicas() int64 { return t.scenario().Partitions() * t.scenario().ReplicationFactor() }
 
 // onlyCompacted reports whether cleanup.policy is compact alone.

@@ -155,11 +155,7 @@ func (t *Topic) causesOfSize() (all []explain.Hypothesis) {
 		}
 		return all
 	}
-	rate := measured.Over(outcome.Times(t.scenario().MeanBytes(calc.Day), partitions), calc.Day)
-	if typed := t.scenario().TopicRate(); !typed.Zero() && !typed.Records() {
-		rate = measured.Over(calc.Bytes(typed.Amount()), typed.Per())
-	}
-	higher := explain.Hypothesis{Suspect: explain.HigherRate, Rate: measured.PerDay(intmath.MulDiv(int64(rate), int64(s.Bytes), int64(most)))}
+	higher := explain.Hypothesis{Suspect: explain.HigherRate, Rate: measured.PerDay(intmath.MulDiv(int64(t.topicRate()), int64(s.Bytes), int64(most)))}
 	if s.Age > 0 { // the age is within its bound, so retention works
 		return append(all, higher)
 	}
