@@ -44,6 +44,8 @@ func TestTopicAndClusterAgreeOnCombinedSettings(t *testing.T) {
 		{settings: tiered + "local.retention.ms=1h segment.bytes=1MiB retention.bytes=22.5MB", says: "not 2 days"},
 		{settings: "retention.ms=2h retention.bytes=18MB segment.bytes=1MiB topic.peak=20kB/s topic.peak.hours=4h", says: "not 2 hours"},
 		{settings: "retention.bytes=40MB produce.stop=6h", never: "not 2 days"},
+		{settings: "topic.size=380MB disk=232MB", status: "tight", says: "82 %"},
+		{settings: "topic.size=380MB disk=189MB", status: "fails"},
 		{settings: "timestamps=Fixed", says: "one timestamp"},
 	} {
 		for _, question := range []string{"simulate ", "cluster "} {

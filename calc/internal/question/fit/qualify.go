@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -67,8 +68,34 @@ func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, jud
 		if disks := (Disks{Scenario: s, Cluster: cluster.BrokersOf(all), Units: d.Units}); judged && disks.Cluster.Disk() > 0 {
 			disks.addUnexplained(d, stuck[0], cluster.AsMeasured(all))
 		}
+	} else if judged {
+		addAboveSimulated(d, s, all)
 	}
 	return gaps
+}
+
+// addAboveSimulated judges today's usage if it is worse than the simulated one. A size that is only a little above what its throughput
+// explains counts as explained, and the simulation of one topic starts without it.
+func addAboveSimulated(d *brief.Draft, s *scenario.Scenario, all *cluster.Description) {
+	agrees := func(size *measured.Size) bool { return size.Specified && size.Agreement == measured.Agrees }
+	shrinks := func(t cluster.Topic) bool { return cluster.IsBelowMeasured(all, &t) }
+	if isMeasured(d) || !slices.ContainsFunc(cluster.Sizes(all), agrees) || slices.ContainsFunc(all.Topics, shrinks) {
+		return
+	}
+	today := MeasuredFullest(all)
+	status := d.Limit.Status(today.Peak, today.Size)
+	covers := func(b brief.Bar) bool {
+		simulated := d.Limit.Status(b.Peak, b.Size)
+		return !b.Aside && brief.Worst(simulated, status) == simulated
+	}
+	if status == brief.OK || slices.ContainsFunc(d.Bars, covers) {
+		return
+	}
+	disks := Disks{Scenario: s, Goals: s.Goals, Cluster: cluster.BrokersOf(all)}
+	found := disks.Finding(usage.Case{Fullest: today})
+	found.Fact = disks.Usage(usage.Case{Fullest: today}, brief.Measured)
+	bar := brief.Bar{Label: "Measured", Used: today.Peak, Peak: today.Peak, Size: today.Size}
+	d.Add(brief.Entry{Rank: brief.Cause, Status: status, Headline: found, Bars: []brief.Bar{bar}, Refutes: brief.ItsFixes})
 }
 
 // Compressed returns the first throughput in bytes that stands beside a compression ratio, which does not reduce it, and the
