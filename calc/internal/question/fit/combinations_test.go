@@ -76,6 +76,13 @@ func TestFiguresOfCombinedSettings(t *testing.T) {
 	}
 }
 
+func TestMeasuredDataIsNoLateCheck(t *testing.T) {
+	t.Parallel()
+	screen := screenOf(t, ask(t, "simulate topic.size=1980MB oldest.record=1d disk=1GB"))
+	assert.Contains(t, screen, "that these settings explain")
+	assert.NotContains(t, screen, "first retention check")
+}
+
 func TestFixOfANamedTopicChangesOnlyThatTopic(t *testing.T) {
 	t.Parallel()
 	const settings = "a:topic.produce=1kB/s b:topic.produce=100B/s a:retention.ms=20d segment.bytes=4MiB partitions=2 replication.factor=2 brokers=2 disk=1GB"

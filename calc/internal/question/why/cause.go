@@ -52,6 +52,8 @@ func (t *Topic) peakCause() []brief.Part {
 	retained, key := t.Retained()
 	top := explain.MainCause(t.SizeCauses()[0])
 	switch {
+	case top.Bytes > retained && t.mostSize() > 0: // the peak is the measured data, which has its own finding
+		return nil
 	case top.Bytes > retained:
 		return []brief.Part{top}
 	case !tooFull:
