@@ -40,7 +40,6 @@ func TestTopicAndClusterAgreeOnCombinedSettings(t *testing.T) {
 		{settings: limited + tiered + "segment.bytes=1GiB steps=1d~remote-down~5d", status: "unknown"},
 		{settings: limited + tiered + "segment.bytes=1GiB remote.upload.rate=1MB/s", status: "unknown"},
 		{settings: limited + "overhead=100%", status: "ok", says: "below 1.38 GB/s"},
-		{settings: "topic.produce= timestamp.shift=30d message.timestamp.type=LogAppendTime segment.bytes=4MB", says: "MB for one more segment", never: "TB"},
 		{settings: tiered + "local.retention.ms=1h segment.bytes=1MiB retention.bytes=22.5MB", says: "not 2 days"},
 		{settings: "retention.ms=2h retention.bytes=18MB segment.bytes=1MiB topic.peak=20kB/s topic.peak.hours=4h", says: "not 2 hours"},
 		{settings: "retention.bytes=40MB produce.stop=6h", never: "not 2 days"},
@@ -67,10 +66,11 @@ func TestFiguresOfCombinedSettings(t *testing.T) {
 	t.Parallel()
 	const unexplained = "simulate topic.produce=10/s record.value=1000 topic.size=14GB "
 	for line, want := range map[string]string{
-		"simulate disk=250MB overhead=80%":                                    "alone retains 311 MB",
-		"simulate topic.produce=10B/s retention.ms=-1 disk=1TB overhead=100%": "adds 6.31 GB",
-		"cluster topic.produce= steps=1d~retention.ms=20d":                    "needs 3.46 TB",
-		unexplained + "skew=weights~9~1":                                      "throughput is about 40.",
+		"simulate disk=250MB overhead=80%":                                                "alone retains 311 MB",
+		"simulate topic.produce=10B/s retention.ms=-1 disk=1TB overhead=100%":             "adds 6.31 GB",
+		"cluster topic.produce= timestamp.shift=30d message.timestamp.type=LogAppendTime": "needs 346 GB",
+		"cluster topic.produce= steps=1d~retention.ms=20d":                                "needs 3.46 TB",
+		unexplained + "skew=weights~9~1":                                                  "throughput is about 40.",
 	} {
 		assert.Contains(t, screenOf(t, ask(t, line)), want, line)
 	}
