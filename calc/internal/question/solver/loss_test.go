@@ -18,3 +18,10 @@ func TestGuardsTheOldestRecordCountsAsRetained(t *testing.T) {
 		assert.Equal(t, want, r.Shortened, age)
 	}
 }
+
+// The limit holds 2 days at the off-peak throughput, but the daily peak writes as much again.
+func TestALimitThatOnlyThePeakReachesCutsTheRetention(t *testing.T) {
+	t.Parallel()
+	r := answerOnly(t, SizeLimit, "topic.produce=10MB/s topic.peak=70MB/s topic.peak.hours=4h retention.ms=40h partitions=3 replication.factor=3 brokers=3 disk=2.2TB")
+	assert.Contains(t, r.Draft().Brief().Cause, "records stay for 23 hours 52 minutes") // 573 GB at 20 MB/s ÷ 3
+}
