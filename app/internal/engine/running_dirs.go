@@ -158,17 +158,15 @@ func (s *scanned) peakText(d *answer.ScanLogDir) string {
 	return percentOrDash(peakOf(d), d.Capacity)
 }
 
-// level returns the status of the brief's bar for the volume of a log directory.
+// level judges the volume of a log directory by its verdict, and then by its expected peak.
 func (s *scanned) level(d *answer.ScanLogDir) view.Level {
-	seen := map[int]bool{}
-	for _, other := range s.LogDirs {
-		if other.Volume == d.Volume {
-			break
-		}
-		seen[other.Volume] = true
+	switch {
+	case d.Verdict != "fits" && d.Verdict != "unknown":
+		return view.Error
+	case s.isAboveLimit(d), d.Verdict == "fits" && d.VolumePeak != nil && *d.VolumePeak > s.answer.UsageLimit(*d.Capacity):
+		return view.Warning
 	}
-	bars := s.answer.Brief().Bars
-	return levels[bars[min(len(seen), len(bars)-1)].Status]
+	return view.OK
 }
 
 // editable returns a value beside its measured one.
