@@ -21,12 +21,14 @@ type disk struct {
 	broker    string
 	used      calc.Bytes
 	hasSize   bool
+	hasID     bool // its broker has, so that every question accepts key
 }
 
 // diskCache holds the disks of the last running cluster.
 type diskCache struct {
-	filesID int
-	disks   []disk
+	filesID    int
+	disks      []disk
+	anyOffline bool // such a log directory is not among the disks
 }
 
 func (j *job) measuredDisks() []disk {
@@ -40,18 +42,19 @@ func (j *job) measuredDisks() []disk {
 	}
 	var disks []disk
 	seen := map[int]bool{}
-	for _, d := range a.Detail.(*answer.ScanResult).LogDirs {
+	dirs := a.Detail.(*answer.ScanResult).LogDirs
+	for _, d := range dirs {
 		if d.Used == nil || seen[d.Volume] {
 			continue
 		}
 		seen[d.Volume] = true
-		next := disk{name: d.Name, key: d.Name + ":disk", used: *cmp.Or(d.VolumeUsed, d.Used), hasSize: d.Capacity != nil}
+		next := disk{name: d.Name, key: d.Name + ":disk", used: *cmp.Or(d.VolumeUsed, d.Used), hasSize: d.Capacity != nil, hasID: d.Broker != nil}
 		if next.broker = strings.TrimPrefix(d.Name, d.Path); d.Broker != nil {
 			next.key = fmt.Sprintf("%d:%s:disk", *d.Broker, d.Path) //text:no
 		}
 		disks = append(disks, next)
 	}
-	j.diskCache = diskCache{j.FilesID, disks}
+	j.diskCache = diskCache{j.FilesID, disks, slices.ContainsFunc(dirs, func(d answer.ScanLogDir) bool { return d.Used == nil })}
 	return disks
 }
 
@@ -74,7 +77,8 @@ func (j *job) sizeEachDisk() {
 	for _, d := range disks {
 		counts[d.broker]++
 	}
-	if distinct := slices.Compact(slices.Sorted(maps.Values(counts))); len(distinct) == 1 && len(disks) == len(j.measuredDisks()) {
+	isForAll := len(disks) == len(j.measuredDisks()) && !j.diskCache.anyOffline // an offline one would get a share of the setting disk
+	if distinct := slices.Compact(slices.Sorted(maps.Values(counts))); len(distinct) == 1 && isForAll {
 		j.Settings = j.Settings.With("disk", view.ScaledSize(size.ShortText(), distinct[0], 1))
 		return
 	}
@@ -84,6 +88,9 @@ func (j *job) sizeEachDisk() {
 		}
 	}
 }
+
+// isDiskSize reports whether a setting is the size of a broker's disks, or of one log directory.
+func isDiskSize(p view.Pair) bool { return p.Key == "disk" || strings.HasSuffix(p.Key, ":disk") }
 
 // sizedDisks returns the disks that [view.EachDisk] applies to.
 func (j *job) sizedDisks() []disk {

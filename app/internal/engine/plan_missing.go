@@ -40,8 +40,10 @@ func (j *job) isMissing(p view.Problem) bool {
 	return isSize && p.Field != j.Plan.Question && j.valuesOf(view.ClusterRow).Get(p.Field) == ""
 }
 
-// lacksDisk reports whether the plan names no space to fill.
-func (j *job) lacksDisk() bool { return len(j.valuesOf(view.ClusterRow).Only("disk", "storage")) == 0 }
+// lacksDisk reports whether the plan names no space to fill. Its log directories may have sizes, as PATH:SIZE.
+func (j *job) lacksDisk() bool {
+	return len(j.valuesOf(view.ClusterRow).Only("disk", "storage")) == 0 && !strings.Contains(j.Plan.Cluster.Get(view.LogDirs), ":")
+}
 
 // askFor returns the request for a missing value, with what is known without it.
 func (j *job) askFor(key string) view.Plan {

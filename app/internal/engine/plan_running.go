@@ -1,8 +1,11 @@
 package engine
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -28,26 +31,75 @@ func (j *job) scanPlan() (v view.ScanPlan) {
 	if len(d.Topics) == 0 {
 		d.Topics = []view.Row{{}}
 	}
-	if d = withWhatIfs(d, j.Settings); j.typedDisk != "" {
-		d.Cluster = d.Cluster.With("disk", j.typedDisk)
+	d = withWhatIfs(d, j.Settings)
+	if size := j.plannedDisk(d); size != "" {
+		d.Cluster = d.Cluster.With("disk", size)
 	}
 	return view.ScanPlan{Document: d, Source: j.source(scenario)}
 }
 
-// withWhatIfs enters the what-ifs of a running cluster that a plan has a field for.
+// withWhatIfs enters the what-ifs of a running cluster that a plan has a field for, apart from the disk sizes.
 func withWhatIfs(d view.Document, settings view.Pairs) view.Document {
 	rows := rowsByName(&d)
 	for _, p := range settings {
-		topic, key := splitKey(p.Key)
-		if row, isTopic := rows[topic]; isTopic {
-			d.Topics[row].Settings = d.Topics[row].Settings.With(key, p.Value)
-		} else if p.Key == "disk" {
-			d.Cluster = d.Cluster.With(key, view.ScaledSize(p.Value, 1, d.DisksPerBroker()))
-		} else if topic == "" && key != view.DiskGrowth {
+		switch topic, key := splitKey(p.Key); {
+		case isDiskSize(p) || key == "move" || key == view.DiskGrowth:
+		case topic == "":
 			d.Cluster = d.Cluster.With(key, p.Value)
+		default:
+			if _, hasRow := rows[topic]; !hasRow { // such as one of Kafka's own topics
+				rows[topic] = len(d.Topics)
+				d.Topics = append(d.Topics, view.Row{Name: topic})
+			}
+			d.Topics[rows[topic]].Settings = d.Topics[rows[topic]].Settings.With(key, p.Value)
 		}
 	}
 	return d
+}
+
+// plannedDisk returns the text of a plan's field disk for the sizes that were entered for a running cluster. That field replaces
+// every measured size, so it lists the brokers if they differ. It is "" if nothing was entered, or if the field cannot hold the sizes.
+func (j *job) plannedDisk(d view.Document) string {
+	entered := slices.DeleteFunc(slices.Clone(j.Settings), func(p view.Pair) bool { return !isDiskSize(p) })
+	if len(entered) == 0 {
+		return j.typedDisk // the plan reports an invalid one
+	}
+	a, invalid := j.scan(entered, answer.Scan{SizesOnly: true})
+	if invalid != nil {
+		return ""
+	}
+	scan := a.Detail.(*answer.ScanResult)
+	dirs := slices.DeleteFunc(slices.Clone(scan.LogDirs), func(d answer.ScanLogDir) bool { return d.Used == nil })
+	sharing := map[int]calc.Bytes{} // the number of log directories, by volume
+	for _, dir := range dirs {
+		sharing[dir.Volume]++
+	}
+	ofBroker := map[int32]calc.Bytes{}
+	for _, dir := range dirs {
+		if dir.Capacity == nil {
+			return ""
+		}
+		broker, size := *cmp.Or(dir.Broker, new(int32(-1))), *dir.Capacity/sharing[dir.Volume]
+		if other, seen := ofBroker[broker]; seen && other != size {
+			return ""
+		}
+		ofBroker[broker] = size
+	}
+	var sizes []string
+	for _, broker := range slices.Sorted(maps.Keys(ofBroker)) {
+		if typed, _ := diskSize(j.typedDisk); typed == ofBroker[broker] {
+			sizes = append(sizes, j.typedDisk)
+		} else {
+			sizes = append(sizes, sizeSetting(scan.Units.Text(ofBroker[broker])))
+		}
+	}
+	switch _, lacksID := ofBroker[-1]; {
+	case len(slices.Compact(slices.Clone(sizes))) == 1:
+		return sizes[0]
+	case lacksID || strconv.Itoa(len(sizes)) != d.Today.Get("brokers"): // the list would not match the plan's brokers
+		return ""
+	}
+	return strings.Join(sizes, ", ")
 }
 
 // source names the request's files, or returns "".

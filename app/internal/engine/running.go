@@ -108,7 +108,11 @@ func (j *job) scanned(q answer.Scan) (*scanned, *answer.Invalid) {
 	if invalid != nil || len(s.WhatIf) == 0 {
 		return s, invalid
 	}
-	asMeasured := slices.DeleteFunc(slices.Clone(j.Settings), func(p view.Pair) bool { return slices.Contains(s.WhatIf, p.Key+"="+p.Value) })
+	asMeasured := j.Settings
+	for _, whatIf := range s.WhatIf { // its value may be written otherwise than it was typed
+		key, _, _ := strings.Cut(whatIf, "=")
+		asMeasured = asMeasured.Without(key)
+	}
 	if s.Horizon > 30*calc.Day && asMeasured.Get("horizon") == "" { // a what-if is followed further than a plain scan
 		s.measured, invalid = of(asMeasured.With("horizon", s.Horizon.Text()))
 	} else {
@@ -155,7 +159,7 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 		NeedsCapacity: slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return lacksCapacity(&d) }),
 		Hardware:      s.disks(), Tried: s.tried(), Inputs: s.measured.settings, OnlyVolumes: s.onlyVolumes(),
 	}
-	if slices.ContainsFunc(v.Inputs, func(p view.Pair) bool { return p.Key == "disk" || strings.HasSuffix(p.Key, ":disk") }) {
+	if slices.ContainsFunc(v.Inputs, isDiskSize) {
 		v.Inputs = v.Inputs.With(view.EachDisk, j.typedDisk)
 	}
 	b := s.answer.Brief()

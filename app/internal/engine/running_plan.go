@@ -26,10 +26,12 @@ func init() {
 	})
 }
 
-// askAbout asks a question other than a scan. Those take no what-if about a single log directory.
+// askAbout asks a question other than a scan. Those are about today's log directories, so the size of a single one counts only
+// if the files do not show it.
 func (j *job) askAbout(settings view.Pairs, q answer.Question) (*answer.Answer, *answer.Invalid) {
 	ctx, scenario := j.observed(slices.DeleteFunc(slices.Clone(settings), func(p view.Pair) bool {
-		return strings.HasSuffix(p.Key, ":disk") || strings.HasSuffix(p.Key, ":move")
+		completes := func(d disk) bool { return d.key == p.Key && d.hasID && !d.hasSize }
+		return strings.HasSuffix(p.Key, ":disk") && !slices.ContainsFunc(j.measuredDisks(), completes) || strings.HasSuffix(p.Key, ":move")
 	}))
 	return j.ask(ctx, scenario, q)
 }

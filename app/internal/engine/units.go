@@ -13,6 +13,11 @@ func sizeText(units answer.Units, b calc.Bytes) string {
 	return strings.ReplaceAll(units.Size(b), " ", "\u00a0")
 }
 
+// sizeSetting returns a formatted size, such as 4,240 GiB, as the value of a setting.
+func sizeSetting(text string) string {
+	return strings.ReplaceAll(strings.Join(strings.Fields(text), ""), ",", "")
+}
+
 // figureIn returns a figure for a size in the units of an answer. breakdown may be empty.
 func figureIn(units answer.Units, id, label string, b calc.Bytes, breakdown, caption string) view.Figure {
 	number, unit, _ := strings.Cut(units.Size(b), " ")
