@@ -172,10 +172,10 @@ func (j *job) fixes() []view.Notice {
 	if invalid != nil {
 		return nil // the brief says why
 	}
-	return findingNotices(a.Findings(polling{ctx, j}))
+	return j.findingNotices(a.Findings(polling{ctx, j}))
 }
 
-func findingNotices(findings []report.Finding) (notices []view.Notice) {
+func (j *job) findingNotices(findings []report.Finding) (notices []view.Notice) {
 	for _, f := range findings {
 		n := view.Notice{Level: view.Info, ID: f.ID, Title: f.Title, Text: f.Words, Links: f.Links}
 		if f.Warn {
@@ -186,7 +186,7 @@ func findingNotices(findings []report.Finding) (notices []view.Notice) {
 			for _, fix := range remedy.Settings {
 				pairs = append(pairs, view.Pair(fix))
 			}
-			action := applyAction(remedy.Label, pairs...)
+			action := applyAction(remedy.Label, j.settingsFor(pairs...)...)
 			action.Effect = remedy.Effect
 			n = n.With(action)
 		}

@@ -99,8 +99,9 @@ func (j *job) fixAction(fix answer.Fix) (action view.Action, ok bool) {
 	var pairs view.Pairs
 	for _, setting := range fix.Settings {
 		key, value, _ := strings.Cut(setting, "=")
-		pairs = append(pairs, j.settingsFor(view.Pair{Key: key, Value: value})...)
+		pairs = append(pairs, view.Pair{Key: key, Value: value})
 	}
+	pairs = j.settingsFor(pairs...)
 	action = view.Action{Label: strings.Join(fix.Settings, " "), Act: view.ActFix, Effect: fix.Effect}
 	if len(fix.Unset) > 0 {
 		for _, key := range fix.Unset {
@@ -116,21 +117,34 @@ func (j *job) fixAction(fix answer.Fix) (action view.Action, ok bool) {
 	return action, true
 }
 
-// settingsFor returns what the link needs so that a setting of an answer has its effect.
-func (j *job) settingsFor(p view.Pair) view.Pairs {
-	name, key := j.topicAndKey(p.Key)
-	if link.IsTopicSetting(key) && !strings.HasSuffix(key, "retention.ms") && hasSizes(j.state()) {
-		// The new setting would explain a measured size differently, so the throughput that the size implies takes its place.
-		if rate := j.inferredRate(name); rate != "" {
-			prefix := strings.TrimSuffix(p.Key, key)
-			pairs := view.Pairs{p, {Key: prefix + "topic.produce", Value: rate}}
-			for _, measured := range []string{"topic.size", "partition.size", "oldest.record"} {
-				pairs = append(pairs, view.Pair{Key: prefix + measured})
-			}
-			return pairs
+// settingsFor returns what the link needs so that some settings have their effect. They would explain a measured size
+// differently, so the throughput that the size implies takes its place.
+func (j *job) settingsFor(settings ...view.Pair) view.Pairs {
+	all := view.Pairs(slices.Clone(settings))
+	if view.HasSize(all) || !hasSizes(j.state()) {
+		return all
+	}
+	for _, p := range settings {
+		name, key := j.topicAndKey(p.Key)
+		prefix := strings.TrimSuffix(p.Key, key)
+		if !link.IsTopicSetting(key) || len(all.Only(prefix+"topic.size")) > 0 {
+			continue
+		}
+		if strings.HasSuffix(key, "retention.ms") && j.state().WithTopicNamed(name).Entered().Get(view.MeasuredRetention) != "" {
+			continue // the size is explained by that retention, and not by the new one
+		}
+		rate := j.inferredRate(name)
+		if rate == "" {
+			continue
+		}
+		if len(all.Only(prefix+"topic.produce", prefix+"produce")) == 0 {
+			all = append(all, view.Pair{Key: prefix + "topic.produce", Value: rate})
+		}
+		for _, measured := range []string{"topic.size", "partition.size", "oldest.record", view.MeasuredRetention} {
+			all = append(all, view.Pair{Key: prefix + measured})
 		}
 	}
-	return view.Pairs{p}
+	return all
 }
 
 func hasSizes(s link.State) bool {

@@ -47,7 +47,7 @@ func exported(text []byte, err error) view.Export {
 
 // exportTry returns the changes that are tried, in a format.
 func (j *job) exportTry(format string) view.Export {
-	return j.exportFrom(answer.LoadLink(j.Settings, j.Options, nil), view.WithChanges(j.Settings, view.Tried(j.Options)), format)
+	return j.exportFrom(answer.LoadLink(j.Settings, j.Options, nil), j.triedSettings(), format)
 }
 
 // exportChange returns the changes that are tried, the difference from a link's baseline, or else all settings.

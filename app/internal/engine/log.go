@@ -54,7 +54,7 @@ func (j *job) stage() *stage {
 			s.problem = view.Sentence(calc.Printable(report.ProblemText(calc.Problems(err)[0])))
 		} else {
 			s.tried = &tried.Answer
-			_, changed = j.load(view.WithChanges(j.Settings, view.Tried(j.Options)), j.Options.Without(link.Try))
+			_, changed = j.load(j.triedSettings(), j.Options.Without(link.Try))
 			s.trial = card.NewPlayer(ctx, changed, s.tried, service)
 			s.player.Compare(s.trial)
 		}
@@ -73,6 +73,13 @@ func (j *job) scenarios() (ctx context.Context, today, tried *answer.Scenario) {
 	options := j.Options.Without(link.Try)
 	ctx, today = j.load(j.Settings, options)
 	changes := view.Tried(j.Options)
+	// A removed config returns to its default. As that value, it does not change the throughput that a measured size implies.
+	for i, p := range changes {
+		if row, _, _ := calc.SettingOf(p.Key); p.Value == "" && !row.Own && view.HasSize(j.Settings) {
+			without := j.topicOf(j.load(j.Settings.Without(p.Key), options))
+			changes[i].Value = without.Get(p.Key)
+		}
+	}
 	// Only a stored baseline can differ in the name, or in a key that is not set.
 	if slices.ContainsFunc(changes, func(p view.Pair) bool { return p.Value == "" || p.Key == "topic.name" }) {
 		_, tried = j.load(view.WithChanges(j.Settings, changes), options)
@@ -86,13 +93,18 @@ func (j *job) scenarios() (ctx context.Context, today, tried *answer.Scenario) {
 	return ctx, today, today.With(nil, changes...)
 }
 
+// triedSettings returns the link's settings with the changes that are tried, at today's throughput.
+func (j *job) triedSettings() view.Pairs {
+	return view.WithChanges(j.Settings, j.settingsFor(view.Tried(j.Options)...))
+}
+
 // judgeAtService adds what the scenario's service makes of a trial.
 func (j *job) judgeAtService(trial *view.Trial) {
 	service := j.Options.Get(link.Service)
 	if service == "" {
 		return
 	}
-	ctx, tried := j.load(view.WithChanges(j.Settings, view.Tried(j.Options)), j.Options.Without(link.Try))
+	ctx, tried := j.load(j.triedSettings(), j.Options.Without(link.Try))
 	if check, invalid := j.ask(ctx, tried, answer.Service{ID: service, Lenient: true}); invalid == nil {
 		if verdict := j.brief(check); verdict.Level == view.Error {
 			trial.Rejection = &verdict
@@ -180,7 +192,8 @@ func logFigures(a *calc.Answer, player *card.Player) (figures []view.Figure) {
 		add("remote", label, sizeText(units, a.Timeline.Peak().Remote.Bytes), "")
 	}
 	if account != nil && account.Known {
-		add("admitted", "Partitions that fit", report.Number(int64(account.Limit/max(reserved(player), 1))), "")
+		room := max(account.Limit-(account.Reserved-account.Topics[0].Total), 0) // beside the other topics
+		add("admitted", "Partitions that fit", report.Number(int64(room/max(reserved(player), 1))), "")
 	} else if total := totalFigure(a); a.Scenario.Partitions()*a.Scenario.ReplicationFactor() > 1 {
 		figures = append(figures, total)
 	}

@@ -38,7 +38,7 @@ func (j *job) metadata() (v view.Metadata) {
 		v.Curve = chart.Orphans(&curve, f.Restart.At)
 	}
 	v.Restart, v.RestartAt, v.Horizon = report.RestartWords(&f), min(f.Restart.At, f.Horizon), f.Horizon
-	v.Findings = findingNotices(report.MetadataTraps(&f))
+	v.Findings = j.findingNotices(report.MetadataTraps(&f))
 	if len(f.Windows) > 0 {
 		v.Orphans = &input
 		j.risks = riskCache{fmt.Sprint(input), report.DangerOf(&f)}
