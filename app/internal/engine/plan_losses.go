@@ -28,6 +28,12 @@ func (j *job) addLosses(v *view.Plan, today view.Pairs) {
 	keep := view.Action{Label: "Keep today's retention", Act: view.ActApply}
 	for _, field := range j.fieldsOf(today) {
 		row, key := view.ParseField(field.Key)
+		setting, _, _ := calc.SettingOf(key[strings.LastIndexByte(key, ':')+1:])
+		for _, inherited := range setting.Inherits { // an empty field would still inherit the brokers' new value
+			if j.Plan.Cluster.Get(inherited.Key) != "" {
+				restored = append(restored.Without(inherited.Key), view.Pair{Key: inherited.Key})
+			}
+		}
 		if row == view.ClusterRow || v.Solved.Get(field.Key) != "" {
 			continue
 		}
