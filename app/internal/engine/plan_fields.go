@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
@@ -61,7 +62,7 @@ func (j *job) assumedCounts(a *answer.Answer, plan *answer.Plan) (fields view.Pa
 	return fields
 }
 
-// placedCounts returns the partitions on the disks, for each row that has a replication factor.
+// placedCounts returns the partitions on the disks, for each row.
 func (j *job) placedCounts(plan *answer.Plan) map[string]string {
 	counts, replicas := map[string]string{}, map[string]int{}
 	if plan == nil || j.Plan.Cluster.Get(link.ClusterSteps) != "" { // a moved replica may be on two disks
@@ -72,8 +73,17 @@ func (j *job) placedCounts(plan *answer.Plan) map[string]string {
 			replicas[plan.Topics[part.Topic].Name] += part.Replicas
 		}
 	}
+	byDefault := sync.OnceValue(func() string { // of the brokers, or of their service
+		state := view.LinkOfDocument(view.Document{Question: view.Fit, Cluster: j.Plan.Cluster, Topics: []view.Row{{}}})
+		in := j.topicOf(j.load(state.Entered(), state.Options))
+		return in.Get("replication.factor")
+	})
 	for _, row := range j.Plan.Resolved().Topics {
-		if factor, _ := strconv.Atoi(row.Settings.Get("replication.factor")); factor > 0 && replicas[row.Label()] >= factor {
+		text := cmp.Or(row.Settings.Get("replication.factor"), row.Today.Get("replication.factor"))
+		if text == "" {
+			text = byDefault()
+		}
+		if factor, _ := strconv.Atoi(text); factor > 0 && replicas[row.Label()] >= factor {
 			counts[row.Label()] = strconv.Itoa(replicas[row.Label()] / factor)
 		}
 	}
