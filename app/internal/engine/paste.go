@@ -91,13 +91,13 @@ func replacedBy(pasted view.Pairs, topic *inventory.Topic) (unset view.Pairs) {
 				keys = append(keys, other.Key)
 			}
 		case p.Key == "topic.produce":
-			keys = append(keys, "produce")
-		case p.Key == link.ClusterDirs:
+			keys = append(keys, "produce", "produce.series")
+		case p.Key == link.ClusterDirs || p.Key == view.LogDirs || p.Key == "disk": // more disks of that size would add space
 			keys = append(keys, view.LogDirs, "volumes")
 		case p.Key == "topic.size":
-			keys = append(keys, "produce", "topic.produce", "partition.size", view.MeasuredRetention)
+			keys = append(keys, "produce", "topic.produce", "produce.series", "partition.size", "skew", view.MeasuredRetention)
 		case p.Key == "partition.size":
-			keys = append(keys, "topic.size", "oldest.record", view.MeasuredRetention)
+			keys = append(keys, "topic.size", "oldest.record", "skew", view.MeasuredRetention)
 		case p.Key == "produce.series":
 			keys = append(keys, "produce", "topic.produce", "produce.daily", "produce.weekly", "produce.growth")
 		}

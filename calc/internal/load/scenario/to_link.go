@@ -158,6 +158,10 @@ func topicOfLink(d *cluster.Description, t *cluster.Topic, defaults link.Pairs) 
 	}
 	if size := cluster.MeanSize(t); size > 0 && settings.Get("topic.size") == "" && keepsOldData(d, t) {
 		settings = settings.With("partition.size", size.ShortText())
+		weights := cluster.MeasuredWeights(d, t) // the mean size alone would hide a hot partition
+		if weights != nil && len(weights) == t.Partitions && !t.HasThroughput() && t.Skew.Kind == cluster.Even {
+			settings = settings.With("skew", cluster.SkewText(cluster.Skew{Kind: cluster.Weights, Weights: weights}))
+		}
 	}
 	var unknown []string
 	for _, a := range d.TopicInput(t).Assumed() {
