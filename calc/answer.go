@@ -43,7 +43,7 @@ func RunWith(s Scenario, progress func(at Millis) bool) Answer {
 func answerOf(s Scenario, t *Timeline, m measurement) Answer {
 	*private.Of(&s) = m.report // internal packages read the disk report from a hidden field of the scenario
 	return Answer{
-		Scenario: s, Timeline: t, Bound: BoundOf(s), Compacted: CompactedOf(s), Short: ShortFormulaOf(s, t), NotFollowed: s.NotFollowed(),
-		Disk: m.disk, AllPartitions: m.allPartitions,
+		Scenario: s, Timeline: t, Bound: BoundOf(s).unlessExceeded(&s, t), Compacted: CompactedOf(s).unlessExceeded(&s, t),
+		Short: ShortFormulaOf(s, t), NotFollowed: s.NotFollowed(), Disk: m.disk, AllPartitions: m.allPartitions,
 	}
 }

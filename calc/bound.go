@@ -61,6 +61,15 @@ func BoundOf(s Scenario) Bound {
 	return Bound{Why: "neither retention.ms nor retention.bytes limits the log, so it grows as long as records are written"}
 }
 
+// unlessExceeded returns the bound, or none if the simulated log exceeds it by more than 2 % because it starts with a measured size.
+// The terms count only what is written from then on.
+func (b Bound) unlessExceeded(s *Scenario, t *Timeline) Bound {
+	if peak := t.Peak().Log.Bytes; b.OK && s.work.history.bytes > 0 && peak-peak/50 > b.OnDisk {
+		return Bound{Why: "the log starts with its measured size, and peaks above what the writes alone explain"}
+	}
+	return b
+}
+
 // sizes returns the formatter for the sizes in formulas, which has the units of the disk.
 func (s *Scenario) sizes() format.Sizes { return format.SizesOf(s.disk, s.input.Given) }
 

@@ -17,8 +17,8 @@ type ShortFormula struct {
 // ShortFormulaOf computes the short formula for a scenario and compares it with the simulation.
 func ShortFormulaOf(s Scenario, t *Timeline) ShortFormula {
 	c, b, size := s.Log(), s.Broker(), s.sizes().Size
-	if c.Compact {
-		return ShortFormula{} // retention alone does not determine its size
+	if c.Compact || !c.Delete && !c.TieredCopy() {
+		return ShortFormula{} // retention does not apply, or does not alone determine the size
 	}
 	rate, unit, name := s.handyRate()
 	ms, bytes := c.LocalRetention()
@@ -68,6 +68,7 @@ func (f *ShortFormula) compare(s Scenario, t *Timeline) {
 		"the formula assumes continuous writes, but only "+size(written)+" is written in total")
 	because(s.MostAhead() > 0, "timestamps are up to "+s.MostAhead().String()+" ahead, so segments are retained longer than the formula assumes")
 	because(s.work.backlog.calls > 0, "the backlog is written faster than the average rate, and its timestamps determine when it is deleted")
+	because(s.work.history.bytes > 0 && peak > f.OnDisk, "the log starts with its measured size")
 	because(s.work.stamp.Kind == FixedTimestamp || s.work.stamp.Shift < 0,
 		"timestamps are behind the clock, so segments are deleted earlier than the formula assumes")
 	because(s.work.stamp.Kind == AbsentTimestamp, "records have no timestamp, so Kafka uses the files' modification time")
@@ -118,16 +119,20 @@ func (s Scenario) segmentTime() Millis {
 // MeanRate returns the average write throughput while there is traffic, rounded down.
 func (s Scenario) MeanRate() ByteRate { return ByteRate(s.MeanBytes(Second)) }
 
-// MeanBytes returns the average bytes written in a span while there is traffic, rounded down.
+// MeanBytes returns the average bytes written in a span while there is traffic, rounded down. A backlog is written only once, so
+// it counts only if no other traffic follows it within the horizon.
 func (s Scenario) MeanBytes(span Millis) Bytes {
-	from, to := s.work.start, min(s.work.stop, s.horizon)
-	if s.work.backlog.calls > 0 {
-		from = 0 // a backlog is written from time 0, before the producers start
+	w := s.work
+	written, from, to := s.MostBytes(s.horizon), max(w.start, w.backlog.end), min(w.stop, s.horizon)
+	if b := w.backlog; b.calls > 0 && from < to && !w.peak().Zero() {
+		written = max(written-bytesTimes(b.bytes*Bytes(w.perCall), b.calls), 0)
+	} else if b.calls > 0 {
+		from = 0 // a backlog is written from time 0
 	}
 	if to <= from {
 		return 0
 	}
-	return Bytes(intmath.MulDiv(int64(s.MostBytes(s.horizon)), int64(span), int64(to-from)))
+	return Bytes(intmath.MulDiv(int64(written), int64(span), int64(to-from)))
 }
 
 // handyRate returns the average rate per second, or per hour or day if that would have too few
