@@ -170,10 +170,16 @@ func (s *Scenario) settlingTime(cycle func(*LogConfig, Rate) Millis) Millis {
 	for _, step := range s.steps {
 		switch do := step.Do.(type) {
 		case Configure:
-			if cycle(&do.Log, rate) > cycle(&config, rate) {
-				from = max(from, step.At) // the change retains records for longer, so the log grows again
+			// The log grows again if the change retains records for longer: in total, on the broker, or by their timestamps.
+			longer := cycle(&do.Log, rate) > cycle(&config, rate) || s.localRetentionCycle(&do.Log, rate) > s.localRetentionCycle(&config, rate)
+			if longer || config.LogAppendTime && !do.Log.LogAppendTime && s.MostAhead() > 0 {
+				from = max(from, step.At)
 			}
 			config = do.Log
+		case Append:
+			if do.Timestamp.Shift > 0 { // a record from the future keeps all later segments until it expires
+				from = max(from, step.At)
+			}
 		case HighWatermark:
 			// Kafka deletes nothing above a held high watermark, and uploads nothing above a held last stable offset. followOffset
 			// releases either, so the last step of each kind decides.

@@ -53,3 +53,27 @@ func TestTasksAtTheHorizon(t *testing.T) {
 	assert.Positive(t, peak.Bytes)
 	assert.Equal(t, 10*Second, peak.At)
 }
+
+func TestTheHorizonCoversWhatALateStepRetains(t *testing.T) {
+	tiered := []string{"remote.storage.enable", "true", "retention.ms", "30d", "local.retention.ms", "1d"}
+	appendTime := []string{"kafka.version", "3.9", "timestamp.shift", "30d", "message.timestamp.type", "LogAppendTime"}
+	for _, c := range []struct {
+		settings []string
+		step     string
+		kept     Millis
+	}{
+		{tiered, "local.retention.ms=25d", 25 * Day},
+		{tiered, "remote.log.copy.disable=true local.retention.ms=-2", 30 * Day},
+		{[]string{"kafka.version", "3.9"}, "record-timestamp +30d", 37 * Day},
+		{appendTime, "message.timestamp.type=CreateTime", 37 * Day},
+	} {
+		s := scenarioOf(t, append([]string{"produce", "100kB/s", "steps", "60d " + c.step}, c.settings...)...)
+		assert.InEpsilon(t, int64(s.MeanBytes(c.kept)), int64(Run(s).Timeline.Peak().Log.Bytes), 0.02, c.step)
+	}
+}
+
+func TestAnOutageAfterTheDefaultHorizon(t *testing.T) {
+	settings := []string{"produce", "100kB/s", "remote.storage.enable", "true", "steps", "60d remote-down 2h"}
+	assert.Equal(t, []Outage{{From: 60 * Day, To: 60*Day + 2*Hour}}, scenarioOf(t, settings...).Outages())
+	assert.Empty(t, scenarioOf(t, append(settings, "horizon", "10d")...).Outages())
+}

@@ -442,6 +442,7 @@ func (c *MetadataCheck) least(topics []*RemoteCourse) LeastRetention {
 		longest, ahead Millis // its retention, and how far its timestamps can be in the future
 		interval, runs Millis // the longest interval and the longest run of an expiration task
 	)
+	outage := c.outage
 	for i := range c.topics {
 		t := &c.topics[i]
 		s := &t.Scenario
@@ -466,9 +467,12 @@ func (c *MetadataCheck) least(topics []*RemoteCourse) LeastRetention {
 		}
 		interval = max(interval, s.remote.TaskInterval)
 		runs = max(runs, topics[i].runs)
-		for _, o := range s.Outages() {
-			if o.To == Never && l.OK { // the outage does not end within the horizon
+		for _, o := range s.scheduledOutages() {
+			switch {
+			case o.To == Never && l.OK:
 				l.OK, l.Why = false, "remote storage for "+t.Name+" never recovers, so no segment is deleted"
+			case o.To != Never && o.To >= c.horizon: // the simulated runs do not show its length
+				outage = max(outage, o.To-o.From)
 			}
 		}
 	}
@@ -480,7 +484,7 @@ func (c *MetadataCheck) least(topics []*RemoteCourse) LeastRetention {
 		{"future timestamps", ahead, "a timestamp can be this far in the future, and retention counts from the timestamp", []string{"message.timestamp.after.max.ms"}},
 		{"expiration task interval", interval, "an expired segment waits for the next run of the task", []string{"remote.log.manager.task.interval.ms"}},
 		{"deletion and a retry", intmath.Add(intmath.Add(runs, runs), interval), "allows for a run in progress, the deletion itself and one retry", []string{"remote.delete.latency"}},
-		{"remote storage outage", c.outage, "no segment is deleted during an outage", []string{"remote.outage.tolerated"}},
+		{"remote storage outage", outage, "no segment is deleted during an outage", []string{"remote.outage.tolerated"}},
 		{"clock skew", c.skew, "different brokers delete the metadata and the segment", []string{"clock.skew"}},
 	}
 	l.Without = []TimeTerm{

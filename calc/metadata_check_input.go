@@ -3,6 +3,7 @@ package calc
 import (
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -247,6 +248,13 @@ func metadataConfig(r *resolver, own []Pair) (c MetadataConfig, problems []error
 	m := newResolver(in, ofLog)
 	c.Log = m.log()
 	c.Log.RemoteStorage = false
+	// People write the largest long for no limit.
+	if c.Log.RetentionMs == math.MaxInt64 {
+		c.Log.RetentionMs = Unlimited
+	}
+	if c.Log.RetentionBytes == math.MaxInt64 {
+		c.Log.RetentionBytes = Unlimited
+	}
 	for _, p := range m.problems {
 		if itself[p.err.Key] { // a wrong broker default is reported with the tiered topic
 			problems = append(problems, ofMetadataTopic(p.err))
@@ -282,15 +290,20 @@ func ofMetadataTopic(e *FieldError) *FieldError {
 }
 
 // chooseHorizon returns the specified horizon, or else one that covers the lifetimes of an uploaded segment and its
-// metadata.
+// metadata, and every scheduled outage.
 func (c *MetadataCheck) chooseHorizon(topics []TopicInput, first *resolver) (span Millis, given bool) {
 	if _, given := first.in.Given("horizon"); given && first.sound("horizon") {
 		return Millis(first.number("horizon")), true
 	}
-	longest := Millis(0)
+	var longest, outageEnds Millis
 	for _, t := range topics {
 		r := newResolver(t.Input, every)
 		longest = max(longest, Millis(r.number("retention.ms")))
+		for _, o := range GivenOutages(t.Input.Get("steps")) {
+			if o.To != Never {
+				outageEnds = max(outageEnds, o.To)
+			}
+		}
 	}
 	const least, most = 30 * Day, 5 * 365 * Day
 	// The horizon adds up both retentions, two rolls of a metadata segment (each at most 14 days), and a margin of two days.
@@ -299,7 +312,7 @@ func (c *MetadataCheck) chooseHorizon(topics []TopicInput, first *resolver) (spa
 		span = max(span, 365*Day) // the metadata is never deleted, so the check shows a year of its growth
 	}
 	span = intmath.Add(span, intmath.Add(min(c.config.Log.SegmentMs, 14*Day)*2, 2*Day))
-	return min(max(span, least), most), false
+	return min(max(span, intmath.Add(outageEnds, 2*Day), least), most), false
 }
 
 // TrapKind identifies a cause that makes a retention unsafe although it looks safe.
@@ -450,8 +463,8 @@ func (c *MetadataCheck) findTraps(own []Pair) (traps []Trap) {
 				"On Amazon MSK, a tiered topic retains records for at least 3 days.",
 				"For MSK, run the check with retention.ms=3d.")
 		}
-		for _, o := range s.Outages() {
-			if o.To == Never { // the outage does not end within the horizon
+		for _, o := range s.scheduledOutages() {
+			if o.To == Never {
 				found(TrapOutage, "steps", o.From.Text()+stepDown, "During an outage, no remote segment is deleted, and local segments stay until they are uploaded.",
 					"Specify the length of the outage, such as remote-down 2h.")
 			}

@@ -474,3 +474,22 @@ func TestLeastRetentionCountsScheduledTimestampLimits(t *testing.T) {
 		}
 	}
 }
+
+func TestTheMetadataCheckCoversAScheduledOutage(t *testing.T) {
+	settings := []string{"produce", "10kB/s", "retention.ms", "7d", metadataRetention, "9d", "steps", "60d remote-down 10d"}
+	f := runCheck(t, nil, settings...)
+	assert.Equal(t, 72*Day, f.Horizon)
+	assert.False(t, f.Covered)
+	for _, horizon := range []string{"30d", "65d"} {
+		f = runCheck(t, nil, append(settings, "horizon", horizon)...)
+		assert.False(t, f.Covered, horizon)
+		assert.Equal(t, 19*Day, f.Least.Advised, horizon)
+		assert.Empty(t, f.Traps, horizon)
+	}
+}
+
+func TestTheLargestLongDoesNotLimitTheMetadata(t *testing.T) {
+	f := runCheck(t, nil, "produce", "1kB/s", "retention.ms", "-1", metadataRetention, longMax, "log.retention.bytes", longMax)
+	assert.Equal(t, VerdictUnbounded, f.Verdict)
+	assert.True(t, f.Covered)
+}

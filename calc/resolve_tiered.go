@@ -103,8 +103,22 @@ func (s Scenario) Remote() (c RemoteConfig, ok bool) {
 	return *s.remote, true
 }
 
-// Outages are the times in which the remote store is down, in order.
+// Outages are the times within the horizon in which the remote store is down, in order.
 func (s Scenario) Outages() []Outage {
+	var all []Outage
+	for _, o := range s.scheduledOutages() {
+		if o.To > s.horizon {
+			o.To = Never // it does not end within the simulation
+		}
+		if o.From <= s.horizon {
+			all = append(all, o)
+		}
+	}
+	return all
+}
+
+// scheduledOutages returns the outages of the steps, whatever the horizon.
+func (s *Scenario) scheduledOutages() []Outage {
 	var all []Outage
 	for _, step := range s.steps {
 		do, ok := step.Do.(RemoteStore)
@@ -121,11 +135,6 @@ func (s Scenario) Outages() []Outage {
 			}
 		} else if do.Down > 0 { // a remote-up outside an outage has nothing to end
 			all = append(all, Outage{From: step.At, To: intmath.Add(step.At, do.Down)})
-		}
-	}
-	for i := range all {
-		if all[i].To > s.horizon {
-			all[i].To = Never // it does not end within the simulation
 		}
 	}
 	return all
@@ -162,17 +171,7 @@ func (s *Scenario) remoteLoad(c *LogConfig, segments int64) []eventShare {
 // The local log then grows without limit, because Kafka deletes only segments that it has uploaded. If the scenario has a number
 // of brokers, the partition shares the upload quota with the topic's other partitions that its broker leads.
 func (s Scenario) UploadsFallBehind(rate ByteRate) bool {
-	if s.remote == nil || !s.log.TieredCopy() || rate <= 0 {
-		return false
-	}
-	writes := RateOf(Bytes(rate), Second)
-	// Uploads keep up if a segment is uploaded before the next one rolls, and the copy quota allows the rate.
-	rollsAfter := min(s.log.MaxSegmentMs(), timeToWrite(s.log.SegmentBytes, writes))
-	took := s.remote.UploadLatency
-	if !s.remote.Upload.Zero() {
-		took += timeToWrite(Bytes(intmath.MulDiv(int64(rate), int64(rollsAfter), int64(Second))), s.remote.Upload)
-	}
-	return took > rollsAfter || s.ledUploads(rate).FallsBehind()
+	return s.remote != nil && (upload.TooSlow(s.log, *s.remote, rate) || s.ledUploads(rate).FallsBehind())
 }
 
 // ledUploads returns the uploads that some broker must lead, however well the leaders are spread. rate is that of the hottest partition.

@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"math"
+	"slices"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -109,17 +110,24 @@ func settlingTime(in calc.Input, s calc.Scenario, final rateStep) calc.Millis {
 	if !stepped {
 		final.at = 0
 	}
-	if stepped || log.RemoteStorage || in.IsSet("produce.growth") {
+	// The local retention can stand for the whole one only if no scheduled change lifts it.
+	lifts := func(from, to int64) bool { return from >= 0 && (to < 0 || to > from) }
+	local := log.RemoteStorage && !slices.ContainsFunc(s.Steps(), func(step calc.Step) bool {
+		change, ok := step.Do.(calc.Configure)
+		ms, bytes := change.Log.LocalRetention()
+		return ok && (lifts(int64(log.LocalRetentionMs), int64(ms)) || lifts(int64(log.LocalRetentionBytes), int64(bytes)))
+	})
+	if stepped || local || in.IsSet("produce.growth") {
 		steady := in
 		steady.Reset("produce.growth")
 		if stepped {
 			steady.Reset("produce.series")
 			_ = steady.Set("produce", final.rate.Text())
 		}
-		if log.RemoteStorage && log.LocalRetentionMs >= 0 {
+		if local && log.LocalRetentionMs >= 0 {
 			_ = steady.Set("retention.ms", log.LocalRetentionMs.Text())
 		}
-		if log.RemoteStorage && log.LocalRetentionBytes >= 0 {
+		if local && log.LocalRetentionBytes >= 0 {
 			_ = steady.Set("retention.bytes", log.LocalRetentionBytes.Text())
 		}
 		if other, err := calc.NewScenario(steady); err == nil {
