@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 )
 
 // This file splits an excess of time or bytes into its causes.
@@ -150,11 +151,18 @@ func (o *Outcome) SizeCauses() []Cause {
 		{Kind: DeleteDelay, Key: "file.delete.delay.ms", Time: delay, Bytes: s.MostBytes(delay)},
 	}
 	records := u.Log + u.AwaitingLog
-	explained, _ := o.Retained()
+	retained, _ := o.Retained()
+	explained := retained
 	for _, c := range causes {
 		explained = intmath.Add(explained, c.Bytes)
 	}
-	causes = append(causes, Cause{Kind: Overhead, Bytes: u.Allocated - records}, Cause{Kind: o.blocker(), Bytes: max(records-explained, 0)})
+	rest := Cause{Kind: o.blocker(), Bytes: max(records-explained, 0)}
+	// The peak can lie before a change that lowers the retention, or until the check after it has freed the space.
+	earlier := ConfigAt(o.Simulated, o.Peak.Allocated.At-limit.Window(o.Log, interval))
+	if then, _ := RetainedBy(o.Simulated, earlier); then-retained > rest.Bytes/2 {
+		rest.Kind = EarlierConfig
+	}
+	causes = append(causes, Cause{Kind: Overhead, Bytes: u.Allocated - records}, rest)
 	slices.SortStableFunc(causes, func(a, b Cause) int { return cmp.Compare(b.Bytes, a.Bytes) })
 	return causes
 }

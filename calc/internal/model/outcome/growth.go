@@ -75,17 +75,24 @@ func compactedGrowth(a *calc.Answer, unlimited bool) Growth {
 }
 
 // KeepsProducing reports whether records are written and the producers never stop.
-func KeepsProducing(a *calc.Answer) bool {
-	s := a.Scenario
+func KeepsProducing(a *calc.Answer) bool { return producesAfter(a, calc.Never-1) }
+
+// producesAfter reports whether records are still written after a time that is not before the horizon.
+func producesAfter(a *calc.Answer, at calc.Millis) bool {
+	s, in := a.Scenario, a.Scenario.Input()
 	if _, deleted := s.TopicDeleted(); deleted || a.Timeline.Peak().Log.Bytes == 0 {
 		return false
 	}
-	if stop, err := calc.ParseMillis(s.Input().Get("produce.stop")); err == nil && stop != calc.Never {
+	if stop, err := calc.ParseMillis(in.Get("produce.stop")); err == nil && stop <= at {
 		return false
 	}
+	burst, _ := calc.ParseRate(in.Get("burst.rate")) // the scenario is valid
+	if every, err := calc.ParseMillis(in.Get("burst.every")); err == nil && every != calc.Never && !burst.Zero() {
+		return true // the horizon can end in the pause between two bursts
+	}
 	// A backlog, a single burst or a measured series can end while the simulation goes on.
-	_, given := s.Input().Given("produce.series")
-	if rate, err := calc.ParseRate(s.Input().Get("produce")); given || err == nil && rate.Zero() {
+	_, given := in.Given("produce.series")
+	if rate, err := calc.ParseRate(in.Get("produce")); given || err == nil && rate.Zero() {
 		until := a.Timeline.Until()
 		return LogEnd(a.Timeline.At(max(until/2, until-7*calc.Day))) < a.Timeline.LogEnd()
 	}
@@ -107,6 +114,8 @@ func UploadLimit(a *calc.Answer) string {
 		return upload.QuotaKey
 	case !remote.Upload.Zero() && remote.Upload.PerSecond() < rate:
 		return "remote.upload.rate"
+	case upload.TooSlow(FinalConfig(a), remote, calc.ByteRate(rate)):
+		return "remote.upload.latency"
 	}
 	return ""
 }
@@ -142,7 +151,7 @@ func monthlyGrowth(s calc.Scenario) int64 {
 func StillGrowing(a *calc.Answer) bool {
 	t := a.Timeline
 	// A tiered log can delete at regular intervals and still fall behind with its uploads.
-	if _, steady := t.Band(); steady && UploadLimit(a) == "" || !KeepsProducing(a) {
+	if _, steady := t.Band(); steady && UploadLimit(a) == "" || !producesAfter(a, t.Until()) {
 		return false
 	}
 	if t.Counts().Deletions+t.Counts().Cleanings == 0 {

@@ -129,6 +129,9 @@ func (o *Outcome) FullLater() (at calc.Millis, estimated bool) {
 	if !o.Endless() && o.EventualSize() == 0 || o.estimateFull() >= MaxHorizon {
 		return calc.Never, false
 	}
+	if needed, _ := o.Simulated.Scenario.SteadyHorizon(); !KeepsProducing(o.Simulated) && o.estimateFull() > needed {
+		return calc.Never, false // the producers stop before
+	}
 	return o.estimateFull(), true
 }
 

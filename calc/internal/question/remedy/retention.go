@@ -136,10 +136,15 @@ func StopGrowth(s *Search) []Option {
 		return []Option{either(set("min.cleanable.dirty.ratio", "0.5"))}
 	case s.Growth == outcome.GrowthSlowUpload:
 		faster := s.roundUp(outcome.Times(s.Simulated.Scenario.MeanBytes(calc.Second), 2))
-		if key := outcome.UploadLimit(s.Simulated); key != "remote.upload.rate" {
+		switch key := outcome.UploadLimit(s.Simulated); key {
+		case "remote.upload.latency": // larger segments need fewer uploads
+			remote, _ := s.Simulated.Scenario.Remote()
+			return []Option{s.largerSegments(int64(remote.UploadLatency/max(s.ActiveTime(), 1)) + 2)}
+		case "remote.upload.rate":
+			return []Option{either(set(key, faster+"/s"))}
+		default:
 			return []Option{either(set(key, faster))}
 		}
-		return []Option{either(set("remote.upload.rate", faster+"/s"))}
 	case s.Growth == outcome.GrowthNoRetention:
 		limit.attempts = [][]calc.Pair{{set("retention.ms", "7d")}}
 		limit.caveat = explain.OnlyTheDefault
