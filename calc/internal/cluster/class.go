@@ -212,6 +212,9 @@ func (r *runner) inputOf(t *Topic, p partition, rates []rateStep) []calc.Pair {
 			}
 			rate = rateBefore(series)
 		}
+		if burst, bursts := lastValue(slices.Concat(settings, pairs), "burst.rate"); rate.Zero() && bursts {
+			rate = burstsBefore(r.d.TopicInput(t), burst)
+		}
 		if age := r.ageOf(t, present, rate); age > 0 {
 			pairs = append(pairs, calc.Pair{Key: "backlog.age", Value: age.Text()})
 		}
@@ -242,6 +245,19 @@ func rateBefore(series string) calc.Rate {
 			}
 		}
 	})
+}
+
+// burstsBefore returns the average throughput of bursts at some rate, or 0 if they do not recur or begin only later.
+func burstsBefore(in calc.Input, rate string) calc.Rate {
+	// calc.NewScenario reports invalid values.
+	burst, _ := calc.ParseRate(rate)
+	first, _ := calc.ParseMillis(in.Get("burst.start"))
+	lasts, _ := calc.ParseMillis(in.Get("burst.for"))
+	every, _ := calc.ParseMillis(in.Get("burst.every"))
+	if first >= every || every == calc.Never || min(first, lasts) < 0 {
+		return calc.Rate{}
+	}
+	return burst.Scaled(int64(min(lasts, every)), int64(every))
 }
 
 // ageOf returns the age of a partition's initial data: that of the topic's oldest record, or else the time in which a
