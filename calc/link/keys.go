@@ -71,6 +71,9 @@ const (
 	ClusterBase    = "c-base" // with ClusterReplica: the cluster's own settings and further topics, as a link
 )
 
+// allTopics holds the settings that a plan has for all topics, as a link.
+const allTopics = "all.topics"
+
 // Values of [View].
 const (
 	PartitionView = ""
@@ -92,7 +95,7 @@ var (
 	ClusterKeys  = []string{ClusterSource, ClusterBrokers, ClusterDirs, ClusterSize, ClusterTopics, ClusterSteps, ClusterFiles,
 		ClusterMaps, ClusterSeed, ClusterFeed, ClusterWhere, ClusterAt, ClusterPolicy, ClusterFrom, ClusterReplica, ClusterBase}
 
-	options = slices.Concat([]string{View, At, Record, Change, Baseline, Try, Example, MoreTopics, TieredTopics, "main.row", "all.topics", "typed"}, PasteKeys, SizingKeys, InstanceKeys, QuestionKeys, ClusterKeys)
+	options = slices.Concat([]string{View, At, Record, Change, Baseline, Try, Example, MoreTopics, TieredTopics, "main.row", allTopics, "typed"}, PasteKeys, SizingKeys, InstanceKeys, QuestionKeys, ClusterKeys)
 )
 
 func instanceKeys() []string {

@@ -115,11 +115,14 @@ func decode(fragment string) (pairs Pairs, from int, problems []string) {
 }
 
 // KeepsDefault reports whether setting key to its default differs from leaving it unset. That is so
-// for the inputs that are otherwise listed as assumed, and when a service has its own defaults.
+// for the inputs that are otherwise listed as assumed, when a service has its own defaults or a plan
+// has a value for all topics, and for a retention, whose absence selects the topic to solve for.
 func (s State) KeepsDefault(key string) bool {
 	row, _, _ := calc.SettingOf(key)
 	return row.Own || key == "partitions" || key == "replication.factor" || s.Options.Get(Service) != "" ||
-		slices.Contains(strings.Split(s.Options.Get(Unknown), ","), key)
+		slices.Contains(strings.Split(s.Options.Get(Unknown), ","), key) ||
+		Decode(s.Options.Get(allTopics)).Get(key) != "" ||
+		s.Options.Get(SolveFor) == "retention" && (key == "retention.ms" || key == "local.retention.ms")
 }
 
 var settings = calc.Settings()
