@@ -22,6 +22,9 @@ func Write(d planfile.Document) link.State {
 		plan.Cluster = plan.Cluster.Without(spreadOption) // that default is added after the entries are applied
 	}
 	typed := differences("", plan.Cluster, d.Cluster)
+	if d.Cluster.Get(spreadOption) != plan.Cluster.Get(spreadOption) { // it decides which rows get a default count
+		plan = Read(state.With(typedOption, link.Encode(typed)))
+	}
 	for i, row := range plan.Topics {
 		typed = append(typed, differences(strconv.Itoa(i), nil, d.Topics[i].Origins.Only(typedMessages))...)
 		if want := d.Topics[i]; row.Name != want.Name || !slices.Equal(row.Settings, want.Settings) {
