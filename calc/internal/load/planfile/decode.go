@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/strictjson"
@@ -47,6 +48,7 @@ func Read(name string, data []byte) (_ Document, single []int, _ error) {
 	text, problem := cluster.TextOf(data)
 	d := decoder{Reader: strictjson.NewReader(text)}
 	d.isOrdered = !hasQuestion.Match(text) || bytes.Contains(text, []byte(`"seed"`))
+	d.shared = sync.OnceValue(func() link.Pairs { return settingsOf(text) })
 	d.Most = maxProblems
 	d.Err = problem
 	if problem == nil {
@@ -76,6 +78,7 @@ type decoder struct {
 	single     []int // those of them that got one partition
 	isOrdered  bool  // the topics are created in their order, as those of any description
 	described  description
+	shared     func() link.Pairs // the settings for all topics
 }
 
 func (d *decoder) document() {
@@ -99,7 +102,9 @@ func (d *decoder) document() {
 			out.Today = d.pairs()
 		case "files":
 			d.Array(maxFiles, d.file)
-		case "steps", "internal":
+		case "steps":
+			d.describedSteps()
+		case "internal":
 			d.described.add(name, d.take())
 		default:
 			d.hasHorizon = d.hasHorizon || name == "horizon"

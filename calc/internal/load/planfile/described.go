@@ -119,11 +119,49 @@ func (d *decoder) describedTopic() fragment {
 		}
 		return value
 	})
-	if !slices.Contains(own, "assignment") {
-		inherited := slices.DeleteFunc(slices.Clone(topicFields), func(f field) bool { return slices.Contains(own, f.name) })
-		members.addFields(inherited, d.out.Cluster)
+	if slices.Contains(own, "assignment") {
+		own = append(own, "partitions", "replication.factor")
 	}
+	if slices.Contains(own, "weights") || slices.Contains(own, "keys") {
+		own = append(own, "skew")
+	}
+	members.addFields(slices.DeleteFunc(slices.Clone(topicFields), func(f field) bool { return slices.Contains(own, f.name) }), d.shared())
 	return fragment{members.String(), line}
+}
+
+// describedSteps reads the steps. A topic that one creates has the plan's values for all topics, as any other.
+func (d *decoder) describedSteps() {
+	if d.Peek() != '[' || len(d.shared().Only(keysOf(topicFields)...)) == 0 {
+		d.described.add("steps", d.take())
+		return
+	}
+	d.Array(maxTopics, func(int) {
+		members, line := d.respelled(func(name, value string) string {
+			if name != "create" || !strings.HasPrefix(value, "{") {
+				return value
+			}
+			created := decoder{Reader: strictjson.NewReader([]byte(value)), shared: d.shared}
+			if topic := created.describedTopic(); created.Err == nil && created.Noted == nil {
+				return topic.text
+			}
+			return value // the reader of descriptions reports the mistake
+		})
+		d.described.addTo("steps", fragment{members.String(), line})
+	})
+}
+
+// settingsOf returns the field settings of a file, which may follow the topics. Its mistakes are reported when it is decoded.
+func settingsOf(text []byte) (settings link.Pairs) {
+	ahead := decoder{Reader: strictjson.NewReader(text)}
+	ahead.Object(func(name string) bool {
+		if name == "settings" {
+			settings = ahead.pairs()
+		} else {
+			ahead.Skip()
+		}
+		return true
+	})
+	return settings
 }
 
 // description is a cluster description under construction.

@@ -3,6 +3,7 @@ package planfile_test
 import (
 	"encoding/json"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -117,4 +118,25 @@ func TestDescribedPartsKeepTheirLinesAndOrder(t *testing.T) {
 	assert.Equal(t, "first", described.Topics[0].Name)
 	assert.Equal(t, 4, described.Topics[1].Place.Line)
 	assert.Equal(t, "last", d.Topics[0].Name)
+}
+
+func TestTopicsWithoutARowHaveTheValuesForAll(t *testing.T) {
+	const settings = `"settings": {"topic.produce": "2MB/s", "replication.factor": 3, "skew": "zipf 1"}`
+	const produce, replicas, skew = `"produce": "2MB/s"`, `"replication.factor": 3`, `"skew": "zipf 1"`
+	for topics, want := range map[string][]string{
+		`"topics": [{"name": "a", "count": 2}]`:                                         {produce, replicas, skew},
+		`"topics": [{"name": "a", "weights": [9, 1]}]`:                                  {produce, replicas},
+		`"topics": [{"name": "a", "assignment": [[1, 2]]}]`:                             {produce, skew},
+		`"steps": [{"at": "1d", "create": {"name": "a"}}, {"at": "2d", "delete": "a"}]`: {produce, replicas, skew},
+	} {
+		for _, fields := range []string{settings + ", " + topics, topics + ", " + settings} {
+			d, err := planfile.Decode("plan.json", []byte(`{"format": "partsize-cluster/1", "question": "fit", `+fields+"}"))
+			require.NoError(t, err)
+			described := d.Files[0].Data
+			assert.True(t, json.Valid(described), "%s", described)
+			for _, field := range []string{produce, replicas, skew} {
+				assert.Equal(t, slices.Contains(want, field), strings.Contains(string(described), field), "%s in %s", field, described)
+			}
+		}
+	}
 }
