@@ -157,7 +157,7 @@ func (d Document) Resolved() Document {
 			inherited := slices.DeleteFunc(slices.Clone(forAll), func(p calc.Pair) bool { return row.Today.Get(p.Key) != "" })
 			row.Settings = link.Override(inherited, row.Settings)
 		}
-		row.Settings = changes(notation.WithPeakRates(row.Settings), row.Today)
+		row.Settings = changes(row.withPeakRate(), row.Today)
 		if today := row.Settings.Get(cluster.MeasuredRetention); row.LacksRetention() && row.Settings.Get("retention.ms") == "" {
 			row.Settings = row.Settings.With("retention.ms", today) // it stays, and does not become the default
 		}
@@ -169,6 +169,16 @@ func (d Document) Resolved() Document {
 		}
 	}
 	return d
+}
+
+// withPeakRate returns the settings with a rate in place of a peak such as 3x. That is a multiple of today's throughput, unless
+// another load is entered.
+func (r Row) withPeakRate() link.Pairs {
+	var today link.Pairs
+	if len(r.Today) > 0 && len(r.Settings.Only("topic.produce", "produce", "produce.series", "topic.size", "partition.size")) == 0 {
+		today = r.Today.Only("topic.produce")
+	}
+	return notation.WithPeakRates(slices.Concat(today, r.Settings))[len(today):]
 }
 
 // repeatsDefaultRetention reports whether nobody has entered the retention that a topic's size was measured with, and it only
