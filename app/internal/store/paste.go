@@ -18,15 +18,43 @@ func (s *Store) PastedTopics(read *view.PlanPaste, forAll view.Pairs) []view.Row
 				plan.Topics = append(plan.Topics, view.Row{Name: row.Name, Settings: row.Settings})
 			}
 		}
-		for i, row := range s.MatchTopics(plan.Topics) {
-			missing := forAll.Only(read.Table.Missing...)
-			for k := 0; row >= 0 && k < len(missing); k++ {
-				missing[k].Value = cmp.Or(ValuesOf(s.Plan.Topics[row]).Get(missing[k].Key), missing[k].Value)
-			}
-			plan.Topics[i].Settings = link.Override(missing, plan.Topics[i].Settings)
-		}
 	}
-	return WithMeasuredRetentions(plan).Topics
+	defaults, isSample := TopicDefaults(&plan), s.HasSampleTopics()
+	plan.Topics = slices.Clone(plan.Topics)
+	for i, row := range s.MatchTopics(plan.Topics) {
+		topic := &plan.Topics[i]
+		var missing view.Pairs
+		if read.Table != nil {
+			missing = forAll.Only(read.Table.Missing...)
+		}
+		if row < 0 || isSample { // a topic of an example only has the same name
+			topic.Settings = link.Override(missing, topic.Settings)
+			*topic = withMeasuredRetention(*topic, defaults)
+			continue
+		}
+		own := s.Plan.Topics[row]
+		for k := range missing {
+			missing[k].Value = cmp.Or(ValuesOf(own).Get(missing[k].Key), missing[k].Value)
+		}
+		topic.Settings = link.Override(missing, topic.Settings.With(view.MeasuredRetention, measuredWith(own, *topic, missing, defaults)))
+	}
+	return plan.Topics
+}
+
+// measuredWith returns the retention that a pasted size of one of the plan's topics was measured with, or "" if it needs none.
+// Unless the paste shows it, that is the topic's retention today, which may differ from the planned one.
+func measuredWith(own, pasted view.Row, missing view.Pairs, defaults func(string) string) string {
+	now := updated(view.Row{Settings: link.Override(missing, ValuesOf(own))}, pasted)
+	switch {
+	case !view.HasSize(pasted.Settings) || MissingRetention(now, defaults) != view.MeasuredRetention:
+		return pasted.Settings.Get(view.MeasuredRetention)
+	case len(pasted.Settings.Only("retention.ms", "local.retention.ms")) > 0:
+	case own.Settings.Get(view.MeasuredRetention) != "":
+		return own.Settings.Get(view.MeasuredRetention)
+	case own.Today != nil:
+		now = view.Row{Today: own.Today}
+	}
+	return localRetention(now, defaults)
 }
 
 // PastedFields returns the fields for the settings of a paste that name no topic. A lone topic gets those that describe one.

@@ -143,11 +143,25 @@ func updated(row, pasted view.Row) view.Row {
 
 // localRetention returns how long a topic's records stay on the brokers.
 func localRetention(row view.Row, defaults func(string) string) string {
-	value := func(key string) string { return cmp.Or(row.Settings.Get(key), defaults(key)) }
-	if local := value("local.retention.ms"); value("remote.storage.enable") == "true" && !strings.HasPrefix(local, "-2") {
+	own := link.Input(link.WithKeys(ValuesOf(row))) // a link or a file may have a usual name, or the broker's key
+	value := func(key string) string {
+		if own.IsSet(key) || provider.ByBroker(&own, key) {
+			return own.Get(key)
+		}
+		return defaults(key)
+	}
+	if local := value("local.retention.ms"); isTrue(value(tiering)) && !strings.HasPrefix(local, "-2") {
 		return local
 	}
 	return value("retention.ms")
+}
+
+const tiering = "remote.storage.enable"
+
+// isTrue reports whether the text of a flag turns it on, in any spelling.
+func isTrue(text string) bool {
+	read, _ := link.ReadSetting(tiering, text) // the question reports an invalid text
+	return strings.EqualFold(read.Value, "true")
 }
 
 // MissingRetention returns the setting without which the meaning of a measured size would be a guess, or "". That is the
@@ -170,17 +184,20 @@ func WithMeasuredRetentions(plan view.Document) view.Document {
 	defaults := TopicDefaults(&plan)
 	plan.Topics = slices.Clone(plan.Topics)
 	for i, row := range plan.Topics {
-		key := MissingRetention(row, defaults)
-		if key == "" {
-			continue
-		}
-		plan.Topics[i].Settings = row.Settings.With(key, localRetention(row, defaults))
-		if key == view.MeasuredRetention && plan.Question == "retention" && row.Settings.Get("retention.ms") == "" { // the answer says so
+		plan.Topics[i] = withMeasuredRetention(row, defaults)
+		if key := MissingRetention(row, defaults); key == view.MeasuredRetention && plan.Question == "retention" && row.Settings.Get("retention.ms") == "" { // the answer says so
 			inherited := strings.TrimPrefix(row.Origins.Get(link.Inherited)+","+key, ",")
 			plan.Topics[i].Origins = row.Origins.With(link.Inherited, inherited)
 		}
 	}
 	return plan
+}
+
+func withMeasuredRetention(row view.Row, defaults func(string) string) view.Row {
+	if key := MissingRetention(row, defaults); key != "" {
+		row.Settings = row.Settings.With(key, localRetention(row, defaults))
+	}
+	return row
 }
 
 // SettingProblem returns what is wrong with the text of a setting, whatever the other settings are, or "".
