@@ -54,7 +54,10 @@ func IsSetting(key string) bool {
 var basicKeys = append([]string{"partitions", "replication.factor", "brokers", "disk"}, volumeKeys...)
 
 // volumeKeys say how much data a topic has. The form shows those of one scope together.
-var volumeKeys = []string{PerPartition, PerTopic, PartitionSize, TopicSize, OldestRecord, view.MeasuredRetention}
+var volumeKeys = append([]string{PerPartition, PerTopic}, measuredKeys...)
+
+// measuredKeys describe a topic as it is today, so they cannot be tried.
+var measuredKeys = []string{PartitionSize, TopicSize, OldestRecord, view.MeasuredRetention}
 
 // Field returns the field of a setting. The answer on screen says whether its value is assumed.
 func (s *Store) Field(key string) view.Field {

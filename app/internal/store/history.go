@@ -40,7 +40,7 @@ func (s *Store) travel(from, to *[]input) {
 		s.history.key, s.Edited = "", true
 		if then.Plan != s.Plan {
 			s.unkept = true
-			s.Solved = nil
+			s.Solved, s.Counts = nil, nil
 		}
 		if then.PlanID != s.PlanID && !s.follows(then.PlanID, then.Plan) {
 			delete(s.known, then.PlanID) // its entry has another version, which must stay

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -39,7 +40,8 @@ func (s *Store) OpenLog(row int) {
 	plan.Topics = slices.Clone(plan.Topics)
 	s.setFields(&plan, slices.Concat(s.Counts, s.Solved))
 	topic := plan.Topics[row]
-	if peak := plan.Resolved().Topics[row].Settings.Get("topic.peak"); peak != "" { // the plan may have it as a factor
+	resolved := plan.Resolved().Topics[row].Settings
+	if peak := resolved.Get("topic.peak"); peak != "" { // the plan may have it as a factor
 		topic.Settings = topic.Settings.With("topic.peak", peak)
 	}
 	shared := slices.DeleteFunc(link.Override(plan.Today, plan.Cluster).Without("disk", "storage", "volumes", "horizon"), func(p view.Pair) bool {
@@ -47,7 +49,12 @@ func (s *Store) OpenLog(row int) {
 	})
 	today, tried := topic.Settings, view.Pairs(nil)
 	if topic.Today != nil {
-		today, tried = topic.Today, topic.Settings
+		// What was entered about a running topic is a change of it, unless it is a measurement.
+		today, tried = topic.Today, topic.Settings.Without(measuredKeys...)
+		if view.HasSize(topic.Settings) {
+			today = today.Without(volumeKeys...)
+		}
+		today = link.Override(today, topic.Settings.Only(measuredKeys...))
 	}
 	// A service comes first, because it resets its plan.
 	state := Applied(link.State{}, slices.Concat(shared.Only(link.Service), link.Override(shared.Without(link.Service), today).With(view.NameKey, topic.Name)))
@@ -60,9 +67,13 @@ func (s *Store) OpenLog(row int) {
 	}
 	state = state.With(link.Solved, strings.Join(solved, ","))
 	// The log has the retention that its size was measured with, and the planned one is a change of it.
-	if measured, given := state.Settings.Given(view.MeasuredRetention); given && state.Settings.Get("remote.storage.enable") != "true" {
-		if planned := state.Settings.Get("retention.ms"); planned != measured {
-			tried, state = tried.With("retention.ms", planned), with(state, "retention.ms", measured)
+	if measured, given := state.Settings.Given(view.MeasuredRetention); given && !isTrue(state.Settings.Get(tiering)) {
+		planned := cmp.Or(resolved.Get("retention.ms"), state.Settings.Get("retention.ms"))
+		if planned != measured {
+			tried = tried.With("retention.ms", planned)
+		}
+		if state.Settings.Get("retention.ms") != measured {
+			state = with(state, "retention.ms", measured)
 		}
 		state = with(state, view.MeasuredRetention, "")
 	}

@@ -46,6 +46,7 @@ func (s *Store) setPlan(plan view.Document) {
 		s.Solved = nil
 	}
 	s.Plan, s.stopped = &plan, false
+	s.Counts = nil // until the next answer; they would replace a count that is typed meanwhile
 	s.Revision++
 }
 
