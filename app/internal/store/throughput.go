@@ -52,19 +52,29 @@ func (s *Store) SizeKey(throughput string) string {
 func (s *Store) ConvertThroughput(to string) {
 	var pairs view.Pairs
 	if from := s.ThroughputKey(to); from != to && s.Settings.IsSet(from) {
-		text := s.Text(from)
-		if s.Valid.Get(from) != "" && to == PerTopic {
-			text = link.TopicThroughput(s.scenario.Input())
-		} else if s.Valid.Get(from) != "" {
-			rate, _ := calc.ParseRate(s.scenario.Input().Get(PerPartition)) // derived from a valid value
-			text = rate.ShortText()
+		text := s.Text(from) // an invalid one stays as it was typed
+		if s.Valid.Get(from) == text {
+			text = throughputOf(s.scenario.Input(), to)
 		}
 		pairs = view.Pairs{{Key: from}, {Key: to, Value: text}}
+		if tried := s.Tried(); tried.Get(from) != "" && s.ValidTry() != "" {
+			tried = tried.Without(from).With(to, throughputOf(link.Input(s.TriedSettings()), to))
+			pairs = pairs.With(link.Try, link.Encode(tried))
+		}
 	}
 	if from, to := s.SizeKey(to), sizeInScope[to]; from != to && !s.Settings.IsSet(to) && !s.IsLocked(from) && !s.IsLocked(to) {
 		pairs = append(pairs, view.Pair{Key: from}, view.Pair{Key: to, Value: s.convertedSize(from)})
 	}
 	s.Apply(pairs...)
+}
+
+// throughputOf returns the throughput of a valid input in the scope of a throughput setting.
+func throughputOf(in calc.Input, key string) string {
+	if key == PerTopic {
+		return link.TopicThroughput(in)
+	}
+	rate, _ := calc.ParseRate(in.Get(PerPartition)) // derived from a valid value
+	return rate.ShortText()
 }
 
 // convertedSize returns the value of a size setting in the other scope. An invalid one stays as it was typed.

@@ -52,3 +52,18 @@ func TestSolvesForTheThroughputIfOnlyThatIsMissing(t *testing.T) {
 		assert.Equal(t, want, opened(fragment+"&view=sizing").Plan.Question, fragment)
 	}
 }
+
+func TestAnotherScopeKeepsTriedAndInvalidThroughputs(t *testing.T) {
+	t.Parallel()
+	s := New(nil)
+	s.Open("produce=2MB/s&partitions=4")
+	s.SetTry(PerPartition, "3MB/s")
+	s.ConvertThroughput(PerTopic)
+	assert.Equal(t, "v=1&topic.produce=12MB/s", s.ValidTry())
+	s.ConvertThroughput(PerPartition)
+	assert.Equal(t, "v=1&produce=3MB/s", s.ValidTry())
+
+	s.Set(PerPartition, "20 MBx")
+	s.ConvertThroughput(PerTopic)
+	assert.Equal(t, "20 MBx", s.Text(PerTopic))
+}
