@@ -9,8 +9,8 @@ import (
 
 // listing is what was entered on Partition before the topic's segment files were pasted. They show its data, but not its config.
 type listing struct {
-	filesID           int
-	settings, options view.Pairs
+	clusterID, filesID int // see [Running]
+	settings, options  view.Pairs
 }
 
 // OpenListing opens the files of a listing that is pasted on Partition. The settings on screen apply to its log, unless they are
@@ -20,17 +20,25 @@ func (s *Store) OpenListing(files []view.File) {
 	if s.Topic == nil || s.ShowsScannedTopic() && view.ListsSegments(s.Running.Files) {
 		state := s.BeforePaste()
 		entered.settings = state.Entered().Without(volumeKeys...).Without(view.NameKey)
-		entered.options = slices.Concat(state.Options.Only(link.Inherited, link.MaybeInherited, link.Solved), s.Options.Only(link.Try))
+		entered.options = slices.Concat(state.Options.Only(link.Inherited, link.MaybeInherited, link.Solved), s.Options.Only(link.Try),
+			s.Options.Only(link.InstanceKeys...).Without(link.ServiceTopics))
 	}
 	s.OpenRunning(files)
 	s.show(runningTab)
-	entered.filesID = s.Running.FilesID
+	entered.clusterID, entered.filesID = s.Running.ID, s.Running.FilesID
 	s.listing = entered
 }
 
 // withEntered completes a scanned topic with the settings from before its listing. Of several topics, any may have been meant.
+// What files that were added later show takes precedence.
 func (s *Store) withEntered(t view.ScannedTopic) link.State {
-	if l := s.listing; l.filesID == s.Running.FilesID && len(t.Names) == 1 {
+	if l := s.listing; l.clusterID == s.Running.ID && len(t.Names) == 1 {
+		if l.filesID != s.Running.FilesID {
+			l.settings, l.options = link.Override(l.settings, t.Settings), l.options.Without(link.PasteKeys...)
+			if t.Origins.Get(link.Unknown) == "" { // they show the whole config, and omit its defaults
+				l.settings = nil
+			}
+		}
 		t.Settings, t.Origins = link.Override(t.Settings, l.settings), link.Override(t.Origins, l.options)
 	}
 	return link.State{Settings: link.Input(t.Settings), Options: t.Origins}

@@ -50,6 +50,10 @@ func (s *Store) addTo(earlier, files []view.File) {
 		s.OpenRunning(files)
 		return
 	}
+	s.joinRunning(earlier, files)
+}
+
+func (s *Store) joinRunning(earlier, files []view.File) {
 	all, replaced := joined(earlier, files)
 	s.changeRunning("", s.Running.withAdded(all, s.nextFilesID(s.Running.FilesID), replaced))
 }

@@ -26,10 +26,21 @@ func (s *Store) TypeText(text string) {
 	s.changeFiles(gesture, withData(files, "", []byte(text)))
 }
 
-// ReplaceText pastes a text over all of the editable one.
+// ReplaceText pastes a text over all of the editable one. A text that only continues it is about the same cluster and hosts.
 func (s *Store) ReplaceText(text string) {
-	s.addTo(withData(s.Running.Files, "", nil), []view.File{{Data: []byte(text)}})
-	s.KeepBrokersOf(nil)
+	others, pasted := withData(s.Running.Files, "", nil), []view.File{{Data: []byte(text)}}
+	if old := bytes.TrimSpace(s.Running.Text()); len(old) > 0 && strings.HasPrefix(strings.TrimSpace(text), string(old)) {
+		s.joinRunning(others, pasted)
+		return
+	}
+	var shown []view.Output
+	for _, panel := range []view.Panel[view.Running]{view.SizesPanel, view.RunningPanel} {
+		if last := latest(s, panel); last != nil {
+			shown = append(shown, last.Outputs...)
+		}
+	}
+	s.addTo(others, pasted)
+	s.KeepBrokersOf(slices.DeleteFunc(shown, func(o view.Output) bool { return o.File == "" }))
 }
 
 // RemoveOutput removes the lines of an output from its file.

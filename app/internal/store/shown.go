@@ -17,6 +17,14 @@ func Shown[T any](s *Store, panel view.Panel[T]) Result[T] {
 	return Result[T]{Data: data, Stale: e.pending || e.err != ""}
 }
 
+// latest returns the last data of a panel, whatever request it belongs to, or nil.
+func latest[T any](s *Store, panel view.Panel[T]) (data *T) {
+	if e := s.entries[(&view.Request{Panel: panel.Name}).Key()]; e != nil {
+		data, _ = e.data.(*T)
+	}
+	return data
+}
+
 // shownResult returns the answer about one topic that the current render has used, or an empty one.
 func (s *Store) shownResult() *view.Result {
 	if a := Shown(s, view.AnswerPanel).Data; a != nil {
