@@ -301,3 +301,23 @@ func sizeOf(segments []snapshot.Segment) (total units.Bytes) {
 	}
 	return total
 }
+
+func TestAReplicaThatFellBehindIsNotMeasured(t *testing.T) {
+	w := written{age: 10 * day, rate: steady(100)}
+	rateOf := func(logs ...snapshot.Log) estimate.Rate {
+		return estimate.Topics(w.topic(snapshot.Partition{Logs: logs}))[0].Throughput
+	}
+	leader := w.list()
+	for hours := 1; hours < 240; hours += 7 {
+		stuck := w.list()
+		stuck.Segments = stuck.Segments[:240-hours]
+		stuck.Bytes = sizeOf(stuck.Segments)
+		assertRate(t, rateOf(stuck, leader), estimate.Segments, 100, 100, 100)
+		assertRate(t, rateOf(leader, stuck), estimate.Segments, 100, 100, 100)
+	}
+
+	empty := snapshot.Log{Segments: []snapshot.Segment{{}}}
+	undated := snapshot.Log{Bytes: 5000, Segments: []snapshot.Segment{{Bytes: 5000, Modified: snapshot.None}}}
+	assert.False(t, rateOf(empty, undated).Known())
+	assert.False(t, rateOf(undated, empty).Known())
+}

@@ -13,6 +13,8 @@ const (
 	// A rate from segment dates needs minPeriod, and prefers another method below shortPeriod.
 	minPeriod   = units.Second
 	shortPeriod = 10 * units.Second
+	// lagTolerance is for how long a replica may lack records, because brokers are listed one after another.
+	lagTolerance = 10 * units.Minute
 )
 
 // measureSegments estimates a partition from a listing. It uses the replica that covers the longest period, because the
@@ -21,7 +23,7 @@ func (m *measurement) measureSegments(c *config) {
 	best := *m
 	for i := range m.partition.Logs {
 		log := &m.partition.Logs[i]
-		if len(log.Segments) == 0 || log.Future {
+		if len(log.Segments) == 0 || log.Future || hasFallenBehind(log, m.partition.Logs) {
 			continue
 		}
 		next := *m
@@ -31,6 +33,19 @@ func (m *measurement) measureSegments(c *config) {
 		}
 	}
 	*m = best
+}
+
+// hasFallenBehind reports whether a replica is empty or silent, although another one has records that it lacks. Its dates show
+// when it stopped fetching, and not when the producers stopped.
+func hasFallenBehind(log *snapshot.Log, replicas []snapshot.Log) bool {
+	last := log.Segments[len(log.Segments)-1]
+	if log.Bytes > 0 && log.ListedAt-last.Modified <= lagTolerance {
+		return false
+	}
+	return slices.ContainsFunc(replicas, func(other snapshot.Log) bool {
+		from := slices.IndexFunc(other.Segments, func(s snapshot.Segment) bool { return s.Base >= last.Base })
+		return !other.Future && from >= 0 && sizeOf(other.Segments[from:]) > last.Bytes
+	})
 }
 
 // isBetter reports whether a is the better measurement of a partition than b.
