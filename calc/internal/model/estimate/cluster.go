@@ -91,10 +91,16 @@ func approximateRate(e *Partition, p *snapshot.Partition, c *config) Rate {
 	case c.compacted && e.Records.Known():
 		stored := ratio{int64(last.Bytes), int64(last.End - max(last.Start, 0))} // compaction only lowers this
 		size := ratio{int64(max(times(units.Bytes(1), stored), assumedRecordBytes)), 1}
-		return Rate{
+		r := Rate{
 			Mean: times(e.Records.Mean, size), Low: times(e.Records.Low, stored), High: times(e.Records.High, size),
 			Source: RecordCount, Span: e.Records.Span,
 		}
+		if e.Keys != nil && !e.Keys.Repeat {
+			// Every record is stored. If the keys repeat after all, the records are larger, but the log only doubles.
+			r.Mean = times(e.Records.Mean, stored)
+			r.High = max(times(e.Records.High, stored), min(r.High, perDay(last.Bytes, DefaultHorizon)))
+		}
+		return r
 	case c.tiered && p.LocalStart != nil && *p.LocalStart > 0 && c.localRetention > 0:
 		rate := perDay(last.Bytes, c.localRetention)
 		return Rate{Mean: rate, High: rate, Source: StoredSize}

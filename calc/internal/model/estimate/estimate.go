@@ -142,6 +142,7 @@ func Of(s *snapshot.Snapshot, t *snapshot.Topic) Topic {
 		}
 		all[i].boundKeys(&c)
 	}
+	withdrawRepeat(all, &c)
 	shareKeys(all)
 	topic := sum(t, all)
 	topic.setRates(all, live)

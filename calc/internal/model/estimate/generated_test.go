@@ -321,3 +321,21 @@ func TestAReplicaThatFellBehindIsNotMeasured(t *testing.T) {
 	assert.False(t, rateOf(empty, undated).Known())
 	assert.False(t, rateOf(undated, empty).Known())
 }
+
+func TestSmallRecordsAreNoRepeatedKeys(t *testing.T) {
+	const records = 7 * 86_400 * 100
+	silent := func(first units.Offset, size units.Bytes) estimate.Topic {
+		p := snapshot.Partition{
+			Readings: []snapshot.Reading{{At: now - 10_000, End: records, Bytes: size}, {At: now, End: records, Bytes: size}},
+			Newest:   &snapshot.Record{Offset: records - 1, Timestamp: now - units.Minute},
+			Lookups:  []snapshot.Lookup{{Offset: first, Timestamp: now - 7*day}},
+			Logs:     []snapshot.Log{{Bytes: size}},
+		}
+		return estimate.New(written{configs: []string{"cleanup.policy=compact"}}.topic(p)).Estimates[0]
+	}
+	unique := silent(0, records*200)
+	assert.False(t, unique.Keys.Repeat)
+	assert.InEpsilon(t, 20_000, unique.Throughput.Mean.PerSecond(), 0.01)
+	assert.True(t, silent(5000, records*200).Keys.Repeat, "the first records were removed")
+	assert.True(t, silent(0, records*5).Keys.Repeat, "no record is that small")
+}

@@ -93,6 +93,28 @@ func (m *measurement) estimateKeys(cleaned int) {
 	}
 }
 
+// withdrawRepeat clears [Keys.Repeat] if it rests only on [assumedRecordBytes], and the logs say otherwise: each still has its
+// first record, and enough bytes for one at every offset. Small records then explain the size as well as repeated keys do.
+func withdrawRepeat(all []measurement, c *config) {
+	if c.fewKeys || slices.ContainsFunc(all, func(m measurement) bool { return m.Keys != nil && m.Keys.Repeat && !m.mayHaveEveryRecord() }) {
+		return
+	}
+	for i := range all {
+		if k := all[i].Keys; k != nil {
+			k.Repeat = false
+		}
+	}
+}
+
+func (m *measurement) mayHaveEveryRecord() bool {
+	p := m.partition
+	if m.recordSize.known() || m.Records.Source != Offsets || len(p.Lookups) == 0 {
+		return false
+	}
+	first, last := p.Lookups[0], p.Readings[len(p.Readings)-1]
+	return first.Time == 0 && first.Offset == max(last.Start, 0) && int64(m.Keys.HighBytes)/batchHeader >= m.Keys.High
+}
+
 // shareKeys lowers the likely keys of each partition to those of the smallest, if the sizes differ only as they do
 // between two cleanings. Keys are spread evenly by their hash.
 func shareKeys(all []measurement) {
