@@ -109,6 +109,10 @@ func (c *Cache) Explain(t Topic) *measured.Size {
 	for _, size := range t.Sizes {
 		s.Bytes = intmath.Add(s.Bytes, size)
 	}
+	limitsOnlyLocal := m.log.TieredCopy() && m.limit != m.log.RetentionBytes
+	if limitsOnlyLocal && m.atLimit(slices.Max(t.Sizes)) {
+		s.Age = 0 // the oldest record is in remote storage
+	}
 	m.checkAge(s, slices.Min(t.Sizes))
 	if s.Topic = t.Name; s.Specified {
 		m.compare(s, t.Sizes, t.Rates)

@@ -205,3 +205,13 @@ func BenchmarkThousandTopics(b *testing.B) {
 		}
 	}
 }
+
+func TestALocalSizeLimitSaysNothingAboutTheOldestRecord(t *testing.T) {
+	for _, retention := range []string{"retention.ms=30d", "retention.ms=-1"} {
+		s := explain(t, retention+" remote.storage.enable=true local.retention.bytes=100GB", 100e9, 30*calc.Day)
+		assert.Equal(t, measured.AtLimit, s.Source, retention)
+		assert.False(t, s.Known(), retention)
+	}
+	s := explain(t, "retention.ms=30d remote.storage.enable=true retention.bytes=100GB", 100e9, 10*calc.Day)
+	assert.InEpsilon(t, int64(10e9), int64(s.Rate), 0.02, "remote storage has the same records")
+}
