@@ -3,6 +3,7 @@ package snapshot
 import (
 	"cmp"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 
@@ -72,9 +73,10 @@ func (s *Snapshot) IsCordoned(b *Broker, d *LogDir) bool {
 }
 
 // Cordons reports whether a value of cordoned.log.dirs includes a log directory.
-func Cordons(list, path string) bool {
-	paths := slices.Collect(textfmt.SplitList(list))
-	return slices.Contains(paths, "*") || slices.Contains(paths, path)
+func Cordons(list, dir string) bool {
+	return slices.ContainsFunc(slices.Collect(textfmt.SplitList(list)), func(entry string) bool {
+		return entry == "*" || path.Clean(entry) == path.Clean(dir)
+	})
 }
 
 func merge(defaults, overrides map[string]string) map[string]string {
