@@ -103,6 +103,17 @@ func (f *File) Brokers() map[int32]bool {
 	return ids
 }
 
+// overrides returns the lines of kafka-topics.sh that have the configs of a topic, in the order of their names.
+func (f *File) overrides() (lines []string) {
+	for _, r := range f.Topics {
+		if strings.Contains(r.Text, "Configs:") { //text:no
+			lines = append(lines, strings.TrimSpace(r.Text))
+		}
+	}
+	slices.Sort(lines)
+	return lines
+}
+
 // Running returns the brokers that have answered kafka-log-dirs.sh.
 //
 //text:no

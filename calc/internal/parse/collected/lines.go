@@ -243,12 +243,12 @@ func fileOf(lines []line) *File {
 }
 
 // Tools returns the outputs of Kafka's tools in some files of one cluster, each from the newest file that has it. Every file
-// repeats them.
+// repeats them. The configs of an older file count only while kafka-topics.sh shows no change.
 func Tools(files []*File) map[*File][]*shell.Output {
 	var described, sized *File
 	for _, f := range slices.SortedStableFunc(slices.Values(files), ByDate) {
 		lacksConfigs := described == nil || described.Configs == nil
-		if f.Configs != nil || (f.Topics != nil && lacksConfigs) {
+		if f.Configs != nil || (f.Topics != nil && (lacksConfigs || !slices.Equal(f.overrides(), described.overrides()))) {
 			described = f
 		}
 		if f.LogDirs != nil {
