@@ -30,7 +30,7 @@ var (
 	loopWord  = regexp.MustCompile(`\b(?:for|while|xargs)\b`)
 	// setsConfig matches a command that sets or removes a storage config.
 	setsConfig = regexp.MustCompile(`(?i)(?:retention|segment|cleanup|compaction|remote[._]storage|log[._]roll)[\w.]*=|` +
-		`--(?:delete-config|delete) +\S*(?:retention|segment|cleanup)|--add-config-file|--alter\b.*--partitions`)
+		`--(?:delete-config|delete)[ =]+\S*(?:retention|segment|cleanup)|--add-config-file|--alter\b.*--partitions|--partitions\b.*--alter`)
 	searches = regexp.MustCompile(`\b(?:[ef]?grep|rg|awk|findstr|Select-String)\b[^;&]*`)
 )
 
@@ -259,6 +259,9 @@ func (c *command) loopsOverHosts(at call) bool {
 
 // changesConfig reports whether the command sets a storage config. A search for one does not.
 func (c *command) changesConfig() bool {
+	if containsOneOf(c.text, "--alter", "alter-config") { //text:no
+		return setsConfig.MatchString(c.text) // a search may have selected its topics
+	}
 	return setsConfig.MatchString(searches.ReplaceAllString(c.text, ""))
 }
 

@@ -72,13 +72,16 @@ var sessions = map[string][2]string{
 	"a warning": {"$ ssh k1 df\nCould not chdir to home directory\n" + df, "1-2 text, 3-4 df k1"},
 	"a login":   {"me@home:~$ ssh 10.0.0.1\n[root@localhost ~]# df\n" + df + "[root@localhost ~]# exit\nme@home:~$ ssh 10.0.0.2\n[root@localhost ~]# df\n" + df, "2-4 df 10.0.0.1, 7-9 df 10.0.0.2"},
 
-	"cd":              {"$ cd /data\n$ cd kafka\n$ du -sh *\n40G\torders-0\n", "3-4 du /data/kafka"},
-	"a remote cd":     {"$ ssh k1 'cd /data && du -sh *'\n40G\torders-0\n$ du -sh *\n40G\torders-0\n", "1-2 du k1 /data, 3-4 du"},
-	"two in a line":   {"$ cd /a; du -s *; cd /b; du -s *\n1\tx-0\n2\ty-0\n3\tx-1\n", "1-3 du /a, 4-4 du /b"},
-	"a config":        {"$ kafka-configs.sh --alter \\\n  --add-config retention.ms=-1\nCompleted updating config.\n", "1-3 change"},
-	"a search":        {"$ kafka-topics.sh --describe | grep retention.ms=\n" + topic, "1-2 kafka-topics"},
-	"names of topics": {"$ kafka-topics.sh --list\nerror\nfailed-orders\n$ ls x\nls: cannot access 'x'\n", "1-3 text, 4-5 text"},
-	"changed output":  {"$ df --output=pcent /data\n96%\n", "1-2 failed df"},
+	"cd":               {"$ cd /data\n$ cd kafka\n$ du -sh *\n40G\torders-0\n", "3-4 du /data/kafka"},
+	"a remote cd":      {"$ ssh k1 'cd /data && du -sh *'\n40G\torders-0\n$ du -sh *\n40G\torders-0\n", "1-2 du k1 /data, 3-4 du"},
+	"two in a line":    {"$ cd /a; du -s *; cd /b; du -s *\n1\tx-0\n2\ty-0\n3\tx-1\n", "1-3 du /a, 4-4 du /b"},
+	"a config":         {"$ kafka-configs.sh --alter \\\n  --add-config retention.ms=-1\nCompleted updating config.\n", "1-3 change"},
+	"after a search":   {"$ grep a topics | xargs -n1 kafka-configs.sh --alter --add-config retention.ms=-1 --topic\n", "1-1 change"},
+	"a removed config": {"$ kafka-configs.sh --alter --delete-config=retention.bytes\n", "1-1 change"},
+	"more partitions":  {"$ kafka-topics.sh --partitions 12 --alter\n", "1-1 change"},
+	"a search":         {"$ kafka-topics.sh --describe | grep retention.ms=\n" + topic, "1-2 kafka-topics"},
+	"names of topics":  {"$ kafka-topics.sh --list\nerror\nfailed-orders\n$ ls x\nls: cannot access 'x'\n", "1-3 text, 4-5 text"},
+	"changed output":   {"$ df --output=pcent /data\n96%\n", "1-2 failed df"},
 }
 
 func TestSplit(t *testing.T) {
