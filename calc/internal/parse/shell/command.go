@@ -152,6 +152,7 @@ func lastVerb(words []string) int {
 // readCalls finds the tools in a command line, and follows its changes of directory.
 func (s *session) readCalls(c *command) {
 	var remote *call // of a quoted command that is still open
+	depth := 0       // of the subshells
 	dir := s.dir
 	for i, segment := range separator.Split(c.text, -1) {
 		at, start := call{dir: dir}, len(segment)
@@ -177,8 +178,12 @@ func (s *session) readCalls(c *command) {
 			at.dir = changed(at.dir, segment[max(cd[2], 0):max(cd[3], 0)])
 			if at.route == nil {
 				dir = at.dir
+				if isNested := remote != nil || depth > 0 || strings.ContainsAny(segment[:cd[0]+1], "('\""); !isNested {
+					s.dir = dir
+				}
 			}
 		}
+		depth += strings.Count(segment, "(") - strings.Count(segment, ")")
 		if hasOpenQuote(segment) == (remote == nil) {
 			remote = &at
 		} else {
@@ -190,9 +195,6 @@ func (s *session) readCalls(c *command) {
 		if i == 0 || lastVerb(c.other.route) < 0 && lastVerb(at.route) >= 0 {
 			c.other = call{dir: at.dir, route: at.route}
 		}
-	}
-	if !strings.ContainsAny(c.text, "('\"") { // otherwise it may have been that of a subshell
-		s.dir = dir
 	}
 }
 

@@ -73,6 +73,8 @@ var sessions = map[string][2]string{
 	"a login":   {"me@home:~$ ssh 10.0.0.1\n[root@localhost ~]# df\n" + df + "[root@localhost ~]# exit\nme@home:~$ ssh 10.0.0.2\n[root@localhost ~]# df\n" + df, "2-4 df 10.0.0.1, 7-9 df 10.0.0.2"},
 
 	"cd":               {"$ cd /data\n$ cd kafka\n$ du -sh *\n40G\torders-0\n", "3-4 du /data/kafka"},
+	"a quoted cd":      {"$ cd /a\n$ cd \"/b\"\n$ du -sh *\n40G\torders-0\n", "3-4 du /b"},
+	"subshells":        {"$ cd /a\n$ (cd /b; cd /c)\n$ sh -c 'cd /d; cd /e'\n$ du -sh *\n40G\torders-0\n", "4-5 du /a"},
 	"a remote cd":      {"$ ssh k1 'cd /data && du -sh *'\n40G\torders-0\n$ du -sh *\n40G\torders-0\n", "1-2 du k1 /data, 3-4 du"},
 	"two in a line":    {"$ cd /a; du -s *; cd /b; du -s *\n1\tx-0\n2\ty-0\n3\tx-1\n", "1-3 du /a, 4-4 du /b"},
 	"a config":         {"$ kafka-configs.sh --alter \\\n  --add-config retention.ms=-1\nCompleted updating config.\n", "1-3 change"},
