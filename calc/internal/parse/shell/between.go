@@ -73,7 +73,7 @@ func (s *splitter) findHeading(gap []line, next line) (int, heading) {
 	for i := len(gap) - 1; i >= max(len(gap)-5, 0); i-- {
 		l := gap[i]
 		if name := headingIn(l.bare); name != "" && s.isHeading(gap, i, name, isPrompt) {
-			return i, heading{text: name, isBelow: !isPrompt}
+			return i, heading{text: name, isBelow: !isPrompt, names: strings.Join(namesIn(l.bare), " ")}
 		}
 		if setting.MatchString(l.bare) || l.Text[0] <= ' ' && gap[0].Text[0] > ' ' {
 			break

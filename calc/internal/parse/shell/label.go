@@ -95,15 +95,23 @@ func shortName(name string) string {
 
 // nameIn returns the first name with a number in a line, or "".
 func nameIn(text string) string {
+	if names := namesIn(text); names != nil {
+		return shortName(names[0])
+	}
+	return ""
+}
+
+// namesIn returns the names with a number in a line, with their domains. Only all of them tell "dc1 broker 1" from "dc1 broker 2".
+func namesIn(text string) (names []string) {
 	if len(text) > 300 {
-		return ""
+		return nil
 	}
 	for _, word := range headingWord.FindAllString(brokerName.ReplaceAllString(text, "$1-$2"), -1) {
 		if word = strings.TrimLeft(word, "=-.:"); isNumberedName(word) {
-			return shortName(word)
+			names = append(names, word)
 		}
 	}
-	return ""
+	return names
 }
 
 // headingIn returns the name in a line that can be a heading: its name with a number, or else its only word that is not in

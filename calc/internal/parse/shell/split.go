@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"path"
 	"regexp"
 	"slices"
@@ -85,8 +86,9 @@ type Output struct {
 // heading is a line that names the outputs below it.
 type heading struct {
 	text    string
-	isBelow bool // it is below their command, as in a loop
-	isName  bool // it names a host, and not just a part of the paste
+	isBelow bool   // it is below their command, as in a loop
+	isName  bool   // it names a host, and not just a part of the paste
+	names   string // see [namesIn]
 }
 
 type splitter struct {
@@ -120,7 +122,7 @@ func Split(text string) []*Output {
 		case isPrompt:
 			i += s.prompt(lines[i:]) - 1
 		case isPrefixed:
-			s.setHeading(heading{l.bare, true, l.bare != ""}, 0)
+			s.setHeading(heading{text: l.bare, isBelow: true, isName: l.bare != ""}, 0)
 		default:
 			s.add(l)
 		}
@@ -267,7 +269,7 @@ func (s *splitter) begin(kind Kind, number int) *Output {
 	at := c.callOf(kind, s.counts[kind])
 	o := &Output{
 		Kind: kind, First: number, Prompt: c.first, Program: c.program(), Command: at.text, Dir: at.dir,
-		Place:  Place{Prompt: c.host, Hop: strings.Join(c.hop, " "), Heading: s.heading.text, Route: c.text},
+		Place:  Place{Prompt: c.host, Hop: strings.Join(c.hop, " "), Heading: cmp.Or(s.heading.names, s.heading.text), Route: c.text},
 		Looped: c.loopsOverHosts(at) && !s.heading.isBelow, names: namesOf(c, at, s.heading), command: c,
 	}
 	if len(c.calls) > 0 {
@@ -422,7 +424,11 @@ func (s *splitter) finish() (all []*Output) {
 		if o.Kind == Du && own[Du] == 1 {
 			// Nothing separates the hosts of "for h in x y; do ssh $h du /data/*; done".
 			isSilentLoop := o.Looped && own[Df]+own[Ls]+own[ID] == 0
-			o.Mixed = o.Mixed || isSilentLoop
+			// Nor those of "ssh x du /data/*; ssh y du /data/*".
+			hasOtherHost := slices.ContainsFunc(o.command.calls, func(at call) bool {
+				return at.kind == Du && !slices.Equal(targets(at.route), targets(o.command.callOf(Du, 0).route))
+			})
+			o.Mixed = o.Mixed || isSilentLoop || hasOtherHost
 			all = append(all, o.byDirectory()...)
 		} else {
 			all = append(all, o)

@@ -61,6 +61,7 @@ var sessions = map[string][2]string{
 
 	"a loop":       {"$ for h in a b; do echo $h; ssh $h df; done\nalpha\n" + df + "beta\n" + df, "1-4 df alpha, 5-7 df beta"},
 	"a typed loop": {"$ for h in a b\n> do ssh $h 'du -s /data/*'\n> done\n" + du, "1-5 mixed du"},
+	"two hosts":    {"$ ssh k1 du -s /data/*; ssh k2 du -s /data/*\n" + du, "1-3 mixed du k1"},
 	"two lists":    {du + "\n" + du, "1-2 du, 4-5 du"},
 	"one list":     {du + du, "1-4 mixed du"},
 	"headings":     {"kafka1:\n" + du + "Broker 2\n" + du, "1-3 du kafka1, 4-6 du Broker-2"},
@@ -118,6 +119,18 @@ func TestLabels(t *testing.T) {
 		require.Len(t, outputs, 1, command)
 		assert.Equal(t, want, outputs[0].Label, command)
 		assert.NotContains(t, outputs[0].Program, "secret", command)
+	}
+}
+
+func TestHeadingsTellHostsApart(t *testing.T) {
+	for headings, isSame := range map[[2]string]bool{
+		{"dc1 broker 1", "dc1 broker 2"}:             false,
+		{"k1.dc1.example.com", "k1.dc2.example.com"}: false,
+		{"k1 before", "k1 after"}:                    true,
+	} {
+		outputs := Split("== " + headings[0] + "\n$ df\n" + df + "== " + headings[1] + "\n$ df\n" + df)
+		require.Len(t, outputs, 2)
+		assert.Equal(t, isSame, outputs[0].Place == outputs[1].Place, headings)
 	}
 }
 
