@@ -297,7 +297,7 @@ func (s *splitter) add(l line) {
 		o.resumed = len(o.Rows)
 	}
 	if subject := l.subject(); subject != "" {
-		if earlier, again := o.shown[subject]; again {
+		if earlier, again := o.shown[subject]; again && !o.awaitsRow() {
 			o = s.repeat(o, earlier)
 		}
 		if o.shown == nil {
@@ -306,6 +306,17 @@ func (s *splitter) add(l line) {
 		o.shown[subject] = len(o.Rows)
 	}
 	o.add(l)
+}
+
+// awaitsRow reports whether df has not yet printed a row for each of its directories. Those on one volume have the same row.
+func (o *Output) awaitsRow() bool {
+	if o.Kind != Df || o.Looped {
+		return false
+	}
+	arguments, _, _ := strings.Cut(o.Command, "|")
+	dirs := slices.DeleteFunc(Words(arguments), func(word string) bool { return !isPath(word) })
+	hasPattern := slices.ContainsFunc(dirs, func(dir string) bool { return strings.ContainsAny(dir, "*?{") })
+	return o.evidence < len(dirs) || hasPattern && len(o.command.calls) == 1
 }
 
 // endsBefore reports whether a row starts another output.

@@ -49,6 +49,8 @@ var sessions = map[string][2]string{
 	"another command":  {"$ date\nTue Oct 13 14:10:02 UTC 2026\n$ df -h\n" + df, "1-2 text, 3-5 df"},
 	"a header again":   {df + df, "1-2 df, 3-4 df"},
 	"a mount again":    {df + dataRow, "1-2 df, 3-3 df"},
+	"a shared volume":  {"$ df /data/a /data/b\n" + df + dataRow + dataRow, "1-4 df, 5-5 df"},
+	"a pattern":        {"$ df /data/*\n" + df + dataRow + dataRow, "1-5 df"},
 	"a covered mount":  {df + "tmpfs 1G 0 1G 0% /run\ntmpfs 2G 0 2G 0% /run\n", "1-4 df"},
 	"a wrapped device": {header + "/dev/mapper/long\n 100G 90G 10G 90% /data\n", "1-3 df"},
 	"a damaged row":    {df + "/dev/sdc 100G 99G 99%\n/dev/sdd 100G 9G 91G 9% /other\n", "1-4 df, 3-3 text"},
