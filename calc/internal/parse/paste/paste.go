@@ -363,7 +363,14 @@ func WasRetried(outputs []*shell.Output, i int) bool {
 		if !isRetry || (o.Kind.IsOfHost() && !isSameHost) {
 			return false
 		}
-		return strings.Contains(o.Command+" "+o.Dir, refused) // "sudo du /data/*" after "du /data/*", but not after "du /x/*"
+		return strings.TrimSpace(refused) == "" || hasPath(o.Command+" "+o.Dir, refused) // "sudo du /data/*" after "du /data/*"
+	})
+}
+
+// hasPath reports whether a command has a path or one below it. /data2 is not below /data.
+func hasPath(command, dir string) bool {
+	return slices.ContainsFunc(strings.Split(command, dir)[1:], func(rest string) bool {
+		return rest == "" || strings.ContainsAny(rest[:1], "/*? |")
 	})
 }
 

@@ -37,7 +37,9 @@ var (
 	fence      = regexp.MustCompile("^\\s*(?:(?:```|~~~)(?:\\w*$)?|\\{(?:code|noformat)[^}]*\\})|(?:```|\\{(?:code|noformat)\\})$")
 	hostPrefix = regexp.MustCompile(`^\w[\w.-]*$`)
 	percentage = regexp.MustCompile(`\d ?%`)
-	toolError  = regexp.MustCompile(`^(?:/\S*/)?(df|du|ls): `)
+	// interruption matches what a terminal, a shell or ssh prints if a command ends early.
+	interruption = regexp.MustCompile(`^(?:\^C|Killed|Terminated|Connection to \S+ closed by .*|client_loop: .*)$`)
+	toolError    = regexp.MustCompile(`^(?:/\S*/)?(df|du|ls): `)
 )
 
 // classify returns the lines of a text that are not blank.
@@ -174,6 +176,8 @@ func (l *line) follow(above *line) {
 	}
 	_, _, isDu := DuRow(l.bare)
 	switch {
+	case (above.kind == Du || above.kind == Ls) && interruption.MatchString(l.bare): // the readers know this mark of missing rows
+		l.Text, l.bare = "...", "..."
 	case above.kind == Du && isDu && !l.afterBlank:
 		l.kind = Du
 	case above.kind == Ls && (&Line{Text: above.bare}).join(l.bare):

@@ -136,6 +136,17 @@ func TestHeadingsTellHostsApart(t *testing.T) {
 	}
 }
 
+func TestAnInterruptedListIsIncomplete(t *testing.T) {
+	for _, rows := range []string{du, segment} {
+		for _, end := range []string{"^C", "Killed", "Connection to k1 closed by remote host."} {
+			outputs := Split(rows + end + "\n")
+			require.Len(t, outputs, 1, end)
+			assert.True(t, IsEllipsis(outputs[0].Rows[len(outputs[0].Rows)-1].Text), end)
+		}
+		assert.Len(t, Split(rows+"Connection to k1 closed.\n"), 2)
+	}
+}
+
 // No line is in two outputs, and none that shows a volume is lost.
 func FuzzSplit(f *testing.F) {
 	for _, c := range sessions {
