@@ -47,7 +47,11 @@ func DuRow(line string) (size, name string, ok bool) {
 	size = line[:end]
 	name = strings.TrimLeft(line[end:], " \t")
 	for strings.ContainsAny(name, " \t") && duColumn.MatchString(name) {
-		name = name[len(duColumn.FindString(name)):]
+		column := duColumn.FindString(name)
+		if !isDigit(column[0]) && isDigit(size[len(size)-1]) {
+			size += strings.TrimSpace(column)
+		}
+		name = name[len(column):]
 	}
 	return size, name, isPath(name) || !strings.ContainsAny(name, " \t=,:")
 }

@@ -147,6 +147,13 @@ func TestAnInterruptedListIsIncomplete(t *testing.T) {
 	}
 }
 
+func TestDuRowKeepsAUnitAfterASpace(t *testing.T) {
+	for row, want := range map[string]string{"60 GB\t/data/x": "60GB", "1.5 G 2026-03-01 10:00 /data/x": "1.5G", "60\t2026-03-01 10:00\t/data/x": "60"} {
+		size, name, _ := DuRow(row)
+		assert.Equal(t, []string{want, "/data/x"}, []string{size, name})
+	}
+}
+
 // No line is in two outputs, and none that shows a volume is lost.
 func FuzzSplit(f *testing.F) {
 	for _, c := range sessions {
