@@ -177,7 +177,7 @@ const (
 // prompt reads the command at the start of some lines, and returns the number of its lines.
 func (s *splitter) prompt(lines []line) (n int) {
 	host, dir, text, _ := parsePrompt(lines[0].bare)
-	for n = 1; n < len(lines) && lines[n].kind == Text && len(text) < longestRow; n++ {
+	for n = 1; n < len(lines) && lines[n].kind == Text && lines[n].role != isPrefixed && len(text) < longestRow; n++ {
 		joined, ok := joinCommand(text, lines[n-1], lines[n])
 		if !ok {
 			break
