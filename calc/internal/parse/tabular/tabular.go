@@ -2,8 +2,6 @@
 package tabular
 
 import (
-	"bufio"
-	"encoding/csv"
 	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/figure"
@@ -15,30 +13,39 @@ const Delimiters = "\t;,|"
 // Splitter splits lines into trimmed cells.
 type Splitter struct {
 	Delimiter byte
-	buffer    *bufio.Reader // shared by the CSV readers of all lines
 }
 
 // Split reads each line on its own, so that an unclosed quote cannot swallow the rest of the file.
 func (s *Splitter) Split(line string) []string {
-	var cells []string
-	if strings.Contains(line, `"`) {
-		if s.buffer == nil {
-			s.buffer = bufio.NewReader(nil)
-		}
-		s.buffer.Reset(strings.NewReader(strings.TrimRight(line, " \r")))
-		r := csv.NewReader(s.buffer)
-		r.Comma = rune(s.Delimiter)
-		r.LazyQuotes = true
-		r.TrimLeadingSpace = s.Delimiter != '\t'
-		cells, _ = r.Read() // with LazyQuotes, only an invalid delimiter is an error
-	}
-	if cells == nil {
-		cells = strings.Split(line, string(s.Delimiter))
-	}
-	for i, cell := range cells {
-		cells[i] = strings.TrimSpace(cell)
+	delimiter := string(s.Delimiter)
+	cells := make([]string, 0, strings.Count(line, delimiter)+1)
+	for more := true; more; {
+		var cell string
+		cell, line, more = cutCell(line, delimiter)
+		cells = append(cells, strings.TrimSpace(cell))
 	}
 	return cells
+}
+
+// cutCell cuts the first cell off a line. Quotes count only if they enclose the whole cell, which they do not in `"hot" topic`.
+func cutCell(line, delimiter string) (cell, rest string, more bool) {
+	plain, plainRest, plainMore := strings.Cut(line, delimiter)
+	if !strings.HasPrefix(strings.TrimSpace(plain), `"`) {
+		return plain, plainRest, plainMore
+	}
+	_, text, _ := strings.Cut(line, `"`)
+	end := 0
+	for end < len(text) && (text[end] != '"' || strings.HasPrefix(text[end:], `""`)) {
+		if text[end] == '"' {
+			end++
+		}
+		end++
+	}
+	after, rest, more := strings.Cut(text[min(end+1, len(text)):], delimiter)
+	if strings.TrimSpace(after) != "" {
+		return plain, plainRest, plainMore
+	}
+	return strings.ReplaceAll(text[:end], `""`, `"`), rest, more
 }
 
 // CellAt returns a cell of a row, or "" if the row is too short.
