@@ -310,13 +310,14 @@ func (s *splitter) add(l line) {
 
 // awaitsRow reports whether df has not yet printed a row for each of its directories. Those on one volume have the same row.
 func (o *Output) awaitsRow() bool {
-	if o.Kind != Df || o.Looped {
+	arguments, _, isPiped := strings.Cut(o.Command, "|")
+	mayBeNextRun := isPiped && (o.Looped || len(o.command.calls) > 1) // a filter may have removed its header
+	if o.Kind != Df || mayBeNextRun {
 		return false
 	}
-	arguments, _, _ := strings.Cut(o.Command, "|")
 	dirs := slices.DeleteFunc(Words(arguments), func(word string) bool { return !isPath(word) })
 	hasPattern := slices.ContainsFunc(dirs, func(dir string) bool { return strings.ContainsAny(dir, "*?{") })
-	return o.evidence < len(dirs) || hasPattern && len(o.command.calls) == 1
+	return o.evidence < len(dirs) || hasPattern
 }
 
 // endsBefore reports whether a row starts another output.
