@@ -115,7 +115,7 @@ func leadingNumber(text string) int {
 }
 
 // DateYearless puts the dates without a year into their order, so that the time between two of them is right. ls omits the
-// year only within the last six months. If the dates seem further apart, the early ones are therefore in the next year.
+// year only within the last six months. The longest part of the year without a date therefore follows the newest one.
 // February has 28 days, unless a date shows otherwise.
 func DateYearless(files []*File) {
 	var dates []time.Time
@@ -126,15 +126,21 @@ func DateYearless(files []*File) {
 	if len(dates) == 0 {
 		return
 	}
-	const window = 186 * 24 * time.Hour
-	last, year := slices.MaxFunc(dates, time.Time.Compare), leapYear+2
+	year := leapYear + 2
 	if slices.ContainsFunc(dates, func(d time.Time) bool { return d.Month() == time.February && d.Day() == 29 }) {
 		year = leapYear
 	}
-	wraps := last.Sub(slices.MinFunc(dates, time.Time.Compare)) > window
+	sorted := slices.SortedFunc(slices.Values(dates), time.Time.Compare)
+	newest := sorted[len(sorted)-1]
+	longest := sorted[0].AddDate(1, 0, 0).Sub(newest)
+	for i, date := range sorted[1:] {
+		if gap := date.Sub(sorted[i]); gap > longest {
+			newest, longest = sorted[i], gap
+		}
+	}
 	for i, date := range dates {
 		years := year - leapYear
-		if wraps && last.Sub(date) <= window {
+		if date.After(newest) {
 			years--
 		}
 		files[i].Modified = units.Millis(date.AddDate(years, 0, 0).UnixMilli())
