@@ -69,10 +69,11 @@ var (
 	emptiedOffset    = regexp.MustCompile(`starting offset (\d{1,18})`)
 	markedPartition  = regexp.MustCompile(`Marking its partition \(([\w.-]+)\) as uncleanable`)
 	threadEvent      = regexp.MustCompile(`\[kafka-log-cleaner-thread-(\d+)\][:,]? *(Starting|Error due to)`)
-	loggedBroker     = regexp.MustCompile(`\[(?:BrokerServer id|KafkaServer id|KafkaRaftServer nodeId)=(\d{1,9})\]`)
+	loggedBroker     = regexp.MustCompile(`\[(?:BrokerServer id|KafkaServer id|KafkaRaftServer nodeId|ReplicaManager broker)=(\d{1,9})\]`)
 	loggedTime       = regexp.MustCompile(`(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)`)
 	zooKeeperStart   = regexp.MustCompile(`\[KafkaServer id=\d+\] started`)
-	containerPrefix  = regexp.MustCompile(`^([\w.-]{1,79}) *\| `)
+	// containerPrefix matches "kafka-1 | " of Docker Compose, and "[pod/kafka-1/kafka] " of kubectl logs --prefix.
+	containerPrefix = regexp.MustCompile(`^(?:[\w.-]{1,79} *\||\[pod/[\w./-]+\]) `)
 )
 
 // logLine is a line about a failed log directory, recovery, the log cleaner or a start.
@@ -124,7 +125,7 @@ func reportsStart(text string) bool {
 	return strings.Contains(text, brokerStartMessage) || (strings.Contains(text, "] started") && zooKeeperStart.MatchString(text)) //text:no
 }
 
-// readLogs returns the logs in a file, or nil. Docker Compose interleaves those of several containers.
+// readLogs returns the logs in a file, or nil. Docker Compose interleaves those of several containers, and cat joins them.
 func readLogs(s inventory.Source) (logs []*brokerLog) {
 	if snapshot.Is(s.Data) {
 		return nil
@@ -154,7 +155,7 @@ func readLogs(s inventory.Source) (logs []*brokerLog) {
 		}
 		container := containerPrefix.FindString(line) // "kafka-1 | ", or ""
 		log := byContainer[container]
-		if log == nil {
+		if log == nil || (id != nil && log.id != nil && *id != *log.id) { // the start of one broker ends no failure of another
 			log = &brokerLog{}
 			byContainer[container] = log
 			logs = append(logs, log)
@@ -179,7 +180,7 @@ func readLogs(s inventory.Source) (logs []*brokerLog) {
 }
 
 func loggedID(line string) *int32 {
-	if !strings.Contains(line, "Server ") {
+	if !strings.Contains(line, "Server ") && !strings.Contains(line, "Manager broker") { //text:no
 		return nil
 	}
 	match := loggedBroker.FindStringSubmatch(line)

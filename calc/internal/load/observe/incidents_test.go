@@ -22,6 +22,7 @@ func TestIncidents(t *testing.T) {
 		marked  = "WARN [kafka-log-cleaner-thread-0]: Unexpected exception thrown when cleaning log Log(dir=/d/a.b-c-12). " +
 			"Marking its partition (a.b-c-12) as uncleanable"
 		full    = "ERROR Error while appending records to t-1 in dir /d\r\njava.io.IOException: No space left on device"
+		offline = "WARN [ReplicaManager broker=2] Stopping serving replicas in dir /d"
 		emptied = "WARN [LogLoader partition=t-1, dir=/d] Found invalid offset during recovery. " +
 			"Deleting the corrupt segment and creating an empty one with starting offset 7"
 	)
@@ -62,6 +63,10 @@ func TestIncidents(t *testing.T) {
 		"a shell has no space":          {one("bash: cannot create temp file: No space left on device"), ""},
 		"another container starts":      {one("kafka-1|"+died, "kafka-2|"+start), "died "},
 		"a start in another file":       {[]inventory.Source{log("server.log", 2, started), log("broker-3-cleaner.log", 1, died)}, ""},
+		"two brokers in one file":       {one("INFO [BrokerServer id=2] Starting broker", full, started), "full  on 2"},
+		"the ID in the failure":         {one(offline, started), "full  on 2"},
+		"a rotated log":                 {[]inventory.Source{log("server.log.1", 1, offline), log("server.log", 2, "INFO [KafkaServer id=2] started")}, ""},
+		"another pod starts":            {[]inventory.Source{{Name: "pods.log", Data: []byte("[pod/k-2/kafka] [2026-10-13 01:00:00,000] ERROR Stopping serving logs in dir /d\n[pod/k-3/kafka] [2026-10-13 02:00:00,000] " + started)}}, "full "},
 		"another broker starts":         {[]inventory.Source{log("broker-1.log", 1, died), log("server.log", 2, started)}, "died  on 1"},
 	} {
 		incidents := Split(c.files, nil).begin().incidents(false)
