@@ -109,8 +109,9 @@ func (r *listingReader) finish() (*listing, error) {
 		}
 		return logDirs[name]
 	}
+	originals, isCopy := r.findCopies()
 	for _, d := range r.dirs {
-		hasCheckpoint := isPasted && slices.ContainsFunc(d.files, func(f shell.File) bool { return isCheckpoint(f.Name) })
+		hasCheckpoint := isPasted && !isCopy[d.path] && slices.ContainsFunc(d.files, func(f shell.File) bool { return isCheckpoint(f.Name) })
 		if slices.Contains(r.logDirs, d.path) || hasCheckpoint {
 			logDirAt(d.path)
 		}
@@ -126,6 +127,11 @@ func (r *listingReader) finish() (*listing, error) {
 			l.unnamed = true
 		}
 		if !ok || !slices.ContainsFunc(d.files, isSegment) {
+			continue
+		}
+		if original := originals[path.Base(d.path)]; original != nil && original != d {
+			// An old copy is other data. A recent one may be the same directory under another path, and must not count twice.
+			replicas[d.path] = original.lastWrite()-d.lastWrite() <= units.Hour
 			continue
 		}
 		log, err := l.readLog(d)
