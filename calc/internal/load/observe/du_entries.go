@@ -19,9 +19,9 @@ import (
 //
 //text:no
 var (
-	duBlockSize = regexp.MustCompile(` (?:-[a-z]*B ?|--block-size[= ])(\d*)([kKMG]?)`)
-	duUnitFlag  = regexp.MustCompile(` -[a-z]*([bmg])[a-z]*\b| --(b)ytes\b`)
-	duSumFlag   = regexp.MustCompile(` -[a-z]*c| --total\b`)
+	duBlockSize = regexp.MustCompile(` (?:-[a-zA-Z]*B ?|--block-size[= ])(\d*)([kKMG]?)`)
+	duUnitFlag  = regexp.MustCompile(` -[a-zA-Z]*([bkmg])[a-zA-Z]*\b| --(b)ytes\b`)
+	duSumFlag   = regexp.MustCompile(` -[a-zA-Z]*c| --total\b`)
 )
 
 // duUnit returns the size that a number without a unit counts in an output of du.
@@ -32,9 +32,9 @@ func duUnit(command string, macOS bool) units.Bytes {
 		return unit
 	}
 	if m := duUnitFlag.FindStringSubmatch(command); m != nil {
-		return map[string]units.Bytes{"b": 1, "m": units.MiB, "g": units.GiB}[m[1]+m[2]]
+		return map[string]units.Bytes{"b": 1, "k": units.KiB, "m": units.MiB, "g": units.GiB}[m[1]+m[2]]
 	}
-	if macOS && !strings.Contains(command, "k") {
+	if macOS {
 		return bsdBlock
 	}
 	return units.KiB

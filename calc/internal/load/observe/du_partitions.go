@@ -1,6 +1,7 @@
 package observe
 
 import (
+	"cmp"
 	"maps"
 	"path"
 	"regexp"
@@ -104,7 +105,7 @@ const maxEmptyLogDir = 100 * units.MiB
 // readDu finds the log directories, and the subjects: what a second run on the host would show again. The reader of du reads the sizes.
 func (p *piece) readDu() {
 	p.logDirs = p.findLogDirs()
-	totals := map[string]figure{}
+	totals, unit := map[string]figure{}, duUnit(p.Command, false)
 	for _, r := range p.Rows {
 		size, name, ok := shell.DuRow(strings.TrimSpace(r.Text))
 		name = p.pathOf(name)
@@ -115,7 +116,7 @@ func (p *piece) readDu() {
 			p.hasSizes = true
 		default:
 			totals["total "+name] = figure{used: size}
-			bytes, _, ok := shell.ParseSize(size, units.KiB)
+			bytes, _, ok := shell.ParseSize(size, unit)
 			p.hasLarge = p.hasLarge || (ok && bytes >= maxEmptyLogDir)
 		}
 	}
@@ -172,11 +173,12 @@ func (r *reading) dropOutsideLogDirs(inv *inventory.Inventory) {
 			}
 		}
 	}
+	configured := logDirsSetting(inv)
 	for _, out := range r.outputs {
 		if !out.hasSizes && !out.isStored {
 			continue
 		}
-		located := logDirsSetting(inv)
+		located := slices.Clone(configured)
 		var volumes []volume
 		var shown []snapshot.Entry
 		for _, other := range r.outputs {
@@ -199,8 +201,10 @@ func (r *reading) dropOutsideLogDirs(inv *inventory.Inventory) {
 				if s.File != out.name || !path.IsAbs(s.Dir) {
 					return false
 				}
+				// Unless log.dirs names them all, /data/d2 is a log directory if /data/d1 is one.
+				isLocated := slices.ContainsFunc(located, func(dir string) bool { return dir == s.Dir || (configured == nil && areSiblings(dir, s.Dir)) })
 				// "30G /data/old/ledger-0" beside "4.0K /data/kafka/meta.properties"
-				return !slices.Contains(located, s.Dir) && inUse[volumeOf(volumes, s.Dir, 0)]
+				return !isLocated && inUse[volumeOf(volumes, s.Dir, 0)]
 			})
 		}
 	}
@@ -217,13 +221,14 @@ func (out *hostRun) locatedDirs() []string {
 	return dirs
 }
 
+// logDirsSetting returns the directories of log.dirs, or else those of log.dir.
 func logDirsSetting(inv *inventory.Inventory) (dirs []string) {
+	values := map[string]string{}
 	for _, s := range inv.Broker {
-		if s.Key == "log.dirs" {
-			for dir := range textfmt.SplitList(s.Value) {
-				dirs = append(dirs, path.Clean(dir))
-			}
-		}
+		values[s.Key] = s.Value
+	}
+	for dir := range textfmt.SplitList(cmp.Or(values["log.dirs"], values["log.dir"])) {
+		dirs = append(dirs, path.Clean(dir))
 	}
 	return dirs
 }

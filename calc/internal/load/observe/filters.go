@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/extract"
 	"github.com/partsize/partsize/calc/inventory"
@@ -32,7 +31,7 @@ var filterPatterns = []struct {
 }{
 	{kafkaconf.FormatLogDirs, kafkaconf.SomeReplicas, regexp.MustCompile(`--topic-list\b`)},
 	{kafkaconf.FormatLogDirs, kafkaconf.SomeBrokers, regexp.MustCompile(`--broker-list\b`)},
-	{kafkaconf.FormatDiskUsage, kafkaconf.SomeReplicas, regexp.MustCompile(`(?m)^du: |^[ \t]*(?:\.\.\.|…)[ \t]*$|\bdu .*(?:\| *(?:head|tail|e?grep)\b|[\w-]\*|-\d+/?\s*$)`)},
+	{kafkaconf.FormatDiskUsage, kafkaconf.SomeReplicas, regexp.MustCompile(`(?m)^du: |^[ \t]*(?:\.\.\.|…)[ \t]*$|\bdu .*(?:\| *(?:head|tail|e?grep)\b|[\w-]\*|-\d+/?\s*$)|\bdu (?:[^|\n]* )?(?:-[a-zA-Z]*t ?\d|--threshold)`)},
 	{kafkaconf.FormatTopics, kafkaconf.SomeTopics, regexp.MustCompile(`kafka-topics.*(?:--topics-with-overrides|--[a-z-]+-partitions\b|\| *(?:head|tail)\b)`)},
 }
 
@@ -87,11 +86,9 @@ func addUnsizedDirs(inv *inventory.Inventory) {
 		}
 	}
 	hasOnlyDu := len(inv.LogDirs) == 0 && len(shown) > 0 // kafka-log-dirs.sh would show every log directory
-	for _, s := range inv.Broker {
-		// "log.dirs=/a,/b" beside "du -sh /a/*"
-		if s.Key == "log.dirs" && hasOnlyDu && len(shown) < len(slices.Collect(textfmt.SplitList(s.Value))) {
-			inv.Warnings = append(inv.Warnings, filteredNotice(file, kafkaconf.SomeReplicas))
-		}
+	// "log.dirs=/a,/b" beside "du -sh /a/*"
+	if hasOnlyDu && len(shown) < len(logDirsSetting(inv)) {
+		inv.Warnings = append(inv.Warnings, filteredNotice(file, kafkaconf.SomeReplicas))
 	}
 }
 

@@ -1,7 +1,6 @@
 package observe
 
 import (
-	"cmp"
 	"maps"
 	"math"
 	"path"
@@ -84,11 +83,7 @@ func (b *builder) addTopic(from *inventory.Topic) {
 // addCordons gives each known broker its own cordons, if a file names the broker of any.
 func (b *builder) addCordons(inv *inventory.Inventory) {
 	for id, broker := range b.brokers {
-		var paths []string
-		for _, d := range broker.LogDirs {
-			paths = append(paths, d.Path)
-		}
-		if cordoned, unnamed := cluster.CordonsOf(inv, id, paths); len(inv.Cordons) > 0 && id >= 0 && !unnamed {
+		if cordoned, unnamed := cluster.CordonsOf(inv, id, pathsOf(broker)); len(inv.Cordons) > 0 && id >= 0 && !unnamed {
 			broker.Config = map[string]string{cluster.CordonKey: strings.Join(cordoned, ",")}
 		}
 	}
@@ -104,9 +99,9 @@ func (b *builder) addBrokerConfig(inv *inventory.Inventory, options inventory.Op
 			settings = append(settings, kafkaconf.Setting{Key: s.Key, Value: s.Value})
 		}
 	}
-	for dir := range strings.SplitSeq(cmp.Or(b.BrokerDefaults["log.dirs"], b.BrokerDefaults["log.dir"]), ",") {
-		if dir = strings.TrimSpace(dir); path.IsAbs(dir) {
-			b.configuredDirs = append(b.configuredDirs, path.Clean(dir))
+	for _, dir := range logDirsSetting(inv) {
+		if path.IsAbs(dir) {
+			b.configuredDirs = append(b.configuredDirs, dir)
 		}
 	}
 	effective := kafkaconf.Assemble(kafkaconf.FormatProperties, settings, nil, kafkaconf.Options{Version: options.Version}).Read.Effective

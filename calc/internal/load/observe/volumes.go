@@ -31,9 +31,9 @@ func (v volume) namesKafka() bool {
 // isAboveDefaultLimit reports whether a volume is fuller than the default of max.disk.usage.
 func (v volume) isAboveDefaultLimit() bool { return v.percent > 80 }
 
-// isSiblingOf reports whether two mount points differ only in a number, as /data1 and /data2 do.
-func (v volume) isSiblingOf(mount string) bool {
-	return strings.TrimRight(v.mount, "0123456789") == strings.TrimRight(mount, "0123456789")
+// areSiblings reports whether two paths differ only in a number, as /data1 and /data2 do.
+func areSiblings(a, b string) bool {
+	return strings.TrimRight(a, "0123456789") == strings.TrimRight(b, "0123456789")
 }
 
 // ownVolumes returns the volumes that are not the system's, with each mount point once. A container shows the disk of its
@@ -100,7 +100,7 @@ func (b *builder) addBareVolumes(broker *snapshot.Broker, volumes []volume, size
 	if !slices.ContainsFunc(paths, func(dir string) bool { return volumeOf(volumes, dir, 0) != nil }) || len(broker.LogDirs) > 0 {
 		paths = nil
 		for _, v := range dataVolumes(volumes) {
-			isSibling := slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return v.isSiblingOf(d.Mount) })
+			isSibling := slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return areSiblings(v.mount, d.Mount) })
 			// The volume is in use, and no log directory has found its volume, as when a container has other paths.
 			unmatched := v.used > v.total/100 && !slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return d.Total != nil })
 			// A full /d1 beside a du of /d2 alone may be a log directory that nobody has listed, unless log.dirs rules that out.
