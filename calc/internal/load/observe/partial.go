@@ -222,6 +222,7 @@ func (b *builder) identify(m *matcher, sized bool) {
 		isOfOnlyBroker := len(b.brokers) == 1 && len(m.outputs) == 1 // it is matched with that broker later
 		switch {
 		case out.id != nil:
+		case hasOnlyDf && !m.showsUnnamed && m.assigned && out.named == nil: // a plan would count it as a further broker
 		case hasOnlyDf && !isOfOnlyBroker:
 			out.id = cmp.Or(out.named, unnamed)
 		case out.listing == nil || len(m.outputs) > 1: // [matcher.match] decides; the cases below are for a single listing

@@ -56,8 +56,8 @@ func (b *builder) addUnmatched(out *hostRun) int32 {
 // in a plan, which needs one.
 func (b *builder) leaveRoomFor(out *hostRun, m *matcher) {
 	open := slices.DeleteFunc(slices.Clone(m.open[out]), func(id int32) bool {
-		// A broker without sizes has none to remove, and one with an output of its own is taken.
-		return len(b.brokers[id].LogDirs) == 0 || slices.Contains(slices.Collect(maps.Values(m.ids)), id)
+		// In a scan, a broker without sizes has none to remove. One with an output of its own is taken.
+		return (m.showsUnnamed && len(b.brokers[id].LogDirs) == 0) || slices.Contains(slices.Collect(maps.Values(m.ids)), id)
 	})
 	if len(open) == 0 {
 		return
