@@ -1,6 +1,7 @@
 package observe
 
 import (
+	"cmp"
 	"errors"
 	"path"
 	"regexp"
@@ -8,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/parse/shell"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -96,6 +98,9 @@ func (r *dfReader) line(line string) error {
 		v.rounded = v.rounded || step > 0
 		steps[i] = step
 	}
+	if v.hasSwappedColumns() {
+		v.used, v.usable, steps[1], steps[2] = v.usable, v.used, steps[2], steps[1]
+	}
 	switch {
 	case r.unit == 0 && !v.rounded && row[1] != "0": // "/dev/sdb 100 60 35 64% /data" alone; a size of 0 needs no unit
 		return errors.New("the unit of df is unknown; include its header line or its command, or use LC_ALL=C df -B1")
@@ -105,6 +110,15 @@ func (r *dfReader) line(line string) error {
 		r.volumes = append(r.volumes, v.withUsedSpace(steps))
 	}
 	return nil
+}
+
+// hasSwappedColumns reports whether the percentage is that of the third figure, as after "df --output=size,avail,used,pcent,target".
+func (v volume) hasSwappedColumns() bool {
+	distance := func(used units.Bytes) int64 {
+		percent := intmath.MulDiv(int64(used), 100, max(int64(intmath.Add(v.used, v.usable)), 1))
+		return max(percent-int64(v.percent), int64(v.percent)-percent)
+	}
+	return distance(v.usable) <= samePercent && distance(v.used) > 3*samePercent
 }
 
 // withUsedSpace returns the volume with a size and a free space that differ by its used space, if their rounding would hide
@@ -199,6 +213,34 @@ func volumeOf(volumes []volume, dir string, stored units.Bytes) (found *volume) 
 		return nil
 	}
 	return found
+}
+
+// withSharedMounts returns volumes in which the log directories on one device have one mount point. A container mounts a disk once
+// for each of its log directories, and these share its free space.
+func withSharedMounts(volumes []volume, dirs []string) []volume {
+	volumes = slices.Clone(volumes)
+	var disks []volume
+	for _, dir := range dirs {
+		shown := volumeOf(volumes, path.Clean(dir), 0)
+		if shown == nil || shown.isOld || !strings.HasPrefix(shown.device, "/dev/") { //text:no
+			continue
+		}
+		v := *shown
+		k := slices.IndexFunc(disks, func(disk volume) bool {
+			isSameLevel := max(disk.used-v.used, v.used-disk.used) <= v.total/100 // each row may be from its own run of df
+			return disk.device == v.device && disk.total == v.total && isSameLevel
+		})
+		if k < 0 {
+			disks = append(disks, v)
+			continue
+		}
+		for i := range volumes {
+			if row := &volumes[i]; row.mount == v.mount {
+				row.mount, row.asked = disks[k].mount, cmp.Or(row.asked, row.mount)
+			}
+		}
+	}
+	return volumes
 }
 
 // isWithin reports whether a clean path is dir or is below it.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
@@ -156,6 +157,11 @@ func TestBrokerVolumeAndSize(t *testing.T) {
 		"du, then sorted": {paste("$ du /data/*\n", du("/data/", 10, 20), "$ du /data/* | sort | tail -1\n", du("/data/", 0, 20)), "? /data 30, earlier 30"},
 		"named files":     {files{"broker-1.txt", du("/data/", 90), "broker-2.txt", df(89)}, "1 /data 90, 2 /data 0/89"},
 
+		"log.dir":         {files{"1", df(90) + du("/data/k/", 20, 20) + "25G\t/data/old/x-0\n25G\t/data/old/x-1\n", "2", "log.dir=/data/k\nlog.retention.hours=1\n"}, "? /data/k 40/90"},
+		"ls of a sibling": {paste(df(90), du("/data/d1/", 20), "25G\t/data/d2/x-0\n25G\t/data/d2/x-1\n", strings.ReplaceAll(ls(1, 20), "/data", "/data/d1")), "? /data/d1 20/90, ? /data/d2 50/90"},
+		"a copy below":    {paste(df(70), ls(9, 60), "\n", strings.ReplaceAll(ls(1, 5), "/data", "/data/old")), "? /data 60/70"},
+		"a copy above":    {paste(df(70), strings.ReplaceAll(ls(1, 5), "/data", "/backup"), "\n", ls(9, 60)), "? /data 60/70"},
+
 		// Replacing
 		"du again":          {paste(a, "du /data/*\n", du("/data/", 5, 7), a, "du /data/*\n", du("/data/", 2)), "? /data 2, earlier 12"},
 		"part of du":        {files{"1", "node.id=1\n" + meta + du("/data/", 10, 30), "2", "node.id=1\n$ du -sh /data/* | head -1\n" + du("/data/", 12)}, "1 /data 42, earlier 40"},
@@ -188,6 +194,7 @@ func TestBrokerVolumeAndSize(t *testing.T) {
 		"config mounts":  {paste(dfHeader, "overlay 80G 73G 7G 92% /\n/dev/vda 80G 73G 7G 92% /opt/kafka/config\ntmpfs 2G 0 2G 0% /opt/kafka/certs\n", row("/kafka", 25)), "? /kafka 0/25"},
 		"macOS":          {paste(dfHeader, row("/", 12), row("/System/Volumes/Data", 96), du("/opt/logs/", 5)), "? /opt/logs 5/96"},
 		"default blocks": {paste("$ df | grep data\n/dev/sdb 104857600 94371840 10485760 90% /data\n"), "? /data 0/90"},
+		"other columns":  {paste("Filesystem Size Avail Used Use% Mounted on\n/dev/sdb 100G 4G 96G 96% /data\n"), "? /data 0/96"},
 		"a coarse size":  {paste("/dev/sdb 1.2T 611G 526G 54% /data\n"), "? /data 0/611"},
 		"little in use":  {paste("/dev/sdb 2.0T 40G 2.0T 2% /x\n/dev/sdc 11T 300G 9.9T 3% /y\n"), "? /x 0/40, ? /y 0/300"},
 		"a coarse rest":  {paste("/dev/sdb 2.0T 700G 1.3T 35% /x\n"), "? /x 0/700"},
@@ -209,6 +216,54 @@ func TestBrokerVolumeAndSize(t *testing.T) {
 		if assert.NoError(t, err, name) {
 			assert.Equal(t, c.want, outcome(o), name)
 		}
+	}
+}
+
+func TestLogDirsOnOneDeviceShareItsSpace(t *testing.T) {
+	t.Parallel()
+	for device, volumes := range map[string]int{"sdb": 1, "sdc": 2} {
+		text := dfHeader + row("/d1", 60) + strings.Replace(row("/d2", 60), "sdb", device, 1) + du("/d1/", 15, 15) + du("/d2/", 0, 0, 15, 15)
+		o, err := scan(sourcesOf("paste", text), nil)
+		require.NoError(t, err)
+		assert.Len(t, o.Cluster.Volumes, volumes, device)
+		assert.Empty(t, o.Others, device)
+	}
+}
+
+func TestAListingOfAMirrorAddsNoBrokerToAPlan(t *testing.T) {
+	t.Parallel()
+	const topic = "Topic: orders\tPartitionCount: 1\tReplicationFactor: 2\tConfigs: \n\tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 1,2\n"
+	listing := df(45) + ls(1, 40)
+	for want, files := range map[string][]string{"[1]": {"a", listing}, "[1 2]": {"a", listing, "b", listing}} {
+		inv := observe.Split(sourcesOf(append(files, "topics", topic)...), nil).Inventory(inventory.Options{}, formats.ReadFiles)
+		require.NoError(t, inv.Err())
+		var ids []int32
+		for _, d := range inv.LogDirs {
+			ids = append(ids, d.Broker)
+		}
+		assert.Equal(t, want, fmt.Sprint(ids))
+	}
+	inv := observe.Split(sourcesOf("a", df(45), "topics", topic), nil).Inventory(inventory.Options{}, formats.ReadFiles)
+	require.NoError(t, inv.Err())
+	require.Len(t, inv.Warnings, 1)
+	assert.Equal(t, kafkaconf.NoCapacity, inv.Warnings[0].Effect, "df alone is of an unknown broker, and not of a third one")
+}
+
+func TestOptionsOfDu(t *testing.T) {
+	t.Parallel()
+	const mac = "$ df\nFilesystem 512-blocks Used Available Capacity Mounted on\n/dev/disk1 209715200 188743680 20971520 90% /kafka\n"
+	linux := "$ df\n" + dfHeader + row("/kafka", 90)
+	for command, perGiB := range map[string]int{linux + "$ du -Lsm": 1 << 10, linux + "$ du -Ls -BM": 1 << 10, mac + "$ du -s": 1 << 21, mac + "$ du -sk": 1 << 20} {
+		o, err := scan(sourcesOf("paste", fmt.Sprintf("%s /kafka/*\n%d\t/kafka/orders-0\n1\t/kafka/meta.properties\n%d\t/kafka/dump\n", command, 40*perGiB, 30*perGiB)), nil)
+		require.NoError(t, err)
+		other := o.Cluster.Brokers[0].LogDirs[0].Other
+		require.Len(t, other, 1, command)
+		assert.Equal(t, 30*units.GiB, other[0].Bytes, command)
+	}
+	for options, omits := range map[string]bool{"-sh": false, "-sh --time": false, "-sh -t 10G": true, "-sh --threshold=1G": true} {
+		o, err := scan(sourcesOf("paste", linux+"$ du "+options+" /kafka/*\n"+du("/kafka/", 20, 20)), nil)
+		require.NoError(t, err)
+		assert.Equal(t, omits, slices.ContainsFunc(o.Inventory.Warnings, func(n inventory.Notice) bool { return n.Kind == kafkaconf.SomeReplicas }), options)
 	}
 }
 
