@@ -61,7 +61,7 @@ func (r *reading) settleDefaults(inv *inventory.Inventory, isScan bool) (all []D
 
 // brokerConfigs returns the configs of brokers among the files. hasOwnFile reports that one is neither from collect.sh nor a report.
 func (r *reading) brokerConfigs(inv *inventory.Inventory) (all []brokerConfig, hasOwnFile bool) {
-	for _, s := range r.scripts {
+	for _, s := range r.suppliers() {
 		// The script prints no setting of tiered storage.
 		c := brokerConfig{file: s.out.name, broker: s.out.id, shows: func(key string) bool { return !strings.HasPrefix(key, "local.") }}
 		for _, setting := range s.Settings {

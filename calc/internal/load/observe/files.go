@@ -27,6 +27,7 @@ type Files struct {
 	logs    []brokerText
 	twins   []int     // see [Reading.Twins]
 	scripts []*script // the output of collect.sh that counts for each broker
+	later   []*script // the incomplete ones that an older one has replaced; their configs still count
 
 	parsed atomic.Pointer[parsedInputs] // a cache; see [Files.readOnce]
 }

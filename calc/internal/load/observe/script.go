@@ -117,7 +117,9 @@ func (s *script) readVolumes(c *content) {
 	s.read(c, all, DfStep, "")
 	c.df.exhausted = append(c.df.exhausted, s.NoInodes...)
 	volumes := slices.Clone(c.df.volumes)
+	var paths []string
 	for _, d := range s.Dirs {
+		paths = append(paths, d.Path)
 		v := volumeOf(volumes, d.Real, 0)
 		if v == nil && len(volumes) == 1 && !s.hasFailed(DfStep) { // the script prints no link of a directory that it cannot read
 			v = &volumes[0]
@@ -129,6 +131,7 @@ func (s *script) readVolumes(c *content) {
 			s.read(c, own, DfStep, d.Path)
 		}
 	}
+	c.df.volumes = withSharedMounts(c.df.volumes, paths)
 }
 
 // failureOf interprets a line "# failed:".
@@ -210,10 +213,19 @@ func (s *script) isOfSameBroker(other *script) bool {
 	return isOfSameHost
 }
 
-// rank is higher for a file that shows more.
+// showsOutage reports whether the broker has stopped, or a disk does not answer.
+//
+//text:no
+func (s *script) showsOutage() bool {
+	return (s.NoProcess && s.out.volumes != nil && !s.MayBeUnused()) || slices.ContainsFunc(s.failures, func(f Failure) bool {
+		return (f.Step == DfStep || f.Step == ListingStep) && (f.Detail == "Input/output error" || f.Detail == "timed out")
+	})
+}
+
+// rank is higher for a file that shows more. No earlier file may hide an outage, however complete it is.
 func (s *script) rank() int {
 	switch {
-	case s.whyIncomplete() == "":
+	case s.whyIncomplete() == "", s.showsOutage():
 		return 2
 	case s.out.volumes != nil:
 		return 1
@@ -243,6 +255,9 @@ func (f *Files) chooseScripts(all []*script) {
 			if f.scripts[i].lastConfigs == nil {
 				f.scripts[i].lastConfigs = s.Configs
 			}
+			if s.TakenAt > f.scripts[i].TakenAt {
+				f.later = append(f.later, s)
+			}
 		} else if s.problem == nil {
 			f.scripts = append(f.scripts, s)
 		}
@@ -252,17 +267,20 @@ func (f *Files) chooseScripts(all []*script) {
 		return cmp.Or(cmp.Compare(id(a), id(b)), cmp.Compare(a.Host, b.Host))
 	})
 	files = files[:0]
-	for _, s := range f.scripts {
+	for _, s := range f.suppliers() {
 		files = append(files, s.File)
 	}
 	tools := collected.Tools(files)
 	if s := f.settingsSource(); s != nil {
 		s.inputs = []*shell.Output{s.SharedSettings(f.unsharedKeys()...)}
 	}
-	for _, s := range f.scripts {
+	for _, s := range f.suppliers() {
 		s.inputs = append(s.inputs, tools[s.File]...)
 	}
 }
+
+// suppliers returns the files whose settings and outputs of Kafka's tools may be the current ones.
+func (f *Files) suppliers() []*script { return slices.Concat(f.scripts, f.later) }
 
 // name returns what a sentence calls the file.
 func (s *script) name() string {

@@ -167,8 +167,10 @@ func (r *reading) isAboutShortPaste(n inventory.Notice) bool {
 
 // supplierOf returns the file that the output of one of Kafka's tools is part of, or nil.
 func (r *reading) supplierOf(row int) *script {
-	if i := slices.IndexFunc(r.scripts, func(s *script) bool { return slices.Contains(s.inputs, r.rows[row].pasted) }); i >= 0 {
-		return r.scripts[i]
+	for _, s := range r.suppliers() {
+		if slices.Contains(s.inputs, r.rows[row].pasted) {
+			return s
+		}
 	}
 	return nil
 }
@@ -269,7 +271,8 @@ func (s *script) openFiles() (all []OpenFile) {
 	for _, o := range s.Open {
 		if slices.ContainsFunc(byPath[o.Path], func(known collected.Open) bool {
 			hasGrownSlightly := o.Bytes > known.Bytes && o.Bytes-known.Bytes <= known.Bytes/100 // by at most 1 % between two descriptors
-			return o.Bytes == known.Bytes || (o.Process == "" && hasGrownSlightly)
+			// A line with a name is of a file of its own, although rotated logs can have the same path and size.
+			return o.Process == "" && (o.Bytes == known.Bytes || hasGrownSlightly)
 		}) {
 			continue
 		}

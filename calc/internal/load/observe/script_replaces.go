@@ -273,11 +273,11 @@ func (f *Files) orderOf(out *hostRun, s *script) replacedRun {
 // compare records the levels of a replaced output that are higher than those of a file, and its other volumes. It reports whether
 // the file may be outdated. A disk usually grows, so a lower level counts as the earlier one unless it follows the file.
 func (r *reading) compare(s *script, other replacedRun, broker *snapshot.Broker, inv *inventory.Inventory) (isOutdated bool) {
-	if other.exhausted != nil {
-		inv.Warnings = append(inv.Warnings, noInodes(other.hostRun))
-	}
 	if other.isOlder {
 		return false
+	}
+	if other.exhausted != nil {
+		inv.Warnings = append(inv.Warnings, noInodes(other.hostRun))
 	}
 	for i, v := range other.volumes {
 		own := s.volumeLike(v)
