@@ -30,6 +30,10 @@ func (f *Files) Extracts(options inventory.Options, read Reader) ([]inventory.So
 	}
 	sources := sourcesOf(r.used)
 	for i, file := range inv.Files[:min(len(sources), len(inv.Files))] {
+		if r.found.Differences != nil && r.isSharedSettings(r.used[i]) {
+			// The plan has the settings of one broker, which must have the defaults that were chosen from all.
+			file = read([]inventory.Source{{Name: file.Name, Data: propertiesOf(inv.Broker)}}, options).Files[0]
+		}
 		switch data := sources[i].Data; {
 		case snapshot.Is(data) || extract.Settings.Is(data) || onlyListsReplicas(file.Format, data):
 		case file.Extract == "":
@@ -41,7 +45,31 @@ func (f *Files) Extracts(options inventory.Options, read Reader) ([]inventory.So
 	if s != nil { // the outputs of df and ls were used
 		sources = append(sources, r.extractOutputs()...)
 	}
+	for _, s := range r.scripts {
+		if s.whyIncomplete() != "" {
+			warning := kafkaconf.Notice{Text: "the output of collect.sh was incomplete when the plan was made", Effect: kafkaconf.Incomplete}
+			sources = append(sources, extractWarning(s.out.name, warning))
+		}
+	}
 	return append(sources, extractSkipped(inv)...), nil
+}
+
+// isSharedSettings reports whether an input has the settings of [Files.settingsSource].
+func (r *reading) isSharedSettings(in input) bool {
+	return r.rows[in.rows[0]].kind() == shell.Text && r.supplierOf(in.rows[0]) != nil
+}
+
+func propertiesOf(settings []inventory.Setting) (text []byte) {
+	for _, s := range settings {
+		text = fmt.Appendf(text, "%s=%s\n", s.Key, s.Value)
+	}
+	return text
+}
+
+// extractWarning returns a file that has only a warning.
+func extractWarning(name string, warning kafkaconf.Notice) inventory.Source {
+	data, _ := json.Marshal(map[string]any{"format": formatSkipped, "supporting": true, "warnings": []kafkaconf.Notice{warning}}) // plain data
+	return inventory.Source{Name: name, Data: slices.Concat([]byte(extract.Settings), data, []byte("\n"))}
 }
 
 // extractSkipped returns a file for each skipped output, which has only its warning. The reason may quote the output.
@@ -50,8 +78,7 @@ func extractSkipped(inv *inventory.Inventory) (sources []inventory.Source) {
 		isStored := func(f inventory.File) bool { return f.Name == n.File && f.Format == formatSkipped }
 		if n.Kind == kafkaconf.SkippedOutput && !slices.ContainsFunc(inv.Files, isStored) {
 			warning := kafkaconf.Notice{Text: fmt.Sprintf("skipped %s when the plan was made", n.Subject), Kind: n.Kind, Subject: n.Subject}
-			data, _ := json.Marshal(map[string]any{"format": formatSkipped, "supporting": true, "warnings": []kafkaconf.Notice{warning}}) // plain data
-			sources = append(sources, inventory.Source{Name: n.File, Data: slices.Concat([]byte(extract.Settings), data, []byte("\n"))})
+			sources = append(sources, extractWarning(n.File, warning))
 		}
 	}
 	return sources

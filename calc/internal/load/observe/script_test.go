@@ -1,6 +1,7 @@
 package observe
 
 import (
+	"cmp"
 	"encoding/binary"
 	"fmt"
 	"os"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -253,5 +255,91 @@ func TestScriptOutputInASavedPlan(t *testing.T) {
 		require.Len(t, want.LogDirs, 1, name)
 		assert.Equal(t, want.LogDirs, got.LogDirs, name)
 		assert.Equal(t, want.Sizes, got.Sizes, name)
+	}
+}
+
+func TestANewerIncompleteFileOfABroker(t *testing.T) {
+	old := savedScript(t, "running")
+	later := func(name string, pairs ...string) string {
+		return replaced(t, savedScript(t, name), append(pairs, "# 2026-12-30 ", "# 2026-12-31 ")...)
+	}
+	const ids, denied, broken = "node.id=1\ncluster.id", "# failed: ls /x: Permission denied\n", "# failed: ls /x: Input/output error\n"
+	unlimited := []string{"Configs: min.insync.replicas=1", "Configs: retention.ms=-1", ids, denied + ids,
+		" retention.ms=604800000 sensitive=false synonyms={}", " retention.ms=-1 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=-1}"}
+	whole := later("running", unlimited...)
+	withoutConfigs := whole[:strings.Index(whole, "All configs")] + "# failed: kafka-configs: timed out\n# partsize-collect end\n"
+	for name, c := range map[string]struct {
+		text, retention       string
+		isComplete, noProcess bool
+	}{
+		"missing rights":    {later("running", ids, denied+ids), "604800000", true, false},
+		"a new override":    {whole, "-1", true, false},
+		"only kafka-topics": {withoutConfigs, "-1", true, false},
+		"a new default":     {later("running", ids, denied+ids, "log.dirs=", "log.retention.ms=-1\nlog.dirs="), "-1", true, false},
+		"a failed disk":     {later("running", ids, broken+ids), "604800000", false, false},
+		"a stopped broker":  {later("stopped", ids, denied+ids), "", false, true},
+	} {
+		for _, texts := range [][]string{{old, c.text}, {c.text, old}} {
+			o := mustScan(t, texts...)
+			require.Len(t, o.Collected, 1, name)
+			assert.Equal(t, []bool{c.isComplete, c.noProcess}, []bool{o.Collected[0].IsComplete, o.Collected[0].NoProcess}, name)
+			if c.retention != "" {
+				assert.Equal(t, c.retention, cmp.Or(o.Cluster.Topics[0].Config["retention.ms"], o.Cluster.TopicDefaults["retention.ms"]), name)
+			}
+		}
+	}
+}
+
+func TestInodesOfAnOlderFileDoNotCount(t *testing.T) {
+	text := savedScript(t, "running")
+	old := replaced(t, text, "# 2026-12-30 ", "# 2026-12-29 ", "95% /mnt/volume\n", "95% /mnt/volume\n# inodes: 100% used on /mnt/volume\n")
+	assert.NotEmpty(t, mustScan(t, old).Inventory.Warnings)
+	assert.Empty(t, mustScan(t, old, text).Inventory.Warnings)
+}
+
+func TestRotatedOpenFilesOfOneSize(t *testing.T) {
+	const line = "# open: 136314880 bytes, /proc/357/fd/3 (sleep), /mnt/volume/gc.log (deleted)\n"
+	o := mustScan(t, replaced(t, savedScript(t, "running"), line, line+strings.Replace(line, "fd/3", "fd/4", 1)))
+	assert.Len(t, o.Collected[0].Open, 2)
+}
+
+func TestScriptOutputWithOneDiskMountedTwice(t *testing.T) {
+	const row = "/dev/loop0          175392 162560      8736      95% /mnt/volume\n"
+	const second = "node.id=1\n/d2/:\ntotal 4\n-rw-r--r-- 1 root root 122 2026-12-30 21:16:29.097805454 +0000 meta.properties\n\n"
+	for device, volumes := range map[string]int{"/dev/loop0": 1, "/dev/loop1": 2} {
+		o := mustScan(t, replaced(t, savedScript(t, "running"), row, row+device+" 175392 162564 8732 95% /d2\n",
+			"# failed: open", second+"# failed: open", "log.dirs=", "log.dirs=/d2,"))
+		assert.Len(t, o.Cluster.Volumes, volumes, device)
+		assert.True(t, o.Collected[0].IsComplete, device)
+		assert.Empty(t, o.Others, device)
+	}
+}
+
+func TestASavedPlanKeepsTheDoubtsAboutScriptOutputs(t *testing.T) {
+	reopened := func(texts ...string) *inventory.Inventory {
+		var sources []inventory.Source
+		for i, text := range texts {
+			sources = append(sources, source(fmt.Sprint(i), text))
+		}
+		for range 2 { // a plan can be saved again
+			var err error
+			sources, err = Split(sources, nil).Extracts(inventory.Options{}, inventory.Read)
+			require.NoError(t, err)
+		}
+		inv := Split(sources, nil).Inventory(inventory.Options{}, inventory.Read)
+		require.NoError(t, inv.Err())
+		return inv
+	}
+	running, stopped := savedScript(t, "running"), savedScript(t, "stopped")
+	longer := replaced(t, stopped, "node.id=1", "node.id=2", "== vm", "== vm2", "log.dirs=", "log.retention.hours=1000\nlog.dirs=")
+	for _, first := range []string{running, stopped} {
+		inv := reopened(first, longer)
+		assert.Equal(t, "log.retention.hours=1000\n", string(propertiesOf(inv.Broker)))
+	}
+	assert.Empty(t, reopened(running).Warnings)
+	for _, text := range []string{savedScript(t, "no-rights"), running[:900]} {
+		warnings := reopened(text).Warnings
+		require.Len(t, warnings, 1)
+		assert.Equal(t, kafkaconf.Incomplete, warnings[0].Effect)
 	}
 }
