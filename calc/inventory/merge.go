@@ -7,11 +7,13 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/parse/sheet"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -36,6 +38,7 @@ type merger struct {
 	declared      map[string]Topic          // the last declaration of each topic that has both counts
 	outdated      map[*kafkaconf.Topic]bool // see [merger.findOlderTopics]
 	notOverridden []notOverridden
+	anyUnit       []*calc.Pair // inherited values whose file does not say which broker key sets them
 }
 
 func newMerger() *merger {
@@ -278,6 +281,7 @@ func (m *merger) addTopic(read *kafkaconf.Topic, d *Document, at Place) {
 	for _, key := range d.Inherited[read.Name] {
 		if i, found := slices.BinarySearchFunc(next.Settings, key, compareKey); found {
 			next.Settings[i].markInherited()
+			m.anyUnit = append(m.anyUnit, next.Settings[i].Inherited)
 		}
 	}
 	for _, u := range read.Unknown() {
@@ -328,6 +332,25 @@ func (s *Setting) markInherited() {
 	s.Origin, s.Inherited = kafkaconf.OriginInherited, &calc.Pair{Key: s.Key, Value: s.Value}
 	if row, _, _ := calc.SettingOf(s.Key); len(row.Inherits) > 0 {
 		s.Inherited.Key = row.Inherits[0].Key
+	}
+}
+
+// chooseUnits gives each inherited value of an unknown broker key the coarsest unit that can express it. A finer key would take
+// precedence over a later setting such as log.retention.hours. It stays only to take precedence over a value that the files show.
+func (m *merger) chooseUnits() {
+	for _, p := range m.anyUnit {
+		row, _, _ := calc.SettingOf(p.Key)
+		n, err := strconv.ParseInt(p.Value, 10, 64)
+		if err != nil || n == 0 || slices.ContainsFunc(m.inv.Broker, func(s Setting) bool { return effect.IsInheritedFrom(row.Key, s.Key) }) {
+			continue
+		}
+		for _, s := range row.Inherits { // the coarsest comes last
+			if s.Unit > 1 && n > 0 && n%s.Unit == 0 {
+				*p = calc.Pair{Key: s.Key, Value: strconv.FormatInt(n/s.Unit, 10)}
+			} else if s.Retention && n < 0 {
+				p.Key = s.Key
+			}
+		}
 	}
 }
 
@@ -459,6 +482,7 @@ func (m *merger) finish() *Inventory {
 	m.racks.finish(inv)
 	m.mergeMeasurements()
 	m.settleBrokers()
+	m.chooseUnits()
 	m.compareProperties()
 	m.compareNotOverridden()
 	if i, ok := m.topics[""]; ok && len(inv.Topics) == 2 { // a list of settings without a name belongs to the only topic
