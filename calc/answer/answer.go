@@ -44,13 +44,7 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 		s, q = size.ofLink(s)
 	}
 	j := &job{ctx, s}
-	a, err := j.askWithRange(q)
-	if err == nil {
-		j.doubtOnePartition(q, a)
-		j.doubtSharedVolume(q, a)
-		j.doubtEvenSpread(q, a)
-		j.checkUploadQuota(q, a)
-	}
+	a, err := j.askInFull(q)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
@@ -64,6 +58,18 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 type job struct {
 	ctx context.Context
 	*Scenario
+}
+
+// askInFull asks a question with every check that can change its verdict.
+func (j *job) askInFull(q Question) (*Answer, error) {
+	a, err := j.askWithRange(q)
+	if err == nil {
+		j.doubtOnePartition(q, a)
+		j.doubtSharedVolume(q, a)
+		j.doubtEvenSpread(q, a)
+		j.checkUploadQuota(q, a)
+	}
+	return a, err
 }
 
 // advance reports progress, and whether the answer is still wanted.

@@ -136,12 +136,10 @@ func (j *job) disksOf(check *scenario.MetadataCheck, tiered bool) (*Answer, erro
 	} else if cluster.BrokersOf(c.Description).Disk() == 0 {
 		return nil, nil
 	}
-	disks := &job{j.ctx, s}
-	a, err := disks.askWithRange(q)
+	a, err := (&job{j.ctx, s}).askInFull(q)
 	if err != nil {
 		return nil, err
 	}
-	disks.doubtOnePartition(q, a)
 	if tiered {
 		if r, ok := a.Detail.(*cluster.Result); ok && cluster.UnknownRatesIn(r).NothingKnown() {
 			return nil, nil
