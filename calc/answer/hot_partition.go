@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/sizing"
 )
 
 // doubtEvenSpread asks a question again with the hot partitions that the measured sizes show, if its figures lack them. That
@@ -39,13 +40,18 @@ func (j *job) doubtEvenSpread(q Question, a *Answer) {
 		if topics == nil {
 			return d
 		}
+		s, q := s, q
+		_, solved := q.(Size)
+		if r, ok := a.Detail.(*sizing.Result); ok && r.SolvedFor != sizing.Disk && r.SolvedFor != sizing.Brokers && a.Plan() != nil {
+			// Another solution would only have less data, and fit again.
+			s, q = s.With(nil, a.Plan().Solved...), Cluster{AnswerOnly: true}
+		}
 		hot, err := q.ask(&job{j.ctx, s.edited(func(in *scenario.Input) { in.Settings = slices.Concat(in.Settings, skews) })})
 		if err != nil || hot.Fullest == nil {
 			return d
 		}
 		even, skewed := a.tightest(&d), *hot.Fullest
-		_, solved := q.(Size)
-		if solved {
+		if _, solvedAgain := q.(Size); solvedAgain {
 			skewed.Size = even.Size // it is that of the solution which must hold them
 		} else if s.in.Goals.Survive != "" {
 			skewed = hot.tightest(new(hot.draft()))
