@@ -84,9 +84,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 		fit.AddCleanerOff(d, o.Description, solved || disk.Size > 0)
 	}
 	o.Gaps = append(o.Gaps, fit.Qualify(d, s, o.Description, !solved && disk.Size > 0)...)
-	if survive != usage.NoFailure {
-		fit.Survive(d, survive, o.Brokers, fit.AtFewestReplicas(o.Description), cluster.AssumesOneReplica(o.Description))
-	}
+	addLostReplicas(d, survive, o.Description)
 	if !solved && disk.Peak < disk.Size && j.fillsIfReplicated(q, o.Description) {
 		fact := explain.FillsIfReplicated{Amount: brief.Amount{Bytes: disk.Peak, Size: disk.Size}, Replicas: min(3, len(o.Brokers))}
 		d.Add(brief.Entry{Rank: brief.Failure, Holds: brief.Finding{Fact: fact}, Despite: []brief.Open{{Gap: fit.ReplicationGap}}})
@@ -108,6 +106,13 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	}
 	if disk.Peak < disk.Size {
 		addYoungLog(d, o.Young, disk, solved)
+	}
+}
+
+// addLostReplicas makes a draft fail if the failure that must be survived takes all replicas of a partition.
+func addLostReplicas(d *brief.Draft, survive usage.Failure, all *cluster.Description) {
+	if survive != usage.NoFailure {
+		fit.Survive(d, survive, all.Brokers, fit.AtFewestReplicas(all), cluster.AssumesOneReplica(all))
 	}
 }
 

@@ -143,6 +143,7 @@ func (q Scan) ask(j *job) (*Answer, error) {
 		d.Remedy = remedy
 		if lost != nil {
 			lost.AddFailure(&d)
+			addLostReplicas(&d, j.in.Goals.OfDisks().Survive, lost.Description())
 		} else if j.in.Goals.OfDisks().Survive != usage.NoFailure {
 			d.Unused = append(d.Unused, "survive")
 		}
