@@ -1,11 +1,16 @@
 package answer
 
 import (
+	"fmt"
 	"slices"
 	"sync"
 
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -40,8 +45,12 @@ func (r reading) of(s *Scenario) *Scenario {
 func (j *job) weighReadings(q Question, a *Answer) {
 	s := j.in
 	switch q := q.(type) {
-	case Scan, Metadata: // a scan has the real disks, and the metadata check asks about them separately
+	case Metadata: // it asks about the disks separately
 		return
+	case Scan: // it has the real disks and throughputs, unless a what-if says otherwise
+		if q.SizesOnly || s.Given("disk", cluster.TotalKey) == nil {
+			return
+		}
 	case Compare:
 		s = q.With.in
 	}
@@ -50,7 +59,7 @@ func (j *job) weighReadings(q Question, a *Answer) {
 		return
 	}
 	entries := sync.OnceValue(func() (all []brief.Entry) {
-		for _, r := range slices.Concat(afterSeries(s), separateDisksOf(s, a), withScheduledChanges(s, q)) {
+		for _, r := range slices.Concat(afterSeries(s), separateDisksOf(s, a), atSpecifiedTotal(s), withScheduledChanges(s, q)) {
 			all = append(all, j.weigh(r, q, a, draft()))
 		}
 		return all
@@ -128,6 +137,8 @@ func (j *job) askWithReading(r reading, q Question) (*Answer, *brief.Brief) {
 	case Cluster:
 		asked.AnswerOnly = true
 		q = asked
+	case Scan:
+		q = Scan{SkipUnreadable: asked.SkipUnreadable, Now: asked.Now}
 	}
 	_, a, err := (&job{j.ctx, r.of(j.Scenario)}).project(q)
 	if err != nil {
@@ -179,6 +190,45 @@ func afterSeries(s *scenario.Scenario) []reading {
 		r.guess = []brief.Part{w.Say("the series ends after %s, and the figures continue at its last throughput, which is lower", end.At)}
 	}
 	return []reading{r}
+}
+
+// atSpecifiedTotal returns the reading in which the running topics receive cluster.produce. That setting is not used if each of them
+// has a throughput, although it may be far above their sum.
+func atSpecifiedTotal(s *scenario.Scenario) []reading {
+	total, err := cluster.ParseTotal(link.Pairs(s.Settings).Get(cluster.TotalKey))
+	if err != nil {
+		return nil
+	}
+	c, err := s.Cluster()
+	if err != nil || !slices.Contains(c.Unused, cluster.TotalKey) {
+		return nil
+	}
+	perDay := func(r calc.Rate) measured.PerDay { return measured.Over(calc.Bytes(r.Amount()), r.Per()) }
+	var sum measured.PerDay
+	var running []*cluster.Topic
+	for i := range c.Topics {
+		if t := &c.Topics[i]; !t.Produce.Zero() && !t.Produce.Records() {
+			sum = intmath.Add(sum, perDay(t.Produce))
+			if t.Present != nil && cluster.IsUserTopic(t) {
+				running = append(running, t)
+			}
+		}
+	}
+	if running == nil || sum == 0 || perDay(total) <= sum || !usage.Differ(sum, perDay(total)) {
+		return nil
+	}
+	var settings []calc.Pair
+	for _, t := range running {
+		scaled := intmath.MulDiv(int64(perDay(t.Produce)), int64(perDay(total)), int64(sum))
+		settings = append(settings, calc.Pair{Key: t.Name + ":topic.produce", Value: fmt.Sprintf("%dB/d", scaled)}) //text:no
+	}
+	var w brief.Words
+	return []reading{{
+		apply: func(s *scenario.Scenario) *scenario.Scenario { return s.With(nil, settings) },
+		gap:   gap.Gap{Missing: "the topics that receive cluster.produce", Next: gap.Do("replace cluster.produce with NAME:throughput"), About: gap.Usage},
+		ifSo:  w.Say("at %s in total", total.ShortText()),
+		guess: []brief.Part{w.Say("the figures are for the throughputs of the topics, whose sum is below cluster.produce")},
+	}}
 }
 
 // separateDisksOf returns the reading in which disk=4x1TB is four volumes.
