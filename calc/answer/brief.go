@@ -190,14 +190,14 @@ func (a *Answer) Brief() Brief {
 func (a *Answer) decide(j *job, q Question) *brief.Brief {
 	s := j.Scenario
 	d := a.draft()
-	typed := s.in.Settings
+	typed, asked := s.in.Settings, s.in
 	if compare, ok := q.(Compare); ok {
-		typed = slices.Concat(typed, compare.With.in.Settings)
+		typed, asked = slices.Concat(typed, compare.With.in.Settings), compare.With.in
 	}
 	d.Gaps = append(d.Gaps, s.in.Gaps...)
 	d.Add(brief.Entry{Rank: brief.Doubt, Causes: []brief.Part{brief.Text(fit.MissingUnit(typed))}}) // it explains all the rest
 	if _, isScan := q.(Scan); !isScan {
-		d.Unused = append(d.Unused, s.in.Given(scenario.GrowthKey)...)
+		d.Unused = append(d.Unused, asked.Given(scenario.GrowthKey)...)
 	}
 	a.addIgnoredKeys(&d, s.in, q)
 	a.weighRunningGaps(&d, j, q)
