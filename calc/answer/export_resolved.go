@@ -9,7 +9,6 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/rollout"
 	"github.com/partsize/partsize/calc/inventory"
@@ -124,14 +123,7 @@ func (s *Scenario) forSelected() *Scenario {
 	if s.in.Selected == "" || s.link != nil || len(s.in.Inventory.Topics) == 1 {
 		return s
 	}
-	return s.edited(func(in *scenario.Input) {
-		in.Settings = slices.Clone(in.Settings)
-		for i, p := range in.Settings {
-			if link.IsTopicSetting(p.Key) {
-				in.Settings[i].Key = in.Selected + ":" + p.Key
-			}
-		}
-	})
+	return s.forTopic(s.in.Selected)
 }
 
 // fullDisk returns a warning if a disk of the scenario fills up.

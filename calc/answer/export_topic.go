@@ -90,7 +90,9 @@ func (c Change) today(topic string, stated []calc.Pair) scenario.Today {
 	today := cmp.Or(c.Before, c.After).in.Today(topic)
 	if c.After.link == nil && !today.Complete {
 		for _, p := range stated {
-			today.Add(strings.TrimPrefix(p.Key, topic+":"), p.Value)
+			if link.Pairs(stated).Get(topic+":"+p.Key) == "" { // the value with the name wins, in any order
+				today.Add(strings.TrimPrefix(p.Key, topic+":"), p.Value)
+			}
 		}
 	}
 	return today

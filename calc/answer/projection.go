@@ -1,14 +1,11 @@
 package answer
 
 import (
-	"slices"
-
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
-	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 )
 
@@ -115,13 +112,5 @@ func (s *Scenario) withAllTopics() *Scenario {
 	if s.in.Selected == "" {
 		return s
 	}
-	return s.edited(func(in *scenario.Input) {
-		in.Settings = slices.Clone(in.Settings)
-		for i, p := range in.Settings {
-			if link.IsTopicSetting(p.Key) { // a cluster would apply it to every topic
-				in.Settings[i].Key = in.Selected + ":" + p.Key
-			}
-		}
-		in.Selected = ""
-	})
+	return s.forTopic(s.in.Selected).edited(func(in *scenario.Input) { in.Selected = "" })
 }

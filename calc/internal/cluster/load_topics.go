@@ -335,6 +335,7 @@ func (l *loader) override(settings []calc.Pair) {
 	d := l.Description
 	shared := make([]calc.Pair, 0, len(settings))
 	own := map[string][]calc.Pair{}
+	ofSelected := 0 // the number of settings without a name in own; those with the name follow, and win
 	for _, p := range settings {
 		name, key, scoped := strings.Cut(p.Key, ":")
 		switch {
@@ -349,7 +350,8 @@ func (l *loader) override(settings []calc.Pair) {
 				l.reject("", err)
 			} else if l.Select != nil && l.OfTopic(p.Key) {
 				name := d.Topics[l.Selected].Name
-				own[name] = append(own[name], p)
+				own[name] = slices.Insert(own[name], ofSelected, p)
+				ofSelected++
 			} else if !d.setClusterKey(p) {
 				shared = append(shared, p)
 			}

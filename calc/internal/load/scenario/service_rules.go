@@ -61,11 +61,14 @@ func (t *Topic) addService(s *Scenario, svc *Service) {
 // ForTopic returns the scenario in which the topic settings without a name are those of one topic, as in [Scenario.Topic].
 func (s *Scenario) ForTopic(name string) *Scenario {
 	return s.Edited(func(in *Input) {
-		in.Settings = slices.Clone(in.Settings)
-		for i, p := range in.Settings {
-			if link.IsTopicSetting(p.Key) {
-				in.Settings[i].Key = name + ":" + p.Key
+		in.Settings = nil
+		for _, p := range s.Settings {
+			if s.isOfSelected(p.Key) {
+				if p.Key = name + ":" + p.Key; hasKey(s.Settings, p.Key) {
+					continue // the value with the name wins, in any order
+				}
 			}
+			in.Settings = append(in.Settings, p)
 		}
 	})
 }
