@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/export"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -77,10 +78,12 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 			changed = asBrokerDefaults(changed)
 		}
 		warnings = slices.Concat(topic.warnings, cmp.Or(c.Running, c.After).deletions(changed))
-		if c.Running != nil && o.Text != "" {
-			warnings = append(warnings, c.Running.With(nil, changed...).fullDisk(ctx)...)
-		} else if o.Text != "" {
-			warnings = append(warnings, c.After.forSelected().fullDisk(ctx)...)
+		if o.Text != "" {
+			warnings = append(warnings, c.applied(topic.Name, changed).fullDisk(ctx)...)
+		}
+		if others := c.ofOtherTopics(topic.Name); others != nil {
+			o.Incomplete = true
+			o.warn(fmt.Sprintf("Not included, because this export is for %s: %s. Export each topic separately.", topic.Name, textfmt.And(textfmt.First(others, 3))))
 		}
 		if isResource && c.After.isBalanced() {
 			o.Incomplete = true
@@ -89,6 +92,45 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 	}
 	o.Warnings = slices.Concat(warnings, c.After.Risks(ctx), o.Warnings)
 	return o, nil
+}
+
+// addedSettings returns the user's settings that are part of the change.
+func (c Change) addedSettings() link.Pairs {
+	var before []calc.Pair
+	if c.Before != nil {
+		before = c.Before.in.Settings
+	}
+	return c.added("", before, c.After.in.Settings)
+}
+
+// ofOtherTopics returns the keys of the changed configs that name another topic than the exported one.
+func (c Change) ofOtherTopics(topic string) (keys []string) {
+	for _, p := range c.addedSettings() {
+		name, key, _ := strings.Cut(p.Key, ":")
+		if row, _, known := calc.SettingOf(key); known && !row.Own && name != topic && name != calc.MetadataTopicName && c.After.link == nil {
+			keys = append(keys, p.Key)
+		}
+	}
+	return keys
+}
+
+// applied returns the cluster after the export of a topic. changed are the exported configs, which may reach fewer or more topics
+// than the settings that they were made from.
+func (c Change) applied(topic string, changed []calc.Pair) *Scenario {
+	if c.Running != nil {
+		return c.Running.With(nil, changed...)
+	} else if c.After.link != nil || topic == "" || len(c.After.Inventory().Topics) < 2 {
+		return c.After.forSelected()
+	}
+	replaced := c.ofOtherTopics(topic)
+	for _, p := range c.addedSettings() {
+		if row, synonym, _ := calc.SettingOf(p.Key); synonym != nil && !row.Own && !row.Broker { // a default of all topics
+			replaced = append(replaced, p.Key)
+		}
+	}
+	return c.After.forSelected().edited(func(in *scenario.Input) {
+		in.Settings = slices.Concat(link.Pairs(in.Settings).Without(replaced...), changed)
+	})
 }
 
 // unnamedInternal returns an error if settings would alter one of Kafka's own topics only because the files have no other.
