@@ -72,6 +72,9 @@ func reassignmentOf(ctx context.Context, s *Scenario, a *Answer) (o rollout.Reas
 	}
 	o = rollout.Suggested(a.Detail.(*fleet.Result), s.Inventory())
 	o.Warnings = append(o.Warnings, a.Warnings...)
+	if o.File != "" && s.changesConfigs() {
+		o.Warnings = append(o.Warnings, notApplied)
+	}
 	if o.File == "" && !o.Incomplete {
 		o.Warnings = append(o.Warnings, "No moves are suggested within any broker. For moves between brokers, set placement=balanced.")
 	}

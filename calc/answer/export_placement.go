@@ -111,15 +111,28 @@ func (r *resolvedPlan) caveats() []string {
 
 // pendingConfigs warns if the moves were planned for configs that the cluster may not have yet.
 func (r *resolvedPlan) pendingConfigs() []string {
+	if r.guide.Copies == 0 || len(r.guide.Created) > 0 { // the commands for new topics have the changes
+		return nil
+	}
+	if r.source.changesConfigs() || r.answer != nil && solvedConfigs(r.answer) != nil {
+		return []string{notApplied}
+	}
+	return nil
+}
+
+const notApplied = "The moves are planned for your changed settings, but do not apply them. Export those separately."
+
+// changesConfigs reports whether a setting, a file or a plan has configs that the running cluster may not have.
+func (s *Scenario) changesConfigs() bool {
 	isConfig := func(p calc.Pair) bool {
 		row, _, known := calc.SettingOf(p.Key[strings.LastIndexByte(p.Key, ':')+1:])
 		return known && !row.Own
 	}
-	changes := slices.ContainsFunc(r.source.in.Settings, isConfig) || r.answer != nil && solvedConfigs(r.answer) != nil
-	if !changes || r.guide.Copies == 0 || len(r.guide.Created) > 0 { // the commands for new topics have the changes
-		return nil
-	}
-	return []string{"The moves are planned for your changed settings, but do not apply them. Export those separately."}
+	topics, _, _ := s.in.StatedTopics() // the export has reported any problem
+	return slices.ContainsFunc(s.in.Settings, isConfig) || slices.ContainsFunc(topics, func(t scenario.StatedTopic) bool {
+		typed := t.With(scenario.Typed).Without(countKeys...)
+		return t.Runs && slices.ContainsFunc(typed, isConfig) && changeFromToday(t, typed).settings() != nil
+	})
 }
 
 // place simulates the balanced placement on the real brokers. a is the plan's answer, or nil if it has none for these files.

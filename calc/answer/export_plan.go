@@ -185,8 +185,8 @@ type planExport struct {
 	format export.Format
 
 	// Names of topics, for the warnings.
-	existing, losing, assumedPartitions, assumedReplicas, defaultRetention, unread []string
-	altered                                                                        []calc.Pair // as topic:key
+	created, existing, losing, assumedPartitions, assumedReplicas, defaultRetention, unread []string
+	altered                                                                                 []calc.Pair // as topic:key
 }
 
 // askForPartitions asks for the count of each new topic that a plan leaves open and has sized as one replicated partition. One
@@ -240,6 +240,7 @@ func (p *planExport) add(t scenario.StatedTopic) {
 
 // addNew adds a topic with all its settings. counts apply unless it has its own.
 func (p *planExport) addNew(t scenario.StatedTopic, own, counts link.Pairs) {
+	p.created = append(p.created, t.Name)
 	if t.Origin("partitions") == scenario.Assumed {
 		p.assumedPartitions = append(p.assumedPartitions, t.Name)
 	}
@@ -281,17 +282,22 @@ func (p *planExport) addExisting(t scenario.StatedTopic, own link.Pairs) {
 	if ofBrokers != nil {
 		p.leaveToBrokers(ofBrokers)
 	}
-	today := slices.Concat(t.Shared.Only("kafka.version"), t.Today.Brokers, t.Today.Overrides)
-	change := &TopicChange{
-		Name: t.Name, Typed: slices.Concat(t.Today.Overrides, own), today: t.Today,
-		Before: link.Input(today), After: link.Input(slices.Concat(today, own)),
-	}
+	change := changeFromToday(t, own)
 	switch settings := change.settings(); {
 	case t.Today.Complete:
 		p.altered = append(p.altered, settings...)
 		p.alterExisting(change, t.Today.Input())
 	case settings != nil && !cluster.IsCreatedByKafka(t.Name):
 		p.unread = append(p.unread, t.Name)
+	}
+}
+
+// changeFromToday returns the change that gives an existing topic some settings.
+func changeFromToday(t scenario.StatedTopic, own link.Pairs) *TopicChange {
+	today := slices.Concat(t.Shared.Only("kafka.version"), t.Today.Brokers, t.Today.Overrides)
+	return &TopicChange{
+		Name: t.Name, Typed: slices.Concat(t.Today.Overrides, own), today: t.Today,
+		Before: link.Input(today), After: link.Input(slices.Concat(today, own)),
 	}
 }
 
@@ -379,12 +385,29 @@ func (p *planExport) review() {
 	if d := p.source.in.Document; d != nil && d.Cluster.Get(link.ClusterSteps) != "" {
 		first = append(first, "The plan's scheduled changes are not included.")
 	}
-	p.Incomplete = p.Incomplete || p.unread != nil
+	assigned := p.assigned()
+	about(assigned, "The replica assignment of %s is not included, so Kafka chooses the brokers.")
+	p.Incomplete = p.Incomplete || p.unread != nil || assigned != nil
 	deletions := p.source.deletions(p.altered)
 	p.Warnings = slices.Concat(deletions, first, p.Warnings)
 	if p.existing != nil && p.Text != "" && p.format != export.Properties {
 		p.Text = p.heading(deletions) + p.Text
 	}
+}
+
+// assigned returns the new topics whose brokers a cluster description lists.
+func (p *planExport) assigned() (names []string) {
+	in := p.source.in
+	if p.guide != nil || p.format == export.Properties || !slices.ContainsFunc(in.Files, func(f cluster.File) bool { return cluster.IsDescription(f.Data) }) {
+		return nil
+	}
+	c, err := in.Cluster()
+	for i := 0; err == nil && i < len(c.Topics); i++ {
+		if t := &c.Topics[i]; t.Assignment != nil && len(c.Brokers) > t.Replication && slices.Contains(p.created, t.Name) {
+			names = append(names, t.Name)
+		}
+	}
+	return names
 }
 
 // heading returns the comment that starts an export which alters existing topics. A saved file is read without the warnings.
