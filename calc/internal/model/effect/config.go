@@ -56,6 +56,11 @@ func mayExpire(before, after Config) bool {
 // mayBeTiered is false for a compacted topic, for which Kafka rejects tiered storage.
 func mayBeTiered(before, _ Config) bool { return !before.has("compact") }
 
+// mayEndTiering is false if the topic stays tiered, or has not been.
+func mayEndTiering(before, after Config) bool {
+	return IfFalse.by(before.value("remote.storage.enable"), after.value("remote.storage.enable"))
+}
+
 // addsCleanup is false if the only new policy is delete, and there is no retention limit.
 func addsCleanup(before, after Config) bool {
 	return after.mayHave("compact") && !before.has("compact") || after.mayBeLimited()

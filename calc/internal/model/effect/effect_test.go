@@ -87,6 +87,9 @@ func TestLoss(t *testing.T) {
 		{tiered + "local.retention.ms=2d", "local.retention.ms=1d", NoLoss},
 		{tiered, "remote.storage.enable=false", Retained},
 		{"", tiered, NoLoss},
+		{tiered, "remote.log.delete.on.disable=true", NoLoss},
+		{"", "remote.log.delete.on.disable=true", NoLoss},
+		{tiered, "remote.storage.enable=false remote.log.delete.on.disable=true", Retained},
 	} {
 		assert.Equal(t, c.want, OfSettings(input(t, c.before), pairs(c.change)...).Loss, c)
 		assert.Equal(t, c.want, OfLogs(scenario(t, c.before).Log(), scenario(t, c.before+" "+c.change).Log()).Loss, c)

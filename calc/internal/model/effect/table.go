@@ -62,7 +62,7 @@ var effective = map[string]entry{
 	"unclean.leader.election.enable":      {scope: Topic, sideOn: IfTrue, side: UncleanElection},
 
 	"remote.storage.enable":        {scope: Topic, deletes: IfFalse, loss: Retained, needs: mayBeTiered, sideOn: IfTrue, side: TieringStays},
-	"remote.log.delete.on.disable": {scope: Topic, deletes: IfTrue, loss: Retained},
+	"remote.log.delete.on.disable": {scope: Topic, deletes: IfTrue, loss: Retained, needs: mayEndTiering},
 	"remote.log.copy.disable":      {scope: Topic, sideOn: IfTrue, side: LocalLogGrows},
 	// Kafka deletes a local segment of a tiered topic only after it has been uploaded.
 	"local.retention.ms":    {scope: Topic, sideOn: IfLowered, side: RemoteReads},
