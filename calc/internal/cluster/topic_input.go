@@ -128,9 +128,15 @@ func Specified(t *Topic) (partitions, replication bool) {
 	return !t.unset.partitions || t.Partitions > 1, !t.unset.replication || t.Replication > 1
 }
 
-// AssumesOneReplica reports whether some topic has Kafka's default of one replica, because nobody specified another.
-func AssumesOneReplica(d *Description) bool {
-	return slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.unset.replication && t.Replication == 1 })
+// AssumesOneReplica returns the names of the topics that have Kafka's default of one replica, because nobody specified another.
+func AssumesOneReplica(d *Description) map[string]bool {
+	names := map[string]bool{}
+	for t := range d.each {
+		if t.unset.replication && t.Replication == 1 {
+			names[t.Name] = true
+		}
+	}
+	return names
 }
 
 // Assumed returns the assumptions of the merge, which are about the brokers and the series.

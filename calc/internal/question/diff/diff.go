@@ -98,7 +98,7 @@ type Result struct {
 	defaults                          Topic             // one without settings of its own
 	brokers                           usage.Cluster     // after the change
 	placed                            *usage.Evaluation // likewise; nil without a disk
-	oneReplicaAssumed                 bool
+	oneReplicaAssumed                 map[string]bool
 	growsAfter                        calc.Millis // the simulated time, if the new logs still grow at its end
 	uncounted                         []*state    // as in [tally], also without a disk
 	brokerChanges                     []changes.Brokers

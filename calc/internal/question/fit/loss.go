@@ -15,33 +15,41 @@ import (
 
 // This file says when records are lost: by a failure, or by a change of settings.
 
-// Survive makes a draft fail if the failure that must be survived takes all replicas of a partition. If a single replica is only
-// assumed, it asks for the replication factor instead.
-func Survive(d *brief.Draft, failure usage.Failure, brokers []placement.BrokerSpec, topics []usage.Topic, assumed bool) {
+// Survive makes a draft fail if the failure that must be survived takes all replicas of a partition. If only assumed single replicas
+// are lost, it asks for the replication factor instead. assumed has the names of their topics.
+func Survive(d *brief.Draft, failure usage.Failure, brokers []placement.BrokerSpec, topics []usage.Topic, assumed map[string]bool) {
 	rackOf := map[int32]string{}
 	racks := len(usage.Cluster{Brokers: brokers}.Racks())
 	for _, b := range brokers {
 		rackOf[b.ID] = b.Rack
 	}
-	i := slices.IndexFunc(topics, func(t usage.Topic) bool {
+	isLost := func(t usage.Topic) bool {
 		inOneRack := func(ids []int32) bool { // Kafka's own placement uses two racks if there are two
 			return len(ids) >= t.Replication && !slices.ContainsFunc(ids, func(id int32) bool { return rackOf[id] != rackOf[ids[0]] })
 		}
 		return t.Replication == 1 || failure == usage.RackLost && len(brokers) > 0 && brokers[0].Racked && (racks == 1 || slices.ContainsFunc(t.Assignment, inOneRack))
-	})
-	if failure == usage.NoFailure || i < 0 {
+	}
+	mayHaveMore := func(t usage.Topic) bool { // a listing may be of one broker of several
+		return t.Replication == 1 && (assumed[t.Name] || len(brokers) == 1 && t.Assignment != nil)
+	}
+	if failure == usage.NoFailure || !slices.ContainsFunc(topics, isLost) {
+		return
+	}
+	i := slices.IndexFunc(topics, func(t usage.Topic) bool { return isLost(t) && !mayHaveMore(t) })
+	if i < 0 {
+		d.Gaps = append(d.Gaps, ReplicationGap)
 		return
 	}
 	lost := brief.AllReplicasLost{Topic: cluster.TopicList([]string{topics[i].Name}), OneRack: topics[i].Replication > 1}
 	next := brief.Step{Type: "replication.factor=3", For: "keep replicas on other brokers"}
+	differs := func(t usage.Topic) bool { return t.Replication > 1 || assumed[t.Name] }
 	if lost.OneRack {
 		next = brief.Step{Type: "racks=3", For: "and reassign the replicas across racks"}
-	} else if assumed || len(brokers) == 1 && topics[i].Assignment != nil { // the listing may be of one broker of several
-		d.Gaps = append(d.Gaps, ReplicationGap)
-		return
+	} else if topics[i].Name != cluster.DefaultTopic && slices.ContainsFunc(topics, differs) { // its own value wins over one for all topics
+		next.Type = gap.Set(topics[i].Name, next.Type).Text
 	}
 	loss := brief.Finding{Verdict: brief.DoesNotSurvive(failure), Fact: lost}
-	d.Add(brief.Entry{Rank: brief.Loss, Status: brief.Fails, Headline: loss, Next: []brief.Step{next}, Refutes: brief.ItsFixes})
+	d.Add(brief.Entry{Rank: brief.Loss, Status: brief.Fails, Unconditional: true, Headline: loss, Next: []brief.Step{next}, Refutes: brief.ItsFixes})
 	d.Unused = slices.DeleteFunc(d.Unused, func(key string) bool { return key == "survive" })
 }
 

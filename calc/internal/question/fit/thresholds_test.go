@@ -67,7 +67,7 @@ func TestSurvive(t *testing.T) {
 		"a replica is not listed": {usage.RackLost, in("a", "a", "b"), 3, [][]int32{{0, 1}}, "ok"},
 	} {
 		var d brief.Draft
-		fit.Survive(&d, c.failure, c.brokers, []usage.Topic{{Name: "t", Replication: c.replicas, Assignment: c.placed}}, false)
+		fit.Survive(&d, c.failure, c.brokers, []usage.Topic{{Name: "t", Replication: c.replicas, Assignment: c.placed}}, nil)
 		assert.Equal(t, c.want, d.Brief().Status, name)
 	}
 }

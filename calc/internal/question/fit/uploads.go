@@ -60,6 +60,7 @@ func (u *Uploads) AddTo(d *brief.Draft) {
 		entry.Refutes = brief.ItsFixes
 	default:
 		entry.Rank, entry.Says = brief.Failure, nil
+		entry.Unconditional = u.Fails()
 		entry.Headline, entry.Holds = brief.Finding{Fact: fact}, brief.Finding{Fact: fact}
 		entry.Causes = []brief.Part{explain.SharedQuota{}}
 		entry.Refutes = brief.ItsCause | brief.ItsFixes | brief.ItsFigures

@@ -201,7 +201,7 @@ func (b *Brief) canTurn(g gap.Gap, all []gap.Gap) bool {
 	case g.About != 0 && g.About&^b.Ignores == 0:
 		return false
 	case b.Status == Fails:
-		return g.MayExcuse
+		return g.MayExcuse && !b.entries[b.leader].Unconditional
 	case g.AtMost == 0:
 		return true
 	}

@@ -78,6 +78,8 @@ type Entry struct {
 	// Status is for everything that no bar shows, such as a rejected topic. It is never Unknown: add a gap instead.
 	Status string
 	Bars   []Bar // they precede those of the draft
+	// Unconditional reports that the failure does not depend on how much the topics store, so no gap can excuse it.
+	Unconditional bool
 
 	// Headline leads if the entry has the worst status and, among those, the highest rank, unless a gap can turn the verdict.
 	Headline Finding

@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 )
 
 // This file is the only place that orders, selects or leaves out what the questions have found.
@@ -91,9 +92,7 @@ func (b *Brief) collect() (causes []Part) {
 		if e.Rank >= Answer {
 			e = e.without(refuted)
 		}
-		if b.isDisplaced(i) {
-			b.addFinding(e.Headline)
-		}
+		b.addFinding(b.displaced(i))
 		before := len(b.Findings)
 		if b.Words().Sentences(causes...) == "" && e.Rank != Detail {
 			causes = e.Causes
@@ -120,16 +119,20 @@ func (b *Brief) collect() (causes []Part) {
 	return causes
 }
 
-// isDisplaced reports whether an entry fails in a way that the headline does not tell: a loss of records that a gap has displaced,
-// or a failure that the loss has.
-func (b *Brief) isDisplaced(i int) bool {
+// displaced returns the failure of an entry that the headline does not tell, or nil: a loss of records that a gap has displaced, or
+// a failure that the loss has. Of a failure that a gap may excuse beside an unconditional one, it returns only what holds anyway.
+func (b *Brief) displaced(i int) Part {
+	leader, e := b.entries[b.leader], b.entries[i]
+	mayExcuse := func(g gap.Gap) bool { return g.MayExcuse }
 	switch {
-	case b.entries[b.leader].Rank != Loss || b.entries[i].Status != Fails:
-		return false
-	case b.Deciding > 0:
-		return i == b.leader
+	case e.Status != Fails:
+		return nil
+	case leader.Unconditional && !e.Unconditional && slices.ContainsFunc(b.Gaps, mayExcuse):
+		return e.Holds
+	case leader.Rank == Loss && (i == b.leader) == (b.Deciding > 0):
+		return e.Headline
 	}
-	return i != b.leader
+	return nil
 }
 
 func (e Entry) without(refuted Claims) Entry {

@@ -49,6 +49,13 @@ func TestNoFailureIsDisplacedInSilence(t *testing.T) {
 	assert.Empty(t, with(disk(50), loss).Brief().Findings)
 	assert.Equal(t, []string{"Verdict."}, with(disk(120), loss).Brief().Findings)
 	assert.Equal(t, []string{"Loss."}, with(disk(120, gap.Gap{Missing: "a", MayExcuse: true}), loss).Brief().Findings)
+
+	loss.Unconditional = true
+	full := brief.Entry{Rank: brief.Answer, Status: brief.Fails, Headline: verdict, Holds: brief.Finding{Fact: brief.Text("Maybe")}}
+	b := with(brief.Draft{Gaps: []gap.Gap{{Missing: "a", MayExcuse: true}}}, full, loss).Brief()
+	assert.Equal(t, brief.Fails, b.Status)
+	assert.Equal(t, "Loss", b.Headline)
+	assert.Equal(t, []string{"Maybe."}, b.Findings)
 }
 
 func TestFailureBesideTheAnswerLeavesItsGapsOpen(t *testing.T) {

@@ -36,6 +36,7 @@ func (c *Service) addLeading(d *brief.Draft, v provider.Verdict) {
 	e := brief.Entry{Rank: brief.Failure, Fixes: alone.fixes(d)}
 	if v.Breach() {
 		e.Status = brief.Fails
+		e.Unconditional = v.Effect == provider.Refused && !c.aboutInstance(v)
 	}
 	alone.addHeadline(&e, d.Limit, brief.Finding{})
 	e.Holds = brief.Finding{}
