@@ -97,6 +97,9 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 			brokers = int(r.Usage.Brokers)
 		}
 		addServiceFaults(&d, &c.Request, brokers)
+		if !r.Breach() {
+			addDefaultLimit(&d, &c.Request)
+		}
 	} else {
 		addLossOfAll(&d, c.Request, r.Rows)
 	}

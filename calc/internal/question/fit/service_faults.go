@@ -6,6 +6,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
@@ -48,6 +50,36 @@ func addServiceFaults(d *brief.Draft, r *provider.Request, brokers int) {
 			return
 		}
 	}
+}
+
+// addDefaultLimit withholds the all-clear if the service's default size limit ends a retention time that the user has specified.
+func addDefaultLimit(d *brief.Draft, r *provider.Request) {
+	for i, t := range suspectsAt(r) {
+		if t.LimitOrigin == scenario.Inherited && r.Topics[i].Config.IsSet("retention.ms") && IsCutBySize(t.Input, t.Input.HasThroughput()) {
+			if len(r.Topics) == 1 {
+				t.Name = ""
+			}
+			d.Gaps = append(d.Gaps, SizeLimitGap(t.Name))
+			return
+		}
+	}
+}
+
+// IsCutBySize reports whether retention.bytes deletes records before the retention time ends. written reports that the topic has a
+// known throughput.
+func IsCutBySize(in calc.Input, written bool) bool {
+	s, err := calc.NewScenario(in)
+	if err != nil { // every question reports that itself
+		return false
+	}
+	log := s.Log()
+	cutsForever := log.Delete && log.RetentionBytes >= 0 && limit.IsForever(log.RetentionMs)
+	return cutsForever || written && why.CutShort(s) != nil
+}
+
+// SizeLimitGap returns the gap for a topic that fits only because of a service's default retention.bytes. topic is "" for the only one.
+func SizeLimitGap(topic string) gap.Gap {
+	return gap.Gap{Missing: "the size limit", Of: topic, Next: gap.Set(topic, "retention.bytes=SIZE"), About: gap.Usage, Aside: true}
 }
 
 // shortRetention finds a retention.ms below the option keep, and a default size limit for a topic without a throughput.

@@ -4,11 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/model/limit"
-	"github.com/partsize/partsize/calc/internal/parse/gap"
-	"github.com/partsize/partsize/calc/internal/question/why"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -34,7 +31,7 @@ func (s *solver) withServiceStatus(d brief.Draft, r *Solution, a *attempt) brief
 		if len(a.topics.Topics) > 1 {
 			name = t.Name
 		}
-		d.Gaps = append(d.Gaps, gap.Gap{Missing: "the size limit", Of: name, Next: gap.Set(name, "retention.bytes=SIZE"), About: gap.Usage, Aside: true})
+		d.Gaps = append(d.Gaps, fit.SizeLimitGap(name))
 		break
 	}
 	return d
@@ -45,11 +42,5 @@ func (s *solver) isCutByDefault(d *cluster.Description, t *cluster.Topic) bool {
 	if !s.service.IsDefault(t, "retention.bytes") || s.service.IsDefault(t, "retention.ms") {
 		return false
 	}
-	topic, err := calc.NewScenario(cluster.InputOf(d, t))
-	if err != nil { // the simulation has accepted these settings
-		return false
-	}
-	log := topic.Log()
-	cutsForever := log.Delete && log.RetentionBytes >= 0 && limit.IsForever(log.RetentionMs)
-	return cutsForever || s.written(t) && why.CutShort(topic) != nil
+	return fit.IsCutBySize(cluster.InputOf(d, t), s.written(t))
 }
