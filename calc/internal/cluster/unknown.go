@@ -29,7 +29,7 @@ func (c *class) raiseToLimit(axis usage.Axis) {
 				log = change.Log
 			}
 		}
-		if allowed, limited := limit.OfReplica(log); limited {
+		if allowed, limited := limit.OnDisk(c.scenario, log); limited {
 			c.high[i] = max(c.high[i], min(allowed, 1<<56))
 		}
 	}
@@ -48,11 +48,16 @@ type UnknownRates struct {
 func UnknownRatesOf(d *Description) UnknownRates {
 	u := UnknownRates{d: d}
 	hasSteps := hasKey(d.Settings, "steps") || len(TopicSteps(d)) > 0
+	_, cleanerOff := CleanerOff(d)
+	hasLimit := func(log calc.LogConfig) bool {
+		_, limited := limit.OfReplica(log)
+		return limited && !(log.Compact && cleanerOff) // see [limit.OnDisk]
+	}
 	for i := range d.Topics {
 		t := &d.Topics[i]
 		if !Unknown(d, t) {
 			u.Others = u.Others || !t.Produce.Zero() || hasKey(t.Settings, "produce.series")
-		} else if _, limited := limit.OfReplica(LogOf(d, t)); limited && (!hasSteps && !hasKey(t.Settings, "steps") || staysLimited(d, t)) {
+		} else if hasLimit(LogOf(d, t)) && (!hasSteps && !hasKey(t.Settings, "steps") || staysLimited(d, t)) {
 			u.Limited = append(u.Limited, t)
 		} else {
 			u.Open = append(u.Open, t)
@@ -143,7 +148,11 @@ func (u UnknownRates) OpenText(clause string, units format.Units) string {
 		why, remedy := t.size.WhyUnknown(prefix)
 		return fmt.Sprintf("%s The size of %s does not give the throughput, because %s. %s", text, TopicList([]string{t.Name}), why, remedy)
 	}
-	if per := limit.PerThroughputText(LogOf(u.d, t), CheckInterval(u.d, t), int64(t.Replication), units); per != "" && len(open) == 1 {
+	delay := CheckInterval(u.d, t)
+	if s, err := calc.NewScenario(InputOf(u.d, t)); err == nil { // every question reports an error itself
+		delay = intmath.Add(delay, s.MostAhead())
+	}
+	if per := limit.PerThroughputText(LogOf(u.d, t), delay, int64(t.Replication), units); per != "" && len(open) == 1 {
 		text += " " + per
 	}
 	return text + " " + strings.ReplaceAll(measured.HowToSpecify, "(topic.", "("+prefix+"topic.")

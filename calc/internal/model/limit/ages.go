@@ -109,7 +109,7 @@ func LongestAge(s calc.Scenario) (calc.Millis, bool) {
 // limit for some time, or if a step keeps Kafka from deleting its segments.
 func Throughout(s calc.Scenario) (largest calc.LogConfig, limited bool) {
 	largest = s.Log()
-	most, limited := OfReplica(largest)
+	most, limited := OnDisk(s, largest)
 	tiered, holdsUploads := largest.TieredCopy(), false
 	for _, step := range s.Steps() {
 		if step.At > s.Horizon() {
@@ -117,7 +117,7 @@ func Throughout(s calc.Scenario) (largest calc.LogConfig, limited bool) {
 		}
 		switch do := step.Do.(type) {
 		case calc.Configure:
-			size, hasLimit := OfReplica(do.Log)
+			size, hasLimit := OnDisk(s, do.Log)
 			if size > most {
 				largest, most = do.Log, size
 			}

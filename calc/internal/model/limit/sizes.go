@@ -16,6 +16,19 @@ func WholeSegments(c calc.LogConfig, replicas int64) calc.Bytes {
 	return calc.Bytes(intmath.Mul(int64(c.SegmentBytes+2*c.SegmentIndexBytes), replicas))
 }
 
+// OnDisk is [OfReplica] for a configuration of a scenario's log, with its brokers and their file system. Only the log cleaner applies
+// retention to a compacted topic. Without sparse files, a preallocated active segment has its full size from the start.
+func OnDisk(s calc.Scenario, c calc.LogConfig) (calc.Bytes, bool) {
+	size, limited := OfReplica(c)
+	if cleaner, compacts := s.Compaction(); !limited || c.Compact && compacts && !cleaner.Enabled {
+		return 0, false
+	}
+	if c.Preallocate && !s.SparseFiles() {
+		size = intmath.Add(size, c.SegmentBytes)
+	}
+	return size, true
+}
+
 // During returns what 1 MB/s adds to the brokers in some time.
 func During(t calc.Millis, replicationFactor int64) calc.Bytes {
 	return calc.Bytes(intmath.MulDiv(int64(t), 1000*replicationFactor, 1))

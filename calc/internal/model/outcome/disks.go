@@ -101,7 +101,7 @@ type SizeLimit struct {
 // SizeLimitOf returns what the final size limit allows, or false if there is none.
 func SizeLimitOf(a *calc.Answer) (l SizeLimit, limited bool) {
 	c := FinalConfig(a)
-	if l.Replica, limited = limit.OfReplica(c); limited && Placed(a).Evaluation != nil {
+	if l.Replica, limited = limit.OnDisk(a.Scenario, c); limited && Placed(a).Evaluation != nil {
 		l.Dir = Placed(a).AtSize(usage.OverheadOf(a.Scenario.Input().Given).On(l.Replica))
 	}
 	l.Key = LocalRetention(c).BytesKey
@@ -138,7 +138,7 @@ func HighestThroughput(a *calc.Answer, run Runner) measured.PerDay {
 // ReplicaAtLimit returns what a size limit allows one replica. On a disk, index files count at their full length, because a
 // broker needs that room to start.
 func ReplicaAtLimit(s calc.Scenario, c calc.LogConfig) (size calc.Bytes, limited bool) {
-	size, limited = limit.OfReplica(c)
+	size, limited = limit.OnDisk(s, c)
 	if _, hasDisk := s.Disk(); limited && !hasDisk && s.SparseFiles() {
 		return limit.Allocated(c), true
 	}

@@ -151,7 +151,7 @@ func resolve(in calc.Input) *config {
 		return c
 	}
 	c.log = s.Log()
-	size, limited := limit.OfReplica(c.log)
+	size, limited := limit.OnDisk(s, c.log)
 	c.retention, _ = c.log.LocalRetention()
 	c.window = limit.Window(c.log, s.Broker().RetentionCheckInterval)
 	c.hasSizeLimit = limited && size < unlimitedSize

@@ -58,7 +58,7 @@ func loadOf(p *cluster.Profile, horizon calc.Millis) replicaLoad {
 	l.addDailyPeak()
 
 	idle := l.rate.Zero() && (!l.varies() || p.Rate == 0) // growth adds nothing to a topic without writes
-	atLimit, _ := limit.OfReplica(log)
+	atLimit, _ := limit.OnDisk(p.Scenario, log)
 	// A figure can be the basis only if the peak reaches it. Otherwise the sum would start above the peak, as with a log that has not
 	// received all its keys, or has not grown to its limit, by the horizon.
 	switch k, _ := p.Scenario.Compaction(); {
