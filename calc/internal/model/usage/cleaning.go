@@ -30,7 +30,12 @@ func (a Axis) CleaningOf(t *sim.Timeline, high Series, sparseFiles bool, log sim
 	}
 	_, without := a.series(t, func(b *sim.Bucket) sim.Range[units.Bytes] {
 		size := b.Log.High + b.Log.High/128 + 64*units.KiB // with indexes, snapshots and whole blocks
-		if !sparseFiles {
+		switch {
+		case sparseFiles: // dense indexes need more; the two of the active segment are mostly empty
+			size = max(size, b.Log.High+b.Indexes.High-2*log.SegmentIndexBytes)
+		case log.Preallocate: // a cleaning usually follows a roll, so the active segment is still empty
+			size += b.Indexes.High + log.SegmentBytes
+		default:
 			size += b.Indexes.High
 		}
 		return sim.Range[units.Bytes]{Low: size, High: size}
