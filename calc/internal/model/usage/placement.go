@@ -47,8 +47,8 @@ func AssignRacks(brokers []placement.BrokerSpec, racks int) {
 	}
 }
 
-// Resized returns a copy of the cluster with count brokers. New brokers repeat the disks of the existing ones, and fill
-// the racks in turn.
+// Resized returns a copy of the cluster with count brokers. New brokers repeat the disks of the existing ones, and each
+// joins the rack with the fewest brokers.
 func (c Cluster) Resized(count int) Cluster {
 	existing, next, racks := c.Brokers, int32(0), c.Racks()
 	for _, b := range existing {
@@ -58,7 +58,14 @@ func (c Cluster) Resized(count int) Cluster {
 	for i := range c.Brokers {
 		b := existing[i%len(existing)]
 		if b.Dirs = slices.Clone(b.Dirs); i >= len(existing) {
-			like := existing[racks[i%len(racks)][0]]
+			smallest := 0
+			for k, members := range racks {
+				if len(members) < len(racks[smallest]) {
+					smallest = k
+				}
+			}
+			racks[smallest] = append(racks[smallest], int32(i))
+			like := existing[racks[smallest][0]]
 			b.ID, b.Rack, b.Racked, next = next, like.Rack, like.Racked, next+1
 			b.Fenced = false
 			if IsRetiring(b) {
