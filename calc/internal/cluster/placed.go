@@ -141,6 +141,7 @@ func fullness(peak, size calc.Bytes, sized bool) int64 {
 func EvaluationOf(r *Result) *usage.Evaluation {
 	w, c := r.layout.runner.sizes(), r.layout.runner.cluster
 	copy(w.Topics, r.layout.unbalanced)
+	w.Profiles = r.layout.unstaggered // a fix may try them on more brokers
 	return usage.Evaluate(w, usage.NewPlacement(c, w.Topics))
 }
 

@@ -22,14 +22,15 @@ type runner struct {
 	classes      []class
 	defaults     string // identifies the settings of the description
 	index        map[classKey]int
-	added        map[int]int   // the class of added partitions, by change
-	lenders      map[int]int   // the class whose timeline a class uses; see [runner.groupRunning]
-	borrowers    map[int][]int // the reverse
-	grouped      bool          // throughputs and initial sizes are rounded by [usage.Group]
-	cluster      usage.Cluster // before the internal topics are added
-	noBrokers    bool          // only the topics are simulated
-	alternative  string        // see [AlternativeText]
-	unbalanced   []usage.Topic // the initial topics before placement=balanced has placed them; nil without it
+	added        map[int]int     // the class of added partitions, by change
+	lenders      map[int]int     // the class whose timeline a class uses; see [runner.groupRunning]
+	borrowers    map[int][]int   // the reverse
+	grouped      bool            // throughputs and initial sizes are rounded by [usage.Group]
+	cluster      usage.Cluster   // before the internal topics are added
+	noBrokers    bool            // only the topics are simulated
+	alternative  string          // see [AlternativeText]
+	unbalanced   []usage.Topic   // the initial topics before placement=balanced has placed them; nil without it
+	unstaggered  []usage.Profile // of the classes, before [runner.stagger]
 	unknownRates UnknownRates
 	highest      measured.PerDay // see [runner.highestThroughput]
 	extendedTo   calc.Millis     // see [runner.laterHorizon]
@@ -186,7 +187,9 @@ func (r *runner) stagger() {
 	for _, b := range r.cluster.Brokers {
 		dirs += len(b.Dirs)
 	}
-	for i, p := range r.sizes().Staggered(dirs).Profiles {
+	sizes := r.sizes()
+	r.unstaggered = slices.Clip(sizes.Profiles)
+	for i, p := range sizes.Staggered(dirs).Profiles {
 		c := &r.classes[i]
 		if c.cleaning == nil {
 			continue

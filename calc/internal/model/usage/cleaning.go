@@ -58,8 +58,9 @@ func (c *Cleaning) Joined(first *Cleaning, join func(first, last Series) Series)
 }
 
 // Staggered returns the workload with the second copies reduced to what the log cleaners of some disks can cause together.
-// Each replica keeps the same share of its copy. It returns w itself if nothing is reduced.
+// Each replica keeps the same share of its copy. An earlier reduction is undone first, because more disks have more cleaners.
 func (w *Workload) Staggered(disks int) *Workload {
+	w = w.unstaggered()
 	if !slices.ContainsFunc(w.Profiles, func(p Profile) bool { return p.Cleaning != nil }) {
 		return w
 	}
@@ -81,8 +82,27 @@ func (w *Workload) Staggered(disks int) *Workload {
 		for k := range high {
 			high[k] += units.Bytes(intmath.MulDivUp(int64(max(0, p.High.At(k)-high[k])), most, all))
 		}
-		p.High, p.Peak, p.Cleaning = high, slices.Max(high), nil
+		p.High, p.Peak, p.Cleaning, p.whole = high, slices.Max(high), nil, &w.Profiles[i]
 		staggered.Profiles[i] = p
 	}
 	return staggered
+}
+
+// isStaggered reports whether [Workload.Staggered] has reduced a second copy.
+func (w *Workload) isStaggered() bool {
+	return slices.ContainsFunc(w.Profiles, func(p Profile) bool { return p.whole != nil })
+}
+
+// unstaggered returns the workload with the whole second copy of every replica.
+func (w *Workload) unstaggered() *Workload {
+	if !w.isStaggered() {
+		return w
+	}
+	restored := &Workload{w.Axis, w.Topics, slices.Clone(w.Profiles)}
+	for i, p := range w.Profiles {
+		if p.whole != nil {
+			restored.Profiles[i] = *p.whole
+		}
+	}
+	return restored
 }

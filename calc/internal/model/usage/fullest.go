@@ -29,7 +29,6 @@ type Evaluation struct {
 	rankings *[BrokerReturned + 1]ranking
 
 	overflows bool
-	staggered bool // see [Workload.Staggered]
 }
 
 // Evaluate prepares the sums of a workload on a placement.
@@ -39,7 +38,6 @@ func Evaluate(w *Workload, p *Placement) *Evaluation {
 		profileOf: make([]int32, 0, p.partitions), counts: make([]int64, len(w.Profiles)),
 		balanced: new(lazyLayout), rankings: new([BrokerReturned + 1]ranking),
 	}
-	e.staggered = e.Workload != w
 	for _, t := range w.Topics {
 		for _, profile := range t.Profiles {
 			e.profileOf = append(e.profileOf, int32(profile))

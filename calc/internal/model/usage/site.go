@@ -130,7 +130,7 @@ func (e *Evaluation) part(scope Scope, own ...int) (part Part, err error) {
 
 // Report returns the figures for topic number own.
 func (e *Evaluation) Report(own int, goals Goals) (*Report, error) {
-	r := &Report{Goals: goals, Evaluation: e, own: own, Span: e.Span, OtherTopics: len(e.Topics) - 1, Balanced: e.Balanced, Staggered: e.staggered}
+	r := &Report{Goals: goals, Evaluation: e, own: own, Span: e.Span, OtherTopics: len(e.Topics) - 1, Balanced: e.Balanced, Staggered: e.isStaggered()}
 	var err error
 	for scope, part := range []*Part{LogDir: &r.Dir, Broker: &r.Broker} {
 		if *part, err = e.part(Scope(scope), own); err != nil {
