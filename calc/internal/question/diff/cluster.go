@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/changes"
 )
@@ -30,7 +31,33 @@ func brokerChanges(before, after *side) (all []changes.Brokers) {
 	}
 	add("racks", counted, int64(len(old.Racks())), int64(len(now.Racks())))
 	add("disk.total", counted && all == nil, int64(old.Capacity()), int64(now.Capacity()))
+	from, to := smallerDir(old, now)
+	add("disk.dir", counted && !slices.ContainsFunc(all, removesStorage), int64(from), int64(to))
 	return all
+}
+
+func removesStorage(b changes.Brokers) bool { return b.Key != "racks" && b.After < b.Before }
+
+// smallerDir returns both sizes of a log directory that shrinks, or zeros. Others may grow by as much, so no sum shows it. The
+// directories are paired by their rank in size, because IDs and paths can change with the pools.
+func smallerDir(old, now usage.Cluster) (from, to calc.Bytes) {
+	descending := func(c usage.Cluster) (sizes []calc.Bytes) {
+		for _, b := range c.Brokers {
+			for _, dir := range b.Dirs {
+				sizes = append(sizes, dir.Size)
+			}
+		}
+		slices.Sort(sizes)
+		slices.Reverse(sizes)
+		return sizes
+	}
+	before, after := descending(old), descending(now)
+	for i := range min(len(before), len(after)) {
+		if after[i] < before[i] {
+			return before[i], after[i]
+		}
+	}
+	return 0, 0
 }
 
 // defaultTopic returns a topic that has no settings of its own.
@@ -52,13 +79,16 @@ func defaultTopic(d *cluster.Description) *state {
 // ignoreLooseLimit removes the size limit of the topics that inherit one which no log directory can hold on either side. Only
 // time limits such a topic. A limit that the change sets or alters always counts. It reports whether a topic has such a limit.
 func ignoreLooseLimit(before, after *side) (found bool) {
-	inherited, largest := after.defaults.sizeLimit, calc.Bytes(0)
+	largest := calc.Bytes(0)
 	for _, b := range slices.Concat(before.Brokers, after.Brokers) {
 		for _, dir := range b.Dirs {
 			largest = max(largest, dir.Size)
 		}
 	}
-	if largest == 0 || inherited <= largest || before.defaults.sizeLimit != inherited {
+	// The settings are compared, because sizeLimit also changes with the size of a segment.
+	_, old := before.defaults.log.LocalRetention()
+	_, now := after.defaults.log.LocalRetention()
+	if largest == 0 || min(before.defaults.sizeLimit, after.defaults.sizeLimit) <= largest || old != now {
 		return false
 	}
 	limit, _ := after.defaults.input.KafkaValue("retention.bytes")

@@ -233,6 +233,28 @@ func TestResizeAdviceIsOnlyForASize(t *testing.T) {
 	}
 }
 
+func TestALogDirectoryThatShrinksNeedsTheSizes(t *testing.T) {
+	t.Parallel()
+	for brokers, status := range map[string]string{
+		`{"count": 3, "log.dirs": "/a,/b", "size": «["1TB", "1TB"]|["100GB", "1900GB"]»}`:                  "unknown",
+		`{"count": 2, "log.dirs": "/a", "size": "«1|2»TB"}, {"log.dirs": "/a", "size": "«4|3»TB"}`:         "unknown",
+		`{"count": «2|4», "log.dirs": "/a", "size": "1TB"}, {"log.dirs": "/a", "size": "4TB"}`:             "ok",
+		`{"count": 3, "log.dirs": «"/a,/b"|"/a,/b,/c"», "size": «["1TB", "1TB"]|["1TB", "1TB", "100GB"]»}`: "ok",
+	} {
+		description := `{"format": "partsize-cluster/1", "brokers": [` + brokers + `], "topics": [{"name": "a", "partitions": 6, "replication.factor": 3}]}`
+		_, b := compare(t, pr.Files("cluster.json", description), nil)
+		assert.Equal(t, status, b.Status, brokers)
+	}
+}
+
+func TestLargerSegmentsLeaveALooseLimitUncounted(t *testing.T) {
+	t.Parallel()
+	config := "auto.create.topics.enable: false, log.segment.bytes: «536870912|1073741824», log." + limit(500)
+	r, _ := compare(t, pr.YAML(pr.Kafka("100Gi", config), topic(hour)), nil)
+	assert.False(t, r.Fails())
+	assert.Equal(t, diff.TimeLimit, r.Topics[0].After.Basis)
+}
+
 func TestMaxIncrease(t *testing.T) {
 	t.Parallel()
 	for config, status := range map[string]string{limits(10, 11): brief.OK, limits(10, 12): brief.Fails, pr.Removed(limit(10)): brief.Fails, longer: brief.Unknown} {

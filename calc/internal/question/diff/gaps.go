@@ -10,7 +10,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
-	"github.com/partsize/partsize/calc/internal/wording/changes"
 )
 
 // mayGrow reports whether a topic can need more space after the change, by an amount that is not in the totals.
@@ -118,7 +117,7 @@ func (r *Result) defaultsGrow() bool {
 
 // losesStorage reports whether the change removes brokers or makes their disks smaller.
 func (r *Result) losesStorage() bool {
-	return slices.ContainsFunc(r.brokerChanges, func(b changes.Brokers) bool { return b.Key != "racks" && b.After < b.Before })
+	return slices.ContainsFunc(r.brokerChanges, removesStorage)
 }
 
 // isChecked reports whether there is a limit that sizes can exceed.

@@ -158,7 +158,7 @@ func (e ExceedsIncrease) Phrase(w brief.Words) brief.Phrase {
 	return w.Say("this exceeds the allowed increase of %s", calc.Bytes(e))
 }
 
-// Brokers is a change of the brokers. Key is one of brokers, disk, volumes, racks and disk.total.
+// Brokers is a change of the brokers. Key is one of brokers, disk, volumes, racks, disk.total and disk.dir.
 type Brokers struct {
 	Key           string
 	Before, After int64
@@ -172,6 +172,8 @@ func (b Brokers) Phrase(w brief.Words) brief.Phrase {
 		return w.Say("the disk per broker goes from %s to %s", size(b.Before), size(b.After))
 	case "disk.total":
 		return w.Say("the disks of all brokers go from %s to %s", size(b.Before), size(b.After))
+	case "disk.dir":
+		return w.Say("a log directory goes from %s to %s", size(b.Before), size(b.After))
 	case "volumes":
 		return w.Say("the number of log directories per broker goes from %d to %d", b.Before, b.After)
 	}
