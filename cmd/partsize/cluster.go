@@ -67,7 +67,7 @@ func cluster(t *terminal, args []string) error {
 	if *seeds < -1 || *seeds > fleet.MaxDraws {
 		return bad("", "--seeds %d: use a number from 0 to %d", *seeds, fleet.MaxDraws)
 	}
-	if len(others) == 0 && source.series == "" {
+	if len(others) == 0 && source.series == nil {
 		return bad(`specify files or settings; run "partsize help cluster" for an example`, "cluster: no input files")
 	}
 	scenario, placements := answer.Load(t.input(source, others)), 0

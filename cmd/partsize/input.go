@@ -18,10 +18,10 @@ import (
 
 // inputFlags holds the flags that add to a command's files and settings.
 type inputFlags struct {
-	flags                  *flag.FlagSet
-	configs                list
-	topic, series, horizon string
-	seriesScope, service   string
+	flags                *flag.FlagSet
+	configs, series      list
+	topic, horizon       string
+	seriesScope, service string
 
 	// A command may load two scenarios, and standard input can be read only once.
 	contents map[string][]byte
@@ -32,7 +32,7 @@ type inputFlags struct {
 // seriesFlags defines the flags that every command with a scenario has.
 func seriesFlags(flags *flag.FlagSet) *inputFlags {
 	f := &inputFlags{flags: flags, contents: map[string][]byte{}}
-	flags.StringVar(&f.series, "series", "", "")
+	flags.Var(&f.series, "series", "")
 	flags.StringVar(&f.seriesScope, "series-scope", "", "")
 	return f
 }
@@ -96,19 +96,24 @@ func (t *terminal) input(f *inputFlags, args []string) answer.Input {
 		in.Settings = slices.DeleteFunc(in.Settings, isAddDir)
 	}
 	t.addFiles(&in, f, slices.Concat(slices.DeleteFunc(slices.Clone(f.configs), func(name string) bool { return name == "" }), names))
-	if f.series == "" {
+	f.series = slices.Compact(f.series)
+	series := f.series.String()
+	if len(f.series) > 1 {
+		in.Problems = append(in.Problems, &calc.FieldError{Key: "--series", Problem: "is specified more than once", Hint: "pass one file with the whole throughput"})
+	}
+	if len(f.series) != 1 || series == "" {
 		return in
 	}
 	if f.measured == nil {
 		var err error
-		if f.measured, err = t.series(f.series); err != nil {
-			in.Problems = append(in.Problems, unreadableArgument("--series", f.series, err))
+		if f.measured, err = t.series(series); err != nil {
+			in.Problems = append(in.Problems, unreadableArgument("--series", series, err))
 			return in
 		}
 	}
-	in.Series = &inventory.Series{Series: f.measured, Place: inventory.Place{File: f.series}}
+	in.Series = &inventory.Series{Series: f.measured, Place: inventory.Place{File: series}}
 	for _, n := range f.measured.Notices {
-		in.Warnings = append(in.Warnings, inventory.Place{File: f.series, Line: n.Line}.Prefix(n.Text))
+		in.Warnings = append(in.Warnings, inventory.Place{File: series, Line: n.Line}.Prefix(n.Text))
 	}
 	return in
 }
