@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/picture/diskview"
 	"github.com/partsize/partsize/calc/internal/picture/logview"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
@@ -61,7 +62,7 @@ func (b *builder) sayPeak(a *calc.Answer, stay calc.Millis) {
 	if a.Scenario.Skewed() {
 		subject = "The largest partition"
 	}
-	peak := fmt.Sprintf("*%s*", size(a.Timeline.Peak().Allocated.Bytes))
+	peak := fmt.Sprintf("*%s*", size(outcome.ReplicaPeak(a)))
 	if remote > 0 {
 		peak = fmt.Sprintf("%s on disk and *%s* in remote storage", peak, size(remote))
 	} else if a.Scenario.Partitions() > 1 {

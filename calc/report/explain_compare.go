@@ -56,7 +56,7 @@ func comparedFigures() []comparedFigure {
 		}
 	}
 	return []comparedFigure{
-		{"peak", "Peak disk usage per partition", ofBytes, func(a *calc.Answer) (int64, bool) { return int64(a.Timeline.Peak().Allocated.Bytes), true }},
+		{"peak", "Peak disk usage per partition", ofBytes, func(a *calc.Answer) (int64, bool) { return int64(outcome.ReplicaPeak(a)), true }},
 		{"peak_log", "Peak log size per partition", ofBytes, func(a *calc.Answer) (int64, bool) { return int64(a.Timeline.Peak().Log.Bytes), true }},
 		{"peak_apparent", "Apparent size per partition", ofBytes, func(a *calc.Answer) (int64, bool) { return int64(a.Timeline.Peak().Apparent.Bytes), true }},
 		{"steady_low", "Steady-state minimum", ofBytes, steady(func(r calc.Range[calc.Bytes]) calc.Bytes { return r.Low })},

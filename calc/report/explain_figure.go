@@ -283,7 +283,7 @@ func estimateDiffers(f calc.ShortFormula) string {
 // allReceipt breaks down the peak of all partitions and replicas.
 func allReceipt(a *calc.Answer) (r Receipt) {
 	r.Title = "All partitions and replicas"
-	peak := a.Timeline.Peak().Allocated.Bytes
+	peak := outcome.ReplicaPeak(a)
 	p, n := a.Scenario.Partitions(), a.Scenario.ReplicationFactor()
 	r.Total = ReceiptLine{What: "Total across all brokers", Value: int64(TopicPeak(a))}
 	if TopicPeak(a) == outcome.MaxBytes {

@@ -33,8 +33,11 @@ func TopicPeak(a *calc.Answer) calc.Bytes {
 
 // PartitionsPeak returns the peak of all partitions together, with one replica each. With skew, their own peaks do not coincide.
 func PartitionsPeak(a *calc.Answer) calc.Bytes {
+	if !a.Scenario.SparseFiles() {
+		return a.AllPartitions.Apparent.Bytes
+	}
 	sum := a.AllPartitions.Allocated.Bytes
-	if own := Placed(a).Own; own != nil && a.Scenario.Skewed() && a.Scenario.SparseFiles() && !own.Overflows() {
+	if own := Placed(a).Own; own != nil && a.Scenario.Skewed() && !own.Overflows() {
 		sum = slices.Max(own.Total()) / calc.Bytes(a.Scenario.ReplicationFactor())
 		sum -= usage.OverheadOf(a.Scenario.Input().Given).In(sum) // it counts only on the disks
 	}

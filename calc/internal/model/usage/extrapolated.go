@@ -87,8 +87,8 @@ func (g Growth) written(t units.Millis) (total int64) {
 	return min(total, maxSum)
 }
 
-// BrokerAtSize is [Report.AtSize] for the fullest broker.
-func (r *Report) BrokerAtSize(replicas ...units.Bytes) Part {
-	part, _ := r.EvaluationAt(replicas...).part(Broker, r.own) // the replicas have been placed
-	return part
+// BrokerAtSize returns the peak of the fullest broker of [Report.EvaluationAt], also after the failure that it must survive.
+func (r *Report) BrokerAtSize(replicas ...units.Bytes) units.Bytes {
+	worst, _ := r.EvaluationAt(replicas...).Worst(Broker, r.Survive) // the replicas have been placed
+	return worst.Peak
 }

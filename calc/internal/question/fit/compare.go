@@ -108,7 +108,7 @@ func changedFigures(w brief.Words, before, after *calc.Answer) layout.Table {
 	figures := func(a *calc.Answer) explain.Simulated {
 		peak := a.Timeline.Peak()
 		return explain.Simulated{
-			Replica: peak.Allocated.Bytes, Topic: outcome.TopicPeak(a), Remote: peak.Remote.Bytes, Age: effect.Life(a),
+			Replica: outcome.ReplicaPeak(a), Topic: outcome.TopicPeak(a), Remote: peak.Remote.Bytes, Age: effect.Life(a),
 			Record: calc.Bytes(a.Scenario.Batch().MilliBytesPerRecord+500) / 1000, Segments: a.Timeline.Counts().Segments,
 		}
 	}

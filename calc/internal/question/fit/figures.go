@@ -22,8 +22,8 @@ import (
 // figures returns the figures that the headline, the findings and the bar do not have.
 func (t *Topic) figures(answer *why.Answer) layout.Table {
 	a, size := t.answer, t.Units.Size
-	peak, log := a.Timeline.Peak(), a.Scenario.Log()
-	table := layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"One partition", size(peak.Allocated.Bytes), "at its peak"}}}
+	peak, replica, log := a.Timeline.Peak(), outcome.ReplicaPeak(a), a.Scenario.Log()
+	table := layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"One partition", size(replica), "at its peak"}}}
 	if _, steady := a.Timeline.Band(); !steady && a.Timeline.Counts().Deletions == 0 {
 		table.Rows[0][2] = fmt.Sprintf("after %s", format.Duration(a.Timeline.Until()))
 	}
@@ -31,12 +31,12 @@ func (t *Topic) figures(answer *why.Answer) layout.Table {
 	isSaid = isSaid && said.Growth != explain.Endless && said.Growth != explain.StillGrowing
 	_, key := log.LocalRetentionKeys()
 	isFinding := !t.hasVolume() && slices.ContainsFunc(answer.Others, (*why.Finding).IsAboveLimit)
-	if _, most := log.LocalRetention(); !isFinding && log.Delete && most >= 0 && peak.Allocated.Bytes > most {
+	if _, most := log.LocalRetention(); !isFinding && log.Delete && most >= 0 && replica > most {
 		if log.LocalRetentionBytes < 0 {
 			key = "retention.bytes"
 		}
-		table.Rows[0][2] = fmt.Sprintf("%s above %s", size(peak.Allocated.Bytes-most), key)
-	} else if isSaid && said.Broker == 0 || t.Worst.Size > 0 && t.Normal.Peak == peak.Allocated.Bytes {
+		table.Rows[0][2] = fmt.Sprintf("%s above %s", size(replica-most), key)
+	} else if isSaid && said.Broker == 0 || t.Worst.Size > 0 && t.Normal.Peak == replica {
 		table.Rows = nil
 	}
 	if a.Scenario.Partitions()*a.Scenario.ReplicationFactor() > 1 && !isSaid {

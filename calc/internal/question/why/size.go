@@ -32,7 +32,7 @@ func (t *Topic) sizeLimits() (l explain.Limits, limited bool) {
 	l.PerRate = limit.During(l.Window, s.ReplicationFactor())
 	if _, given := s.Brokers(); given && t.placed().Evaluation != nil {
 		if t.atLimits == nil {
-			t.atLimits = new(t.placed().BrokerAtSize(t.onDisk(l.Replica)).Peak)
+			t.atLimits = new(t.placed().BrokerAtSize(t.onDisk(l.Replica)))
 		}
 		l.Broker = *t.atLimits
 	}
@@ -150,7 +150,11 @@ func (t *Topic) filling() *Finding {
 	if !s.Applies() || t.Age == 0 || s.Age == 0 || !expires || t.Age >= ages.Retention || t.hasDisk() || t.growth() != explain.Settled || s.Bytes >= s.Least-s.Least/50 {
 		return nil
 	}
-	return headlineOnly(Size, explain.Filling{Measured: t.measuredSize(), Peak: t.peakAsMeasured(t.Simulated), PerPartition: t.Typed("partition.size")})
+	fact := explain.Filling{Measured: t.measuredSize(), Peak: t.peakAsMeasured(t.Simulated), PerPartition: t.Typed("partition.size")}
+	if fact.PerPartition && t.scenario().Skewed() { // the measured partition is the average one, and the simulated one is the hottest
+		fact = explain.Filling{Measured: s.AllReplicas(), Peak: outcome.TopicPeak(t.Simulated)}
+	}
+	return headlineOnly(Size, fact)
 }
 
 // growth says whether the simulation has reached the peak.
@@ -171,7 +175,7 @@ func (t *Topic) growth() explain.Growth {
 func (t *Topic) simulatedPeak() explain.Peak {
 	a := t.Simulated
 	peak := a.Timeline.Peak()
-	p := explain.Peak{Replica: peak.Allocated.Bytes, Topic: outcome.TopicPeak(a), Growth: t.growth(), Until: a.Timeline.Until(), Empty: peak.Log.Bytes == 0}
+	p := explain.Peak{Replica: outcome.ReplicaPeak(a), Topic: outcome.TopicPeak(a), Growth: t.growth(), Until: a.Timeline.Until(), Empty: peak.Log.Bytes == 0}
 	if _, given := t.scenario().Brokers(); given {
 		p.Broker = outcome.BrokerPeak(a)
 	}
