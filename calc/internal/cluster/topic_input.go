@@ -21,7 +21,7 @@ func InputOf(d *Description, t *Topic) calc.Input {
 	if d.Horizon > 0 {
 		set("horizon", d.Horizon.Text())
 	}
-	if text := SkewText(t.Skew); text != "" {
+	if text := SkewText(t.typableSkew()); text != "" {
 		set("skew", text)
 	}
 	if !t.unset.produce || !t.Produce.Zero() {
@@ -37,6 +37,9 @@ func InputOf(d *Description, t *Topic) calc.Input {
 	if err != nil {
 		return in
 	}
+	if len(rates) == 1 && rates[0].rate != average.rate { // a step at time 0 gives no series
+		set("topic.produce", rates[0].rate.Scaled(int64(max(t.Partitions, 1)), 1).ShortText())
+	}
 	own := r.inputOf(t, average, rates)
 	if series, changes := lastValue(own, "produce.series"); changes {
 		in.Reset("topic.produce")
@@ -46,6 +49,18 @@ func InputOf(d *Description, t *Topic) calc.Input {
 		set("steps", steps)
 	}
 	return in
+}
+
+// typableSkew returns a topic's skew, as weights if the setting skew cannot express one of its keys, such as "new york".
+func (t *Topic) typableSkew() Skew {
+	if t.Skew.Kind != Keyed {
+		return t.Skew
+	}
+	read, _ := ParseSkew(SkewText(t.Skew)) // it has no keys after an error
+	if shares, _, err := t.Skew.weights(t.Partitions); err == nil && !slices.Equal(read.Keys, t.Skew.Keys) {
+		return Skew{Kind: Weights, Weights: shares}
+	}
+	return t.Skew
 }
 
 // MovesReplicas reports whether a description has steps that only the cluster simulation follows.
