@@ -23,10 +23,11 @@ func Shortened(d *Description) *Description {
 		return d
 	}
 	var needed calc.Millis
-	grows, scheduled, horizon := false, false, max(d.Horizon, minHorizon)
+	grows, shrinks, scheduled, horizon := false, false, false, max(d.Horizon, minHorizon)
 	for i := range r.classes {
 		if c := &r.classes[i]; !c.idle() {
-			needed, grows = max(needed, infer.ShortHorizon(c.scenario, c.settles)), grows || c.input.IsSet("produce.growth")
+			needed, grows = max(needed, infer.ShortHorizon(c.scenario, c.settles)), grows || GrowthOf(c.input) > 0
+			shrinks = shrinks || GrowthOf(c.input) < 0 // such a log peaks at the start
 			scheduled = scheduled || slices.ContainsFunc([]string{"steps", "backlog", "produce.start", "produce.stop", "produce.series"}, c.input.IsSet)
 			if whole, settles := c.scenario.SteadyHorizon(); settles && d.Horizon == 0 {
 				horizon = max(horizon, whole) // that of remote storage
@@ -34,7 +35,7 @@ func Shortened(d *Description) *Description {
 		}
 	}
 	switch {
-	case needed == 0 || needed >= horizon || d.Horizon > 0 && needed >= d.Horizon || grows && (scheduled || d.Horizon == 0):
+	case needed == 0 || needed >= horizon || d.Horizon > 0 && needed >= d.Horizon || grows && (scheduled || shrinks || d.Horizon == 0):
 		return d
 	case grows:
 		short.Horizon, short.Settings = d.Horizon, append(slices.Clip(d.Settings), calc.Pair{Key: "produce.start", Value: (d.Horizon - needed).Text()})
