@@ -61,7 +61,11 @@ func (n *Finding) addRemedies(t *fit.Topic, f *why.Finding) {
 		if kind.IsOfDisk() && onlyPostpones(s.Trial, fix) {
 			continue
 		}
-		n.Remedies = append(n.Remedies, remedyOf(s.Outcome, fix, kind))
+		r := remedyOf(s.Outcome, fix, kind)
+		if fix.OnlyHorizon() && t.Why().OthersGrowUntil > 0 { // the longer simulation lacks the later growth of the other topics
+			r.Effect = extendsSimulation
+		}
+		n.Remedies = append(n.Remedies, r)
 	}
 	switch {
 	case len(n.Remedies) > 0:
@@ -122,6 +126,8 @@ func remedyOf(before *outcome.Outcome, fix remedy.Fix, kind remedy.Kind) Remedy 
 	return r
 }
 
+const extendsSimulation = "This only extends the simulation and changes nothing in Kafka."
+
 // resultOf returns sentences about the simulated result of a fix.
 func resultOf(before *outcome.Outcome, fix remedy.Fix, kind remedy.Kind) []string {
 	a := before.Simulated
@@ -133,7 +139,7 @@ func resultOf(before *outcome.Outcome, fix remedy.Fix, kind remedy.Kind) []strin
 	case kind == remedy.SizeLimits:
 		return []string{"The limits then allow " + percentText(after.Worst.Peak, after.Worst.Size) + " of the " + diskNoun(a) + "."}
 	case fix.OnlyHorizon():
-		return append([]string{"This only extends the simulation and changes nothing in Kafka."}, differences(before, after.Outcome)...)
+		return append([]string{extendsSimulation}, differences(before, after.Outcome)...)
 	}
 	return differences(before, fix.After.Outcome)
 }
