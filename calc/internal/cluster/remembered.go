@@ -81,8 +81,7 @@ func hasAnyKey(keys []string, lists ...[]calc.Pair) bool {
 // simulate sets the result of class number i.
 func (r *runner) simulate(i int, shortcut *growth.Shortcut, logs *surveyor) {
 	c := &r.classes[i]
-	changesConfig := slices.ContainsFunc(r.d.Changes, func(c Change) bool { _, sets := c.Do.(Set); return sets })
-	if c.running > 0 || changesConfig { // the result then depends on more than its input
+	if c.running > 0 || r.d.changesConfig() { // the result then depends on more than its input
 		r.simulateAnew(i, shortcut, logs)
 		if _, borrows := r.lenders[i]; !borrows {
 			c.addOverhead()

@@ -1,4 +1,11 @@
 package cluster
 
+import "slices"
+
 // AppliesTo reports whether the step changes the settings of a topic.
 func (s Set) AppliesTo(t *Topic) bool { return s.Topic == "" || names(s.Topic, t) }
+
+// changesConfig reports whether some step changes the settings of a topic.
+func (d *Description) changesConfig() bool {
+	return slices.ContainsFunc(d.Changes, func(c Change) bool { _, sets := c.Do.(Set); return sets })
+}

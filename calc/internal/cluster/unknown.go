@@ -47,7 +47,7 @@ type UnknownRates struct {
 // UnknownRatesOf returns the topics of a description whose throughput is unknown.
 func UnknownRatesOf(d *Description) UnknownRates {
 	u := UnknownRates{d: d}
-	hasSteps := hasKey(d.Settings, "steps") || len(TopicSteps(d)) > 0
+	hasSteps := hasKey(d.Settings, "steps") || d.changesConfig()
 	_, cleanerOff := CleanerOff(d)
 	hasLimit := func(log calc.LogConfig) bool {
 		_, limited := limit.OfReplica(log)
@@ -56,7 +56,7 @@ func UnknownRatesOf(d *Description) UnknownRates {
 	for i := range d.Topics {
 		t := &d.Topics[i]
 		if !Unknown(d, t) {
-			u.Others = u.Others || !t.Produce.Zero() || hasKey(t.Settings, "produce.series")
+			u.Others = u.Others || d.isWritten(t)
 		} else if hasLimit(LogOf(d, t)) && (!hasSteps && !hasKey(t.Settings, "steps") || staysLimited(d, t)) {
 			u.Limited = append(u.Limited, t)
 		} else {
@@ -64,6 +64,20 @@ func UnknownRatesOf(d *Description) UnknownRates {
 		}
 	}
 	return u
+}
+
+// isWritten reports whether a topic has a throughput above zero, a series or bursts.
+func (d *Description) isWritten(t *Topic) bool {
+	return !t.Produce.Zero() || hasAnyKey([]string{"produce.series"}, d.Settings, t.Settings) || d.hasBursts(t)
+}
+
+func (d *Description) hasBursts(t *Topic) bool {
+	text := cmp.Or(valueOf(t.Settings, "burst.rate"), valueOf(d.Settings, "burst.rate"))
+	if text == "" {
+		return false
+	}
+	burst, err := calc.ParseRate(text)
+	return err == nil && !burst.Zero()
 }
 
 // staysLimited reports whether a size limit applies to a topic despite its steps.
@@ -214,7 +228,7 @@ func WithFactor(d *Description, num, den int64) *Description {
 	with := *d
 	with.Settings, with.Topics = scaled(d.Settings), slices.Clone(d.Topics)
 	for i := range with.Topics {
-		if t := &with.Topics[i]; t.HasThroughput() {
+		if t := &with.Topics[i]; t.HasThroughput() || d.isWritten(t) {
 			rate := measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per())
 			t.Produce = measured.PerDay(intmath.MulDiv(int64(rate), num, den)).Rate().Counting(t.Produce.Records())
 			t.Settings, t.Present = scaled(t.Settings), nil
@@ -228,7 +242,7 @@ func WithFactor(d *Description, num, den int64) *Description {
 func (r *runner) highestThroughput(d *Description) measured.PerDay {
 	u, disk := r.unknownRates, r.cluster.Disk()
 	topics := u.Scalable()
-	if u.Others || disk == 0 || len(d.Changes) > 0 || len(topics) == 0 || len(topics) < len(u.Open) || len(r.classes) > exactClasses {
+	if u.Others || disk == 0 || len(d.Changes) > 0 || len(topics) == 0 || len(topics) < len(u.Open)+len(u.Limited) || len(r.classes) > exactClasses {
 		return 0
 	}
 	var placed *usage.Placement
