@@ -45,10 +45,19 @@ func Sizes(d *Description) (all []*measured.Size) {
 
 // Unknown reports whether a topic's throughput is neither specified nor inferred. Kafka's own topics have a bound instead.
 func Unknown(d *Description, t *Topic) bool {
-	if t.HasThroughput() || t.isStray() || strings.HasPrefix(t.Name, "__") {
+	if t.HasThroughput() || t.isStray() || t.isOfPlatform() || d.isWritten(t) {
 		return false
 	}
-	return !slices.ContainsFunc([]string{"produce.series", "burst.rate", "backlog"}, func(key string) bool { return hasKey(t.Settings, key) || hasKey(d.Settings, key) })
+	text := cmp.Or(valueOf(t.Settings, "backlog"), valueOf(d.Settings, "backlog"), "0")
+	backlog, err := calc.ParseBytes(text)
+	return err == nil && backlog == 0
+}
+
+// isOfPlatform reports whether a topic is one of Kafka's own, or a small one of a service or an operator, such as
+// __amazon_msk_canary. A topic that a description plans, or that has much data, is the user's despite its two underscores.
+func (t *Topic) isOfPlatform() bool {
+	isPlanned := t.Place.Path != "" && t.Present == nil
+	return strings.HasPrefix(t.Name, "__") && (IsCreatedByKafka(t.Name) || !isPlanned && total(t.Present) < 10*calc.GiB)
 }
 
 // rememberSettings notes the settings that the files give the measured topics, before the user's settings override them.
@@ -121,7 +130,7 @@ func (l *loader) addMeasured(settings []calc.Pair) {
 	switch total, err := ParseTotal(text); {
 	case err != nil:
 		l.reject("", err)
-	case slices.ContainsFunc(l.Topics, func(t Topic) bool { return t.sharesTotal() }):
+	case slices.ContainsFunc(l.Topics, func(t Topic) bool { return t.sharesTotal(false) }):
 		l.problems.join(l.FeedPresent(total))
 	case len(l.Topics) == 1 && l.Topics[0].Count <= 1 && !l.Topics[0].HasThroughput():
 		l.Topics[0].Produce, l.Topics[0].unset.produce = total, false
@@ -150,36 +159,53 @@ func (d *Description) inferThroughputs(earlier map[string]*measured.Size, past f
 	d.inferred = true
 	cache := cmp.Or(d.cache, new(infer.Cache))
 	for i := range d.Topics {
-		t := &d.Topics[i]
-		typed := slices.ContainsFunc(SizeKeys[:2], func(key string) bool { return hasKey(t.Settings, key) || hasKey(d.Settings, key) })
-		if t.Present == nil && !typed || t.isStray() || t.partial || t.Partitions < 1 || t.Partitions > maxPartitions {
-			continue
+		d.inferThroughput(cache, &d.Topics[i], earlier, past)
+	}
+}
+
+// inferAgain explains the typed sizes that were divided among more partitions after they had been explained. A size that is above
+// the limit of one partition may be far below that of twelve. An inferred throughput stays, because the count follows from it.
+func (l *loader) inferAgain() {
+	cache := cmp.Or(l.cache, new(infer.Cache))
+	for i := range l.Topics {
+		if t := &l.Topics[i]; t.countAssumed && t.size != nil && len(t.size.Sizes) != t.Partitions && !t.size.Applies() && !t.shared {
+			l.inferThroughput(cache, t, l.Earlier, l.settingsWhenMeasured)
 		}
-		in := d.TopicInput(t)
-		if t.sizeTyped = typed; typed && !t.spread(in) {
-			continue
-		}
-		before, changed := earlier[t.Name]
-		changed = changed && (typed || total(t.completeSizes()) == before.Bytes)
-		if changed && typed { // the same data, in partitions and replicas that may differ
-			t.distribute(before.Bytes)
-		}
-		if past != nil {
-			in = past(t, in)
-		}
-		switch {
-		case changed && !t.HasThroughput():
-			t.size = before
-		case changed:
-			t.size = &measured.Size{Throughput: before.Throughput, Bytes: before.Bytes, Sizes: before.Sizes, Replicas: before.Replicas, Age: before.Age, Specified: true, Retained: -1}
-		default:
-			t.size = d.explain(cache, t, in, d.specifiedRates(t))
-		}
-		if t.size.Applies() {
-			t.setInferred(t.size.Rate, t.size.Weights())
-		}
-		if typed && t.size.Applies() && d.shortensRetention(t) {
-			t.Present = nil // the first retention check deletes the excess, so the answer is for the steady state
+	}
+}
+
+func (d *Description) inferThroughput(cache *infer.Cache, t *Topic, earlier map[string]*measured.Size, past func(t *Topic, now calc.Input) calc.Input) {
+	typed := slices.ContainsFunc(SizeKeys[:2], func(key string) bool { return hasKey(t.Settings, key) || hasKey(d.Settings, key) })
+	if t.Present == nil && !typed || t.isStray() || t.partial || t.Partitions < 1 || t.Partitions > maxPartitions {
+		return
+	}
+	in := d.TopicInput(t)
+	if t.sizeTyped = typed; typed && !t.spread(in) {
+		return
+	}
+	before, changed := earlier[t.Name]
+	changed = changed && (typed || total(t.completeSizes()) == before.Bytes)
+	if changed && typed { // the same data, in partitions and replicas that may differ
+		t.distribute(before.Bytes)
+	}
+	if past != nil {
+		in = past(t, in)
+	}
+	switch {
+	case changed && !t.HasThroughput():
+		t.size = before
+	case changed:
+		t.size = &measured.Size{Throughput: before.Throughput, Bytes: before.Bytes, Sizes: before.Sizes, Replicas: before.Replicas, Age: before.Age, Specified: true, Retained: -1}
+	default:
+		t.size = d.explain(cache, t, in, d.specifiedRates(t))
+	}
+	if t.size.Applies() {
+		t.setInferred(t.size.Rate, t.size.Weights())
+	}
+	// The first retention check deletes the excess, so the answer is for the steady state, if an empty log reaches it in time.
+	if typed && t.size.Applies() && d.shortensRetention(t) {
+		if kept, _ := LogOf(d, t).LocalRetention(); d.Horizon == 0 || d.Horizon >= kept {
+			t.Present = nil
 		}
 	}
 }
@@ -200,7 +226,11 @@ func (d *Description) explain(cache *infer.Cache, t *Topic, in calc.Input, rates
 	if t.observed != nil && !in.IsSet("topic.size") && !in.IsSet("partition.size") {
 		return explainObserved(cache, topic, t.observed)
 	}
-	return cache.Explain(topic)
+	size := cache.Explain(topic)
+	if burst := burstsBefore(in, in.Get("burst.rate")).Scaled(int64(t.Partitions), 1); size != nil && !burst.Zero() && !burst.Records() {
+		size.Bursts = measured.Over(calc.Bytes(burst.Amount()), burst.Per())
+	}
+	return size
 }
 
 // shortensRetention reports whether a topic's retention time is below its [MeasuredRetention].
@@ -283,6 +313,9 @@ func (d *Description) specifiedRates(t *Topic) []measured.PerDay {
 	if t.Produce.Zero() || t.Produce.Records() {
 		in := InputOf(d, t)
 		in.Reset("skew")
+		if burst, err := calc.ParseRate(in.Get("burst.rate")); err == nil && !burst.Records() { // package infer adds bursts in bytes itself
+			in.Reset("burst.rate")
+		}
 		if s, err := calc.NewScenario(in); err == nil {
 			total = measured.PerDay(intmath.MulDiv(int64(s.MeanBytes(calc.Day)), int64(t.Partitions), 1))
 		}
@@ -310,12 +343,13 @@ func sizeProblems(d *Description, t *Topic) []*calc.FieldError {
 	return slices.DeleteFunc(calc.Problems(err), func(p *calc.FieldError) bool { return p.Key != "backlog" && !slices.Contains(SizeKeys, p.Key) })
 }
 
-// sharesTotal reports whether a topic gets a part of a total throughput.
-func (t *Topic) sharesTotal() bool {
-	if t.size == nil || t.size.Bytes == 0 || t.Count > 1 || strings.HasPrefix(t.Name, "__") && !t.size.Known() {
+// sharesTotal reports whether a topic gets a part of a total throughput. isBuilt is for a description that no merge has made,
+// in which a throughput of zero stands for none.
+func (t *Topic) sharesTotal(isBuilt bool) bool {
+	if t.size == nil || t.size.Bytes == 0 || t.Count > 1 || t.isOfPlatform() && !t.size.Known() {
 		return false
 	}
-	return !t.size.Specified || t.Produce.Zero() && t.Skew.Kind == Even && !hasKey(t.Settings, "produce.series")
+	return !t.size.Specified || isBuilt && t.Produce.Zero() && t.Skew.Kind == Even && !hasKey(t.Settings, "produce.series")
 }
 
 // SizeSettings returns the settings from which a topic's throughput can be inferred again, whatever its retention time. It
@@ -338,6 +372,7 @@ func SizeSettings(t *Topic) []calc.Pair {
 // implies a throughput share it in that proportion. If there are others, the former keep their throughput, and the others share
 // the rest by size.
 func (d *Description) FeedPresent(produce calc.Rate) error {
+	isBuilt := !d.inferred
 	d.inferThroughputs(nil, nil)
 	var fed []*Topic
 	var implied measured.PerDay
@@ -345,7 +380,7 @@ func (d *Description) FeedPresent(produce calc.Rate) error {
 	cache := cmp.Or(d.cache, new(infer.Cache))
 	for i := range d.Topics {
 		t := &d.Topics[i]
-		if !t.sharesTotal() {
+		if !t.sharesTotal(isBuilt) {
 			continue
 		}
 		if t.size.Specified { // as zero, by a caller that built the description

@@ -61,6 +61,7 @@ func (l *loader) resolve(files []File) {
 	if !l.AsEntered {
 		l.assignPartitionRules()
 		l.spread(BrokersOf(l.Description), l.Like.Partitions)
+		l.inferAgain()
 	}
 	if !isDescribed {
 		l.addOrder()

@@ -121,6 +121,8 @@ type Size struct {
 	// Rates is the inferred throughput of each partition, or Unbounded where its size does not tell.
 	Rates []PerDay
 	Sizes []units.Bytes // of each partition
+	// Bursts is the average throughput of the bursts, which come on top of the inferred one.
+	Bursts PerDay
 
 	Bytes    units.Bytes
 	Replicas int64        // per partition
@@ -198,7 +200,7 @@ func (s *Size) AllReplicas() units.Bytes {
 
 // SteadyAge returns the age of the oldest record that the inferred throughput implies, in whole minutes or hours.
 func (s *Size) SteadyAge() units.Millis {
-	age := units.Millis(intmath.MulDiv(int64(s.Bytes), int64(units.Day), int64(max(s.Rate, 1))))
+	age := units.Millis(intmath.MulDiv(int64(s.Bytes), int64(units.Day), int64(max(intmath.Add(s.Rate, s.Bursts), 1))))
 	if age > 6*units.Hour {
 		return age / units.Hour * units.Hour
 	}
