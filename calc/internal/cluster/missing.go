@@ -3,7 +3,6 @@ package cluster
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -71,7 +70,7 @@ func Missing(d *Description, ofDisks bool) (gaps []gap.Gap) {
 		if t.lacksReplicas() || len(t.unmeasured) > 0 && (t.size == nil || !t.size.Specified) {
 			sizes.add(t, d.mostInOneDir(t, 0))
 		}
-		if t.Produce.Zero() && !hasKey(t.Settings, "produce.series") || strings.HasPrefix(t.Name, "__") && t.Present == nil {
+		if !d.isWritten(t) || t.isOfPlatform() && t.Present == nil {
 			continue // its size does not depend on the rest, or is unknown anyway
 		}
 		if !fromFile && len(d.unknown)+len(t.unknown) == 0 {
@@ -125,8 +124,7 @@ func Missing(d *Description, ofDisks bool) (gaps []gap.Gap) {
 func (d *Description) skipsBursts(c Change) bool {
 	do, ok := c.Do.(Traffic)
 	return ok && do.Num > do.Den && slices.ContainsFunc(d.Topics, func(t Topic) bool {
-		burst, _ := calc.ParseRate(valueOf(slices.Concat(d.Settings, t.Settings), "burst.rate")) // 0 without one
-		return !burst.Zero() && (do.Topic == "" || names(do.Topic, &t))
+		return d.hasBursts(&t) && (do.Topic == "" || names(do.Topic, &t))
 	})
 }
 
@@ -140,10 +138,11 @@ func (t *Topic) isFromFile() bool {
 // lacksRetention reports whether a default stands in for the retention time that a topic has. The brokers' default says nothing
 // about a topic whose own configs no file shows.
 func (d *Description) lacksRetention(t *Topic) bool {
-	in := d.TopicInput(t)
+	in, log := d.TopicInput(t), LogOf(d, t)
+	limiting, _ := log.LocalRetentionKeys()
 	_, own := in.Given("retention.ms")
 	hidden := in.IsUnknown("retention.ms") || t.isFromFile() && !t.declared && !own
-	return hidden && !in.IsSet("local.retention.ms") && LogOf(d, t).Delete
+	return hidden && limiting == "retention.ms" && log.Delete
 }
 
 // OfUnknownRetention returns the indexes of the running topics that have a throughput, and whose retention time nothing shows.
@@ -168,19 +167,41 @@ func (d *Description) mostInOneDir(t *Topic, kept calc.Millis) calc.Bytes {
 	most, log, count := unbounded, LogOf(d, t), int64(max(t.Count, 1))
 	replicas := int64(t.Partitions) * count
 	if counted, _ := Specified(t); !counted {
-		if replicas = maxPartitions; t.perPartition {
+		if replicas = maxPartitions; t.perPartition || d.hasBursts(t) {
 			return unbounded
 		}
 	}
-	if kept > 0 && !t.Produce.Zero() && !t.Produce.Records() {
-		rate := measured.PerDay(intmath.Mul(int64(measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per())), count))
+	if rate, known := d.busiestRate(t, kept); known {
+		rate = measured.PerDay(intmath.Mul(int64(rate), count))
 		active := min(rate.In(log.MaxSegmentMs()), calc.Bytes(intmath.Mul(int64(log.SegmentBytes), replicas)))
 		most = intmath.Add(rate.In(intmath.Add(kept, calc.Hour)), active) // an hour covers the retention check and the delete delay
 	}
 	if size, limited := limit.OfReplica(log); limited {
 		most = min(most, calc.Bytes(intmath.Mul(int64(size), replicas)))
 	}
-	return most
+	return usage.OverheadOf(d.TopicInput(t).Given).On(most)
+}
+
+// busiestRate returns a topic's average throughput in the busiest time of some length, with its growth, bursts and steps.
+func (d *Description) busiestRate(t *Topic, window calc.Millis) (rate measured.PerDay, known bool) {
+	if window <= 0 || t.Produce.Records() || t.Produce.Zero() && !d.hasBursts(t) {
+		return 0, false
+	}
+	rate = measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per())
+	scales := func(c Change) bool { _, is := c.Do.(Traffic); return is }
+	if !hasAnyKey(CurveKeys, d.Settings, t.Settings) && !slices.ContainsFunc(d.Changes, scales) {
+		return rate, true
+	}
+	in := InputOf(d, t)
+	for _, key := range append([]string{"skew"}, SizeKeys...) {
+		in.Reset(key)
+	}
+	s, err := calc.NewScenario(in)
+	if err != nil {
+		return 0, false
+	}
+	window = min(window, s.Horizon())
+	return max(rate, measured.Over(calc.Bytes(intmath.Mul(int64(s.MostBytes(window)), int64(t.Partitions))), window)), true
 }
 
 // Unexplained returns the topics whose measured size or age shows that retention may not work. A scan finds that out itself.
