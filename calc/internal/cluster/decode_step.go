@@ -192,6 +192,16 @@ func (f *stepFields) allDirs() []string {
 	return f.dirs
 }
 
+// addedDirs returns the log directories that a step adds. Their sizes are written as those of a broker.
+func (f *stepFields) addedDirs() []placement.DirSpec {
+	paths := f.allDirs()
+	dirs := withSizesOfPaths(specsOf(paths, totals(perDir(f.sizes, len(paths)))), f.ofPaths)
+	if path, sizes := CutDirSizes(f.dir); len(sizes) == 1 {
+		dirs[0] = placement.DirSpec{Path: path, Size: sizes[0]}
+	}
+	return dirs
+}
+
 // change converts complete, valid fields to a change.
 func (f *stepFields) change() any {
 	id := int32(f.broker)
@@ -211,10 +221,9 @@ func (f *stepFields) change() any {
 	case "fail_dir":
 		return placement.FailDir{Broker: id, Path: f.dir}
 	case "add_broker":
-		dirs := withSizesOfPaths(specsOf(f.allDirs(), totals(f.sizes)), f.ofPaths)
-		return placement.AddBroker{Broker: placement.BrokerSpec{ID: id, Rack: f.rack, Racked: f.racked, Dirs: dirs}}
+		return placement.AddBroker{Broker: placement.BrokerSpec{ID: id, Rack: f.rack, Racked: f.racked, Dirs: f.addedDirs()}}
 	case "add_dir":
-		return placement.AddDir{Broker: id, Dir: specsOf(f.allDirs(), totals(f.sizes))[0]}
+		return placement.AddDir{Broker: id, Dir: f.addedDirs()[0]}
 	case "add_partitions":
 		return AddPartitions{f.topic, int(f.number)}
 	case "delete":

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -57,6 +58,25 @@ func (l *loader) warnOfUnreadSizes(paths []string) {
 			l.Gaps = append(l.Gaps, gap.Gap{Missing: fmt.Sprintf("the size of %s", calc.Printable(path[:i])), Next: gap.Set("", "log.dirs=PATH:SIZE,…"), About: gap.Capacity})
 		}
 	}
+}
+
+// describedPaths returns the distinct paths of the brokers' log directories, and of those that steps add.
+func (d *Description) describedPaths() []string {
+	var dirs []placement.DirSpec
+	for _, b := range d.Brokers {
+		dirs = append(dirs, b.Dirs...)
+	}
+	for _, c := range d.Changes {
+		switch do := c.Do.(type) {
+		case placement.AddDir:
+			dirs = append(dirs, do.Dir)
+		case placement.AddBroker:
+			dirs = append(dirs, do.Broker.Dirs...)
+		}
+	}
+	paths := convert(dirs, func(dir placement.DirSpec) string { return dir.Path })
+	slices.Sort(paths)
+	return slices.Compact(paths)
 }
 
 // SizeTypedDirs gives the log directories the sizes that log.dirs has. They win over any other.

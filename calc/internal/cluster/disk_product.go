@@ -29,14 +29,20 @@ func totals(sizes []dirSize) []calc.Bytes {
 	return convert(sizes, func(s dirSize) calc.Bytes { return s.total })
 }
 
-// sizedDirs returns the log directories of a broker, and notes their products. sizes has one size for all, or one for each.
+// perDir returns the sizes of some log directories, of which a description has one for all, or one for each.
+func perDir(sizes []dirSize, dirs int) []dirSize {
+	if len(sizes) == 1 && dirs > 0 && sizes[0].disks == dirs { // the number of disks applies once
+		return []dirSize{{total: sizes[0].total / calc.Bytes(dirs)}}
+	}
+	return sizes
+}
+
+// sizedDirs returns the log directories of a broker, and notes their products.
 func (d *Description) sizedDirs(broker int32, paths []string, sizes []dirSize) []placement.DirSpec {
+	sizes = perDir(sizes, len(paths))
 	dirs := specsOf(paths, totals(sizes))
 	for i := 0; i < len(dirs) && len(sizes) > 0; i++ {
-		switch size := sizes[min(i, len(sizes)-1)]; {
-		case len(sizes) == 1 && size.disks == len(dirs): // the number of disks applies once
-			dirs[i].Size /= calc.Bytes(size.disks)
-		case size.disks > 0:
+		if size := sizes[min(i, len(sizes)-1)]; size.disks > 0 {
 			if d.products == nil {
 				d.products = map[usage.DirID]dirSize{}
 			}

@@ -244,6 +244,7 @@ func (l *loader) readDescription(files []File) {
 			l.problems.add(Place{File: f.Name}, "only one cluster description is allowed; merge the descriptions")
 		default:
 			l.Description = described
+			l.warnOfUnreadSizes(l.describedPaths())
 			if l.SeparatesDisks {
 				l.separateDisks()
 			}
