@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -116,10 +117,16 @@ func (r *runner) layOut(policy placement.Policy, result *Result) (*layout, bool)
 	p.note(0)
 	result.Replicas = len(p.snapshot[0].refs)
 	var pending []Change // ends of copies, in order of time
+	ends := map[placement.Partition]calc.Millis{}
 	finish := func(until calc.Millis) {
 		for len(pending) > 0 && pending[0].At <= until {
-			if err := c.Apply(pending[0].Do.(placement.Change)); err != nil {
-				p.problem(pending[0].Place, "%v", err)
+			for _, t := range p.transfers() {
+				if ends[t.partition] > pending[0].At { // it belongs to a slower step
+					continue
+				}
+				if err := c.Apply(placement.FinishCopies{Partition: t.partition}); err != nil {
+					p.problem(pending[0].Place, "%v", err)
+				}
 			}
 			p.note(pending[0].At)
 			pending = pending[1:]
@@ -150,7 +157,10 @@ func (r *runner) layOut(policy placement.Policy, result *Result) (*layout, bool)
 		if !ok {
 			continue
 		}
-		before := p.copying(change.At, result.Span)
+		before := map[transfer]bool{}
+		for _, t := range p.transfers() {
+			before[t] = true
+		}
 		if err := c.Apply(do); err != nil {
 			p.problem(change.Place, "%v", err)
 			return nil, false
@@ -159,18 +169,23 @@ func (r *runner) layOut(policy placement.Policy, result *Result) (*layout, bool)
 		if _, creates := change.Do.(AddPartitions); creates {
 			p.noteCreated(dirs)
 		}
-		made := p.copying(change.At, result.Span)
-		copied := Copy{Change: i, Replicas: made.Replicas - before.Replicas, Bytes: made.Bytes - before.Bytes, Written: made.Written - before.Written}
-		if copied.Replicas <= 0 {
+		started := slices.DeleteFunc(p.transfers(), func(t transfer) bool { return before[t] })
+		if len(started) == 0 {
 			continue
 		}
-		end, _ := endOf(do)
-		if change.Throttle > 0 {
+		copied := p.copying(started, change.At, result.Span)
+		if copied.Change = i; change.Throttle > 0 {
 			copied.Takes = placement.CopyTime(copied.Bytes, max(0, change.Throttle-copied.Written))
 		}
-		result.Copies = append(result.Copies, copied)
+		if copied.Replicas > 0 { // a reassignment may only remove replicas
+			result.Copies = append(result.Copies, copied)
+		}
+		end := intmath.Add(change.At, copied.Takes)
+		for _, t := range started {
+			ends[t.partition] = end
+		}
 		if copied.Takes < p.horizon {
-			pending = append(pending, Change{At: change.At + copied.Takes, Do: end, Place: change.Place})
+			pending = append(pending, Change{At: end, Place: change.Place})
 			slices.SortStableFunc(pending, func(a, b Change) int { return cmp.Compare(a.At, b.At) })
 		}
 		finish(change.At)
@@ -187,14 +202,31 @@ func (r *runner) layOut(policy placement.Policy, result *Result) (*layout, bool)
 	return p, p.problems.all == nil
 }
 
-// copying sums the size and throughput of the copies in progress at a time.
-func (p *layout) copying(at, span calc.Millis) (sum Copy) {
+// transfer is a replica that is being copied, or else one that is deleted when its reassignment ends.
+type transfer struct {
+	partition placement.Partition
+	dir       int
+	copying   bool
+}
+
+// transfers returns those that are in progress.
+func (p *layout) transfers() (all []transfer) {
 	for r := range p.cluster.Replicas {
-		if !r.Copying {
+		if r.Copying || r.Leaving {
+			all = append(all, transfer{r.Partition, r.Dir, r.Copying})
+		}
+	}
+	return all
+}
+
+// copying sums the size and throughput that the copies among some transfers have at a time.
+func (p *layout) copying(transfers []transfer, at, span calc.Millis) (sum Copy) {
+	for _, t := range transfers {
+		if !t.copying {
 			continue
 		}
 		sum.Replicas++
-		if n := p.topics[p.byName[r.Partition.Topic]].classes[r.Partition.Number]; n == internalClass {
+		if n := p.topics[p.byName[t.partition.Topic]].classes[t.partition.Number]; n == internalClass {
 			sum.Bytes += usage.InternalReplicaBytes
 		} else {
 			sum.Bytes += p.classes[n].high.At(int(at / span))
