@@ -250,11 +250,20 @@ func rateBefore(series string) calc.Rate {
 // burstsBefore returns the average throughput of bursts at some rate, or 0 if they do not recur or begin only later.
 func burstsBefore(in calc.Input, rate string) calc.Rate {
 	// calc.NewScenario reports invalid values.
-	burst, _ := calc.ParseRate(rate)
 	first, _ := calc.ParseMillis(in.Get("burst.start"))
+	if every, _ := calc.ParseMillis(in.Get("burst.every")); first >= every || first < 0 {
+		return calc.Rate{}
+	}
+	return meanOfBursts(in, rate)
+}
+
+// meanOfBursts returns the average throughput of bursts at some rate, or 0 if they do not recur.
+func meanOfBursts(in calc.Input, rate string) calc.Rate {
+	// calc.NewScenario reports invalid values.
+	burst, _ := calc.ParseRate(rate)
 	lasts, _ := calc.ParseMillis(in.Get("burst.for"))
 	every, _ := calc.ParseMillis(in.Get("burst.every"))
-	if first >= every || every == calc.Never || min(first, lasts) < 0 {
+	if every <= 0 || every == calc.Never || lasts < 0 {
 		return calc.Rate{}
 	}
 	return burst.Scaled(int64(min(lasts, every)), int64(every))
@@ -328,6 +337,39 @@ func (c *class) rateAt(at calc.Millis) calc.ByteRate {
 		}
 	}
 	return c.bytesPerSecond(rate)
+}
+
+// writtenAt is [class.rateAt] with the growth until then, and with the bursts.
+func (c *class) writtenAt(at calc.Millis) calc.ByteRate {
+	rate := c.rateAt(at)
+	if c.series { // its average includes the bursts
+		return rate
+	}
+	if growth := GrowthOf(c.input); growth != 0 {
+		rate = calc.ByteRate(growth.After(int64(rate), at))
+	}
+	return intmath.Add(rate, c.burstRate())
+}
+
+// finalRate returns the throughput after the last step or the end of a series, with the bursts and without growth.
+func (c *class) finalRate() calc.ByteRate {
+	if !c.series {
+		return intmath.Add(c.rateAt(calc.Never), c.burstRate())
+	}
+	series, _ := c.input.Given("produce.series")
+	last, err := calc.ParseRate(strings.Trim(series[strings.LastIndexByte(series, ':')+1:], " ,;\n"))
+	if err != nil {
+		return c.rateAt(calc.Never)
+	}
+	return intmath.Add(c.bytesPerSecond(last), c.burstRate())
+}
+
+// burstRate returns the average throughput of the bursts that recur.
+func (c *class) burstRate() calc.ByteRate {
+	if rate, given := c.input.Given("burst.rate"); given {
+		return c.bytesPerSecond(meanOfBursts(c.input, rate))
+	}
+	return 0
 }
 
 // bytesPerSecond converts one of the class's rates, which may count records, to bytes.

@@ -222,7 +222,7 @@ func (r *runner) endlessRate(class int) int64 {
 	if class == internalClass || r.classes[class].settles != calc.Never {
 		return 0
 	}
-	return int64(r.classes[class].rateAt(calc.Never))
+	return int64(r.classes[class].finalRate())
 }
 
 // replicasOf returns the number of replicas of a partition.

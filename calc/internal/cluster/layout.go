@@ -230,7 +230,7 @@ func (p *layout) copying(transfers []transfer, at, span calc.Millis) (sum Copy) 
 			sum.Bytes += usage.InternalReplicaBytes
 		} else {
 			sum.Bytes += p.classes[n].high.At(int(at / span))
-			sum.Written += p.classes[n].rateAt(at)
+			sum.Written += p.classes[n].writtenAt(at)
 		}
 	}
 	return sum

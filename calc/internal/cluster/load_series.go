@@ -119,7 +119,7 @@ func (t *Topic) shareSeries() {
 
 // highestRate returns the highest throughput in a value of produce.series.
 func highestRate(series string) (highest calc.Rate) {
-	for point := range strings.SplitSeq(series, ",") {
+	for _, point := range seriesEntries(series) {
 		_, value, _ := strings.Cut(point, ":")
 		if rate, err := calc.ParseRate(value); err == nil && (highest.Zero() || rate.Above(highest)) {
 			highest = rate

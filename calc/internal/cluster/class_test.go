@@ -1,0 +1,31 @@
+package cluster
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/partsize/partsize/calc"
+)
+
+func TestUnlimitedTopicIsFollowedUntilTheDiskIsFull(t *testing.T) {
+	for traffic, days := range map[string]float64{
+		"topic.produce=1kB/s burst.rate=1MB/s burst.every=1d burst.for=6h": 92,
+		"produce.series=0:1MB/s,10d:100kB/s":                               141,
+	} {
+		r, _ := load(t, "brokers=1 disk=2TB retention.ms=-1 "+traffic)
+		assert.True(t, r.Full(), traffic)
+		assert.Greater(t, float64(r.Horizon), days*float64(calc.Day), traffic)
+	}
+}
+
+func TestThrottleCarriesTheGrownThroughput(t *testing.T) {
+	r, _ := load(t, "horizon=90d", described(threeBrokers+`"topics":[{"name":"a","produce":"100kB/s","assignment":[[1]],`+
+		`"settings":{"produce.growth":"100%"}}],"steps":[{"at":"60d","reassign":"a-0","to":[2],"throttle":"300kB/s"}]`))
+	assert.InEpsilon(t, 400e3, float64(r.Copies[0].Written), 0.01)
+	assert.Equal(t, calc.Never, r.Copies[0].Takes)
+}
+
+func TestHighestRateReadsEverySeparator(t *testing.T) {
+	assert.EqualValues(t, 5e6, highestRate("0:1MB/s;1d:5MB/s").PerSecond())
+}
