@@ -191,6 +191,9 @@ func (r *runner) inputOf(t *Topic, p partition, rates []rateStep) []calc.Pair {
 		if !ok || s.Topic != "" && !names(s.Topic, t) {
 			continue
 		}
+		if s.Topic == "" && t.isListed() {
+			s.Settings = SharedWith(t.Name, s.Settings)
+		}
 		for _, p := range s.Settings {
 			if i < t.born && hasKey(t.Settings, p.Key) { // the topic is created later, with its own value
 				continue
@@ -199,7 +202,11 @@ func (r *runner) inputOf(t *Topic, p partition, rates []rateStep) []calc.Pair {
 		}
 	}
 	if steps != nil {
-		pairs = append(pairs, calc.Pair{Key: "steps", Value: strings.Join(steps, "; ")})
+		text := strings.Join(steps, "; ")
+		if t.isStray() || present > 0 && p.unknown && !LogOf(r.d, t).Delete && !strings.Contains(text, "cleanup.policy") {
+			text = "" // both are simulated with the policy delete, but no retention applies to them
+		}
+		pairs = append(pairs, calc.Pair{Key: "steps", Value: text})
 	}
 	if present > 0 && p.unknown {
 		pairs = append(pairs, withoutCleaning(LogOf(r.d, t))...)

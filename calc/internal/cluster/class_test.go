@@ -29,3 +29,15 @@ func TestThrottleCarriesTheGrownThroughput(t *testing.T) {
 func TestHighestRateReadsEverySeparator(t *testing.T) {
 	assert.EqualValues(t, 5e6, highestRate("0:1MB/s;1d:5MB/s").PerSecond())
 }
+
+func TestStepForAllTopicsDeletesOnlyWhatRetentionAppliesTo(t *testing.T) {
+	const step = `"steps":[{"at":"1d","settings":{"retention.ms":"1h"}}]`
+	for partition, fields := range map[string]string{
+		"k-0": `"topics":[{"name":"k","settings":{"cleanup.policy":"compact"}}],` + step,
+		"k-0.5cebde55914b4159b07c5b7986930f76-stray-0": step,
+		"__remote_log_metadata-0":                      step,
+	} {
+		r, _ := load(t, "", described(fields), logDirs("/a", []string{`{"partition":"` + partition + `","size":5000000000}`}))
+		assert.InEpsilon(t, 5e9, float64(r.Held(0, 20*calc.Day)[0].Bytes), 0.05, partition)
+	}
+}
