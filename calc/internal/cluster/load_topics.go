@@ -177,14 +177,15 @@ func (l *loader) addSizes(brokersGiven bool) {
 		return
 	}
 	index := d.brokerIndex()
-	listed := listedBytes(inv.Sizes)
-	for _, dir := range inv.LogDirs {
+	shares := sharesOfVolumes(inv.LogDirs, listedBytes(inv.Sizes))
+	for i, dir := range inv.LogDirs {
 		if dir.Error != "" {
 			l.warn(dir.Place, "log directory %s of broker %d is offline and is not simulated", dir.Path, dir.Broker)
 			l.omit("the replicas in an offline log directory", gap.Run("partsize scan"), 0)
 			continue
 		}
-		d.addDir(index, dir.Broker, placement.DirSpec{Path: dir.Path, Size: l.capacityOf(dir, listed[listedDir{dir.Broker, dir.Path}])})
+		d.addDir(index, dir.Broker, placement.DirSpec{Path: dir.Path, Size: shares[i].size})
+		l.noteOtherData(dir, shares[i])
 	}
 	sizes := slices.Clone(inv.Sizes)
 	anonymous := len(d.Brokers)+len(inv.Pools)+len(inv.Loads) == 0 && !brokersGiven &&
@@ -270,18 +271,6 @@ func listedBytes(sizes []inventory.Size) map[listedDir]calc.Bytes {
 		}
 	}
 	return listed
-}
-
-// capacityOf returns the space that a log directory's replicas can use. If over a twentieth of its volume is used by
-// something other than the listed replicas, that space does not count.
-func (l *loader) capacityOf(dir inventory.LogDir, listed calc.Bytes) calc.Bytes {
-	other := dir.Total - dir.Usable - listed
-	if dir.Usable == 0 || other <= dir.Total/20 {
-		return dir.Total
-	}
-	l.warn(dir.Place, "broker %d: %s of the volume of %s is not used by the listed replicas and not free, so it does not count as capacity",
-		dir.Broker, other, dir.Path)
-	return dir.Total - other
 }
 
 // warnMissingSizes reports topics for which the files show only some of the partitions or replicas.
