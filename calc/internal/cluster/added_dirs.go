@@ -20,10 +20,10 @@ func (l *loader) newTopics(settings []calc.Pair) (names []string) {
 	if l.Edits.AddDir == "" {
 		return nil
 	}
-	known := l.numbers()
 	for _, p := range settings {
 		name, isCount := strings.CutSuffix(p.Key, ":partitions")
-		if _, exists := known[name]; isCount && !exists && calc.CheckTopicName(name) == nil && !slices.Contains(names, name) {
+		isNew := isCount && !slices.ContainsFunc(l.Topics, func(t Topic) bool { return t.Name == name })
+		if isNew && calc.CheckTopicName(name) == nil && !slices.Contains(names, name) {
 			names = append(names, name)
 		}
 	}

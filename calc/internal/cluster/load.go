@@ -216,16 +216,16 @@ func (l *loader) omit(missing string, next gap.Next, atMost calc.Bytes) {
 }
 
 // disagree records that the description and another file differ in a key, unless the user settles it.
-func (l *loader) disagree(topic, key, described, filed string) {
+func (l *loader) disagree(topic string, described, filed calc.Pair) {
 	var a, b calc.Input
-	row, _, _ := calc.SettingOf(key)
-	if a.Set(key, filed) == nil && (b.Set(row.Key, described) == nil || b.Set(key, described) == nil) {
+	row, _, _ := calc.SettingOf(filed.Key)
+	if a.Set(filed.Key, filed.Value) == nil && b.Set(described.Key, described.Value) == nil {
 		x, _ := a.KafkaValue(row.Key)
 		if y, _ := b.KafkaValue(row.Key); x == y {
 			return // they are only written differently
 		}
 	}
-	if key = row.Key; !hasKey(l.Use.Overrides, key) && !hasKey(l.Use.Overrides, topic+":"+key) {
+	if key := row.Key; !hasKey(l.Use.Overrides, key) && !hasKey(l.Use.Overrides, topic+":"+key) {
 		l.omit(fmt.Sprintf("one value of %s, on which the files disagree", key), gap.Set(topic, key+"=VALUE"), 0)
 	}
 }

@@ -31,7 +31,9 @@ func (l *loader) addInventory(overrides []calc.Pair) {
 	for i := range inv.Topics {
 		name := inv.Topics[i].Name
 		if name == "" && len(d.Topics) == 1 {
-			name = d.Topics[0].Name
+			d.Topics[0].unnamed = false
+			l.addTopic(&d.Topics[0], &inv.Topics[i], described) // it may be a group of numbered topics, which known lacks
+			continue
 		}
 		t := d.topic(known, cmp.Or(name, DefaultTopic))
 		t.unnamed = name == ""
@@ -45,7 +47,8 @@ func (l *loader) addInventory(overrides []calc.Pair) {
 		t := d.topic(known, r.Topic)
 		if t.HasThroughput() && (t.origins["produce"].File == "" || t.origins["topic.produce"].File != "") {
 			l.warn(r.Place, "topic %s: the measured throughput is not used, because another file specifies one", r.Topic)
-			if r.BytesPerSecond > t.Produce.PerSecond() && !hasKey(overrides, r.Topic+":topic.produce") && !hasKey(overrides, "topic.produce") {
+			isSettled := hasAnyKey([]string{"topic.produce", "produce", r.Topic + ":topic.produce", r.Topic + ":produce"}, overrides)
+			if !isSettled && r.BytesPerSecond > d.dailyBytes(t)/int64(calc.Day/calc.Second) {
 				l.omit("one throughput, on which the plan and the measurement disagree", gap.Set(r.Topic, "topic.produce=RATE"), 0)
 			}
 			continue
@@ -99,6 +102,7 @@ func (l *loader) addBrokerSettings() {
 	var settings []calc.Pair
 	for _, s := range l.Inventory.Settings(nil) {
 		row, _, _ := calc.SettingOf(s.Key)
+		own, isDescribed := sameSetting(d.Settings, s.Key)
 		switch {
 		case s.Key == "kafka.version":
 			if v, err := calc.ParseVersion(s.Value); d.Version == 0 && err == nil {
@@ -106,15 +110,30 @@ func (l *loader) addBrokerSettings() {
 			} else if v != d.Version {
 				l.warn(s.Place, "kafka.version=%s is not used, because the description sets it", s.Value)
 			}
-		case hasKey(d.Settings, s.Key) || hasKey(d.Settings, row.Key):
+		case isDescribed:
 			l.warn(s.Place, "%s=%s is not used, because the description sets %s", s.Key, s.Value, row.Key)
-			l.disagree("", s.Key, cmp.Or(valueOf(d.Settings, row.Key), valueOf(d.Settings, s.Key)), s.Value)
+			l.disagree("", own, calc.Pair{Key: s.Key, Value: s.Value})
 		default:
 			settings = append(settings, calc.Pair{Key: s.Key, Value: s.Value})
 			d.origins.set(s.Key, placeIn(s.Place))
 		}
 	}
 	d.Settings = append(settings, d.Settings...)
+}
+
+// sameSetting finds a key or one of its synonyms among some settings. The topic's key comes first.
+func sameSetting(settings []calc.Pair, key string) (calc.Pair, bool) {
+	row, _, _ := calc.SettingOf(key)
+	keys := []string{row.Key}
+	for _, synonym := range row.Inherits {
+		keys = append(keys, synonym.Key)
+	}
+	for _, key := range append(keys, key) {
+		if value, given := lastValue(settings, key); given {
+			return calc.Pair{Key: key, Value: value}, true
+		}
+	}
+	return calc.Pair{}, false
 }
 
 // addTopic merges one topic of the files into t. described are the description's settings for all topics.
@@ -127,9 +146,9 @@ func (l *loader) addTopic(t *Topic, read *inventory.Topic, described []calc.Pair
 	for i, s := range settings {
 		_, own := read.Setting(s.Key)
 		if shared, has := lastValue(l.Settings, s.Key); !own && s.Key != "partitions" && s.Key != "replication.factor" {
-			row, _, _ := calc.SettingOf(s.Key)
+			_, isDescribed := sameSetting(described, s.Key)
 			replaced := slices.ContainsFunc(settings[i+1:], func(later inventory.Setting) bool { return later.Key == s.Key })
-			if replaced || has && shared == s.Value || s.Key == "kafka.version" || hasKey(described, s.Key) || hasKey(described, row.Key) {
+			if replaced || has && shared == s.Value || s.Key == "kafka.version" || isDescribed {
 				continue // the topic has it from the cluster's settings
 			}
 		}
@@ -141,7 +160,9 @@ func (l *loader) addTopic(t *Topic, read *inventory.Topic, described []calc.Pair
 		switch {
 		case s.Key == "partitions":
 			old, set = strconv.Itoa(t.Partitions), !t.unset.partitions
-			t.Partitions, t.unset.partitions = n, false
+			if t.Partitions, t.unset.partitions = n, false; n != len(t.Assignment) {
+				t.Assignment = nil
+			}
 		case s.Key == "replication.factor":
 			if old, set = strconv.Itoa(t.Replication), !t.unset.replication; len(t.Assignment) > 0 {
 				old = strconv.Itoa(len(t.Assignment[0]))
@@ -160,7 +181,7 @@ func (l *loader) addTopic(t *Topic, read *inventory.Topic, described []calc.Pair
 		}
 		if set && old != s.Value {
 			l.warn(s.Place, "topic %s: %s=%s overrides the value %s in the description", t.Name, s.Key, s.Value, old)
-			l.disagree(t.Name, s.Key, old, s.Value)
+			l.disagree(t.Name, calc.Pair{Key: s.Key, Value: old}, calc.Pair{Key: s.Key, Value: s.Value})
 		}
 		t.origins.set(s.Key, placeIn(s.Place))
 	}
