@@ -245,6 +245,7 @@ func (l *loader) readDescription(files []File) {
 		default:
 			l.Description = described
 			l.warnOfUnreadSizes(l.describedPaths())
+			l.omitEarlyTraffic()
 			if l.SeparatesDisks {
 				l.separateDisks()
 			}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -54,6 +55,27 @@ func (l *loader) addSeries() {
 	case l.SeriesScope == "" && fromFile && t.Partitions > 1:
 		l.assume("--series-scope", "partition", fmt.Sprintf("The series was read as the throughput of one partition. If it measures the whole topic, "+
 			"as BytesInPerSec does, the throughput is %d times too high. Use --series-scope topic.", t.Partitions))
+	}
+}
+
+// omitEarlyTraffic records a gap if a backlog or the start of a series lies before the step that creates its topic. Both count
+// from time 0, so their records may have expired by then.
+func (l *loader) omitEarlyTraffic() {
+	for _, c := range l.Changes {
+		create, creates := c.Do.(Create)
+		if !creates || c.At == 0 {
+			continue
+		}
+		backlog, _ := calc.ParseBytes(valueOf(create.Topic.Settings, "backlog")) // 0 without one
+		changes := calc.Never
+		if points := seriesEntries(valueOf(create.Topic.Settings, "produce.series")); len(points) > 1 {
+			at, _, _ := strings.Cut(strings.TrimSpace(points[1]), ":")
+			changes, _ = calc.ParseMillis(at)
+		}
+		if backlog > 0 || changes < c.At {
+			l.omit(fmt.Sprintf("the traffic of %s before its creation", TopicList([]string{create.Topic.Name})),
+				gap.Do("write it as produce.series, with times that count from the start of the simulation"), 0)
+		}
 	}
 }
 

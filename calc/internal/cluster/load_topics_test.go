@@ -42,3 +42,12 @@ func TestPartitionCountOfAFileReplacesAnAssignment(t *testing.T) {
 		"Topic: a\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: retention.ms=1000000\n", logDirs("/d", []string{`{"partition":"a-0","size":5}`}))
 	assert.Equal(t, 1, r.Replicas)
 }
+
+func TestTrafficBeforeTheCreationOfItsTopicLeavesAGap(t *testing.T) {
+	for settings, gaps := range map[string]int{
+		`"backlog":"3TB"`: 1, `"produce.series":"0:3MB/s,5d:10kB/s"`: 1, `"produce.series":"0:0/s,100d:3MB/s"`: 0, `"retention.ms":"1d"`: 0,
+	} {
+		m := merged("", described(threeBrokers+`"steps":[{"at":"100d","create":{"name":"b","settings":{`+settings+`}}}]`))
+		assert.Len(t, m.Gaps, gaps, settings)
+	}
+}
