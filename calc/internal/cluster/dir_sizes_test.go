@@ -13,8 +13,8 @@ func described(fields string) string {
 	return `{"format":"partsize-cluster/1","internal":false,` + fields + `}`
 }
 
-// merged merges settings and file contents.
-func merged(settings string, files ...string) *Merged {
+// mergeTexts merges settings and file contents.
+func mergeTexts(settings string, files ...string) *Merged {
 	in := Input{Settings: pairs(settings)}
 	for i, text := range files {
 		in.Files = append(in.Files, File{fmt.Sprint("file", i), []byte(text)})
@@ -36,7 +36,7 @@ func TestStepsReadSizesAsBrokersDo(t *testing.T) {
 }
 
 func TestUnreadSizeInADescriptionLeavesAGap(t *testing.T) {
-	m := merged("", described(`"brokers":[{"count":3,"log.dirs":"/d:100G,/e","size":"2TB"}]`))
+	m := mergeTexts("", described(`"brokers":[{"count":3,"log.dirs":"/d:100G,/e","size":"2TB"}]`))
 	require.Len(t, m.Gaps, 1)
 	assert.Equal(t, "the size of /d", m.Gaps[0].Missing)
 }

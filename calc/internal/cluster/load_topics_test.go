@@ -7,11 +7,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/inventory"
 )
 
 func TestSettingsReachAGroupOfNumberedTopics(t *testing.T) {
 	group := described(threeBrokers + `"topics":[{"name":"a","count":2,"produce":"1kB/s"}]`)
-	m := merged("", group, "retention.ms=2592000000\ncleanup.policy=delete\n")
+	m := mergeTexts("", group, "retention.ms=2592000000\ncleanup.policy=delete\n")
 	require.Len(t, m.Topics, 1)
 	assert.Equal(t, 30*calc.Day, LogOf(m.Description, &m.Topics[0]).RetentionMs)
 
@@ -23,7 +24,7 @@ func TestSettingsReachAGroupOfNumberedTopics(t *testing.T) {
 func TestDescriptionWinsOverASynonymInAFile(t *testing.T) {
 	plan := described(threeBrokers + `"settings":{"log.retention.hours":"720"},"topics":[{"name":"a","produce":"1kB/s"}]`)
 	for filed, gaps := range map[string]int{"log.retention.ms=3600000": 1, "log.retention.minutes=43200": 0} {
-		m := merged("", plan, filed+"\nlog.dirs=/d\n")
+		m := mergeTexts("", plan, filed+"\nlog.dirs=/d\n")
 		assert.Equal(t, 30*calc.Day, LogOf(m.Description, &m.Topics[0]).RetentionMs, filed)
 		assert.Len(t, m.Gaps, gaps, filed)
 	}
@@ -31,8 +32,9 @@ func TestDescriptionWinsOverASynonymInAFile(t *testing.T) {
 
 func TestMeasuredThroughputIsComparedInBytes(t *testing.T) {
 	plan := described(threeBrokers + `"topics":[{"name":"a","produce":"1000 msg/s","settings":{"record.value":"1kB"}}]`)
-	for measured, gaps := range map[string]int{"500000": 0, "2000000": 1} {
-		m := merged("", plan, `kafka_server_brokertopicmetrics_bytesinpersec_oneminuterate{topic="a"} `+measured+"\n")
+	for measured, gaps := range map[int64]int{500_000: 0, 2_000_000: 1} {
+		metrics := &inventory.Inventory{Rates: []inventory.Rate{{Topic: "a", BytesPerSecond: measured}}}
+		m := Merge(Input{Files: []File{{"file", []byte(plan)}}, Inventory: metrics}, Options{})
 		assert.Len(t, m.Gaps, gaps, measured)
 	}
 }
@@ -47,7 +49,7 @@ func TestTrafficBeforeTheCreationOfItsTopicLeavesAGap(t *testing.T) {
 	for settings, gaps := range map[string]int{
 		`"backlog":"3TB"`: 1, `"produce.series":"0:3MB/s,5d:10kB/s"`: 1, `"produce.series":"0:0/s,100d:3MB/s"`: 0, `"retention.ms":"1d"`: 0,
 	} {
-		m := merged("", described(threeBrokers+`"steps":[{"at":"100d","create":{"name":"b","settings":{`+settings+`}}}]`))
+		m := mergeTexts("", described(threeBrokers+`"steps":[{"at":"100d","create":{"name":"b","settings":{`+settings+`}}}]`))
 		assert.Len(t, m.Gaps, gaps, settings)
 	}
 }
