@@ -219,8 +219,13 @@ func (r *runner) inputOf(t *Topic, p partition, rates []rateStep) []calc.Pair {
 			}
 			rate = rateBefore(series)
 		}
-		if burst, bursts := lastValue(slices.Concat(settings, pairs), "burst.rate"); rate.Zero() && bursts {
-			rate = burstsBefore(r.d.TopicInput(t), burst)
+		if burst, bursts := lastValue(slices.Concat(settings, pairs), "burst.rate"); bursts {
+			switch mean := burstsBefore(r.d.TopicInput(t), burst); {
+			case rate.Zero():
+				rate = mean
+			case !mean.Zero() && mean.Records() == rate.Records():
+				rate = rate.Plus(mean)
+			}
 		}
 		if age := r.ageOf(t, present, rate); age > 0 {
 			pairs = append(pairs, calc.Pair{Key: "backlog.age", Value: age.Text()})

@@ -41,3 +41,10 @@ func TestStepForAllTopicsDeletesOnlyWhatRetentionAppliesTo(t *testing.T) {
 		assert.InEpsilon(t, 5e9, float64(r.Held(0, 20*calc.Day)[0].Bytes), 0.05, partition)
 	}
 }
+
+func TestBurstsCountForTheAgeOfMeasuredData(t *testing.T) {
+	const bursts = "brokers=1 disk=1TB horizon=20d topic.size=600GB burst.rate=24MB/s topic.produce="
+	alone, _ := load(t, bursts+"0")
+	withTrickle, _ := load(t, bursts+"1kB/s")
+	assert.InEpsilon(t, peak(alone), peak(withTrickle), 0.01)
+}
