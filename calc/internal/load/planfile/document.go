@@ -16,6 +16,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -104,8 +105,12 @@ func byKey(pairs link.Pairs) map[string]string {
 	return values
 }
 
-// DisksPerBroker returns the number of log directories of each broker. It is 1 for an invalid value.
+// DisksPerBroker returns the number of log directories of each broker. It is 1 for an invalid value, and if the disk is that of a
+// whole instance.
 func (d Document) DisksPerBroker() int {
+	if d.hasInstanceDisk() {
+		return 1
+	}
 	text := strings.TrimSpace(cmp.Or(d.Cluster.Get("log.dirs"), d.Cluster.Get("volumes"), d.Today.Get("log.dirs")))
 	count, err := units.ParseCount(text)
 	if err != nil {
@@ -115,6 +120,24 @@ func (d Document) DisksPerBroker() int {
 		return 1
 	}
 	return int(count)
+}
+
+// hasInstanceDisk reports whether the plan's service sells storage for a whole instance, and not for each broker.
+func (d Document) hasInstanceDisk() bool {
+	id := d.Cluster.Get(link.Service)
+	if id == "" {
+		return false
+	}
+	service, err := provider.ServiceOf(id)
+	if err != nil {
+		return false // the question reports it
+	}
+	request := provider.Request{Service: service}
+	for _, p := range d.Cluster.Only(link.Plan) {
+		_ = request.Set(p.Key, p.Value) // the question reports an invalid one
+	}
+	scope := request.Limits().Scope
+	return scope == provider.InstanceStorage || scope == provider.ReservedStorage
 }
 
 // Grows reports whether the throughput of some topic changes from month to month.
@@ -144,6 +167,9 @@ func (d Document) Resolved() Document {
 	}
 	if d.hasFewer("brokers") || d.hasFewer("log.dirs") || d.Question == "brokers" && len(d.Today) > 0 { // the replicas must move
 		others = others.With("placement", "balanced")
+	}
+	if d.hasInstanceDisk() {
+		others = others.Without("log.dirs", "volumes")
 	}
 	if count, each := notation.Disks(others.Get("disk")); count == d.DisksPerBroker() { // the number of disks applies once
 		others = others.With("disk", each)
