@@ -121,7 +121,7 @@ func (in Input) WithDocument(typed planfile.Document) Input {
 // overridden enters settings into a plan, and returns those that it has no field for.
 func overridden(d planfile.Document, settings []calc.Pair) (_ planfile.Document, rest []calc.Pair) {
 	d.Topics = slices.Clone(d.Topics)
-	for _, p := range settings {
+	for _, p := range defaultsFirst(settings) {
 		key, entered := withoutTopic(p.Key), false
 		for i := range d.Topics {
 			row := &d.Topics[i]

@@ -44,3 +44,44 @@ func TestInstanceDiskOfAPlanCountsOnce(t *testing.T) {
 		assert.Equal(t, want, cluster.BrokersOf(c.Description).Disk().ShortText(), service)
 	}
 }
+
+// valuesOf returns a setting of each topic, also of those that a step creates.
+func valuesOf(t *testing.T, s *Scenario, key string) map[string]string {
+	t.Helper()
+	c, err := s.Cluster()
+	require.NoError(t, err)
+	topics := c.Topics
+	for _, change := range c.Changes {
+		if create, ok := change.Do.(cluster.Create); ok {
+			topics = append(topics, create.Topic)
+		}
+	}
+	values := map[string]string{}
+	for i := range topics {
+		values[topics[i].Name], _ = c.TopicInput(&topics[i]).KafkaValue(key)
+	}
+	return values
+}
+
+const day, week, month = "86400000", "604800000", "2592000000"
+
+func TestOwnSettingWinsInAnyOrder(t *testing.T) {
+	fields := threeBrokers + `, "topics": [` + topicA + `, {"name": "b"}]`
+	for _, settings := range []string{"a:retention.ms=30d retention.ms=1d", "retention.ms=1d a:retention.ms=30d"} {
+		in := inputWith(described(fields), settings)
+		in.Selected = "a"
+		s := Load(in)
+		assert.Equal(t, map[string]string{"a": month, "b": week}, valuesOf(t, s.ForTopic("a"), "retention.ms"), settings)
+		m := s.mergeAll(true)
+		merged, _ := m.TopicInput(&m.Topics[m.Selected]).KafkaValue("retention.ms")
+		assert.Equal(t, month, merged, settings)
+
+		plan := Load(inputWith(described(`"question": "fit", `+fields), settings))
+		assert.Equal(t, map[string]string{"a": month, "b": day}, valuesOf(t, plan, "retention.ms"), settings)
+	}
+}
+
+func TestDefaultOfNamedTopicsStaysShared(t *testing.T) {
+	s := withSettings("retention.ms=30d a:partitions=3 b:partitions=6 topic.produce=1MB/s")
+	assert.Equal(t, map[string]string{"a": month, "b": month}, valuesOf(t, s.ForTopic("a"), "retention.ms"))
+}

@@ -132,14 +132,7 @@ func (s *Scenario) withNamedSettings() *Scenario {
 	if !slices.ContainsFunc(s.Inventory.Topics, func(t inventory.Topic) bool { return t.Name == s.Selected && t.Name != "" }) {
 		return s
 	}
-	return s.Edited(func(in *Input) {
-		in.Settings = slices.Clone(in.Settings)
-		for i, p := range in.Settings {
-			if link.IsTopicSetting(p.Key) {
-				in.Settings[i].Key = s.Selected + ":" + p.Key
-			}
-		}
-	})
+	return s.ForTopic(s.Selected)
 }
 
 // limitsMetadata reports whether any setting may limit the metadata topic. By default, none does.

@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
 )
 
 // This file creates topics from the names in settings such as orders:throughput=5MB/s.
@@ -110,6 +111,22 @@ func defaultsFirst(settings []calc.Pair) []calc.Pair {
 	return append(without(settings, isNamed), without(settings, func(p calc.Pair) bool { return !isNamed(p) })...)
 }
 
+// givenTo returns the settings with the name of each topic before those that isMeant selects. A topic's own value stays.
+func givenTo(settings []calc.Pair, isMeant func(calc.Pair) bool, topics ...string) (named []calc.Pair) {
+	for _, p := range settings {
+		if !isMeant(p) {
+			named = append(named, p)
+			continue
+		}
+		for _, topic := range topics {
+			if key := topic + ":" + p.Key; !hasKey(settings, key) {
+				named = append(named, calc.Pair{Key: key, Value: p.Value})
+			}
+		}
+	}
+	return named
+}
+
 // forgetNamedTopics undoes [Input.createNamedTopics] for input that has got files since, as each side of a pull request does.
 func (in *Input) forgetNamedTopics() {
 	if len(in.Files) > in.typedTopics.files && in.typedTopics.names != nil {
@@ -171,3 +188,5 @@ func (s *Scenario) withTypedRetention() *Scenario {
 		in.typedTopics.hasUnnamed, in.typedTopics.inferredFrom = true, left
 	})
 }
+
+func isTopicSetting(p calc.Pair) bool { return link.IsTopicSetting(p.Key) }

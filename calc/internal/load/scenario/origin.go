@@ -81,14 +81,7 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 	}
 	s = s.WithoutInferredTopic()
 	if cluster.IsCreatedByKafka(s.Selected) { // it is named, so the settings for all topics are meant for it
-		s = s.Edited(func(in *Input) {
-			in.Settings = slices.Clone(in.Settings)
-			for i, p := range in.Settings {
-				if cluster.AltersTopic(p) {
-					in.Settings[i].Key = in.Selected + ":" + p.Key
-				}
-			}
-		})
+		s = s.Edited(func(in *Input) { in.Settings = givenTo(in.Settings, cluster.AltersTopic, in.Selected) })
 	}
 	c, err := s.cluster(false, nil, cluster.Options{})
 	if err != nil {
@@ -131,11 +124,8 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 func (s *Scenario) OnCluster(files []cluster.File) *Scenario {
 	return s.Edited(func(in *Input) {
 		in.Files, in.Inventory, in.link = slices.Concat(in.Files, files), nil, nil
-		in.Settings = slices.Clone(in.Settings)
-		for i, p := range in.Settings {
-			if len(in.Topics) == 1 && link.IsTopicSetting(p.Key) { // a lone topic has not needed its name
-				in.Settings[i].Key = in.Topics[0] + ":" + p.Key
-			}
+		if len(in.Topics) == 1 { // a lone topic has not needed its name
+			in.Settings = givenTo(in.Settings, isTopicSetting, in.Topics...)
 		}
 	})
 }

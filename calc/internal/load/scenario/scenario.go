@@ -310,6 +310,7 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 	o.Edits.AddDir = s.AddDir
 	o.Edits.Later = s.createdLater
 	if ofTopic := o.OfTopic; ofTopic != nil {
+		in.Settings = defaultsFirst(in.Settings) // both kinds then go to the selected topic, where the last one wins
 		o.OfTopic = func(key string) bool { return ofTopic(key) && s.isOfSelected(key) }
 	}
 	o.Cache = s.cache

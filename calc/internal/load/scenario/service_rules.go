@@ -61,15 +61,7 @@ func (t *Topic) addService(s *Scenario, svc *Service) {
 // ForTopic returns the scenario in which the topic settings without a name are those of one topic, as in [Scenario.Topic].
 func (s *Scenario) ForTopic(name string) *Scenario {
 	return s.Edited(func(in *Input) {
-		in.Settings = nil
-		for _, p := range s.Settings {
-			if s.isOfSelected(p.Key) {
-				if p.Key = name + ":" + p.Key; hasKey(s.Settings, p.Key) {
-					continue // the value with the name wins, in any order
-				}
-			}
-			in.Settings = append(in.Settings, p)
-		}
+		in.Settings = givenTo(in.Settings, func(p calc.Pair) bool { return s.isOfSelected(p.Key) }, name)
 	})
 }
 
