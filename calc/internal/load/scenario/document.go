@@ -81,6 +81,7 @@ func (in Input) WithDocument(typed planfile.Document) Input {
 		typed.Question = planfile.Fit
 	}
 	in.arguments = arguments
+	in.forAll = without(slices.Concat(typed.Cluster, arguments), func(p calc.Pair) bool { return !isTopicSetting(p) })
 	d := typed.Resolved()
 	in.Document = &d
 	if service := d.Cluster.Get(link.Service); service != planfile.AllServices {

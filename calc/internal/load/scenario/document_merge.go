@@ -40,8 +40,9 @@ func (s *Scenario) editsOf(settings []calc.Pair) (edits cluster.Edits, rest []ca
 	return edits, rest
 }
 
-// completeDocument gives a merged description the disk sizes, the limits and the scheduled changes of the plan.
-func (s *Scenario) completeDocument(d *cluster.Description) (problems []*cluster.Problem) {
+// completeDocument gives a merged description the disk sizes, the limits and the scheduled changes of the plan. hasDefaults selects
+// those of the service.
+func (s *Scenario) completeDocument(d *cluster.Description, hasDefaults bool) (problems []*cluster.Problem) {
 	options := s.Document.Cluster
 	f := &form{options: options, racks: d.Racks(), dirs: len(d.Brokers[0].Dirs), dirSize: d.Brokers[0].Dirs[0].Size}
 	if valueOf(s.Settings, "disk") == diskPerBroker(*s.Document) { // otherwise a fix has replaced it
@@ -57,7 +58,9 @@ func (s *Scenario) completeDocument(d *cluster.Description) (problems []*cluster
 	if count, inMinutes := strings.CutSuffix(options.Get("horizon"), "m"); inMinutes && countOf(count) > 0 {
 		f.fail(field{name: "horizon"}, "horizon=%[1]dm may be months or minutes; use %[1]dmonths or %[1]dmin", countOf(count))
 	}
+	described := len(d.Changes)
 	f.addOptions(d)
+	editCreated(d.Changes[described:], func(t *cluster.Topic) { s.completeCreated(d, t, hasDefaults) })
 	for _, p := range f.problems {
 		problems = append(problems, &cluster.Problem{Text: p.Text, Setting: p.Field})
 	}

@@ -85,3 +85,31 @@ func TestDefaultOfNamedTopicsStaysShared(t *testing.T) {
 	s := withSettings("retention.ms=30d a:partitions=3 b:partitions=6 topic.produce=1MB/s")
 	assert.Equal(t, map[string]string{"a": month, "b": month}, valuesOf(t, s.ForTopic("a"), "retention.ms"))
 }
+
+func TestCreatedTopicIsLikeAnother(t *testing.T) {
+	const b = `{"name": "b", "produce": "1MB/s", "partitions": 3}`
+	stepped := described(threeBrokers + `, "topics": [` + topicA + `], "steps": [{"at": "1d", "create": ` + b + `}]`)
+	scheduled := func(setting string) string {
+		return described(`"question": "fit", "settings": {` + setting + `"c-if": "create,1,b 3 3 1MB/s"}, "brokers": [{"count": 3}], "topics": [` + topicA + `]`)
+	}
+	for _, c := range []struct{ file, service, key, want string }{
+		{stepped, "amazon-msk", "replication.factor", "3"},
+		{stepped, "apsaramq", "retention.ms", "259200000"},
+		{scheduled(""), "apsaramq", "retention.ms", "259200000"},
+		{scheduled(`"log.retention.hours": "720", `), "", "retention.ms", month},
+		{scheduled(`"retention.ms": "30d", `), "", "retention.ms", month},
+	} {
+		in := inputWith(c.file, "")
+		in.ServiceID = c.service
+		assert.Equal(t, c.want, valuesOf(t, Load(in), c.key)["b"], c)
+	}
+}
+
+func TestCreatedTopicCanOutliveItsMetadata(t *testing.T) {
+	const b = `{"name": "b", "produce": "1kB/s", "settings": {"remote.storage.enable": "true", "retention.ms": "90d"}}`
+	file := described(threeBrokers + `, "topics": [` + topicA + `], "steps": [{"at": "1d", "create": ` + b + `}]`)
+	risk := Load(inputWith(file, "__remote_log_metadata:retention.ms=10d")).MetadataRisk(nil)
+	require.NotNil(t, risk)
+	assert.True(t, risk.Orphans)
+	assert.Equal(t, []string{"b"}, risk.Topics)
+}

@@ -230,8 +230,9 @@ func (c *MetadataCheck) takeTopics(s *Scenario, m *cluster.Merged) {
 	if metadata := read[calc.MetadataTopicName]; metadata != nil {
 		c.takeMetadataTopic(metadata)
 	}
-	for i := range m.Topics {
-		source := &m.Topics[i]
+	topics := withCreated(m.Description)
+	for i := range topics {
+		source := &topics[i]
 		declared := read[source.Name] != nil || source.Place.Path != "" || cluster.Unnamed(source) || named[source.Name]
 		if !declared || source.Name == calc.MetadataTopicName && (s.link == nil || i > 0) {
 			continue

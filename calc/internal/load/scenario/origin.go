@@ -87,11 +87,7 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 	if err != nil {
 		return nil, c.Warnings, err
 	}
-	for _, change := range c.Changes {
-		if create, ok := change.Do.(cluster.Create); ok {
-			c.Topics = append(slices.Clip(c.Topics), create.Topic)
-		}
-	}
+	c.Topics = withCreated(c.Description)
 	runs, read := map[string]bool{}, map[string]inventory.Topic{}
 	for _, t := range s.Inventory.Topics {
 		runs[t.Name], read[t.Name] = t.Live, t

@@ -76,14 +76,9 @@ func replaces(own, shared calc.Pair) bool {
 // Overridden returns the keys of the settings without a name that reach no topic of a question.
 func (s *Scenario) Overridden(o Omissions) (keys []string) {
 	var topics []string
-	for i := range o.Topics {
-		if t := &o.Topics[i]; cluster.IsUserTopic(t) {
+	for _, t := range withCreated(o.Description) {
+		if cluster.IsUserTopic(&t) {
 			topics = append(topics, t.Name)
-		}
-	}
-	for _, change := range o.Changes {
-		if create, ok := change.Do.(cluster.Create); ok {
-			topics = append(topics, create.Topic.Name)
 		}
 	}
 	left := overriddenByAll(s.Settings, topics)

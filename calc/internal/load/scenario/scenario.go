@@ -60,6 +60,8 @@ type Input struct {
 	Document *planfile.Document
 	// arguments are the settings that override Document.
 	arguments []calc.Pair
+	// forAll are the topic settings that Document and the arguments have for all topics.
+	forAll []calc.Pair
 	// FieldOfLink names the part of a link that has a problem. It is nil unless Document was read from a link.
 	FieldOfLink func(*cluster.Problem) string
 	// Defaults are set by [Input.WithLinkDefaults], and may be nil.
@@ -298,7 +300,7 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 	}
 	if s.Document != nil {
 		o.Edits, in.Settings = s.editsOf(in.Settings)
-		o.Complete = s.completeDocument
+		o.Complete = func(d *cluster.Description) []*cluster.Problem { return s.completeDocument(d, o.Defaults != nil) }
 	} else if sizes := without(in.Settings, func(p calc.Pair) bool { return !IsDirSize(p.Key) }); len(sizes) > 0 {
 		in.Settings = without(in.Settings, func(p calc.Pair) bool { return IsDirSize(p.Key) })
 		o.Complete = func(d *cluster.Description) []*cluster.Problem { return resizeDirs(d, sizes) }

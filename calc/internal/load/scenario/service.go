@@ -50,6 +50,9 @@ func (s *Scenario) serviceDefaults(svc *Service, options []calc.Pair) func(*clus
 		if svc.err = svc.apply(id, d); svc.err != nil && s.ServiceID == "" && len(options) == 0 {
 			*svc = Service{warnings: []string{fmt.Sprintf("the defaults of %s are not used: %v", id, cluster.ProblemsOf(svc.err)[0])}}
 		}
+		if svc.Offer != nil && svc.err == nil {
+			editCreated(d.Changes, func(t *cluster.Topic) { svc.applyToCreated(d, t) })
+		}
 		if svc.Limits.Zones == 0 {
 			return nil
 		}

@@ -1,0 +1,59 @@
+package scenario
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+)
+
+// This file treats the topics that steps create like all others.
+
+// withCreated returns the topics of a description, followed by those that its steps create.
+func withCreated(d *cluster.Description) []cluster.Topic {
+	topics := slices.Clip(d.Topics)
+	for _, change := range d.Changes {
+		if create, ok := change.Do.(cluster.Create); ok {
+			topics = append(topics, create.Topic)
+		}
+	}
+	return topics
+}
+
+// editCreated changes each topic that one of some steps creates.
+func editCreated(changes []cluster.Change, edit func(*cluster.Topic)) {
+	for i := range changes {
+		if create, ok := changes[i].Do.(cluster.Create); ok {
+			edit(&create.Topic)
+			changes[i].Do = create
+		}
+	}
+}
+
+// applyToCreated gives the service's defaults to a topic that a step creates. The limits stay those of the existing topics.
+func (svc *Service) applyToCreated(d *cluster.Description, t *cluster.Topic) {
+	alone, own := *d, Service{Options: svc.Options}
+	alone.Topics = []cluster.Topic{*t}
+	if own.apply(svc.Offer.ID, &alone) != nil {
+		return // the question reports an invalid option or topic
+	}
+	*t = alone.Topics[0]
+	svc.defaults = append(svc.defaults, own.defaults...)
+	maps.Copy(own.supplied, svc.supplied)
+	svc.supplied = own.supplied
+}
+
+// completeCreated gives a topic that a plan's scheduled change creates the settings for all topics, and the service's defaults.
+// The change itself has the counts and the throughput.
+func (s *Scenario) completeCreated(d *cluster.Description, t *cluster.Topic, hasDefaults bool) {
+	for _, p := range slices.Concat(without(s.Settings, isTopicSetting), s.forAll) {
+		_, _, known := calc.SettingOf(p.Key)
+		if known && !cluster.OwnKey(p.Key) && !slices.Contains(cluster.SizeKeys, p.Key) && p.Key != "seed" {
+			_ = t.Set(p.Key, p.Value) // the other topics report an invalid one
+		}
+	}
+	if offer := s.Offer(); offer != nil && hasDefaults {
+		(&Service{Offer: offer, Options: s.serviceOptions()}).applyToCreated(d, t)
+	}
+}
