@@ -109,6 +109,12 @@ func (in Input) WithDocument(typed planfile.Document) Input {
 			in.Settings = append(in.Settings, p)
 		}
 	}
+	if len(d.Today) == 0 && len(d.Files)+len(in.Files) > 0 { // the files may have topics that are no rows
+		// Only a row resolves a value such as auto or 3x.
+		in.Settings = append(in.Settings, without(arguments, func(p calc.Pair) bool {
+			return !isTopicSetting(p) || slices.Contains(overrides, p) || new(calc.Input).Set(p.Key, p.Value) != nil
+		})...)
+	}
 	in.Settings = append(in.Settings, overrides...)
 	for _, f := range d.Files {
 		in.Files = append(slices.Clip(in.Files), cluster.File(f))

@@ -113,3 +113,14 @@ func TestCreatedTopicCanOutliveItsMetadata(t *testing.T) {
 	assert.True(t, risk.Orphans)
 	assert.Equal(t, []string{"b"}, risk.Topics)
 }
+
+func TestArgumentsReachEveryTopicOfAPlan(t *testing.T) {
+	plan := described(`"question": "fit", ` + threeBrokers + `, "topics": [` + topicA + `, {"name": "b", "count": 2}],
+		"steps": [{"at": "1d", "create": {"name": "c"}}]`)
+	s := Load(inputWith(plan, "retention.ms=30d"))
+	assert.Equal(t, map[string]string{"a": month, "b": month, "c": month}, valuesOf(t, s, "retention.ms"))
+
+	running := "Topic: other\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: retention.ms=86400000\n"
+	s = s.OnCluster([]cluster.File{{Name: "topics.txt", Data: []byte(running)}})
+	assert.Equal(t, map[string]string{"a": month, "b": month, "c": month, "other": day}, valuesOf(t, s, "retention.ms"))
+}

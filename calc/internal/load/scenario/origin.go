@@ -118,10 +118,18 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 
 // OnCluster returns a plan with the files of the cluster that it is to run on. They then say which of its topics exist.
 func (s *Scenario) OnCluster(files []cluster.File) *Scenario {
+	own := slices.Clip(s.Topics)
+	if s.Document != nil && len(s.Files) > 0 {
+		for _, t := range withCreated(s.mergeAll(false).Description) {
+			if cluster.IsUserTopic(&t) && !slices.Contains(own, t.Name) {
+				own = append(own, t.Name)
+			}
+		}
+	}
 	return s.Edited(func(in *Input) {
 		in.Files, in.Inventory, in.link = slices.Concat(in.Files, files), nil, nil
-		if len(in.Topics) == 1 { // a lone topic has not needed its name
-			in.Settings = givenTo(in.Settings, isTopicSetting, in.Topics...)
+		if len(own) == 1 || len(own) > 1 && s.Document != nil { // settings without a name must not reach the cluster's other topics
+			in.Settings = givenTo(in.Settings, isTopicSetting, own...)
 		}
 	})
 }

@@ -86,7 +86,9 @@ func (s *Scenario) Overridden(o Omissions) (keys []string) {
 		left = append(left, without(overriddenByAll(s.Settings, []string{o.Topics[o.Selected].Name}), func(p calc.Pair) bool { return !s.isOfSelected(p.Key) })...)
 	}
 	for _, p := range left {
-		keys = append(keys, p.Key)
+		if !slices.Contains(s.arguments, p) { // the rows of a plan repeat it
+			keys = append(keys, p.Key)
+		}
 	}
 	return keys
 }
