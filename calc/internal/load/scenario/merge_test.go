@@ -124,3 +124,46 @@ func TestArgumentsReachEveryTopicOfAPlan(t *testing.T) {
 	s = s.OnCluster([]cluster.File{{Name: "topics.txt", Data: []byte(running)}})
 	assert.Equal(t, map[string]string{"a": month, "b": month, "c": month, "other": day}, valuesOf(t, s, "retention.ms"))
 }
+
+// inputsOfViews returns the first topic as each view of a scenario has it, or the problems of that view.
+func inputsOfViews(t *testing.T, in Input) (inputs []calc.Input, problems []error) {
+	t.Helper()
+	in.Selected, in.ServiceID = "a", "amazon-msk"
+	s := Load(in)
+	check, metadata := s.Service(s.Offer(), nil), s.TieredTopics()
+	require.NotEmpty(t, metadata.Topics)
+	inputs = []calc.Input{s.Topic(nil).Input, check.Request.Topics[0].Config, metadata.Topics[0].Input}
+	for _, in := range inputs {
+		if _, err := calc.NewScenario(in); err != nil {
+			problems = append(problems, err)
+		}
+	}
+	return inputs, problems
+}
+
+func TestViewsKeepTheStepsOfADescription(t *testing.T) {
+	in := inputWith(described(threeBrokers+`, "topics": [`+topicA+`], "steps": [{"at": "1d", "traffic": 3}, {"at": "2d", "settings": {"retention.ms": "29d"}}]`),
+		"topic.produce=2MB/s remote.storage.enable=true")
+	in.Settings = append(in.Settings, calc.Pair{Key: "steps", Value: "20d restart 60s"})
+	inputs, problems := inputsOfViews(t, in)
+	require.Empty(t, problems)
+	for _, in := range inputs {
+		assert.Equal(t, "20d restart 60s; 2d retention.ms=29d", in.Get("steps"))
+		assert.Equal(t, inputs[0].Get("produce.series"), in.Get("produce.series"))
+		assert.True(t, in.IsSet("produce.series"))
+	}
+}
+
+func TestOwnThroughputReplacesTheDefaultInEitherScope(t *testing.T) {
+	const others = " b:retention.ms=1d partitions=3 remote.storage.enable=true"
+	for _, settings := range []string{"produce=1kB/s a:topic.produce=9MB/s", "topic.produce=1kB/s a:produce=3MB/s"} {
+		inputs, problems := inputsOfViews(t, inputWith("", settings+others))
+		require.Empty(t, problems, settings)
+		for _, in := range inputs {
+			topic, _ := calc.NewScenario(in)
+			assert.EqualValues(t, 9_000_000, topic.TopicRate().PerSecond(), settings)
+		}
+	}
+	_, problems := inputsOfViews(t, inputWith("", "a:topic.produce=9MB/s a:produce=1kB/s"+others))
+	assert.Len(t, problems, 3, "both for one topic")
+}

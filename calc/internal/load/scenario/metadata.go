@@ -53,13 +53,17 @@ func (s *Scenario) TieredTopics() *MetadataCheck {
 			byPrefix[prefix] = append(byPrefix[prefix], &c.Topics[i].Input)
 		}
 	}
+	merged := slices.Clone(c.Topics)
 	for _, p := range defaultsFirst(withoutGoals(s.Settings)) {
 		_, _, setting := calc.SettingOf(p.Key)
 		if key, own := strings.CutPrefix(p.Key, calc.MetadataTopicName+":"); own && s.link != nil { // the row is also a topic of the cluster
 			c.Own = append(c.Own, calc.Pair{Key: key, Value: p.Value})
 		} else if (setting || !cluster.IsBrokerKey(p.Key)) && (p.Key != "produce.series" || s.SeriesScope != "topic") {
-			c.set(p, byPrefix[p.Key[:strings.Index(p.Key, ":")+1]])
+			c.set(p, byPrefix[p.Key[:strings.Index(p.Key, ":")+1]], s.Settings)
 		}
+	}
+	for i := range merged {
+		restoreSteps(m.Description, &c.Topics[i].Input, merged[i].Input)
 	}
 	if s.link != nil {
 		c.addLink(s.link)
@@ -381,8 +385,8 @@ func sameNumber(a, b string) bool {
 	return a == b || errX == nil && errY == nil && x == y
 }
 
-// set applies a setting to its topics: all, or one for NAME:key=value. It collects problems in c.
-func (c *MetadataCheck) set(p calc.Pair, topics []*calc.Input) {
+// set applies one of the typed settings to its topics: all, or one for NAME:key=value. It collects problems in c.
+func (c *MetadataCheck) set(p calc.Pair, topics []*calc.Input, typed []calc.Pair) {
 	name, key, one := strings.Cut(p.Key, ":")
 	if !one {
 		key = p.Key
@@ -393,8 +397,8 @@ func (c *MetadataCheck) set(p calc.Pair, topics []*calc.Input) {
 	}
 	var wrong error
 	for _, in := range topics {
-		if key == "produce" { // the merge has converted it to the throughput of the topic
-			in.Reset("topic.produce")
+		if other := replacedRate(p, typed); other != "" {
+			in.Reset(other)
 		}
 		if err := in.Set(key, p.Value); err != nil {
 			wrong = err

@@ -46,17 +46,22 @@ func (s *Scenario) Service(service *provider.Service, before *Scenario) *Service
 	if s.link != nil {
 		c.setLinkOptions(s.link)
 	}
+	c.settings = s.Settings
+	merged := slices.Clone(c.Request.Topics)
 	for _, p := range defaultsFirst(withoutGoals(s.Settings)) {
 		if name, _, _ := strings.Cut(p.Key, ":"); s.link != nil && slices.Contains(c.Internal, name) {
 			continue // the other views use it
 		}
 		c.set(p, s.SeriesScope == "topic")
 	}
+	for i := range merged {
+		restoreSteps(m.Description, &c.Request.Topics[i].Config, merged[i].Config)
+	}
 	if service == nil && s.ServiceID == "" {
 		c.requireReplicas()
 	}
 	sizePerReplica(&c.Request, m.Description)
-	c.settings, c.inheriting = s.Settings, len(c.Request.Topics)
+	c.inheriting = len(c.Request.Topics)
 	if s.link != nil {
 		c.addLink(s.link)
 	}
@@ -116,7 +121,7 @@ func (s *Scenario) mergeForService() *cluster.Merged {
 
 // mergedForService are the topic settings on which the brokers, the placement and a series depend.
 var mergedForService = []string{"partitions", "replication.factor", "seed", "horizon", "kafka.version", "produce", "topic.produce", "produce.series",
-	"topic.size", "partition.size", "oldest.record", cluster.MeasuredRetention}
+	"steps", "topic.size", "partition.size", "oldest.record", cluster.MeasuredRetention}
 
 // namedTopics returns the topics that the input names without a file.
 func (s *Scenario) namedTopics() map[string]bool {
@@ -288,10 +293,10 @@ func (c *ServiceCheck) set(p calc.Pair, seriesScaled bool) {
 		return
 	case cluster.IsBrokerKey(p.Key) && !option, key == "produce.series" && seriesScaled:
 		return // the merge has applied it
-	case key == "produce" && name != "was": // the merge has converted it to the throughput of the topic
+	case replacedRate(p, c.settings) != "":
 		for i := range c.Request.Topics {
 			if t := &c.Request.Topics[i]; !scoped || t.Name == name {
-				t.Config.Reset("topic.produce")
+				t.Config.Reset(replacedRate(p, c.settings))
 			}
 		}
 	}

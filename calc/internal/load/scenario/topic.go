@@ -188,6 +188,9 @@ func (t *Topic) applySettings(s *Scenario, svc *Service, name string) (problems 
 			}
 			_, _, known := calc.SettingOf(key)
 			if hasTopic == scoped && (!hasTopic || topic == name) && (known || !cluster.IsBrokerKey(key)) && !svc.supplied[name+":"+key] {
+				if other := replacedRate(p, s.Settings); hasTopic && other != "" && !s.isOfSelected(other) { // that is a default of all topics
+					t.typed = link.Pairs(t.typed).Without(other)
+				}
 				t.typed = append(t.typed, calc.Pair{Key: key, Value: p.Value})
 			}
 		}

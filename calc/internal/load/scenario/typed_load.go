@@ -1,0 +1,36 @@
+package scenario
+
+import (
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+)
+
+// The checks set the user's settings on merged topics, so that they report them as typed. This file keeps what the merge made of them.
+
+// replacedRate returns the key of the throughput in the other scope, which a typed one replaces. It is "" for another setting, and if
+// both are typed for the same topics, because that is a mistake.
+func replacedRate(p calc.Pair, typed []calc.Pair) string {
+	key := withoutTopic(p.Key)
+	other := map[string]string{"produce": "topic.produce", "topic.produce": "produce"}[key]
+	if strings.HasPrefix(p.Key, "was:") || hasKey(typed, strings.TrimSuffix(p.Key, key)+other) {
+		return ""
+	}
+	return other
+}
+
+// restoreSteps gives a topic back the series and the steps in which the merge has combined the typed ones with those of a description.
+func restoreSteps(d *cluster.Description, in *calc.Input, merged calc.Input) {
+	if len(d.Changes) == 0 {
+		return
+	}
+	if series, given := merged.Given("produce.series"); given {
+		in.Reset("produce")
+		in.Reset("topic.produce")
+		_ = in.Set("produce.series", series) // it was valid before
+	}
+	if steps, given := merged.Given("steps"); given {
+		_ = in.Set("steps", steps) // as above
+	}
+}
