@@ -167,3 +167,14 @@ func TestOwnThroughputReplacesTheDefaultInEitherScope(t *testing.T) {
 	_, problems := inputsOfViews(t, inputWith("", "a:topic.produce=9MB/s a:produce=1kB/s"+others))
 	assert.Len(t, problems, 3, "both for one topic")
 }
+
+func TestTotalDoesNotApplyToEachDescribedTopic(t *testing.T) {
+	for topics, isRefused := range map[string]bool{topicA: false, topicA + `, {"name": "b"}`: true, `{"name": "b", "count": 2}`: true} {
+		_, err := Load(inputWith(described(threeBrokers+`, "topics": [`+topics+`]`), "total.throughput=3MB/s")).Cluster()
+		if isRefused {
+			assert.ErrorContains(t, err, "is a total of 2 topics")
+		} else {
+			assert.NoError(t, err)
+		}
+	}
+}

@@ -163,7 +163,7 @@ func (in *Input) doubtTotal(typed, total calc.Pair) calc.Pair {
 		count = max(count, len(in.Document.Topics))
 	}
 	if in.Inventory != nil {
-		count = max(count, len(in.Inventory.Topics))
+		count = max(count, len(in.Inventory.Topics), in.topicsInFiles())
 	}
 	switch {
 	case count < 2 || in.Selected != "":
@@ -176,6 +176,16 @@ func (in *Input) doubtTotal(typed, total calc.Pair) calc.Pair {
 		return refusedTotal
 	}
 	return total
+}
+
+// topicsInFiles counts the user's topics that the files list, measure or describe.
+func (in *Input) topicsInFiles() (count int) {
+	for _, t := range cluster.Merge(cluster.Input{Files: in.Files, Inventory: in.Inventory}, cluster.Options{AsEntered: true, ForScan: true}).Topics {
+		if cluster.IsUserTopic(&t) {
+			count += max(t.Count, 1)
+		}
+	}
+	return count
 }
 
 // withOverhead adds one setting for the overheads of all names, each on top of the others. They are in hundredths of a percent.
