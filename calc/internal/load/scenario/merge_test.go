@@ -178,3 +178,12 @@ func TestTotalDoesNotApplyToEachDescribedTopic(t *testing.T) {
 		}
 	}
 }
+
+func TestPeakFactorFollowsANewThroughput(t *testing.T) {
+	for _, c := range []struct{ peak, with, want string }{
+		{"3x", "throughput=2MB/s", "6MB/s"}, {"3x", "retention=1d", "3MB/s"}, {"3x", "throughput=2MB/s peak=4MB/s", "4MB/s"}, {"3MB/s", "throughput=2MB/s", "3MB/s"},
+	} {
+		s := withSettings("throughput=1MB/s peak.hours=8 peak="+c.peak).With(nil, pairsOf(c.with))
+		assert.Equal(t, c.want, valueOf(s.Settings, "topic.peak"), c)
+	}
+}

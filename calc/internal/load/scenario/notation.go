@@ -31,7 +31,10 @@ func (in *Input) readSettings(settings []calc.Pair, serviceOfFiles string, warn 
 	isKept := func(p calc.Pair) bool { return in.staysOption(p, settings, service) }
 	totals := map[int]calc.Pair{}   // as typed, by their index in read
 	overheads := map[string]int64{} // by name
-	for _, p := range withPeakRates(settings, isKept) {
+	for i, p := range withPeakRates(settings, isKept) {
+		if p != settings[i] {
+			in.words.factors = append(slices.Clip(in.words.factors), peakFactor{settings[i], p})
+		}
 		name := withoutTopic(KafkaKey(p.Key))
 		topic := strings.TrimSuffix(KafkaKey(p.Key), name)
 		if addsBrokers.MatchString(name) {

@@ -212,6 +212,7 @@ func withoutGoals(settings []calc.Pair) []calc.Pair {
 func (s *Scenario) With(files []cluster.File, settings []calc.Pair) *Scenario {
 	in := s.Input
 	settings = in.readSettings(settings, s.Inventory.Service, true)
+	settings = in.withPeakFactors(settings)
 	in.Settings = append(slices.DeleteFunc(slices.Clone(in.Settings), s.replacedBy(settings)), settings...)
 	if len(files) > 0 || valueOf(settings, "kafka.version") != "" && s.Read != nil {
 		in.Files, in.Inventory = slices.Concat(in.Files, files), nil

@@ -26,6 +26,24 @@ type words struct {
 	ignored     []IgnoredKey
 	averages    []string // "TOPIC:", or "" for all topics, if the throughput includes the daily peak
 	equalTopics int64    // topics=N, or 0
+	factors     []peakFactor
+}
+
+// peakFactor is a daily peak that was typed as a multiple of the throughput, such as 3x.
+type peakFactor struct{ typed, rate calc.Pair }
+
+// withPeakFactors returns new settings with the daily peak for each throughput among them, if the old peak was a multiple of the old one.
+func (in *Input) withPeakFactors(settings []calc.Pair) []calc.Pair {
+	for _, peak := range in.words.factors {
+		if !slices.Contains(in.Settings, peak.rate) || hasKey(settings, peak.rate.Key) {
+			continue
+		}
+		if rate := notation.WithPeakRates(slices.Concat([]calc.Pair{peak.typed}, settings))[0]; rate != peak.typed {
+			settings = append(settings, rate)
+			in.words.factors = append(slices.Clip(in.words.factors), peakFactor{peak.typed, rate})
+		}
+	}
+	return settings
 }
 
 // IgnoredKey is a name that looks like a broker's key, but that Kafka ignores.
