@@ -31,7 +31,7 @@ func (s *Scenario) readBareListing() *estimate.Cluster {
 // withListedSize returns some settings, preceded by the size and the age of a bare listing unless they have their own.
 func (s *Scenario) withListedSize(settings []calc.Pair) (_ []calc.Pair, isUsed bool) {
 	c := s.bareListing()
-	if c == nil || setsSize(s.Settings) {
+	if c == nil || s.Given("topic.size", "partition.size") != nil {
 		return settings, false
 	}
 	var size calc.Bytes
@@ -39,7 +39,7 @@ func (s *Scenario) withListedSize(settings []calc.Pair) (_ []calc.Pair, isUsed b
 		size = max(size, log.Bytes)
 	}
 	listed := []calc.Pair{{Key: "partition.size", Value: max(size, 1).ShortText()}}
-	if oldest := c.Estimates[0].Oldest; oldest != nil && oldest.Low >= calc.Minute {
+	if oldest := c.Estimates[0].Oldest; oldest != nil && oldest.Low >= calc.Minute && s.Given("oldest.record") == nil {
 		listed = append(listed, calc.Pair{Key: "oldest.record", Value: (oldest.Low / calc.Minute * calc.Minute).Text()})
 	}
 	return append(listed, settings...), true
