@@ -198,3 +198,15 @@ func TestTypedAgeKeepsTheSizeOfAListing(t *testing.T) {
 	assert.Equal(t, 2*calc.GiB, topic.Measured.Bytes)
 	assert.Equal(t, 6*calc.Day, topic.Age)
 }
+
+func TestChecksApplyTheSettingOfNumberedTopics(t *testing.T) {
+	in := inputWith(described(threeBrokers+`, "topics": [`+topicA+`, {"name": "b", "count": 2}]`), "b:retention.ms=30d retention.ms=1d remote.storage.enable=true")
+	in.ServiceID = "amazon-msk"
+	s := Load(in)
+	check, metadata := s.Service(s.Offer(), nil), s.TieredTopics()
+	require.Empty(t, append(check.Problems, metadata.Problems...))
+	for i, want := range []string{"1d", "30d", "30d"} {
+		assert.Equal(t, want, check.Request.Topics[i].Config.Get("retention.ms"))
+		assert.Equal(t, want, metadata.Topics[i].Input.Get("retention.ms"))
+	}
+}

@@ -47,10 +47,13 @@ func (s *Scenario) TieredTopics() *MetadataCheck {
 	c := &MetadataCheck{Review: s.review(), inv: s.Inventory}
 	c.Warnings = m.Warnings
 	c.takeTopics(s, m)
-	byPrefix := map[string][]*calc.Input{}
+	byPrefix, groups := map[string][]*calc.Input{}, groupsOf(m.Description)
 	for i := range c.Topics {
 		for _, prefix := range []string{"", c.Topics[i].Name + ":"} {
 			byPrefix[prefix] = append(byPrefix[prefix], &c.Topics[i].Input)
+		}
+		if group := groups[c.Topics[i].Name]; group != "" {
+			byPrefix[group+":"] = append(byPrefix[group+":"], &c.Topics[i].Input)
 		}
 	}
 	merged := slices.Clone(c.Topics)

@@ -47,12 +47,14 @@ func (s *Scenario) Service(service *provider.Service, before *Scenario) *Service
 		c.setLinkOptions(s.link)
 	}
 	c.settings = s.Settings
-	merged := slices.Clone(c.Request.Topics)
+	merged, groups := slices.Clone(c.Request.Topics), groupsOf(m.Description)
 	for _, p := range defaultsFirst(withoutGoals(s.Settings)) {
 		if name, _, _ := strings.Cut(p.Key, ":"); s.link != nil && slices.Contains(c.Internal, name) {
 			continue // the other views use it
 		}
-		c.set(p, s.SeriesScope == "topic")
+		if !c.setForGroup(p, groups) {
+			c.set(p, s.SeriesScope == "topic")
+		}
 	}
 	for i := range merged {
 		restoreSteps(m.Description, &c.Request.Topics[i].Config, merged[i].Config)
@@ -303,6 +305,24 @@ func (c *ServiceCheck) set(p calc.Pair, seriesScaled bool) {
 	for _, problem := range calc.Problems(c.Request.Set(p.Key, p.Value)) {
 		c.add(problem, inventory.Place{})
 	}
+}
+
+// setForGroup applies a setting, and returns true, if it names a group of numbered topics. groups is from [groupsOf].
+func (c *ServiceCheck) setForGroup(p calc.Pair, groups map[string]string) (isGroup bool) {
+	name, key, scoped := strings.Cut(p.Key, ":")
+	var err error
+	for i := range c.Request.Topics {
+		if t := &c.Request.Topics[i]; scoped && name != "" && groups[t.Name] == name {
+			if other := replacedRate(p, c.settings); other != "" {
+				t.Config.Reset(other)
+			}
+			isGroup, err = true, t.Set(key, p.Value)
+		}
+	}
+	for _, problem := range calc.Problems(err) {
+		c.add(problem.At(p.Key, p.Value), inventory.Place{})
+	}
+	return isGroup
 }
 
 // complete takes the options, brokers and volumes from the files where the user sets none. It then collects the files'

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -33,4 +34,15 @@ func restoreSteps(d *cluster.Description, in *calc.Input, merged calc.Input) {
 	if steps, given := merged.Given("steps"); given {
 		_ = in.Set("steps", steps) // as above
 	}
+}
+
+// groupsOf returns, for each numbered topic of a description, the name by which the settings address all of its group.
+func groupsOf(d *cluster.Description) map[string]string {
+	groups := map[string]string{}
+	for _, t := range withCreated(d) {
+		for n := 1; n <= t.Count && t.Count > 1; n++ {
+			groups[t.Name+"-"+strconv.Itoa(n)] = t.Name
+		}
+	}
+	return groups
 }
