@@ -210,3 +210,9 @@ func TestChecksApplyTheSettingOfNumberedTopics(t *testing.T) {
 		assert.Equal(t, want, metadata.Topics[i].Input.Get("retention.ms"))
 	}
 }
+
+func TestTopicReportsTooManyBrokers(t *testing.T) {
+	topic := withSettings("topic.produce=1MB/s partitions=3 brokers=20000 disk=1TB").Topic(nil)
+	require.Len(t, topic.Problems, 1)
+	assert.Equal(t, "brokers", topic.Problems[0].Key)
+}

@@ -348,7 +348,10 @@ func (t *Topic) addProblems(early, late []*calc.FieldError) {
 			t.add(p, at)
 		}
 	}
-	for p, cause := range t.merged.Problems { // of the other topics
+	for p, cause := range t.merged.Problems { // of the other topics, and of brokers that the merge has left out
+		if cause != nil && cause.Key == "brokers" && !t.has(cause.Key) {
+			t.add(cause, inventory.Place{})
+		}
 		if cause != nil && p.Topic != "" && p.Topic != t.merged.Topics[t.merged.Selected].Name && !cluster.IsBrokerKey(cause.Key) {
 			t.add(cause.At(p.Topic+":"+cause.Key, cause.Value), inventory.Place{})
 		}
