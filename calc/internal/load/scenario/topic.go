@@ -199,13 +199,15 @@ func (t *Topic) applySettings(s *Scenario, svc *Service, name string) (problems 
 	if hasKey(t.typed, "produce", "topic.produce", "produce.series") && (series == "" || hasKey(t.typed, "produce.series")) {
 		t.Input.Reset("topic.produce")
 	}
-	stepped := len(t.merged.Changes) > 0 // the description's steps have been merged with these keys
+	merged := t.Input
 	for _, p := range t.typed {
-		if (p.Key == "produce.series" || stepped && (p.Key == "steps" || strings.HasSuffix(p.Key, "produce") && series != "")) && t.Input.Get(p.Key) != "" &&
-			new(calc.Input).Set(p.Key, p.Value) == nil {
+		if p.Key == "produce.series" && t.Input.Get(p.Key) != "" && new(calc.Input).Set(p.Key, p.Value) == nil {
 			continue
 		}
 		problems = append(problems, calc.Problems(t.Input.Set(p.Key, p.Value))...)
+	}
+	if problems == nil {
+		restoreSteps(t.merged.Description, &t.Input, merged)
 	}
 	t.warnIfShadowed()
 	return problems

@@ -8,7 +8,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 )
 
-// The checks set the user's settings on merged topics, so that they report them as typed. This file keeps what the merge made of them.
+// The views of topics set the user's settings on merged topics, so that they report them as typed. This file keeps what the merge made of them.
 
 // replacedRate returns the key of the throughput in the other scope, which a typed one replaces. It is "" for another setting, and if
 // both are typed for the same topics, because that is a mistake.
