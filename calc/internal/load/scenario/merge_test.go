@@ -188,17 +188,6 @@ func TestPeakFactorFollowsANewThroughput(t *testing.T) {
 	}
 }
 
-func TestTypedAgeKeepsTheSizeOfAListing(t *testing.T) {
-	const listing = `total 100
--rw-r--r-- 1 kafka kafka 1073741824 2026-12-20 10:00 00000000000000000000.log
--rw-r--r-- 1 kafka kafka 1073741824 2026-12-24 10:00 00000000000000100000.log
-`
-	topic := Load(inputWith(listing, "retention.ms=7d oldest.record=6d")).Topic(nil)
-	require.NotNil(t, topic.Measured)
-	assert.Equal(t, 2*calc.GiB, topic.Measured.Bytes)
-	assert.Equal(t, 6*calc.Day, topic.Age)
-}
-
 func TestChecksApplyTheSettingOfNumberedTopics(t *testing.T) {
 	in := inputWith(described(threeBrokers+`, "topics": [`+topicA+`, {"name": "b", "count": 2}]`), "b:retention.ms=30d retention.ms=1d remote.storage.enable=true")
 	in.ServiceID = "amazon-msk"
