@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/cluster"
 )
 
@@ -204,4 +205,14 @@ func TestTopicReportsTooManyBrokers(t *testing.T) {
 	topic := withSettings("topic.produce=1MB/s partitions=3 brokers=20000 disk=1TB").Topic(nil)
 	require.Len(t, topic.Problems, 1)
 	assert.Equal(t, "brokers", topic.Problems[0].Key)
+}
+
+func TestNeighbourWithOnlyBurstsCounts(t *testing.T) {
+	const b = `{"name": "b", "settings": {"burst.rate": "5MB/s", "burst.every": "1d", "burst.for": "1h"}}`
+	in := inputWith(described(threeBrokers+`, "topics": [`+topicA+`, `+b+`]`), "")
+	in.Selected = "a"
+	site := *private.Of(&Load(in).Topic(nil).Input)
+	assert.Empty(t, site.Unknown)
+	require.NotNil(t, site.Others)
+	assert.Len(t, site.Others.Topics, 1)
 }

@@ -299,10 +299,10 @@ func (t *Topic) addOthers(site *usage.Site, progress func(done, all int) bool) {
 		switch {
 		case topic.Name == selected && topic.Count <= 1:
 			return false
-		case (topic.HasThroughput() || topic.Present != nil) && !invalid[topic.Name]:
+		case (topic.HasThroughput() || topic.Present != nil || !unknown && cluster.IsUserTopic(&topic)) && !invalid[topic.Name]:
 			known = append(known, topic.Name)
 			return false
-		case !strings.HasPrefix(topic.Name, "__"):
+		case unknown || !strings.HasPrefix(topic.Name, "__"):
 			site.Unknown = append(site.Unknown, topic.Name)
 		}
 		return true
