@@ -188,7 +188,9 @@ func (s *Scenario) compactionCycle(c *LogConfig, rate Rate) Millis {
 	allTombstones := k.Tombstones == WholeRatio
 	if cleans(c) && (k.settle != math.MaxInt64 || allTombstones) {
 		var fill, dirty Millis // until nearly all keys are written, and until the dirty ratio is reached
-		if !allTombstones {    // tombstones leave no live records, so the log neither fills with keys nor keeps a clean part
+		if allTombstones {     // they leave no live records, so the log does not fill with keys
+			dirty = timeToWrite(dirtyFor(c, s.cleanTombstones(c, rate)), rate)
+		} else {
 			fill = timeToWrite(s.recordsBytes(k.settle), rate)
 			dirty = timeToWrite(dirtyFor(c, s.liveBytes()), rate)
 		}
@@ -197,8 +199,12 @@ func (s *Scenario) compactionCycle(c *LogConfig, rate Rate) Millis {
 			// Tombstones accumulate until a cleaning after delete.retention.ms removes the first ones.
 			fill = max(fill, intmath.Add(c.DeleteRetentionMs, period))
 		}
+		lag := c.MinCompactionLagMs
+		if lag > 0 { // it counts from the records' timestamps, but Kafka does not look at those without a lag
+			lag = intmath.Add(lag, s.MostAhead())
+		}
 		// The log fills, its records become old enough to clean, and four cleanings follow.
-		cycle = intmath.Add(intmath.Add(fill, c.MinCompactionLagMs), times(period, 4))
+		cycle = intmath.Add(intmath.Add(fill, lag), times(period, 4))
 	}
 
 	// With compact,delete, retention may settle it sooner.
@@ -222,6 +228,22 @@ func (s *Scenario) compactionCycle(c *LogConfig, rate Rate) Millis {
 		cycle = min(cycle, intmath.Add(retained, times(intmath.Add(merging, segment), 3)))
 	}
 	return intmath.Add(cycle, c.FileDeleteDelayMs)
+}
+
+// cleanTombstones estimates the largest clean part of a log that has only tombstones. Each stays for delete.retention.ms after its
+// first cleaning, and then until the next one.
+func (s *Scenario) cleanTombstones(c *LogConfig, rate Rate) Bytes {
+	if rate.Zero() {
+		return 0
+	}
+	clean := bytesTimes(Bytes(intmath.MulDiv(rate.Amount(), int64(c.DeleteRetentionMs), int64(rate.Per()))), 2)
+	if c.MinCleanableRatio > WholeRatio/2 { // each cleaning then leaves more than the last, until the dedupe buffer limits it
+		clean = intmath.Add(clean, s.recordsBytes(s.cleaner.reach))
+	}
+	if s.cleaner.Distribution != UniqueKeys {
+		clean = min(clean, s.liveBytes())
+	}
+	return clean
 }
 
 // compactedSize estimates the largest size of a compacted log, and of its clean part. clean is 0 if the log is never cleaned.
