@@ -41,6 +41,30 @@ func (r reading) of(s *Scenario) *Scenario {
 	return &Scenario{r.apply(s.in), s.link, s.progress}
 }
 
+// together returns the reading in which several others all hold. Its gap is that of the first, because settling any one is enough
+// for the others to be tried on top of it.
+func together(readings []reading) reading {
+	all := reading{gap: readings[0].gap, ifSo: readings[0].ifSo}
+	all.apply = func(s *scenario.Scenario) *scenario.Scenario {
+		for _, r := range readings {
+			if r.apply != nil {
+				s = r.apply(s)
+			}
+		}
+		return s
+	}
+	for i, r := range readings {
+		if i > 0 {
+			all.ifSo = brief.Words{}.Say("%s, and %s", all.ifSo, r.ifSo)
+		}
+		if !r.always { // otherwise its own entry has these sentences
+			all.guess = append(all.guess, r.guess...)
+		}
+		all.onlyIfFull = all.onlyIfFull || r.onlyIfFull
+	}
+	return all
+}
+
 // weighReadings adds the other readings of the input to an answer.
 func (j *job) weighReadings(q Question, a *Answer) {
 	s := j.in
@@ -59,8 +83,13 @@ func (j *job) weighReadings(q Question, a *Answer) {
 		return
 	}
 	entries := sync.OnceValue(func() (all []brief.Entry) {
-		for _, r := range slices.Concat(afterSeries(s), separateDisksOf(s, a), atSpecifiedTotal(s), withScheduledChanges(s, q)) {
+		readings := slices.Concat(afterSeries(s), separateDisksOf(s, a), atSpecifiedTotal(s), withScheduledChanges(s, q))
+		for _, r := range readings {
 			all = append(all, j.weigh(r, q, a, draft()))
+		}
+		// Guesses that decide nothing one at a time may still be wrong together.
+		if len(readings) > 1 && !slices.ContainsFunc(all, func(e brief.Entry) bool { return e.Despite != nil }) {
+			all = append(all, j.weigh(together(readings), q, a, draft()))
 		}
 		return all
 	})
@@ -203,32 +232,55 @@ func atSpecifiedTotal(s *scenario.Scenario) []reading {
 	if err != nil || !slices.Contains(c.Unused, cluster.TotalKey) {
 		return nil
 	}
-	perDay := func(r calc.Rate) measured.PerDay { return measured.Over(calc.Bytes(r.Amount()), r.Per()) }
-	var sum measured.PerDay
-	var running []*cluster.Topic
+	var running, others measured.PerDay
+	rates := make([]measured.PerDay, len(c.Topics)) // of the running topics
 	for i := range c.Topics {
-		if t := &c.Topics[i]; !t.Produce.Zero() && !t.Produce.Records() {
-			sum = intmath.Add(sum, perDay(t.Produce))
-			if t.Present != nil && cluster.IsUserTopic(t) {
-				running = append(running, t)
-			}
+		t := &c.Topics[i]
+		rate := writtenTo(c.Description, t)
+		if ofAll := intmath.Mul(int64(rate), int64(max(t.Count, 1))); t.Present != nil && cluster.IsUserTopic(t) {
+			running, rates[i] = intmath.Add(running, measured.PerDay(ofAll)), rate
+		} else {
+			others = intmath.Add(others, measured.PerDay(ofAll))
 		}
 	}
-	if running == nil || sum == 0 || perDay(total) <= sum || !usage.Differ(sum, perDay(total)) {
+	specified, sum := measured.Over(calc.Bytes(total.Amount()), total.Per()), intmath.Add(running, others)
+	if running == 0 || specified <= sum || !usage.Differ(sum, specified) {
 		return nil
 	}
 	var settings []calc.Pair
-	for _, t := range running {
-		scaled := intmath.MulDiv(int64(perDay(t.Produce)), int64(perDay(total)), int64(sum))
-		settings = append(settings, calc.Pair{Key: t.Name + ":topic.produce", Value: fmt.Sprintf("%dB/d", scaled)}) //text:no
+	replacesSeries := false
+	for i, rate := range rates {
+		if scaled := intmath.MulDiv(int64(rate), int64(specified-others), int64(running)); scaled > 0 {
+			settings = append(settings, calc.Pair{Key: c.Topics[i].Name + ":topic.produce", Value: fmt.Sprintf("%dB/d", scaled)}) //text:no
+			replacesSeries = replacesSeries || s.Series != nil && c.Topics[i].Produce.Zero()
+		}
 	}
 	var w brief.Words
 	return []reading{{
-		apply: func(s *scenario.Scenario) *scenario.Scenario { return s.With(nil, settings) },
+		apply: func(s *scenario.Scenario) *scenario.Scenario {
+			if replacesSeries { // a topic cannot have both
+				s = s.Edited(func(in *scenario.Input) { in.Series, in.SeriesScope = nil, "" })
+			}
+			return s.With(nil, settings)
+		},
 		gap:   gap.Gap{Missing: "the topics that receive cluster.produce", Next: gap.Do("replace cluster.produce with NAME:throughput"), About: gap.Usage},
 		ifSo:  w.Say("at %s in total", total.ShortText()),
 		guess: []brief.Part{w.Say("the figures are for the throughputs of the topics, whose sum is below cluster.produce")},
 	}}
+}
+
+// writtenTo returns the average throughput of a topic in bytes, also if it was specified in records or as a series.
+func writtenTo(d *cluster.Description, t *cluster.Topic) measured.PerDay {
+	if !t.HasThroughput() || !t.Produce.Zero() && !t.Produce.Records() {
+		return measured.Over(calc.Bytes(t.Produce.Amount()), max(t.Produce.Per(), 1))
+	}
+	in := cluster.InputOf(d, t)
+	in.Reset("skew") // the scenario would be that of the hottest partition
+	s, err := calc.NewScenario(in)
+	if err != nil {
+		return 0 // the question reports it
+	}
+	return measured.PerDay(intmath.Mul(int64(s.MeanBytes(calc.Day)), int64(t.Partitions)))
 }
 
 // separateDisksOf returns the reading in which disk=4x1TB is four volumes.

@@ -240,3 +240,38 @@ func TestAServiceAsksOnlyForTheThroughputThatIsMissing(t *testing.T) {
 	const table = "Topic,Partitions,Replicas,Size,Retention\norders,12,3,1.2 TB,7d\nledger,6,3,300 GB,infinite\n"
 	assert.Regexp(t, `ledger:\S+=RATE`, fmt.Sprint(ask(t, load("disk=2TB", table), answer.Service{ID: "msk"}).Brief().Gaps))
 }
+
+func TestTwoGuessesAreTriedTogether(t *testing.T) {
+	t.Parallel()
+	for disk, want := range map[string]string{"4x300GB": answer.StatusUnknown, "4x1TB": answer.StatusOK, "1200GB": answer.StatusOK} {
+		s := withSeries("partitions=1 replicas=1 brokers=1 retention=7d disk="+disk, 1, 1, 1, 1)
+		assert.Equal(t, want, ask(t, s, answer.Cluster{AnswerOnly: true}).Brief().Status, disk)
+	}
+}
+
+func TestRunningTopicsReceiveTheRestOfASpecifiedTotal(t *testing.T) {
+	t.Parallel()
+	running := []inventory.Source{
+		{Name: "topics.txt", Data: []byte("Topic: orders\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: retention.ms=604800000\n" +
+			"\tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n")},
+		{Name: "log-dirs.txt", Data: []byte(`{"version":1,"brokers":[{"broker":1,"logDirs":[{"logDir":"/data","error":null,"partitions":[` +
+			`{"partition":"orders-0","size":200000000000,"offsetLag":0,"isFuture":false}]}]}]}`)},
+		{Name: "new.json", Data: []byte(`{"format": "partsize-cluster/1", "topics": [` +
+			`{"name": "new", "partitions": 1, "replication.factor": 1, "produce": "2MB/s", "settings": {"retention.ms": "1h"}}]}`)},
+	}
+	for _, rate := range []string{"330kB/s", "330records/s"} {
+		for total, want := range map[string]string{"3MB/s": answer.StatusOK, "4MB/s": answer.StatusUnknown} {
+			settings := pairs("disk=1TB record.value=1000 orders:throughput=" + rate + " cluster.produce=" + total)
+			s := answer.Load(answer.Input{Files: running, Settings: settings})
+			assert.Equal(t, want, ask(t, s, answer.Cluster{AnswerOnly: true}).Brief().Status, "%s of %s", rate, total)
+		}
+	}
+	series := &kafkaconf.Series{Unit: kafkaconf.BytesPerSecond, Pieces: []kafkaconf.Piece{{Length: calc.Day, Amount: 86400e6}}}
+	for total, want := range map[string]string{"1.3MB/s": answer.StatusOK, "20MB/s": answer.StatusUnknown} {
+		s := answer.Load(answer.Input{
+			Files: running[:2], Settings: pairs("disk=1TB horizon=30d cluster.produce=" + total),
+			Series: &inventory.Series{Series: series, Place: inventory.Place{File: "series.csv"}}, SeriesScope: "topic",
+		})
+		assert.Equal(t, want, ask(t, s, answer.Cluster{AnswerOnly: true}).Brief().Status, "a series of %s", total)
+	}
+}
