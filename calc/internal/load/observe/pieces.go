@@ -11,6 +11,7 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/parse/paste"
 	"github.com/partsize/partsize/calc/internal/parse/shell"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file reads each output of df, du or ls alone, and joins those of one run.
@@ -29,6 +30,7 @@ type piece struct {
 type figure struct {
 	size, used string // as they are written
 	percent    int
+	total      units.Bytes // of a volume
 }
 
 // equals reports whether two figures are the same, possibly in other units.
@@ -36,8 +38,11 @@ func (f figure) equals(other figure) bool {
 	if f.used == "" || f.percent != other.percent {
 		return false
 	}
-	// "100G 96G 96%" and "104857600 100663296 96%" differ in how the size is written, so only their percentages are compared.
-	return f.used == other.used || f.size != other.size
+	if f.size == other.size {
+		return f.used == other.used
+	}
+	// "100G 96G 96%" and "104857600 100663296 96%" differ in how the size is written, so their used space is not compared.
+	return volume{total: f.total}.hasSizeOf(volume{total: other.total})
 }
 
 var errMixed = errors.New("nothing separates the hosts or directories in this output of du; " +
@@ -60,7 +65,7 @@ func readPiece(o *shell.Output, row int) (*piece, error) {
 	}
 	for _, v := range p.df.volumes {
 		if !v.isSystem() || len(p.df.volumes) == 1 { // a volume such as tmpfs counts only if df shows nothing else
-			p.subjects["df "+v.mount] = figure{v.written[0], v.written[1], v.percent}
+			p.subjects["df "+v.mount] = figure{v.written[0], v.written[1], v.percent, v.total}
 		}
 	}
 	for _, d := range p.ls.dirs {
@@ -132,7 +137,10 @@ func (c *content) add(other content) {
 	c.hasLarge = c.hasLarge || other.hasLarge
 	c.ls.denied = append(c.ls.denied, other.ls.denied...)
 	for _, d := range other.ls.dirs {
-		*c.ls.directory(d.path) = *d
+		// "ls -l orders-0/*.index" after "ls -l orders-0/*.log" does not say that the segments are gone.
+		if known := c.ls.directory(d.path); slices.ContainsFunc(d.files, isSegment) || !slices.ContainsFunc(known.files, isSegment) {
+			*known = *d
+		}
 	}
 	for _, dir := range other.duDirs {
 		c.addDuDir(dir)
