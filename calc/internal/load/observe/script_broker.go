@@ -10,6 +10,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/collected"
 	"github.com/partsize/partsize/calc/internal/parse/newer"
@@ -198,6 +199,25 @@ func (s *script) settingsByKey() map[string]string {
 	return values
 }
 
+// valueInEffect returns the value that a key of the properties file stands for, so that an omitted key equals its default, and
+// log.retention.hours=1 equals log.retention.minutes=60. A value that cannot be read stays as it is.
+func (s *script) valueInEffect(key string) string {
+	var in calc.Input
+	text := s.Setting(key)
+	row, _, known := calc.SettingOf(key)
+	if !known || text != "" && in.Set(key, text) != nil {
+		return text
+	}
+	if len(row.Inherits) > 0 {
+		value, _, _ := effect.Inherited(row.Key, func(key string) (string, bool) { return s.Setting(key), s.Setting(key) != "" })
+		return value
+	}
+	if value, ok := in.KafkaValue(key); ok {
+		return value
+	}
+	return text
+}
+
 // addToBroker adds the settings, the rows of du, and the volume of the metadata log.
 func (r *reading) addToBroker(s *script, b *builder, broker *snapshot.Broker, inv *inventory.Inventory) {
 	for _, e := range s.Du {
@@ -218,14 +238,19 @@ func (r *reading) addToBroker(s *script, b *builder, broker *snapshot.Broker, in
 	source, own := r.settingsSource(), s.settingsByKey()
 	for _, setting := range slices.Concat(s.Settings, source.Settings) {
 		key := setting.Key
-		used, unused := source.Setting(key), own[key]
-		// Keys such as node.id always differ, and the cleaner's keys are read for each broker.
-		if used == unused || collected.IsIdentity(key) || slices.Contains(cleanerKeys, key) {
+		used, unused := source.valueInEffect(key), s.valueInEffect(key)
+		// Keys such as node.id always differ, and the number of cleaner threads matters only if it is 0.
+		isCleanerKey := slices.Contains(cleanerKeys, key)
+		isOff := func(value string) bool { return value == "false" || value == "0" } //text:no
+		if used == unused || collected.IsIdentity(key) || isCleanerKey && !isOff(used) && !isOff(unused) {
 			continue
 		}
 		n := inventory.Notice{
 			Text: fmt.Sprintf("the brokers of %s and %s differ in %s; the settings of the first are used for all", source.name(), s.name(), key),
 			Key:  key, Effect: kafkaconf.EffectOfOverride(key, used, unused),
+		}
+		if isCleanerKey {
+			n.Text = fmt.Sprintf("the brokers of %s and %s differ in %s; only a scan follows a log cleaner that is off on some brokers", source.name(), s.name(), key)
 		}
 		if !slices.ContainsFunc(inv.Warnings, func(known inventory.Notice) bool { return known.Key == key && known.Effect == n.Effect }) {
 			inv.Warnings = append(inv.Warnings, n)

@@ -3,6 +3,7 @@ package scan
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/load/observe"
@@ -22,12 +23,16 @@ func (m *model) cleanerFailure(r *replica) *observe.Incident {
 		case i.Broker != nil && r.Broker >= 0 && *i.Broker != r.Broker: // the log is known to be of another broker
 		case i.Kind == observe.CleanerDied && p.topic.today.log.Compact: // that affects every compacted topic
 			return i
-		case i.Kind == observe.Uncleanable && i.Topic == p.topic.Name && i.Partition == p.ID:
+		case i.Kind == observe.Uncleanable && i.Topic == p.topic.Name && i.Partition == p.ID && p.topic.today.mayBeCompacted():
 			return i
 		}
 	}
 	return nil
 }
+
+// mayBeCompacted reports whether the log cleaner may be in charge of a topic. Otherwise retention applies without it, even to a
+// partition that was marked as uncleanable under an earlier cleanup.policy.
+func (c *config) mayBeCompacted() bool { return c.log.Compact || !c.policyKnown }
 
 // loggedStall returns the finding for a logged failure of the log cleaner.
 func loggedStall(i *observe.Incident) Finding {
@@ -52,7 +57,8 @@ func loggedStall(i *observe.Incident) Finding {
 func (m *model) unmatchedStalls(reported []Finding) (all []Finding) {
 	for k := range m.in.Incidents {
 		i := &m.in.Incidents[k]
-		if i.Kind != observe.Uncleanable && i.Kind != observe.CleanerDied {
+		needsNoCleaner := func(t *topic) bool { return t.Name == i.Topic && !t.today.mayBeCompacted() }
+		if i.Kind != observe.Uncleanable && i.Kind != observe.CleanerDied || slices.ContainsFunc(m.topics, needsNoCleaner) {
 			continue
 		}
 		f := loggedStall(i)
@@ -80,8 +86,7 @@ func (m *model) suspectedStall(t *topic) *Finding {
 	// Only these two topics are known to stay small. Any other compacted topic may be huge because it has many keys. Kafka creates both
 	// as compacted, so a cleanup.policy that the input does not show counts as compact.
 	isKafkasOwn := t.Name == "__consumer_offsets" || t.Name == "__transaction_state"
-	mayBeCompacted := c.log.Compact || !c.policyKnown
-	if !isKafkasOwn || !mayBeCompacted || c.log.MinCompactionLagMs > 0 { // a lag keeps records from the log cleaner on purpose
+	if !isKafkasOwn || !c.mayBeCompacted() {
 		return nil
 	}
 	var largest, smallest *replica
@@ -96,7 +101,9 @@ func (m *model) suspectedStall(t *topic) *Finding {
 			smallest = r
 		}
 	}
-	if largest == nil || largest.Bytes < hugeInternalLog {
+	// A lag keeps records from the log cleaner on purpose, but even a very busy partition of these topics gets under 1 MiB/s.
+	withinLag := scaled(calc.MiB, c.log.MinCompactionLagMs, calc.Second)
+	if largest == nil || largest.Bytes < sum(hugeInternalLog, withinLag) {
 		return nil
 	}
 	// With a larger segment.bytes, the size can be normal: 5 GiB are only 5 segments of 1 GiB, and the active one is never cleaned. An
@@ -132,7 +139,7 @@ func (m *model) suspectedStall(t *topic) *Finding {
 // blameCleanerConfig completes the finding for a broker whose log cleaner is switched off. Such a cleaner logs no error.
 func (m *model) blameCleanerConfig(f *Finding, b *snapshot.Broker) {
 	off, on := "log.cleaner.enable=false", "log.cleaner.enable=true"
-	if m.brokerValue(b, "log.cleaner.enable") != "false" {
+	if !strings.EqualFold(m.brokerValue(b, "log.cleaner.enable"), "false") {
 		off, on = "log.cleaner.threads=0", "log.cleaner.threads=1"
 	} else if m.brokerValue(b, "log.cleaner.threads") == "0" {
 		on = "log.cleaner.enable=true and log.cleaner.threads=1"

@@ -3,6 +3,7 @@ package scan
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -184,7 +185,7 @@ func (m *model) brokerValue(b *snapshot.Broker, key string) string {
 
 // cleanerIsOff reports whether a broker's config turns the log cleaner off.
 func (m *model) cleanerIsOff(b *snapshot.Broker) bool {
-	return m.brokerValue(b, "log.cleaner.enable") == "false" || m.brokerValue(b, "log.cleaner.threads") == "0"
+	return strings.EqualFold(m.brokerValue(b, "log.cleaner.enable"), "false") || m.brokerValue(b, "log.cleaner.threads") == "0"
 }
 
 // findStalled marks the replicas of a compacted partition that the log cleaner should have cleaned.
