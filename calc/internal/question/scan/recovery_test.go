@@ -30,7 +30,8 @@ func listed(dir, replica string, segments int, capacity calc.Bytes) string {
 		text += line(1e9, calc.Millis(segments-1-i)*hour, fmt.Sprintf("%020d.log", 1_000_000*(i+1)))
 	}
 	if used := calc.Bytes(segments) * 1e9; capacity > 0 {
-		text += fmt.Sprintf("\nFilesystem 1B-blocks Used Available Use%% Mounted on\n/dev/sdb %d %d %d 99%% %s\n", capacity, used, capacity-used, dir)
+		text += fmt.Sprintf("\nFilesystem 1B-blocks Used Available Use%% Mounted on\n/dev/sdb %d %d %d %d%% %s\n",
+			capacity, used, capacity-used, 100*used/capacity, dir)
 	}
 	return text
 }
