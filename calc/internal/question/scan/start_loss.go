@@ -17,10 +17,10 @@ import (
 
 // This file warns of a properties file that differs from the running broker. The next start applies it, and that can delete records.
 
-// differences returns where the properties files differ, those with a loss first. Each has its largest topics first.
-func (m *model) differences() (all []observe.Difference) {
+// ordered returns some differences of the properties files, those with a loss first. Each has its largest topics first.
+func (m *model) ordered(differences []observe.Difference) (all []observe.Difference) {
 	var lossless []observe.Difference
-	for _, d := range m.in.Reading.Differences {
+	for _, d := range differences {
 		inherits := map[string]bool{}
 		for _, name := range d.Topics {
 			inherits[name] = true
@@ -42,7 +42,7 @@ func (m *model) differences() (all []observe.Difference) {
 
 // aboutDifferences returns a sentence for each difference.
 func (m *model) aboutDifferences() (parts []brief.Part) {
-	for _, d := range m.differences() {
+	for _, d := range m.ordered(m.in.Reading.Differences) {
 		text := d.Clause() + "."
 		if !d.IsReported { // otherwise it starts with the name of the tool
 			text = textfmt.Capital(text)
@@ -56,7 +56,7 @@ func (m *model) aboutDifferences() (parts []brief.Part) {
 // Without brokers, it is for a start of any.
 func (m *model) startLoss(brokers ...*snapshot.Broker) string {
 	var text string
-	for _, d := range m.differences() {
+	for _, d := range m.ordered(slices.Concat(m.in.Reading.Differences, m.in.Reading.Edits)) {
 		affected := slices.DeleteFunc(slices.Clone(brokers), func(b *snapshot.Broker) bool { return !d.IsOf(b.ID) })
 		which := "a broker"
 		switch {
@@ -69,6 +69,9 @@ func (m *model) startLoss(brokers ...*snapshot.Broker) string {
 		}
 		text = sentences(text, fmt.Sprintf("A start of %s applies the properties file, and deletes %s. To keep them, first set %s there.",
 			which, d.Lost(), d.Restoring()))
+	}
+	if text != "" && m.in.Reading.Edits != nil {
+		return sentences(text, "That is not needed if a dynamic config overrides the file.")
 	}
 	return text
 }
@@ -153,7 +156,7 @@ func (m *model) needsStart(f *Finding) bool {
 func (m *model) withStartLoss(findings []Finding) []Finding {
 	for i := range findings {
 		f := &findings[i]
-		if len(m.in.Reading.Differences) == 0 || !m.needsStart(f) {
+		if len(m.in.Reading.Differences)+len(m.in.Reading.Edits) == 0 || !m.needsStart(f) {
 			continue
 		}
 		var brokers []*snapshot.Broker

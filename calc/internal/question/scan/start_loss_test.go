@@ -188,3 +188,35 @@ func TestAStartNamesWhatThePropertiesFileMayDelete(t *testing.T) {
 	r = ask(t, answer.Scan{}, []inventory.Source{c.file(), stoppedFile("", "log.retention.hours=2\n")})
 	assert.Equal(t, 1, strings.Count(stepOf(t, r, scan.StepStart).Text, "older than 2 h"), stepOf(t, r, scan.StepStart).Text)
 }
+
+func TestAStartNamesWhatAPropertiesFileBesideASnapshotDeletes(t *testing.T) {
+	t.Parallel()
+	const month = "2592000000"
+	for name, test := range map[string]struct{ own, reportedMs, properties, want string }{
+		"unchanged":       {"", "", "node.id=1\nlog.retention.hours=168\n", ""},
+		"raised":          {"", "", "node.id=1\nlog.retention.hours=720\n", ""},
+		"lowered":         {"", "", "node.id=1\nlog.retention.hours=12\n", "orders that are older than 12 h. To keep them, first set log.retention.ms=604800000 there."},
+		"size":            {"", "", "node.id=1\nlog.retention.bytes=1073741824\n", "orders beyond 1 GiB per partition"},
+		"policy":          {"", "", "node.id=1\nlog.cleanup.policy=compact\n", "that the policy compact does not keep"},
+		"any broker's":    {"", "", "log.retention.hours=12\n", "older than 12 h"},
+		"another broker":  {"", "", "node.id=2\nlog.retention.hours=12\n", ""},
+		"own retention":   {"retention.ms=7d", "", "node.id=1\nlog.retention.hours=12\n", ""},
+		"dynamic default": {"", month, "node.id=1\nlog.retention.hours=168\n", ""},
+	} {
+		c, listing := failedCluster(2, 1, test.own)
+		if test.reportedMs != "" {
+			c.BrokerDefaults["log.retention.ms"] = test.reportedMs
+		}
+		file := pastedText("server.properties", "process.roles=broker\nlog.dirs=/data/a\n"+test.properties)
+		for _, files := range [][]inventory.Source{{c.file(), file}, {c.file(), listing, file}} {
+			text := stepOf(t, ask(t, answer.Scan{}, files), scan.StepStart).Text
+			assert.Contains(t, text, test.want, name)
+			assert.Equal(t, test.want != "", strings.Contains(text, "properties file"), "%s: %s", name, text)
+		}
+	}
+
+	// No listed segment is older than 8 hours, but the leader has older ones.
+	c, _ := failedCluster(2, 1, "")
+	r := ask(t, answer.Scan{}, []inventory.Source{c.file(), stoppedFile("", "log.retention.hours=12\n")})
+	assert.Contains(t, stepOf(t, r, scan.StepStart).Text, "older than 12 h")
+}
