@@ -48,7 +48,10 @@ func (m *model) deletionBy(t *topic, log calc.LogConfig) (d deletion) {
 		// The bounds cover only the local log, and need the offsets of a scan. Without those, all records may be lost. A size cannot be
 		// turned into offsets either if compaction has left gaps in them.
 		bySize := c.key == "retention.bytes"
-		if t.today.log.RemoteStorage || bySize && t.today.log.Compact || t.any(func(p *partition) bool { return p.last() == nil }) {
+		hasNoBound := t.today.log.RemoteStorage || bySize && t.today.log.Compact || t.any(func(p *partition) bool { return p.last() == nil })
+		// A log that is still growing can reach a size limit later, and then loses records before they expire.
+		cutsLater := bySize && c.kind == KindExpired && t.keptAtPresentRate(log.RetentionBytes) < t.today.log.RetentionMs
+		if hasNoBound || cutsLater {
 			c.kind = KindRetention
 			c.lost = wholeTopic
 			c.unbounded = true

@@ -184,3 +184,49 @@ func TestGuardsAWhatIfOfADisputedDefaultHasNoCommand(t *testing.T) {
 		assert.Equal(t, !hasCommand, strings.Contains(change.Note, "differs between the brokers"), change.Note)
 	}
 }
+
+// The topic has 3.6 GB after 10 hours, and would have 60 GB after its 7 days.
+func TestGuardsASizeLimitThatIsReachedLaterDeletesUnexpiredRecords(t *testing.T) {
+	t.Parallel()
+	g := guard(newCluster(1, 1, TiB).add(topic{name: "orders", rate: 1e5, age: 10 * hour, young: true, history: true}))
+	assert.Contains(t, g.lossOf(t, "orders:retention.bytes=10GiB"), "all but the newest 10 GiB of each partition of orders.")
+	assert.Contains(t, g.lossOf(t, "orders:retention.bytes=100GiB"), "past its retention time")
+}
+
+func TestGuardsAWhatIfWithABrokerKeyIsOneOfTheTopicConfig(t *testing.T) {
+	t.Parallel()
+	want := scan.Changes(runningTopic().ask(t, 0, "orders:retention.ms=1d"), true)[0]
+	got := scan.Changes(runningTopic().ask(t, 0, "orders:log.retention.hours=24"), true)[0]
+	assert.Equal(t, want.Commands, got.Commands)
+	assert.Equal(t, want.Loss, got.Loss)
+}
+
+// Each what-if seems to raise a limit, but today's may be higher than the input shows.
+func TestGuardsAWhatIfOfADoubtfulLimitHasNoCommand(t *testing.T) {
+	t.Parallel()
+	const described = "$ kafka-topics.sh --describe\nTopic: orders\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: \n"
+	for altered, hasCommand := range map[string]bool{"": true, "$ kafka-configs.sh --alter --topic orders --add-config retention.ms=7776000000\n": false} {
+		g := runningTopic()
+		g.addFile("paste.txt", described+altered)
+		assert.Equal(t, hasCommand, scan.Changes(g.ask(t, 0, "orders:retention.ms=14d"), false)[0].Commands != nil, altered)
+	}
+
+	g := runningTopic() // both defaults differ
+	g.TopicDefaults = map[string]string{"retention.bytes": "100000000000"}
+	g.Brokers[0].Config = map[string]string{"log.retention.bytes": "100000000000"}
+	g.Brokers = append(g.Brokers, snapshot.Broker{ID: 2, State: snapshot.Running, Config: map[string]string{"log.retention.hours": "720"}})
+	assert.Nil(t, scan.Changes(g.ask(t, 0, "orders:retention.bytes=200GB"), false)[0].Commands)
+}
+
+// The copy of 60 GB needs its room beside the replica, because both log directories are on one volume.
+func TestGuardsAMoveWithinAVolumeNeedsRoomForItsCopy(t *testing.T) {
+	t.Parallel()
+	for capacity, hasCommand := range map[calc.Bytes]bool{100e9: false, 200e9: true} {
+		c := newCluster(1, 2, 0).add(topic{name: "orders", rate: 1e5, age: 7 * day})
+		for i := range c.Brokers[0].LogDirs {
+			d := &c.Brokers[0].LogDirs[i]
+			d.Total, d.Usable = &capacity, new(capacity-61e9)
+		}
+		assert.Equal(t, hasCommand, scan.Changes(c.scan(t, "orders-0@1:move=1:/data/b"), false)[0].Commands != nil, capacity)
+	}
+}

@@ -126,9 +126,12 @@ func (m *model) moveReplica(p calc.Pair) (problem, hint string) {
 func (m *model) triedLedger() (ledger *permit.Ledger, permitted bool) {
 	ledger = m.newLedger()
 	permitted = true
-	for _, mv := range m.moved { // the volumes count them as done
-		ledger.Dir(permit.Place{Broker: mv.Broker, Path: m.observedPath(mv.replica)}).Used += mv.size()
-		ledger.Dir(permit.Place{Broker: mv.to.Broker.ID, Path: mv.to.Path}).Used -= mv.size()
+	for v, bytes := range m.movedFrom() { // the volumes count the moves as done
+		for _, d := range v.dirs {
+			if dir := ledger.Dir(permit.Place{Broker: d.Broker.ID, Path: d.Path}); dir != nil {
+				dir.Used += bytes
+			}
+		}
 	}
 	for _, mv := range m.moved {
 		permitted = permitted && ledger.Check(m.permitOf(mv)) == permit.None
@@ -189,6 +192,8 @@ func Changes(r *Result, mayDelete bool) (changes []Change) {
 func (m *model) addCommands(c *Change, t *topic, p calc.Pair) {
 	var in calc.Input
 	_ = in.Set(p.Key, p.Value) // readSettings has checked it
+	row, _, _ := calc.SettingOf(p.Key)
+	p.Key = row.Key // a topic does not accept a broker's key, such as log.retention.hours
 	p.Value, _ = in.KafkaValue(p.Key)
 	log := t.today.log
 	_, _ = log.Set(p.Key, p.Value) // a config that the log does not have deletes nothing
@@ -208,9 +213,15 @@ func (m *model) addCommands(c *Change, t *topic, p calc.Pair) {
 	if today.Unknown == "" {
 		today.Values["retention.ms"] = fmt.Sprint(int64(t.today.log.RetentionMs))
 	}
-	// If the brokers' defaults differ, a value above the one in the snapshot may still be below that of another broker.
-	if key := m.disputedDefault(t); key != "" {
-		delete(today.Values, key)
+	// A value above the one in the input may still be below today's: that of another broker if their defaults differ, or that of a skipped
+	// output. The latter may also have replaced an override.
+	if key, skips := m.disputedDefault(t), m.in.Reading.SkipsConfigs; key != "" || skips {
+		for _, key := range []string{key, "retention.ms", "retention.bytes"} {
+			delete(today.Values, key)
+			if skips {
+				delete(today.Overrides, key)
+			}
+		}
 		today.Unknown = cmp.Or(today.Unknown, m.readingObstacle(t))
 	}
 	a, ok := m.alterTopic(printer, today, loss, p)
