@@ -176,6 +176,8 @@ type planner struct {
 	blamed *topic // the cause on the volume, or nil
 	notes  []string
 
+	leastToMove calc.Bytes // see [planner.leastWorthMoving]
+
 	progress Progress
 	steps    int
 	stopped  bool
@@ -193,6 +195,7 @@ func (p *planner) options(moves []Option) []Option {
 	all := slices.Concat(moves, p.retentionChanges())
 	// If no option frees enough, one note says why: replicas that are not shown, a size above all replicas, or no better way.
 	if slices.ContainsFunc(all, func(o Option) bool { return o.Enough }) {
+		p.noteLossless(all)
 		all = slices.DeleteFunc(all, func(o Option) bool { return !o.Enough })
 	} else if v := p.dir.volume; p.isPartial(v) {
 		p.notes = append(p.notes, fmt.Sprintf("The input does not show all replicas. For more options, add the output of %s.", p.collector()))
@@ -241,6 +244,23 @@ func (p *planner) options(moves []Option) []Option {
 		}
 	}
 	return options
+}
+
+// noteLossless says so if only a loss frees enough, although the options without one, which are then hidden, add up to the size. They may
+// count the same records, so that is not certain.
+func (p *planner) noteLossless(all []Option) {
+	total, least := calc.Bytes(0), p.need
+	for _, o := range all {
+		if o.Kind != KindRetention && o.Enough {
+			return
+		} else if o.Kind != KindRetention {
+			total, least = sum(total, o.Freed), min(least, o.Freed)
+		}
+	}
+	if total >= p.need {
+		p.notes = append(p.notes, fmt.Sprintf("Options that delete no unexpired record may be enough together. Ask for %s to see them, "+
+			"and scan again after each.", p.units.Size(least)))
+	}
 }
 
 // finish sets what an option frees. forecast returns the usage of the target's volume afterwards; see [Option.forecast].

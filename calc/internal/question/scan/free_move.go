@@ -55,7 +55,7 @@ func (p *planner) moves() []Option {
 // move by hand, which needs no reassignment.
 func (p *planner) isMovable(r *replica) bool {
 	if p.down {
-		return !r.partition.isMoving() && p.isWorthMoving(r)
+		return !r.partition.isMoving() && r.Bytes >= p.leastToMove
 	}
 	return p.mayReassign(r)
 }
@@ -211,6 +211,10 @@ func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *per
 			// If neither volume ever fills up, both times are Never, and full > deadline alone would reject the move.
 			hasRoom = sum(v.outside(), with[0].high) <= scaled(v.total, maxDestinationPercent, int64(100)) &&
 				(full > deadline || full == calc.Never)
+		}
+		// A typed size may not have been bought yet, and no ledger checks a move by hand. The destination needs its own room for the start.
+		if at := (place{d.Broker, d.LogDir}); hasRoom && p.down && d.Broker == p.dir.Broker && at.isMeasured() {
+			hasRoom = *at.Usable-(with[0].high-v.usage[0].high) >= p.roomSize(p.roomAt(at, nil))
 		}
 		if hasRoom {
 			planned[v] = with

@@ -20,6 +20,7 @@ import (
 const (
 	maxCandidates = 10 // the largest topics of the log directory
 	maxCombined   = 5  // topics in one option
+	maxLocal      = 50 // the same for a local retention, if fewer do not free enough
 	cuts          = 20 // a retention is lowered in steps of a twentieth
 )
 
@@ -67,8 +68,17 @@ func (t *topic) isNamedLikeState() bool {
 // canShrink reports whether a replica has records, and is neither unassigned nor the copy of a move.
 func (r *replica) canShrink() bool { return r.Bytes > 0 && !r.orphan && !r.Future }
 
-// candidates returns the largest topics of the target directory that may lose records, and notes why others are left out.
-func (p *planner) candidates() (topics []*topic) {
+// candidates returns the largest of the topics that may lose records.
+func (p *planner) candidates() []*topic {
+	topics := p.shrinkable()
+	if i := slices.Index(topics, p.blamed); i >= maxCandidates { // the topic that causes the usage is a candidate even if it is small
+		topics[maxCandidates-1] = p.blamed
+	}
+	return topics[:min(len(topics), maxCandidates)]
+}
+
+// shrinkable returns the topics of the target directory that may lose records, largest first, and notes why others are left out.
+func (p *planner) shrinkable() (topics []*topic) {
 	sizes, excluded := map[*topic]calc.Bytes{}, map[string][]string{}
 	for _, r := range p.dir.replicas {
 		if t := r.partition.topic; !t.holdsState() && r.canShrink() {
@@ -88,10 +98,7 @@ func (p *planner) candidates() (topics []*topic) {
 	for _, reason := range slices.Sorted(maps.Keys(excluded)) {
 		p.notes = appendNew(p.notes, fmt.Sprintf("Nothing is deleted from %s, because of %s.", topicList(excluded[reason]), reason))
 	}
-	if i := slices.Index(topics, p.blamed); i >= maxCandidates { // the topic that causes the usage is a candidate even if it is small
-		topics[maxCandidates-1] = p.blamed
-	}
-	return topics[:min(len(topics), maxCandidates)]
+	return topics
 }
 
 // doubtfulSize returns a reason if the topic may be much larger than its listing, so that a limit would delete much more.
@@ -131,8 +138,14 @@ func (t *topic) lacksThroughput() bool {
 
 // localOptions returns the option that lowers the local retention of tiered topics, if there is one.
 func (p *planner) localOptions() []Option {
-	local := slices.DeleteFunc(p.candidates(), func(t *topic) bool { return !t.today.log.TieredCopy() })
-	if o, ok := p.option(p.smallestCut(local[:min(len(local), maxCombined)], nil)); ok {
+	local := slices.DeleteFunc(p.shrinkable(), func(t *topic) bool { return !t.today.log.TieredCopy() })
+	changes := p.smallestCut(local[:min(len(local), maxCombined)], nil)
+	if freedBy(changes) < p.need && len(local) > maxCombined { // many commands are better than an option that deletes records
+		if more := p.smallestCut(local[:min(len(local), maxLocal)], nil); freedBy(more) >= p.need {
+			changes = more
+		}
+	}
+	if o, ok := p.option(changes); ok {
 		return []Option{o}
 	}
 	return nil

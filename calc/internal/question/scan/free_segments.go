@@ -133,9 +133,10 @@ func (p *planner) trimObstacle(t *topic) string {
 	return p.doubtfulSize(t)
 }
 
-// mayTier reports whether a broker's config or its files show tiered storage.
+// mayTier reports whether a broker's config, its files or the cluster's topics show tiered storage.
 func (m *model) mayTier(b *snapshot.Broker) bool {
-	return m.brokerValue(b, "remote.log.storage.system.enable") == "true" || slices.ContainsFunc(b.LogDirs, func(d snapshot.LogDir) bool {
+	isEnabled := m.brokerValue(b, "remote.log.storage.system.enable") == "true" || m.Topic(calc.MetadataTopicName) != nil
+	return isEnabled || slices.ContainsFunc(b.LogDirs, func(d snapshot.LogDir) bool {
 		return slices.ContainsFunc(d.Other, func(e snapshot.Entry) bool { return e.Name == remoteIndexCache })
 	})
 }

@@ -41,14 +41,17 @@ func (m *model) emptyPlan(at place, size calc.Bytes) *plan {
 // newPlan returns a plan with the files that the broker does not need.
 func (m *model) newPlan(at place, size calc.Bytes) *plan {
 	p := m.emptyPlan(at, size)
-	for _, d := range placesOf(at.broker) {
-		if d.sharesVolume(at) {
-			p.removeDeleted(d)
-		}
+	for _, d := range at.onVolume() {
+		p.removeDeleted(d)
 	}
 	p.moveOtherFiles()
 	p.lacking = p.shortfall()
 	return p
+}
+
+// onVolume returns the broker's log directories on the volume of one, including that one.
+func (d place) onVolume() []place {
+	return slices.DeleteFunc(placesOf(d.broker), func(other place) bool { return !other.sharesVolume(d) })
 }
 
 // target returns the free space to reach, once some replicas are gone.
@@ -118,30 +121,35 @@ func (p *plan) removeDeleted(at place) {
 // otherFiles returns the listed entries on the volume that the broker does not use, and whether any is a replica.
 func (p *plan) otherFiles() (entries []snapshot.Entry, replicas bool) {
 	files := p.besideLogDirs(p.at)
-	files.addFrom(p.dirAt(p.at), p.liveNames(p.at.broker))
-	for _, e := range p.at.Other {
-		if e.Bytes >= calc.MiB && e.Kind == snapshot.KindStray {
-			entries = append(entries, e)
-			replicas = true
+	for _, at := range p.at.onVolume() {
+		d := p.dirAt(at)
+		files.addFrom(d, p.liveNames(at.broker))
+		add := func(e snapshot.Entry) {
+			if at.LogDir != p.at.LogDir { // the steps name only the plan's own log directory
+				e.Name = path.Join(at.Path, e.Name)
+			}
+			if e.Bytes >= calc.MiB { // a smaller one is not worth a step
+				entries = append(entries, e)
+			}
+		}
+		for _, e := range at.Other {
+			if e.Kind == snapshot.KindStray {
+				add(e)
+			}
+		}
+		for _, r := range d.replicas {
+			if r.orphan { // a replica that is not assigned to this broker is stray too
+				add(snapshot.Entry{Name: r.name(), Bytes: r.Bytes})
+			}
 		}
 	}
-	for _, r := range p.dirAt(p.at).replicas {
-		// A replica that is not assigned to this broker is stray too. As above, entries under 1 MiB are not worth a step.
-		if r.orphan && r.Bytes >= calc.MiB {
-			entries = append(entries, snapshot.Entry{Name: r.name(), Bytes: r.Bytes})
-			replicas = true
-		}
-	}
-	return append(entries, worthMoving(files.movable)...), replicas
+	return append(entries, worthMoving(files.movable)...), entries != nil
 }
 
 // unlisted returns the used space of the volume that no listing explains, or 0 if that is little.
 func (p *plan) unlisted() calc.Bytes {
 	rest := valueOf(p.at.Used)
-	for _, d := range placesOf(p.at.broker) {
-		if !d.sharesVolume(p.at) {
-			continue
-		}
+	for _, d := range p.at.onVolume() {
 		if !d.Listed { // its replicas may use the rest
 			return 0
 		}
@@ -251,6 +259,14 @@ func (p *planner) byHand(at place) *plan {
 		p.notes = append(p.notes, fmt.Sprintf("The volume already has %s free. Follow the recovery steps, and scan again.", p.units.Size(*at.Usable)))
 		return nil
 	}
+	// The replicas of every log directory on the volume make room for this one.
+	p.dir = new(*p.dir)
+	for _, other := range at.onVolume() {
+		if d := p.dirAt(other); other.LogDir != at.LogDir {
+			p.dir.replicas = slices.Concat(p.dir.replicas, d.replicas)
+			p.dir.Replicas += d.Replicas
+		}
+	}
 	hasMore := p.relocate(plan)
 	plan.lacking = plan.shortfall()
 	if plan.lacking > 0 && hasMore {
@@ -277,6 +293,7 @@ func (p *planner) relocate(plan *plan) (hasMore bool) {
 		margin = plan.goal() / 100
 	}
 	p.need += margin
+	p.leastToMove = p.leastWorthMoving()
 	notes := p.notes
 	moves, _, _ := p.planMoves()
 	p.notes = notes // the plan has other ways, so it does not say why no replica moves
@@ -349,10 +366,16 @@ func replicaList(replicas []*replica) string {
 	return firstOf(names, 3)
 }
 
-// isWorthMoving reports whether a replica of a log directory that is down frees enough to justify a command. With
-// maxMoves at 50, that is a hundredth of the need. If the log directory has many small replicas, half of their average is enough.
-func (p *planner) isWorthMoving(r *replica) bool {
-	return r.Bytes >= min(p.need/(2*maxMoves), p.dir.Replicas/calc.Bytes(2*len(p.dir.replicas)))
+// leastWorthMoving returns the size from which a replica of a log directory that is down frees enough to justify a command. With
+// maxMoves at 50, that is a hundredth of the need. If the log directory has many small replicas, half of their average is enough. If the
+// smaller ones add up to half of the need, every replica counts, because they can save segments from the last resort.
+func (p *planner) leastWorthMoving() calc.Bytes {
+	least := min(p.need/(2*maxMoves), p.dir.Replicas/calc.Bytes(2*max(len(p.dir.replicas), 1)))
+	smaller := slices.DeleteFunc(slices.Clone(p.dir.replicas), func(r *replica) bool { return r.Bytes >= least })
+	if bytesOf(smaller) >= p.need/2 {
+		return 0
+	}
+	return least
 }
 
 // hasOtherCopy reports whether a running leader on another broker has all committed records of a listed replica.
@@ -392,7 +415,7 @@ func (m *model) mayDrop(r *replica) bool {
 func (p *planner) followersToDrop(plan *plan, need calc.Bytes) (dropped []*replica) {
 	var candidates []*replica
 	for _, r := range p.dir.replicas {
-		freesSpace := r.Bytes > 0 && p.isWorthMoving(r) && !slices.Contains(plan.gone, r)
+		freesSpace := r.Bytes > 0 && r.Bytes >= p.leastToMove && !slices.Contains(plan.gone, r)
 		if freesSpace && p.mayDrop(r) {
 			candidates = append(candidates, r)
 		}

@@ -138,3 +138,108 @@ func TestRoomInOneLogDirPermitsNoStart(t *testing.T) {
 	assert.Contains(t, stepOf(t, r, scan.StepEnlarge).Title, "/data/a")
 	assert.Contains(t, r.Target.Notes, "The volume already has 99 GB free. Follow the recovery steps, and scan again.")
 }
+
+// withFollowers is [failedCluster] with a second topic, of which broker 1 has only followers. orders cannot do without its follower.
+func withFollowers(t topic) *cluster {
+	c, _ := failedCluster(2, 1, needsBoth)
+	t.replicas, t.edit = 2, func(p *snapshot.Partition) {
+		p.Leader, p.ISR, p.Logs = new(int32(2)), []int32{2}, []snapshot.Log{{Broker: 2, Bytes: p.Logs[0].Bytes}}
+	}
+	c.Topics = append(c.Topics, newCluster(2, 1, TiB).add(t).Topics...)
+	return c
+}
+
+// sharedVolume lists /data/a and /data/b on one full volume. more is the directory in /data/b, which has 3 GB.
+func sharedVolume(more string) inventory.Source {
+	return pastedText("broker-1.txt", listed("/data/a", "orders-0", 9, 0)+"\n"+listed("/data/b", more, 3, 0)+
+		"\nFilesystem 1B-blocks Used Available Use% Mounted on\n/dev/sdb 12000004096 12000000000 4096 100% /data\n")
+}
+
+func TestAllLogDirsOfAVolumeMakeRoomBeforeSegments(t *testing.T) {
+	t.Parallel()
+	c := withFollowers(topic{name: "events", rate: 1e5, age: 30_000 * calc.Second})
+	const stray = "old-0.0123456789abcdef0123456789abcdef-stray"
+	q := answer.Scan{Free: 1e9, On: "1:/data/a"}
+
+	r := ask(t, q, []inventory.Source{c.file(), sharedVolume(stray)})
+	assert.NotContains(t, kinds(r), "delete-segments")
+	assert.Contains(t, stepOf(t, r, scan.StepMoveOtherFiles).Text, "/data/b/old-0")
+
+	r = ask(t, q, []inventory.Source{c.file(), sharedVolume("events-0")})
+	assert.NotContains(t, kinds(r), "delete-segments")
+	assert.Contains(t, commandsOf(r), "rm -r /data/b/events-0")
+}
+
+// Each follower has 20 MB, which is under a hundredth of the need, but together they have 4 GB.
+func TestManySmallFollowersLeaveBeforeSegments(t *testing.T) {
+	t.Parallel()
+	c := withFollowers(topic{name: "small", partitions: 200, rate: 1000, age: 20_000 * calc.Second})
+	text := listed("/data/a", "orders-0", 9, 0)
+	for i := range 200 {
+		_, replica, _ := strings.Cut(listed("/data/a", fmt.Sprint("small-", i), 1, 0), "checkpoint\n")
+		text += strings.Replace(replica, " 1000000000 ", " 20000000 ", 1)
+	}
+	text += "\nFilesystem 1B-blocks Used Available Use% Mounted on\n/dev/sdb 13000004096 13000000000 4096 100% /data/a\n"
+	r := askToFree(t, 2.5e9, c, pastedText("broker-1.txt", text))
+	assert.NotContains(t, kinds(r), "delete-segments")
+	assert.Contains(t, kinds(r), "drop-followers")
+}
+
+// mv would fill the destination, and the start would then erase records there.
+func TestAMoveByHandNeedsMeasuredRoom(t *testing.T) {
+	t.Parallel()
+	for capacity, moves := range map[calc.Bytes]bool{5e9: false, 50e9: true} {
+		listing := pastedText("broker-1.txt", listed("/data/a", "orders-0", 9, 9e9+4096)+"\n"+listed("/data/b", "events-0", 1, capacity))
+		r := ask(t, answer.Scan{Free: 1e9}, []inventory.Source{listing}, "disk=200GB")
+		assert.Equal(t, moves, strings.Contains(kinds(r), "move-replicas"), capacity)
+	}
+}
+
+func TestTheRemoteLogMetadataForbidsDeletingSegments(t *testing.T) {
+	t.Parallel()
+	for other, deletes := range map[string]bool{"events-0": true, calc.MetadataTopicName + "-0": false} {
+		r := ask(t, answer.Scan{Free: 1e9, On: "/data/a"}, []inventory.Source{sharedVolume(other)}, "orders:cleanup.policy=delete")
+		assert.Equal(t, deletes, strings.Contains(kinds(r), "delete-segments"), other)
+	}
+}
+
+// tieredTopics has 240 GB of orders, and some tiered topics with 17 GB of local segments each, all on broker 1.
+func tieredTopics(brokers, count int) *cluster {
+	onFirst := func(p *snapshot.Partition) { p.Replicas[0], p.Logs[0].Broker = 1, 1 }
+	c := newCluster(brokers, 1, 500e9).add(topic{name: "orders", rate: 4e5, age: 7 * day, history: true, edit: onFirst})
+	for i := range count {
+		c.add(topic{name: fmt.Sprint("tiered-", i), rate: 1e5, age: 2 * day, history: true, config: "remote.storage.enable=true local.retention.ms=2d",
+			edit: func(p *snapshot.Partition) {
+				onFirst(p)
+				p.LocalStart, p.LastTiered = &p.Readings[2].Start, new(p.Readings[2].End-100)
+			}})
+	}
+	return c
+}
+
+func TestManyTieredTopicsShrinkBeforeRecordsAreDeleted(t *testing.T) {
+	t.Parallel()
+	r := tieredTopics(1, 12).free(t, 150e9, "1")
+	require.NotEmpty(t, r.Free)
+	assert.Equal(t, scan.KindLocal, r.Free[0].Kind)
+	assert.True(t, r.Free[0].Enough)
+}
+
+func TestFreeSaysThatOptionsWithoutALossMayBeEnoughTogether(t *testing.T) {
+	t.Parallel()
+	c := tieredTopics(2, 4)
+	c.add(topic{name: "table", rate: 1e5, age: 7 * day, config: "cleanup.policy=compact", edit: func(p *snapshot.Partition) {
+		p.Replicas[0], p.Logs[0].Broker = 1, 1
+	}})
+	for i := range c.Topics[:5] { // only table can move, because broker 2 has the others already
+		p := &c.Topics[i].Partitions[0]
+		p.Replicas, p.Logs = []int32{1, 2}, append(p.Logs, snapshot.Log{Broker: 2, Bytes: p.Logs[0].Bytes})
+	}
+	c.capacity = 4 * TiB
+	for free, want := range map[calc.Bytes]bool{100e9: true, 150e9: false} { // the move and the local retention each free about 60 GB
+		r := c.free(t, free, "1")
+		require.NotEmpty(t, r.Free)
+		assert.Equal(t, scan.KindRetention, r.Free[0].Kind)
+		assert.Equal(t, want, strings.Contains(strings.Join(r.Target.Notes, " "), "enough together"), r.Target.Notes)
+	}
+}
