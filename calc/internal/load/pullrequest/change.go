@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -185,9 +186,20 @@ func (s *side) removeSettings(before *side) {
 			if v.Inherited != nil {
 				return s.running[v.File] && removedFromBroker(v.Inherited.Key)
 			}
-			return s.running[v.File] && before.declared.Sets(t.Name, v.Key) && !s.declared.Sets(t.Name, v.Key)
+			return s.running[v.File] && (before.declared.Sets(t.Name, v.Key) && !s.declared.Sets(t.Name, v.Key) || s.changesDefault(before, v))
 		})
 	}
+}
+
+// changesDefault reports whether a listed config is the brokers' old default, and the change alters that. kafka-topics.sh prints
+// such a default like an override, unless the brokers have it in hours or minutes.
+func (s *side) changesDefault(before *side, v inventory.Setting) bool {
+	row, _, _ := calc.SettingOf(v.Key)
+	if v.Origin != kafkaconf.OriginUnclear || len(row.Inherits) == 0 {
+		return false
+	}
+	key := row.Inherits[0].Key
+	return before.brokerValue(key) == v.Value && s.brokerValue(key) != v.Value
 }
 
 // repartition removes the replicas of the topics whose partition count changes from that of the running cluster. A

@@ -196,6 +196,25 @@ func TestExistingTopicKeepsWhatKafkaDoesNotChange(t *testing.T) {
 	})
 }
 
+func TestListedConfigFollowsTheChange(t *testing.T) {
+	t.Parallel()
+	adopted := func(name, config string) pr.Input { return pr.YAML(other, pr.Added(pr.Topic(name, 1, 2, config))).On(listing) }
+	brokers := func(config string, topics ...string) pr.Input {
+		return pr.YAML(append(topics, pr.Kafka("1Ti", config))...).On(listing)
+	}
+	check(t, []testCase{
+		{"it is the default", brokers("log.retention.ms: «9|5»"), "+a 1×2 5ms placed"},
+		{"that default is removed", brokers(pr.Removed("log.retention.ms: 9")), "+a 1×2 placed"},
+		{"it differs from the default", brokers("log.retention.ms: «8|5»"), ""},
+		{"the files declare it", brokers("log.retention.ms: «9|5»", pr.Topic("a", 1, 2, "retention.ms: 9")), ""},
+		{"a new resource lacks it", adopted("a", ""), "+a 1×2 placed"},
+		{"a new resource has it", adopted("a", "retention.ms: 9"), ""},
+		{"a new resource is paused", adopted("a"+paused, ""), ""},
+		{"a resource is resumed", pr.YAML(pr.Topic("a"+pr.Removed(paused), 1, 2, "")).On(listing), "+a 1×2 placed"},
+		{"a new resource ignores it", pr.TF(block("b", `"b"`), pr.Added(block("a", `"a"`, "lifecycle { ignore_changes = [config] }"))).On(listing), "Ignored a"},
+	})
+}
+
 func TestRemovedBrokersMustBeEmpty(t *testing.T) {
 	t.Parallel()
 	on := func(topic, brokers string) string {

@@ -189,6 +189,9 @@ func (c *topicChange) alter(name string, r *inventory.Resource) (departures []De
 	old.Partitions, now.Partitions = c.counts(name, "partitions", "num.partitions", old.Partitions, now.Partitions)
 	old.Replication, now.Replication = c.counts(name, "replication.factor", "default.replication.factor", old.Replication, now.Replication)
 	depart := func(o Outcome) { departures = append(departures, Departure{Outcome: o, Tool: r.Tool, Topic: name}) }
+	if known.removedConfig && c.takesOver(name, r) {
+		now.Settings = without(now.Settings, func(s inventory.Setting) bool { return c.after.running[s.File] && s.Inherited == nil && !declared.Keys[s.Key] })
+	}
 	written := *now
 	c.ignore(old, now, r.Ignored)
 	if !sameTopic(&written, now) {
@@ -228,6 +231,12 @@ func (c *topicChange) alter(name string, r *inventory.Resource) (departures []De
 		depart(ConfigsStay)
 	}
 	return departures
+}
+
+// takesOver reports whether a resource starts to manage an existing topic. Its tool then removes the configs that it lacks.
+func (c *topicChange) takesOver(name string, r *inventory.Resource) bool {
+	wasManaged := c.before.declared.Topics[name] != nil && (c.old[name] == nil || !c.old[name].Unmanaged)
+	return !wasManaged && !r.Unmanaged && r.Tool != listOfTopics
 }
 
 // ignore gives some keys of a topic their old values. The keys are as in [inventory.Resource.Ignored].
