@@ -206,10 +206,7 @@ func (s *side) changesDefault(before *side, v inventory.Setting) bool {
 // merge would restore the partitions that they lose, and report those that they gain as not measured.
 func (s *side) repartition(before *side) {
 	inv := s.Inventory
-	running := map[string]int64{}
-	for _, size := range inv.Sizes {
-		running[size.Topic] = max(running[size.Topic], int64(size.Partition)+1)
-	}
+	running := listedCountsOf(inv.Sizes)
 	changed := map[string]bool{}
 	for i := range inv.Topics {
 		t := &inv.Topics[i]
@@ -217,8 +214,11 @@ func (s *side) repartition(before *side) {
 		if now == nil || now.Partitions == 0 || old != nil && old.Partitions == now.Partitions {
 			continue
 		}
-		if now.Partitions != max(running[t.Name], int64(len(t.Replicas))) {
+		if listed := running[t.Name]; now.Partitions != max(listed.partitions, int64(len(t.Replicas))) {
 			t.Replicas, changed[t.Name] = nil, true
+			if t.Replication == nil && listed.replication > 0 { // only the sizes show it
+				t.Replication = &inventory.Count{N: listed.replication}
+			}
 		}
 	}
 	// A merge would take the space of those replicas for other data, which is not part of the capacity.

@@ -185,7 +185,12 @@ func TestChangeCountsOnlyWhatAppliesInPlace(t *testing.T) {
 func TestExistingTopicKeepsWhatKafkaDoesNotChange(t *testing.T) {
 	t.Parallel()
 	bare := func(spec string) string { return pr.Object("KafkaTopic", "a", spec) }
+	const replicas = `"logDirs":[{"logDir":"/d","partitions":[{"partition":"a-0","size":1},{"partition":"a-1","size":1}]}]`
+	const sizes = `{"version":1,"brokers":[{"broker":0,` + replicas + `},{"broker":1,` + replicas + `}]}`
 	check(t, []testCase{
+		{"only sizes show the replicas", pr.YAML(bare("partitions: «2|3»")).On(sizes), "+a 3×2"},
+		{"only sizes show the partitions", pr.YAML(bare("«|partitions: 1»")).On(sizes), "PartitionsRefused a"},
+		{"the first defaults", pr.YAML(pr.Kafka("1Ti", pr.Added("num.partitions: 12, default.replication.factor: 3")), bare("")), ""},
 		{"counts are removed", pr.YAML(bare("«partitions: 6, replicas: 3|»")), ""},
 		{"other defaults", pr.YAML(pr.Kafka("1Ti", "num.partitions: «6|12», default.replication.factor: «3|1»"), bare(""), pr.Added(pr.Object("KafkaTopic", "b", ""))), "+b 12×1"},
 		{"fewer than the default", pr.YAML(pr.Kafka("1Ti", "num.partitions: 6"), bare("«|partitions: 2»")), "PartitionsRefused a"},

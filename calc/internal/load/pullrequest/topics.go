@@ -61,6 +61,7 @@ type topicChange struct {
 	before, after *side
 	old, now      map[string]*inventory.Resource // by topic
 	oldTopics     map[string]*inventory.Topic
+	listed        map[string]listedCounts
 	position      map[string]int      // of each topic in the new inventory
 	successors    map[identity]string // the topic of each new resource
 	protected     map[identity]bool   // by the address of the block
@@ -74,6 +75,7 @@ func (s *side) applyTopicChanges(before *side, p *pairing, planned plan) (depart
 		before: before, after: s, old: byTopic(p.old), now: byTopic(p.now), oldTopics: topicsByName(before.Inventory),
 		position: map[string]int{}, successors: map[identity]string{}, protected: map[identity]bool{},
 		cruiseControl: slices.ContainsFunc(p.now, func(r inventory.Resource) bool { return r.CruiseControl }),
+		listed:        listedCountsOf(before.Inventory.Sizes),
 		keepsTopics:   turnsOff(p.old, "delete.topic.enable") && turnsOff(p.now, "delete.topic.enable"),
 	}
 	for i, t := range s.Inventory.Topics {
