@@ -241,18 +241,6 @@ func (s *side) repartition(before *side) {
 	inv.Sizes = without(inv.Sizes, func(size inventory.Size) bool { return changed[size.Topic] })
 }
 
-// resizeVolumes lets volume sizes that the change declares replace those of the running cluster.
-func (s *side) resizeVolumes(before *side) {
-	old, _ := before.Inventory.SmallestVolume()
-	if now, ok := s.Inventory.SmallestVolume(); !ok || old.Bytes == 0 || old.Bytes == now.Bytes {
-		return
-	}
-	s.Inventory.LogDirs = slices.Clone(s.Inventory.LogDirs)
-	for i := range s.Inventory.LogDirs {
-		s.Inventory.LogDirs[i].Total, s.Inventory.LogDirs[i].Usable = 0, 0
-	}
-}
-
 // dropSettingsOfMissingTopics removes the user's settings for topics that only the other side has.
 func (s *side) dropSettingsOfMissingTopics(other *side) {
 	if !slices.ContainsFunc(s.Settings, isForOneTopic) {

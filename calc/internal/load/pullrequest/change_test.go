@@ -236,6 +236,7 @@ func TestRemovedBrokersMustBeEmpty(t *testing.T) {
 		"another pool is empty": {pr.YAML(pr.Pool("p", "«2|1»", volume), pr.Pool("q", 2, volume)).On(on("a", "0,1")), true},
 		"a drained pool":        {pr.YAML(pr.Removed(pr.Pool("p", 2, volume)), pr.Pool("q", 2, volume)).On(on("a", "2,3")), false},
 		"more partitions":       {pr.YAML(pr.Pool("p", "«3|2»", volume), pr.Topic("b", "«1|2»", 1, "")).On(on("a", "0,1") + on("b", "2")), true},
+		"a hole in the IDs": {pr.YAML(pr.Pool("p", "«3|2»", volume)).On(on("a", "0,2")), true},
 		"a lower ID is empty":   {pr.Files("a.yaml", pr.Pool("p", "«2|1»", volume), "dirs.json", dirs).On(on("a", "1")), true},
 	} {
 		assert.Equal(t, c.loses, strings.Contains(facts(t, c.Input), "? the replicas"), name)

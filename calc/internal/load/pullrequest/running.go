@@ -1,8 +1,10 @@
 package pullrequest
 
 import (
+	"cmp"
 	"slices"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
@@ -10,6 +12,41 @@ import (
 
 // This file applies a change of the pools to a running cluster. The merge alone keeps the brokers and log directories that
 // a snapshot or a listing shows.
+
+// resizeVolumes gives the running cluster's log directories the new sizes of their volumes. What is in use stays so, also if it
+// is not Kafka's.
+func (s *side) resizeVolumes(before *side) {
+	inv, pools := s.Inventory, before.Inventory.Pools
+	type resize struct{ from, to calc.Bytes }
+	var all []resize
+	for i := range pools {
+		now := poolNamed(inv.Pools, pools[i].Name)
+		if len(pools) == 1 && len(inv.Pools) == 1 { // as when a Kafka resource gets a node pool
+			now = &inv.Pools[0]
+		}
+		for k, old := range pools[i].Volumes {
+			v := cmp.Or(sameVolume(cmp.Or(now, &pools[i]), &pools[i], k), &old)
+			all = append(all, resize{old.Bytes, v.Bytes})
+		}
+	}
+	inv.LogDirs = slices.Clone(inv.LogDirs)
+	for i := range inv.LogDirs {
+		dir := &inv.LogDirs[i]
+		if dir.Total == 0 || all == nil { // without a size, the merge applies the volumes
+			continue
+		}
+		// No file says which pool a broker belongs to, so its volume is the one whose size is nearest, or the one of those that stays smallest.
+		distance := func(r resize) calc.Bytes { return max(r.from-dir.Total, dir.Total-r.from) }
+		r := slices.MinFunc(all, func(a, b resize) int { return cmp.Or(cmp.Compare(distance(a), distance(b)), cmp.Compare(a.to, b.to)) })
+		if r.from == r.to || r.from == 0 || r.to == 0 {
+			continue
+		}
+		if dir.Usable > 0 { // otherwise it is unknown
+			dir.Usable = max(dir.Usable+r.to-dir.Total, 1)
+		}
+		dir.Total = r.to
+	}
+}
 
 // resizeRunning adds the brokers that the change adds. After a reassignment, it also removes brokers, and gives the others
 // their new volumes. Without one, [lostStorage] decides.

@@ -219,7 +219,11 @@ func removesOnlyEmptyBrokers(before, after *inventory.Inventory) bool {
 	if len(before.Pools) > 1 {
 		return int64(len(needed)) == remaining
 	}
-	highest := slices.Max(slices.Collect(maps.Keys(needed)))
+	ids := slices.Sorted(maps.Keys(needed))
+	highest := ids[len(ids)-1]
+	if len(before.LogDirs) == 0 { // an ID between the others may be that of an empty broker
+		return int64(highest-ids[0]) < remaining
+	}
 	for _, dir := range before.LogDirs {
 		if dir.Broker < highest {
 			needed[dir.Broker] = true

@@ -6,10 +6,12 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc"
 	pr "github.com/partsize/partsize/calc/internal/load/pullrequest/changetest"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
 // listed returns what kafka-topics.sh prints for the topic a, given the brokers of each partition.
@@ -64,6 +66,40 @@ func TestChangeOfARunningCluster(t *testing.T) {
 		{"replicas move", pr.Files("a.txt", listed(limit(50), "0", "«1|0»")).With("brokers=2 disk=100GiB"), "fails, exceeded; 50 → 100"},
 		{"a short horizon", pr.YAML(pr.Topic("a", 1, 1, year), pr.Added(pr.Topic("b", 1, 1, limit(60)))).With("disk=100GiB horizon=1d").On(sizes), "tight, exceeded; 30 → 90"},
 	})
+}
+
+// volumes returns what kafka-log-dirs.sh prints for brokers with the given total and free GiB. Each has a partition of a with 9 GiB.
+func volumes(brokers ...[2]calc.Bytes) string {
+	var all []string
+	for id, b := range brokers {
+		all = append(all, fmt.Sprintf(`{"broker":%d,"logDirs":[{"logDir":"/d","totalBytes":%d,"usableBytes":%d,"partitions":[{"partition":"a-%[1]d","size":%[4]d}]}]}`,
+			id, int64(b[0]*calc.GiB), int64(b[1]*calc.GiB), int64(9*calc.GiB)))
+	}
+	return `{"version":1,"brokers":[` + strings.Join(all, ",") + "]}"
+}
+
+func TestEachMeasuredVolumeGetsItsOwnNewSize(t *testing.T) {
+	t.Parallel()
+	pool := func(name, size string) string { return pr.Pool(name, 1, "{id: 0, size: "+size+"Gi}") }
+	unequal := volumes([2]calc.Bytes{400, 391}, [2]calc.Bytes{100, 91})
+	for name, c := range map[string]struct {
+		pr.Input
+		want []calc.Bytes
+	}{
+		"other data stays":       {pr.YAML(pool("p", "«100|110»")).On(volumes([2]calc.Bytes{100, 41})), []calc.Bytes{60}},
+		"it has grown already":   {pr.YAML(pool("p", "«100|200»")).On(volumes([2]calc.Bytes{200, 191})), []calc.Bytes{200}},
+		"the smaller pool grows": {pr.YAML(pool("p", "«100|200»"), pool("q", "400")).On(unequal), []calc.Bytes{400, 200}},
+		"the larger pool grows":  {pr.YAML(pool("p", "100"), pool("q", "«400|500»")).On(unequal), []calc.Bytes{500, 100}},
+		"one of two equal pools": {pr.YAML(pool("p", "«100|200»"), pool("q", "100")).On(volumes([2]calc.Bytes{100, 91}, [2]calc.Bytes{100, 91})), []calc.Bytes{100, 100}},
+	} {
+		_, change, err := c.Load(formats.ReadFiles)
+		require.NoError(t, err, name)
+		var sizes []calc.Bytes
+		for _, b := range change.After.Brokers {
+			sizes = append(sizes, b.Dirs[0].Size/calc.GiB)
+		}
+		assert.Equal(t, c.want, sizes, name)
+	}
 }
 
 func TestScannedHotPartitionStaysHot(t *testing.T) {
