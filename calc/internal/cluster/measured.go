@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -14,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
 )
 
 // This file gives topics the throughput that their measured sizes imply.
@@ -97,19 +99,30 @@ func (l *loader) settingsWhenMeasured(t *Topic, now calc.Input) calc.Input {
 	if value, given := now.Given("retention.ms"); given && !in.IsSet("retention.ms") && value == in.Get("retention.ms") {
 		_ = in.Set("retention.ms", value) // it changes no figure
 	}
-	return l.withoutPlannedCells(t, in)
+	return l.withRunningConfigs(t, in)
 }
 
-// withoutPlannedCells restores the configs of a running topic that a table changes. A table is a plan, so it explains no size.
-func (l *loader) withoutPlannedCells(t *Topic, in calc.Input) calc.Input {
+// planFormats are those whose topic configs may not have been applied.
+var planFormats = []kafkaconf.Format{inventory.FormatTable, kafkaconf.FormatYAML, kafkaconf.FormatJSON, kafkaconf.FormatTerraform}
+
+// withRunningConfigs restores the configs of a running topic that a table or a manifest changes. Those are plans, so they explain no size.
+func (l *loader) withRunningConfigs(t *Topic, in calc.Input) calc.Input {
+	today := sync.OnceValue(func() calc.Input {
+		if _, complete := l.shown(t.Name); !complete {
+			return in
+		}
+		return InputToday(l.Description, t)
+	})
 	for _, key := range effect.DeletingKeys() {
 		file := t.origins[key].File
-		isTable := func(f inventory.File) bool { return f.Name == file && f.Format == inventory.FormatTable }
-		if l.shown == nil || file == "" || !slices.ContainsFunc(l.Inventory.Files, isTable) {
+		isPlan := func(f inventory.File) bool { return f.Name == file && slices.Contains(planFormats, f.Format) }
+		if l.shown == nil || file == "" || !slices.ContainsFunc(l.Inventory.Files, isPlan) {
 			continue
 		}
-		if today, complete := l.shown(t.Name); complete && today.IsSet(key) {
-			_ = in.Set(key, today.Get(key)) // a cluster has accepted it
+		if running := today(); running.IsSet(key) {
+			_ = in.Set(key, running.Get(key)) // a cluster has accepted it
+		} else {
+			in.Reset(key)
 		}
 	}
 	return in

@@ -160,3 +160,14 @@ func TestLossThatTheDeclaredTopicsDoNotShow(t *testing.T) {
 		assert.Equal(t, c.want != "", strings.Contains(comment, "deletes records of "+c.want), "%s: %s", c.name, comment)
 	}
 }
+
+func TestRunningRetentionExplainsTheSize(t *testing.T) {
+	t.Parallel()
+	const week = "retention.ms: 604800000"
+	for running, want := range map[string]calc.Bytes{"retention.ms: 1209600000": 18, week: 36, "": 36} {
+		in := pr.Files("a.yaml", pr.Kafka("100Gi", "")+pr.Topic("a", 1, 1, "retention.ms: «1209600000|2419200000», segment.bytes: 10485760"),
+			"dirs.json", volumes([2]calc.Bytes{100, 91}))
+		r, _ := compare(t, in.On(listed(strings.TrimPrefix(running+",segment.bytes: 10485760", ","), "0")), nil)
+		assert.InEpsilon(t, int64(want*calc.GiB), int64(r.Disk.After.Peak), 0.05, running)
+	}
+}
