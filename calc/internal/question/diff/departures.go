@@ -30,6 +30,11 @@ func mayStay(o pullrequest.Outcome) bool {
 	return slices.Contains([]pullrequest.Outcome{pullrequest.TieringRefused, pullrequest.Rejected, pullrequest.MayReplace, pullrequest.ConfigsStay, pullrequest.Unaltered}, o)
 }
 
+// mayApply reports whether an outcome leaves open that the tool applies the new configs, and so deletes records.
+func mayApply(o pullrequest.Outcome) bool {
+	return o == pullrequest.MayReplace || o == pullrequest.ConfigsStay
+}
+
 // dropUncertainSavings gives each topic that may stay as it was its old settings, unless the change makes it grow. It returns
 // the topics whose change would free space.
 func dropUncertainSavings(topics []Topic) map[string]bool {
@@ -42,13 +47,18 @@ func dropUncertainSavings(topics []Topic) map[string]bool {
 		t.Before = t.before.figure()
 		t.After = t.after.figure()
 		if t.grows() || t.after.Partitions > t.before.Partitions {
-			saving[t.Name] = t.loss() != "" || t.after.Replication < t.before.Replication
+			saving[t.Name] = t.loss() != "" || t.after.Replication < t.before.Replication || t.after.hasLowerLimit(t.before)
 			continue
 		}
 		saving[t.Name] = true
+		if slices.ContainsFunc(t.outcomes, mayApply) && !slices.Contains(t.outcomes, pullrequest.TieringRefused) {
+			t.written = &t.after.log
+		} else {
+			t.today = nil
+		}
 		*t.after = *t.before
 		t.after.was = t.before
-		t.Settings, t.today = nil, nil
+		t.Settings = nil
 	}
 	return saving
 }

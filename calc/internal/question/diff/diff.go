@@ -63,6 +63,7 @@ type Topic struct {
 	before, after *state // nil where it does not exist
 	outcomes      []pullrequest.Outcome
 	today         *calc.LogConfig // see [Topic.findDrift]; nil without one
+	written       *calc.LogConfig // the new config, if after has the old one only because the tool may refuse the change
 }
 
 // Setting is the effective value of a setting on both sides, in Kafka's notation.
@@ -203,7 +204,11 @@ func (t *Topic) findDrift(before *side) {
 	if !setsLimit || t.loss() != "" {
 		return
 	}
-	if today := cluster.LogToday(before.Description, &t.before.Topic); fit.Deletes(today, t.after.log) != "" {
+	today := cluster.LogToday(before.Description, &t.before.Topic)
+	if sizes, limit := t.before.measured, t.after.log.RetentionBytes; len(sizes) > 0 && slices.Max(sizes) < limit && !today.RemoteStorage {
+		today.RetentionBytes = limit // no partition has reached it
+	}
+	if fit.Deletes(today, t.after.log) != "" {
 		t.today = &today
 	}
 }
@@ -226,7 +231,7 @@ func (r *Result) add(t Topic) {
 		t.after.addTo(&r.comparableAfter, t.After.Bytes)
 	}
 	t.Flags = t.flags()
-	if t.unchanged() && t.Flags == nil {
+	if t.unchanged() && t.Flags == nil && t.loss() == "" {
 		r.Unchanged++
 		return
 	}

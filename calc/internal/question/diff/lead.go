@@ -45,7 +45,7 @@ func (t *Topic) losesLocalRecords() bool {
 	if t.loss() == "" {
 		return false
 	}
-	tiered := t.after.log
+	tiered := t.logAfter()
 	tiered.RemoteStorage = t.logToday().RemoteStorage
 	return fit.Deletes(t.logToday(), tiered) != ""
 }

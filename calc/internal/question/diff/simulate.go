@@ -66,11 +66,13 @@ func (t *Topic) onlyRaisesLimits() bool {
 	if t.before == nil || t.after == nil || t.before.Partitions != t.after.Partitions {
 		return false
 	}
-	lowers := func(old, now *state) bool {
-		return now.hasTimeLimit && (!old.hasTimeLimit || now.retention < old.retention) ||
-			now.hasSizeLimit && (!old.hasSizeLimit || now.sizeLimit < old.sizeLimit)
-	}
-	return lowers(t.after, t.before) && !lowers(t.before, t.after)
+	return t.before.hasLowerLimit(t.after) && !t.after.hasLowerLimit(t.before)
+}
+
+// hasLowerLimit reports whether the time or the size for which the disks keep records is below that of another state.
+func (s *state) hasLowerLimit(other *state) bool {
+	return s.hasTimeLimit && (!other.hasTimeLimit || s.retention < other.retention) ||
+		s.hasSizeLimit && (!other.hasSizeLimit || s.sizeLimit < other.sizeLimit)
 }
 
 // turnsOverWithin reports whether retention deletes all of today's records within the simulated time. Otherwise, a log that starts

@@ -71,11 +71,14 @@ func (t *Topic) loss() string {
 	if t.before == nil || t.after == nil || t.isReplaced() || slices.Contains(t.outcomes, pullrequest.Rejected) {
 		return ""
 	}
-	return fit.Deletes(t.logToday(), t.after.log)
+	return fit.Deletes(t.logToday(), t.logAfter())
 }
 
 // logToday returns the config against which a loss is measured.
 func (t *Topic) logToday() calc.LogConfig { return *cmp.Or(t.today, &t.before.log) }
+
+// logAfter returns the config that causes a loss.
+func (t *Topic) logAfter() calc.LogConfig { return *cmp.Or(t.written, &t.after.log) }
 
 // defaultsLoss is the loss of a topic that uses the defaults, if the files declare no topic that shows it.
 func (r *Result) defaultsLoss() string {
