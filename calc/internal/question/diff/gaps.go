@@ -21,8 +21,10 @@ func (t *Topic) mayGrow() bool {
 		return false
 	case t.before == nil || t.Before.addsUp() || t.compactsLess():
 		return true
+	case t.after.Replication > t.before.Replication && (t.Before.Basis == Unbounded || t.before.log.Compact):
+		return true // a shorter retention may free nothing
 	case t.After.Basis == Unbounded:
-		return t.Before.Basis != Unbounded || t.after.Replication > t.before.Replication
+		return t.Before.Basis != Unbounded
 	}
 	return t.Before.Basis == TimeLimit && t.After.Bytes > t.Before.Bytes
 }
@@ -112,7 +114,9 @@ func (r *Result) defaultsGrow() bool {
 	old.RemoteStorage, now.RemoteStorage = true, true
 	oldTime, oldSize := old.LocalRetention()
 	newTime, newSize := now.LocalRetention()
-	return r.defaults.grows() || isLonger(newTime, oldTime) || isLonger(newSize, oldSize) || slices.ContainsFunc(r.defaults.Settings, Setting.delaysCleaning)
+	rollsLater := now.SegmentBytes > old.SegmentBytes || now.SegmentMs > old.SegmentMs
+	return r.defaults.grows() || isLonger(newTime, oldTime) || isLonger(newSize, oldSize) || rollsLater ||
+		slices.ContainsFunc(r.defaults.Settings, Setting.delaysCleaning)
 }
 
 // losesStorage reports whether the change removes brokers or makes their disks smaller.
@@ -160,6 +164,11 @@ func (r *Result) addsToDisks() bool {
 	return r.Disk != nil && r.Disk.increase > r.Disk.Fullest.Size/negligibleShare
 }
 
+// mayLackRoom reports whether a topic may fill the disks before it reaches its size limit. d may be nil.
+func (d *Disk) mayLackRoom(limit calc.Bytes) bool {
+	return d != nil && (d.above(d.Fullest) || d.uncounted != nil && limit > d.Fullest.Size/negligibleShare)
+}
+
 // affectsUndeclared reports whether the change can fill the disks through topics that the input does not have.
 func (r *Result) affectsUndeclared() bool {
 	if r.Unchanged+len(r.Topics) == 0 {
@@ -181,9 +190,8 @@ func (r *Result) unknownSizes() (gaps []gap.Gap) {
 	if onDisks && r.affectsUndeclared() {
 		gaps = append(gaps, gap.Gap{Missing: "the topics that the files do not declare", About: gap.Usage, Next: gap.Advise("a snapshot of partsize scan")})
 	}
-	unprotected := r.Disk != nil && r.Disk.above(r.Disk.Fullest) // by the size limits
 	mayExceed := r.mayExceedIncrease()
-	isOpen := mayExceed || r.some(func(t *Topic) bool { return t.mayGrow() || unprotected && t.keepsLonger() }) ||
+	isOpen := mayExceed || r.some(func(t *Topic) bool { return t.mayGrow() || t.keepsLonger() && r.Disk.mayLackRoom(t.After.Bytes) }) ||
 		r.Disk != nil && r.Disk.uncounted != nil && (r.addsToDisks() || r.losesStorage())
 	var changed, others []*state
 	var segments calc.Bytes

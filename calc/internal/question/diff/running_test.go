@@ -133,6 +133,13 @@ func TestGrowthThatNoFigureShows(t *testing.T) {
 		{"a longer local default", brokers("log.local." + longer), "unknown; 0 → 0"},
 		{"a shorter local default", brokers("log.local." + shorter), "ok; 0 → 0"},
 		{"later compaction by default", brokers("log.cleaner.min.compaction.lag.ms: «0|86400000»"), "unknown; 0 → 0"},
+		{"larger segments by default", brokers("log.segment.bytes: «10485760|1073741824»"), "unknown; 0 → 0"},
+		{"smaller segments by default", brokers("log.segment.bytes: «1073741824|10485760»"), "ok; 0 → 0"},
+		{"a first retention and more replicas", onDisks(pr.Topic("a", 1, "«1|3»", "retention.ms: «-1|3600000»")), "unknown; 0 → 0"},
+		{"more compacted replicas", onDisks(pr.Topic("a", 1, "«2|3»", "cleanup.policy: 'compact,delete', "+shorter)), "unknown; 0 → 0"},
+		{"longer within a limit, among others", onDisks(topic(longer, limit(70)), unsized), "unknown; 70 → 70"},
+		{"longer within a negligible limit", pr.YAML(topic(longer, limit(2)), unsized).With("brokers=3 disk=6000GiB"), "ok; 2 → 2"},
+		{"a paused topic may keep its local log", onDisks(pr.Topic(paused, "«1|2»", 3, tiered+", local."+shorter)).With(rate), "unknown; 9 → 7"},
 		{"more cleaner threads", pr.YAML(pr.Kafka("100Gi", "log.cleaner.threads: «1|2»"), topic(compact)), "ok; 0 → 0"},
 		{"a smaller dedupe buffer", pr.YAML(pr.Kafka("100Gi", "log.cleaner.dedupe.buffer.size: «134217728|13421772»"), topic(compact)), "unknown; 0 → 0"},
 	})
