@@ -182,3 +182,10 @@ func TestRunningRetentionExplainsTheSize(t *testing.T) {
 		assert.InEpsilon(t, int64(want*calc.GiB), int64(r.Disk.After.Peak), 0.05, running)
 	}
 }
+
+func TestAddedPartitionsTakeOverTheWrites(t *testing.T) {
+	t.Parallel()
+	in := pr.YAML(pr.Topic("a", "«1|2»", 1, "retention.ms: 86400000, segment.bytes: 10485760")).With("disk=100GiB horizon=20h").On(sizes)
+	r, _ := compare(t, in, nil)
+	assert.InEpsilon(t, int64(30*calc.GiB), int64(r.Topics[0].After.Bytes), 0.05)
+}

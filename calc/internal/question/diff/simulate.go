@@ -53,6 +53,10 @@ func (r *Result) simulate(before, after *side, topics []Topic, progress func(don
 	for i, s := range states {
 		if t := all.Topics[i]; !s.grows {
 			s.simulation = simulation{profiles: t.Profiles, peak: sizeOf(all, t.Profiles, s.Replication), remote: t.Remote}
+			if 0 < len(s.Present) && len(s.Present) < s.Partitions { // the old partitions shrink while the added ones fill
+				alone := usage.Workload{Axis: all.Axis, Profiles: all.Profiles, Topics: all.Topics[i : i+1]}
+				s.peak = min(s.peak, slices.Max(alone.Total()))
+			}
 		}
 	}
 	for _, s := range same {
