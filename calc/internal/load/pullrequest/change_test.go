@@ -203,7 +203,7 @@ func TestExistingTopicKeepsWhatKafkaDoesNotChange(t *testing.T) {
 
 func TestListedConfigFollowsTheChange(t *testing.T) {
 	t.Parallel()
-	adopted := func(name, config string) pr.Input { return pr.YAML(other, pr.Added(pr.Topic(name, 1, 2, config))).On(listing) }
+	adopted := func(name string) pr.Input { return pr.YAML(other, pr.Added(pr.Topic(name, 1, 2, ""))).On(listing) }
 	brokers := func(config string, topics ...string) pr.Input {
 		return pr.YAML(append(topics, pr.Kafka("1Ti", config))...).On(listing)
 	}
@@ -212,9 +212,8 @@ func TestListedConfigFollowsTheChange(t *testing.T) {
 		{"that default is removed", brokers(pr.Removed("log.retention.ms: 9")), "+a 1×2 placed"},
 		{"it differs from the default", brokers("log.retention.ms: «8|5»"), ""},
 		{"the files declare it", brokers("log.retention.ms: «9|5»", pr.Topic("a", 1, 2, "retention.ms: 9")), ""},
-		{"a new resource lacks it", adopted("a", ""), "+a 1×2 placed"},
-		{"a new resource has it", adopted("a", "retention.ms: 9"), ""},
-		{"a new resource is paused", adopted("a"+paused, ""), ""},
+		{"a new resource lacks it", adopted("a"), "+a 1×2 placed"},
+		{"a new resource is paused", adopted("a" + paused), ""},
 		{"a resource is resumed", pr.YAML(pr.Topic("a"+pr.Removed(paused), 1, 2, "")).On(listing), "+a 1×2 placed"},
 		{"a new resource ignores it", pr.TF(block("b", `"b"`), pr.Added(block("a", `"a"`, "lifecycle { ignore_changes = [config] }"))).On(listing), "Ignored a"},
 	})
@@ -236,7 +235,7 @@ func TestRemovedBrokersMustBeEmpty(t *testing.T) {
 		"another pool is empty": {pr.YAML(pr.Pool("p", "«2|1»", volume), pr.Pool("q", 2, volume)).On(on("a", "0,1")), true},
 		"a drained pool":        {pr.YAML(pr.Removed(pr.Pool("p", 2, volume)), pr.Pool("q", 2, volume)).On(on("a", "2,3")), false},
 		"more partitions":       {pr.YAML(pr.Pool("p", "«3|2»", volume), pr.Topic("b", "«1|2»", 1, "")).On(on("a", "0,1") + on("b", "2")), true},
-		"a hole in the IDs": {pr.YAML(pr.Pool("p", "«3|2»", volume)).On(on("a", "0,2")), true},
+		"a hole in the IDs":     {pr.YAML(pr.Pool("p", "«3|2»", volume)).On(on("a", "0,2")), true},
 		"a lower ID is empty":   {pr.Files("a.yaml", pr.Pool("p", "«2|1»", volume), "dirs.json", dirs).On(on("a", "1")), true},
 	} {
 		assert.Equal(t, c.loses, strings.Contains(facts(t, c.Input), "? the replicas"), name)
@@ -488,7 +487,7 @@ func TestChangeAmongOtherInput(t *testing.T) {
 		{"a comment in another cluster", pr.YAML(pr.Object("Kafka", "b", "kafka: {}"), pr.Added("# b\n"), ofCluster("a", "«1|2»")), "+a 2×1; 1 standing, 0 of others"},
 		{"a config of the cluster is removed", pr.YAML(pr.Topic("a", 1, 2, pr.Removed("retention.ms: 9"))).On(listing), "+a 1×2 placed"},
 		{"a config of the cluster stays", pr.YAML(pr.Topic("a", "«1|2»", 2, "")).On(listing), "+a 2×2 9ms"},
-		{"a running topic is declared", pr.YAML(other, pr.Added(pr.Topic("a", 1, 2, ""))).On(listing), ""},
+		{"a running topic is declared", pr.YAML(other, pr.Added(pr.Topic("a", 1, 2, "retention.ms: 9"))).On(listing), ""},
 		{"a running topic is deleted", pr.YAML(other, pr.Removed(pr.Topic("a", 1, 2, ""))).On(listing), "-a"},
 		{"a listing on both sides", pr.Files("a.yaml", pr.Topic("a", 1, 2, "retention.ms: «9|5»"), "b.txt", listing), "+a 1×2 5ms placed"},
 		{"two listings", pr.Files("a.txt", strings.Replace(listing, "=9", "=«9|5»", 1)), "+a 1×2 5ms placed"},

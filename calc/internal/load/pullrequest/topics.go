@@ -192,7 +192,9 @@ func (c *topicChange) alter(name string, r *inventory.Resource) (departures []De
 	old.Replication, now.Replication = c.counts(name, "replication.factor", "default.replication.factor", old.Replication, now.Replication)
 	depart := func(o Outcome) { departures = append(departures, Departure{Outcome: o, Tool: r.Tool, Topic: name}) }
 	if known.removedConfig && c.takesOver(name, r) {
-		now.Settings = without(now.Settings, func(s inventory.Setting) bool { return c.after.running[s.File] && s.Inherited == nil && !declared.Keys[s.Key] })
+		now.Settings = without(now.Settings, func(s inventory.Setting) bool {
+			return c.after.running[s.File] && s.Inherited == nil && !declared.Keys[s.Key]
+		})
 	}
 	written := *now
 	c.ignore(old, now, r.Ignored)

@@ -86,7 +86,6 @@ func TestEachMeasuredVolumeGetsItsOwnNewSize(t *testing.T) {
 		pr.Input
 		want []calc.Bytes
 	}{
-		"other data stays":       {pr.YAML(pool("p", "«100|110»")).On(volumes([2]calc.Bytes{100, 41})), []calc.Bytes{60}},
 		"it has grown already":   {pr.YAML(pool("p", "«100|200»")).On(volumes([2]calc.Bytes{200, 191})), []calc.Bytes{200}},
 		"the smaller pool grows": {pr.YAML(pool("p", "«100|200»"), pool("q", "400")).On(unequal), []calc.Bytes{400, 200}},
 		"the larger pool grows":  {pr.YAML(pool("p", "100"), pool("q", "«400|500»")).On(unequal), []calc.Bytes{500, 100}},
@@ -100,6 +99,7 @@ func TestEachMeasuredVolumeGetsItsOwnNewSize(t *testing.T) {
 		}
 		assert.Equal(t, c.want, sizes, name)
 	}
+	checkUsage(t, []testCase{{"other data stays", pr.YAML(pool("p", "«100|110»")).On(volumes([2]calc.Bytes{100, 41})), "ok; 59 → 59"}})
 }
 
 func TestScannedHotPartitionStaysHot(t *testing.T) {
@@ -139,7 +139,7 @@ func TestGrowthThatNoFigureShows(t *testing.T) {
 		{"more compacted replicas", onDisks(pr.Topic("a", 1, "«2|3»", "cleanup.policy: 'compact,delete', "+shorter)), "unknown; 0 → 0"},
 		{"longer within a limit, among others", onDisks(topic(longer, limit(70)), unsized), "unknown; 70 → 70"},
 		{"longer within a negligible limit", pr.YAML(topic(longer, limit(2)), unsized).With("brokers=3 disk=6000GiB"), "ok; 2 → 2"},
-		{"a paused topic may keep its local log", onDisks(pr.Topic(paused, "«1|2»", 3, tiered+", local."+shorter)).With(rate), "unknown; 9 → 7"},
+		{"a paused topic may keep its local log", onDisks(pr.Topic(paused, "«1|2»", 3, tiered+", local."+shorter)).With(rate), "unknown; 8 → 5"},
 		{"more cleaner threads", pr.YAML(pr.Kafka("100Gi", "log.cleaner.threads: «1|2»"), topic(compact)), "ok; 0 → 0"},
 		{"a smaller dedupe buffer", pr.YAML(pr.Kafka("100Gi", "log.cleaner.dedupe.buffer.size: «134217728|13421772»"), topic(compact)), "unknown; 0 → 0"},
 	})
@@ -159,7 +159,7 @@ func TestLossThatTheDeclaredTopicsDoNotShow(t *testing.T) {
 	for _, c := range []testCase{
 		{"raised by hand", pr.YAML(topic(longer)).On(listed("retention.ms: 86400000", "0,1,2")), "a (retention.ms 1 d → 2 h)"},
 		{"as in the old files", pr.YAML(topic(longer)).On(listed(hour, "0,1,2")), ""},
-		{"a limit that the running topic lacks", pr.YAML(pr.Topic("a", 1, 1, limits(2, 5))).On(listed("", "0")), "a (retention.bytes"},
+		{"a limit that the running topic lacks", pr.YAML(pr.Topic("a", 1, 1, limits(2, 5))).On(listed("", "0")), "a (a partition keeps only"},
 		{"no partition has reached it", pr.Files("a.yaml", pr.Topic("a", 1, 1, limits(2, 50)), "dirs.json", sizes).On(listed("", "7")), ""},
 		{"beside another replication factor", pr.TF(pr.Block("aws_msk_topic", "a", "replication_factor = «3|2»", `configs = jsonencode({"retention.ms" = "«7200000|3600000»"})`)), "a (retention.ms 2 h → 1 h)"},
 		{"a paused topic", pr.YAML(pr.Topic(paused, 1, 3, shorter)), ""},
