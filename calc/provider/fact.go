@@ -74,7 +74,8 @@ func (r *Request) amountOf(t *Topic, key string) amount {
 		if text == "" {
 			text = show(o.Kind, n) // the default
 		}
-		return amount{n: n, text: text, given: r.text(key) != "", known: known, kind: o.Kind}
+		given := r.text(key) != "" || key == "disk" && known // disk has no default, so its value is that of storage
+		return amount{n: n, text: text, given: given, known: known, kind: o.Kind}
 	}
 	if f, ok := factOf(key); ok {
 		n, known := r.fact(t, key)

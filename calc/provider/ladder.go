@@ -119,10 +119,11 @@ func (r *Request) climbLadder(rule *Rule) *Verdict {
 	return r.checkThresholds(l, &l.Rungs[0])
 }
 
-// canSimulateDisk reports whether the verdict can come from a simulation of the service's cleanup. That simulation reads only the
-// option disk, and asks for a size without it. Asking is wrong if the option storage has the size, or if a topic outgrows any disk.
+// canSimulateDisk reports whether the verdict can come from a simulation of the service's cleanup. Without a disk size, that verdict
+// asks for one, which is wrong if a topic outgrows any disk.
 func (r *Request) canSimulateDisk(l *Ladder) bool {
-	return r.text("disk") != "" || (r.text("storage") == "" && r.usage(l).growing == nil)
+	_, hasDisk := r.diskSize()
+	return hasDisk || r.usage(l).growing == nil
 }
 
 // maxUsage returns max.disk.usage as a threshold. Limit has it in hundredths of a percent. The result is at least 1 %, because

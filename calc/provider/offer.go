@@ -215,7 +215,7 @@ func (r *Request) missing(fact string) (keys []string, request string) {
 	case needsTraffic(fact):
 		return []string{"produce"}, fmt.Sprintf("specify the write throughput%s (topic.produce).", r.without())
 	case fact == "disk.vcpu":
-		keys = slices.DeleteFunc([]string{"disk", "vcpus"}, func(key string) bool { return r.text(key) != "" })
+		keys = slices.DeleteFunc([]string{"disk", "vcpus"}, func(key string) bool { _, known := r.option(key); return known })
 		return keys, fmt.Sprintf("specify %s.", textfmt.And(textfmt.First(keys, 2)))
 	case fact == "stored.partition": // services limit this only for compacted topics, whose size depends on their keys
 		return []string{"produce", "record.keys"}, "specify the write throughput (topic.produce) and record.keys."

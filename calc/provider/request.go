@@ -252,6 +252,11 @@ func (r *Request) optionDefault(o *Option) string {
 		if cluster.LeastBrokers(r.service().ID) == 1 {
 			return strconv.Itoa(len(r.surroundings().Racks()))
 		}
+	case "disk":
+		// The option storage is accepted in its place, except on the services that are marked Fills, such as self-managed Kafka.
+		if !r.service().Fills {
+			return r.text("storage")
+		}
 	case "edition":
 		return r.likelyEdition()
 	case "copies":

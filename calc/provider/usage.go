@@ -45,13 +45,12 @@ func (r *Request) DiskUsage() (DiskUsage, bool) {
 		}
 	}
 	// The peak of an instance's disk (ApsaraMQ) depends on the service's cleanup, so a simulation of that replaces the sum: on the
-	// specified disk, or else without a size. The sum stays if the cleanup cannot be simulated, as with a compacted topic. It also stays
-	// if the size comes from the option storage, which the simulation does not read.
+	// specified disk, or else without a size. The sum stays if the cleanup cannot be simulated, as with a compacted topic.
 	if d.Scope == BrokerStorage {
 		d.Brokers = r.brokers()
 	} else if disk, err := r.played(); err == nil {
 		d.Used = disk.Peak.Bytes
-	} else if disk, err := SimulateCleanup(*r, r.Horizon()); err == nil && r.text("storage") == "" {
+	} else if disk, err := SimulateCleanup(*r, r.Horizon()); err == nil {
 		d.Used = disk.Peak.Bytes
 	}
 	if disk, known := r.sizeUnder(u); known {
@@ -65,13 +64,9 @@ func (r *Request) DiskUsage() (DiskUsage, bool) {
 	return d, true
 }
 
-// diskSize returns the option disk. The option storage is accepted in its place, except on the services that are marked Fills, such as
-// self-managed Kafka.
+// diskSize returns the option disk.
 func (r *Request) diskSize() (calc.Bytes, bool) {
 	disk, known := r.option("disk")
-	if !known && !r.service().Fills {
-		disk, known = r.option("storage")
-	}
 	return calc.Bytes(disk), known
 }
 
