@@ -79,7 +79,7 @@ func (r *Request) account(rule *Rule) Account {
 		a.Topics[i] = v.of(r, &r.Topics[i])
 	}
 	if len(a.Topics) > 0 {
-		a.Topics[0].Terms = v.terms(r, &r.Topics[0])
+		a.Topics[0].Terms = v.terms(r, v.largestStage(r, &r.Topics[0]))
 	}
 	a.addUp()
 	return a
@@ -98,7 +98,7 @@ func (a *Account) addUp() {
 
 // of returns the reservation for a topic, without its breakdown.
 func (v *Reservation) of(r *Request, t *Topic) Reserved {
-	each := v.each(r, t)
+	each := v.each(r, v.largestStage(r, t))
 	d := Reserved{Topic: t.Name, Partitions: t.partitions(), Assumed: t.Uncounted(), Each: each, Total: calc.Bytes(intmath.Mul(int64(each), t.partitions()))}
 	d.Flat = v.flat(r, t)
 	if d.Flat {

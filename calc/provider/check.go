@@ -279,7 +279,12 @@ func (r *Request) single(rule *Rule, t *Topic) *Verdict {
 	case rule.key() == "brokers":
 		return r.brokerCount(rule)
 	case rule.Bound != nil:
-		return r.bound(rule, t)
+		for _, stage := range r.stages(t) {
+			if v := r.bound(rule, stage); v != nil {
+				return v
+			}
+		}
+		return nil
 	case rule.Tier != nil:
 		return r.tier(rule, t)
 	case rule.Editable != nil:

@@ -1,7 +1,9 @@
 package provider
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -36,6 +38,11 @@ func (v *Reservation) each(r *Request, t *Topic) calc.Bytes {
 		sum = intmath.Mul(sum, r.replicas(t))
 	}
 	return calc.Bytes(sum)
+}
+
+// largestStage returns the topic in the one of its [Request.stages] that reserves the most.
+func (v *Reservation) largestStage(r *Request, t *Topic) *Topic {
+	return slices.MaxFunc(r.stages(t), func(a, b *Topic) int { return cmp.Compare(v.each(r, a), v.each(r, b)) })
 }
 
 // limit returns how much of a storage size may be reserved: a percentage of what the service does not use itself (Less).

@@ -113,6 +113,20 @@ func (r *Request) occupied(t *Topic) (b calc.Bytes, basis string, ok bool) {
 			return tr.Peak, "the simulated peak", true
 		}
 	}
+	for _, stage := range r.stages(t) {
+		size, formula, limited := r.atSizeLimit(stage)
+		if !limited {
+			return 0, formula, false
+		}
+		if size >= b {
+			b, basis = size, formula
+		}
+	}
+	return b, basis, true
+}
+
+// atSizeLimit is [Request.occupied] for a topic without a throughput.
+func (r *Request) atSizeLimit(t *Topic) (b calc.Bytes, basis string, ok bool) {
 	bytes := func(key string) calc.Bytes { n, _ := r.number(t, key); return calc.Bytes(n) }
 	log := sim.LogConfig{
 		RetentionBytes: bytes("retention.bytes"), LocalRetentionBytes: bytes("local.retention.bytes"), RemoteStorage: r.tiered(t),

@@ -1,0 +1,45 @@
+package provider
+
+import (
+	"strconv"
+
+	"github.com/partsize/partsize/calc"
+)
+
+// stages returns a topic as it starts, and as it is after each of its steps that changes the configuration. The service's limits apply
+// to all of them.
+func (r *Request) stages(t *Topic) []*Topic {
+	all := []*Topic{t}
+	if !t.Config.IsSet("steps") {
+		return all
+	}
+	s, err := calc.NewScenario(r.input(t))
+	if err != nil {
+		return all // the simulation or Kafka's validation reports it
+	}
+	first := logLimits(s.Log())
+	for _, step := range s.Steps() {
+		change, ok := step.Do.(calc.Configure)
+		if !ok {
+			continue
+		}
+		later := *t
+		later.memo = nil // the cache of parsed settings has the first values
+		for key, n := range logLimits(change.Log) {
+			if n != first[key] {
+				_ = later.Set(key, strconv.FormatInt(n, 10)) // the scenario has validated it
+			}
+		}
+		all = append(all, &later)
+	}
+	return all
+}
+
+// logLimits returns the settings that bound the size of a log.
+func logLimits(log calc.LogConfig) map[string]int64 {
+	return map[string]int64{
+		"retention.ms": int64(log.RetentionMs), "retention.bytes": int64(log.RetentionBytes),
+		"local.retention.ms": int64(log.LocalRetentionMs), "local.retention.bytes": int64(log.LocalRetentionBytes),
+		"segment.ms": int64(log.SegmentMs), "segment.bytes": int64(log.SegmentBytes), "segment.index.bytes": int64(log.SegmentIndexBytes),
+	}
+}
