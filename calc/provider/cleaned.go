@@ -8,17 +8,39 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
-// timed reports whether the service's cleanup can be simulated: the traffic of every topic is known, and no topic is
-// compacted.
+// timed reports whether the service's cleanup can be simulated for all topics.
 func (r *Request) timed() bool {
 	for i := range r.Topics {
-		if compact, _ := r.policy(&r.Topics[i]); compact || r.Topics[i].Traffic == nil {
+		if r.untimed(&r.Topics[i]) != nil {
 			return false
 		}
 	}
 	return len(r.Topics) > 0
+}
+
+// untimed returns the reason why the service's cleanup cannot be simulated for a topic, or nil. That simulation deletes whole segments
+// at a fixed time after they were written, and has no log cleaner. Kafka's own simulation covers the other topics.
+func (r *Request) untimed(t *Topic) *calc.FieldError {
+	if t.Traffic == nil {
+		return &calc.FieldError{Key: "produce", Problem: "the write throughput" + ofTopic(t) + " is required", Hint: "specify a rate, such as 5MiB/s"}
+	}
+	because := func(key, problem string) *calc.FieldError {
+		return &calc.FieldError{Key: key, Value: t.Config.Get(key), Problem: problem}
+	}
+	if compact, _ := r.policy(t); compact {
+		return because("cleanup.policy", "the service's cleanup is not simulated for compacted topics")
+	}
+	if shift, _ := units.ParseSignedMillis(t.Config.Get("timestamp.shift")); shift > 0 {
+		return because("timestamp.shift", "the service's cleanup is not simulated for timestamps in the future")
+	}
+	first, _ := r.number(t, "retention.ms")
+	if slices.ContainsFunc(r.stages(t), func(stage *Topic) bool { n, _ := r.number(stage, "retention.ms"); return more(n, first) }) {
+		return because("steps", "the service's cleanup is not simulated for a retention time that rises")
+	}
+	return nil
 }
 
 // Horizon returns the time for which the request's traffic is known. The default is 30 days.

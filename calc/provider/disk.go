@@ -135,12 +135,8 @@ func playDisk(r Request, horizon calc.Millis, needsSize bool) (*Disk, error) {
 	stored, _ := r.option("stored") // bytes in each partition at the start
 	for i := range r.Topics {
 		t := &r.Topics[i]
-		if t.Traffic == nil {
-			return nil, &calc.FieldError{Key: "produce", Problem: "the write throughput" + ofTopic(t) + " is required", Hint: "specify a rate, such as 5MiB/s"}
-		}
-		if compact, _ := r.policy(t); compact {
-			// The simulation deletes whole segments by age, and has no log cleaner.
-			return nil, &calc.FieldError{Key: "cleanup.policy", Value: t.Config.Get("cleanup.policy"), Problem: "the service's cleanup is not simulated for compacted topics"}
+		if err := r.untimed(t); err != nil {
+			return nil, err
 		}
 		segment, _ := r.number(t, "segment.bytes")
 		overhead := usage.OverheadOf(t.Config.Given)

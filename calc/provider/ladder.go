@@ -107,8 +107,8 @@ func (r *Request) subject(l *Ladder) string {
 
 // climbLadder checks disk usage against a service's thresholds.
 func (r *Request) climbLadder(rule *Rule) *Verdict {
-	// ApsaraMQ's cleanup (Cleans) depends on the disk usage, and changes it. It is simulated if all topics have traffic and none is
-	// compacted (timed).
+	// ApsaraMQ's cleanup (Cleans) depends on the disk usage, and changes it. It is simulated if all topics have traffic and
+	// settings that the simulation covers (timed).
 	if r.service().Cleans && r.timed() && r.canSimulateDisk(rule.Ladder) {
 		return r.cleaned(rule)
 	}
@@ -184,8 +184,12 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 	case !u.known:
 		// A topic has neither a throughput nor a size limit. If a disk size is specified, the result must not read as if the topics fit
 		// on it, so the verdict is decisive.
-		return &Verdict{Effect: Unknown, decisive: hasDisk, Missing: []string{"produce"}, Sentence: fmt.Sprintf(
-			"Disk usage cannot be calculated, because %s. Specify the write throughput%s (topic.produce) or retention.bytes.", u.basis, r.without())}
+		ask := fmt.Sprintf("Specify the write throughput%s (topic.produce) or retention.bytes.", r.without())
+		if r.service().Cleans {
+			ask = fmt.Sprintf("Specify the write throughput%s (topic.produce).", r.without())
+		}
+		return &Verdict{Effect: Unknown, decisive: hasDisk, Missing: []string{"produce"},
+			Sentence: textfmt.Sentences(fmt.Sprintf("Disk usage cannot be calculated, because %s.", u.basis), ask)}
 	case needsKeys && (!hasDisk || !l.Rungs[0].reached(u.bytes, disk)):
 		// Only the key count can tell whether the topic reaches a threshold. If it has reached one already, that is reported below.
 		return r.askForKeys(u.growing, true)

@@ -132,7 +132,10 @@ func (r *Request) atSizeLimit(t *Topic) (b calc.Bytes, basis string, ok bool) {
 		RetentionBytes: bytes("retention.bytes"), LocalRetentionBytes: bytes("local.retention.bytes"), RemoteStorage: r.tiered(t),
 		SegmentBytes: bytes("segment.bytes"), SegmentIndexBytes: bytes("segment.index.bytes"),
 	}
-	_, log.Delete = r.policy(t)
+	log.Compact, log.Delete = r.policy(t)
+	if r.service().Cleans && !log.Compact { // see [Request.applyCleanup]
+		return 0, "the service does not apply retention.bytes", false
+	}
 	// Redpanda's local retention may exceed the total retention, which then limits the size on the disk.
 	if more(int64(log.LocalRetentionBytes), int64(log.RetentionBytes)) {
 		log.LocalRetentionBytes = log.RetentionBytes

@@ -37,3 +37,33 @@ func TestStorageStandsForTheDiskInEveryRule(t *testing.T) {
 		}
 	}
 }
+
+func TestLimitsApplyAfterEachStep(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		service     *Service
+		text, steps string
+		want        Effect
+	}{
+		{&ibmEventStreams, "storage=2TB partitions=100 retention.bytes=10GB", "1d retention.bytes=50GB", Refused},
+		{&ibmEventStreams, "storage=2TB partitions=100 retention.bytes=10GB", "1d retention.bytes=5GB", Accepted},
+		{&eventHubs, "retention.ms=3d", "1d retention.ms=8d", Refused},
+		{&amazonMSK, "disk=100GB partitions=3 retention.bytes=1GB", "10d retention.bytes=1TB", Blocked},
+		{&amazonMSK, "disk=100GB partitions=3 retention.bytes=1GB", "10d retention.bytes=-1", Unknown},
+		{&apsaraMQ, "disk=2TB produce=1MB/s retention.ms=3d", "10d retention.ms=7d", Blocked},
+		{&apsaraMQ, "disk=2TB produce=1MB/s retention.ms=3d", "10d retention.ms=2d", Accepted},
+	} {
+		r := parsed(t, c.service, c.text)
+		require.NoError(t, r.Apply(set("steps", c.steps)))
+		assert.Equal(t, c.want.Label(), Decide(Check(r)).Effect.Label(), "%s, %s", c.text, c.steps)
+	}
+}
+
+func TestApsaraMQKeepsWhatItsCleanupDoesNotDelete(t *testing.T) {
+	t.Parallel()
+	expectEffects(t, &apsaraMQ, map[string]Effect{
+		"disk=500GB partitions=3 retention.bytes=1GB":                                   Unknown,
+		"disk=2TB produce=1MB/s":                                                        Accepted,
+		"disk=2TB produce=1MB/s timestamp.shift=30d message.timestamp.after.max.ms=60d": Blocked,
+	})
+}
