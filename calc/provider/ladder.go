@@ -89,6 +89,12 @@ func (l *Ladder) highest(used, disk calc.Bytes) (top *Rung) {
 	return top
 }
 
+// objects reports whether a usage reaches a threshold that is more than a note.
+func (l *Ladder) objects(used, disk calc.Bytes) bool {
+	top := l.highest(used, disk)
+	return top != nil && top.Effect < Noted
+}
+
 // trims reports whether the service frees disk space by removing local copies of tiered data, as Redpanda does.
 func (l *Ladder) trims() bool {
 	return slices.ContainsFunc(l.Rungs, func(g Rung) bool { return g.Trims })
@@ -190,8 +196,8 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 		}
 		return &Verdict{Effect: Unknown, decisive: hasDisk, Missing: []string{"produce"},
 			Sentence: textfmt.Sentences(fmt.Sprintf("Disk usage cannot be calculated, because %s.", u.basis), ask)}
-	case needsKeys && (!hasDisk || !l.Rungs[0].reached(u.bytes, disk)):
-		// Only the key count can tell whether the topic reaches a threshold. If it has reached one already, that is reported below.
+	case needsKeys && (!hasDisk || !l.objects(u.bytes, disk)):
+		// Only the key count can tell whether the topic reaches a threshold that matters. If it has already, that is reported below.
 		return r.askForKeys(u.growing, true)
 	case u.growing != nil && !needsKeys: // nothing limits the size of this topic
 		return r.fillsEventually(l, u, target)
@@ -343,8 +349,7 @@ func (r *Request) growthIsMinor(l *Ladder, disk calc.Bytes) bool {
 	}
 	used, rate := r.filling(l)
 	later := afterLongestFill(used, rate)
-	top := l.highest(used, disk)
-	return top != nil && top.Effect < Noted && later-used <= disk/20 && (used >= disk || later < disk && l.highest(later, disk) == top)
+	return l.objects(used, disk) && later-used <= disk/20 && (used >= disk || later < disk && l.highest(later, disk) == l.highest(used, disk))
 }
 
 // afterTrimming returns the usage that remains if the service trims tiered topics to get below a threshold.

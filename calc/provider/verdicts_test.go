@@ -67,3 +67,14 @@ func TestApsaraMQKeepsWhatItsCleanupDoesNotDelete(t *testing.T) {
 		"disk=2TB produce=1MB/s timestamp.shift=30d message.timestamp.after.max.ms=60d": Blocked,
 	})
 }
+
+func TestANoteDoesNotHideTheMissingKeyCount(t *testing.T) {
+	t.Parallel()
+	const topic = " produce=100kB/s cleanup.policy=compact record.key=16 partitions=3"
+	r := parsed(t, &amazonMSK, "disk=1200GB"+topic)
+	used, _ := r.DiskUsage()
+	require.InDelta(t, 0.67, float64(used.Used)/float64(used.Size), 0.05, "between the note at 60 % and the advice at 80 %")
+	v := Decide(Check(r))
+	assert.Equal(t, Unknown, v.Effect)
+	assert.Equal(t, []string{"record.keys"}, v.Missing)
+}
