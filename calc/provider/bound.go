@@ -16,7 +16,8 @@ func (r *Request) bound(rule *Rule, t *Topic) *Verdict {
 	b := rule.Bound
 	a := r.amountOf(t, b.Key)
 	f, isFact := factOf(b.Key)
-	if !a.known && isFact {
+	partial := !a.known && needsTraffic(b.Key) && a.n > b.Most // the topics without a throughput can only add to the others
+	if a.known = a.known || partial; !a.known && isFact {
 		// A fact, such as the peak ingress, follows from other input, which the verdict asks for.
 		keys, request := r.missing(b.Key)
 		return &Verdict{Effect: Unknown, Missing: keys, Sentence: fmt.Sprintf("%s limits %s. To check this limit, %s", r.who(), f.Label, request)}
@@ -79,6 +80,7 @@ func (r *Request) bound(rule *Rule, t *Topic) *Verdict {
 	default:
 		return nil
 	}
+	v.partial = partial
 	// If the limit depends on an option such as broker.size, a larger value of that option is a fix too.
 	v.Fixes = append(r.suggestFixes(t, rule, a.kind, nearest), largerChoices(rule)...)
 	switch rule.Effect {

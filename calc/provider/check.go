@@ -29,6 +29,7 @@ type Verdict struct {
 	kind     string       // identifies the finding across plans; see [Rule.kind]
 	topic    int          // index of the topic plus one; 0 for the instance
 	decisive bool         // an [Unknown] verdict that could turn out to be a violation
+	partial  bool         // the topics with a throughput exceed a limit, and there are others without one
 	propose  func() []Fix // unverified fixes that are expensive to calculate
 }
 

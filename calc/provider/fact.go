@@ -129,20 +129,20 @@ func (r *Request) fact(t *Topic, key string) (n int64, known bool) {
 		return intmath.Mul(disk, r.brokers()) / max(vcpus, 1), ok && also // disk is per broker, and vcpus is of the cluster
 	}
 
-	// All other facts are sums over the topics.
+	// All other facts are sums over the topics. If some topic is unknown, so is the sum, and n is that of the others.
+	known = len(r.Topics) > 0 || !needsTraffic(key) // without topics, a count is 0, but a throughput is missing input, not 0 B/s
 	for i := range r.Topics {
 		share, ok := r.share(&r.Topics[i], key)
-		if !ok {
-			return 0, false // one unknown topic makes the sum unknown
+		if known = known && ok; ok {
+			n = intmath.Add(n, share)
 		}
-		n = intmath.Add(n, share)
 	}
 	if perUnit(key) {
 		// Event Hubs has limits per purchased unit. Rounding up makes 201 partitions on 2 units exceed a limit of 100.
 		units, _ := r.option("units")
 		n = intmath.MulDivUp(n, 1, max(units, 1))
 	}
-	return n, len(r.Topics) > 0 || !needsTraffic(key) // without topics, a count is 0, but a throughput is missing input, not 0 B/s
+	return n, known
 }
 
 // share returns one topic's part of a fact that is a sum over all topics.

@@ -232,6 +232,9 @@ func (t *trial) verify(f Fix, repairs int) (Fix, bool) {
 // remains reports whether v is the finding under test. All thresholds of a disk are one finding. A fix that lowers the usage to a
 // threshold that is only noted, such as the first alert of Amazon MSK at 60 %, still resolves a more severe one.
 func (t *trial) remains(v Verdict) bool {
+	if t.finding.partial && v.Effect == Unknown {
+		return false // the known throughput is within the limit now
+	}
 	return v.sameFinding(t.finding) && (v.Effect != Noted || t.finding.Effect == Noted)
 }
 

@@ -78,3 +78,12 @@ func TestANoteDoesNotHideTheMissingKeyCount(t *testing.T) {
 	assert.Equal(t, Unknown, v.Effect)
 	assert.Equal(t, []string{"record.keys"}, v.Missing)
 }
+
+func TestKnownThroughputAloneCanExceedALimit(t *testing.T) {
+	t.Parallel()
+	expectEffects(t, &eventHubs, map[string]Effect{"topic.count=2 topic-1:produce=500kB/s": Accepted})
+	v := Decide(Check(parsed(t, &eventHubs, "topic.count=2 topic-1:produce=2500kB/s")))
+	assert.Equal(t, Slowed, v.Effect)
+	require.NotEmpty(t, v.Fixes)
+	assert.Equal(t, "set units to 3", v.Fixes[0].Text)
+}
