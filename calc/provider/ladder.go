@@ -332,7 +332,7 @@ func (r *Request) filling(l *Ladder) (used calc.Bytes, rate int64) {
 		if !t.unbounded() {
 			return 0
 		}
-		return int64(usage.OverheadOf(t.Config.Given).On(calc.Bytes(t.rateOf(n))))
+		return t.fillRate(n)
 	})
 	return intmath.Add(used, r.Limits().Overhead), rate
 }

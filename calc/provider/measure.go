@@ -92,6 +92,11 @@ func (t *Topic) rateOf(partition int) int64 {
 	return int64(t.Traffic.Mean)
 }
 
+// fillRate returns the bytes per second by which a replica of a partition grows on the disk, with the overhead.
+func (t *Topic) fillRate(partition int) int64 {
+	return int64(usage.OverheadOf(t.Config.Given).On(calc.Bytes(t.rateOf(partition))))
+}
+
 // sustained returns the highest average that lasts. The average of the whole horizon would hide a rise.
 func (tr *Traffic) sustained() calc.ByteRate { return max(tr.Mean, tr.lasting) }
 

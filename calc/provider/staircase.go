@@ -37,33 +37,50 @@ const maxSteps = 16_000
 //
 // Usage is checked every [Staircase.Look]. Steps complete immediately, which is the best case.
 func (s *Staircase) Climb(disk, stored, most, limit calc.Bytes, rate calc.ByteRate, target int64, horizon calc.Millis) Growth {
+	return s.climb(disk, limit, steadyFill(stored, most, int64(rate)), target, horizon)
+}
+
+// fill is the highest usage that a disk has reached by each time.
+type fill struct {
+	cumulative
+	most calc.Bytes // at which usage levels off; negative: it does not
+}
+
+// steadyFill rises from stored at a constant rate. It stays there if that is already above the steady state.
+func steadyFill(stored, most calc.Bytes, rate int64) fill {
+	if most >= 0 {
+		most = max(most, stored)
+	}
+	return fill{cumulative{points: []Arrived{{Bytes: stored}}, rate: rate}, most}
+}
+
+// at returns the usage at a time.
+func (f *fill) at(t calc.Millis) calc.Bytes {
+	if f.most >= 0 {
+		return min(calc.Bytes(f.by(t)), f.most)
+	}
+	return calc.Bytes(f.by(t))
+}
+
+// reaches returns the time at which usage reaches b, or math.MaxInt64.
+func (f *fill) reaches(b calc.Bytes) calc.Millis {
+	if f.most >= 0 && b > f.most {
+		return math.MaxInt64
+	}
+	return f.when(int64(b))
+}
+
+// climb is [Staircase.Climb] for any course of the usage.
+func (s *Staircase) climb(disk, limit calc.Bytes, used fill, target int64, horizon calc.Millis) Growth {
 	g := Growth{Keeps: true, Disk: disk, Pace: calc.ByteRate(intmath.MulDiv(int64(s.step(disk)), 1000, int64(s.CoolDown)))}
 	if limit <= 0 || limit > s.Most {
 		limit = s.Most // 0 means no limit of the user's own, and none can exceed the service's maximum
 	}
-	// use returns the usage at a time. It stays at the initial size if that is already above the steady state.
-	use := func(at calc.Millis) calc.Bytes {
-		b := calc.Bytes(intmath.Add(int64(stored), intmath.MulDiv(int64(rate), int64(at), 1000)))
-		if most >= 0 {
-			b = min(b, max(most, stored))
-		}
-		return b
-	}
-	// when returns the time at which usage reaches b, or math.MaxInt64.
-	when := func(b calc.Bytes) calc.Millis {
-		switch {
-		case b <= stored:
-			return 0
-		case rate <= 0, most >= 0 && b > most: // usage does not grow, or levels off below b
-			return math.MaxInt64
-		}
-		return calc.Millis(intmath.MulDivUp(int64(b-stored), 1000, int64(rate)))
-	}
 	next := calc.Millis(0) // the end of the cool-down
 	for range maxSteps {
-		full := when(g.Disk + 1) // the first byte that does not fit
+		full := used.reaches(g.Disk + 1) // the first byte that does not fit
 		// The next step is at the first check that sees the target reached, but not during the cool-down. Checks are s.Look apart.
-		at := max(next, up(when(calc.Bytes(intmath.MulDivUp(int64(g.Disk), target, 100))), s.Look))
+		at := max(next, up(used.reaches(calc.Bytes(intmath.MulDivUp(int64(g.Disk), target, 100))), s.Look))
 		if g.Disk >= limit || at > horizon || at >= full {
 			// The disk has its maximum size, or needs no further step within the horizon, or is full before the next step.
 			if full <= horizon {
@@ -76,7 +93,7 @@ func (s *Staircase) Climb(disk, stored, most, limit calc.Bytes, rate calc.ByteRa
 		g.Disk = to
 		next = at + s.CoolDown
 	}
-	g.Use = use(horizon)
+	g.Use = used.at(horizon)
 	if !g.Keeps {
 		g.Use = g.Disk // a full disk holds no more
 	}
@@ -101,9 +118,9 @@ type autoscaledDisk struct {
 	Growth
 	rate   calc.ByteRate // average write throughput of the broker
 	disk   calc.Bytes    // at the start
-	stored calc.Bytes    // initial usage
-	most   calc.Bytes    // steady-state usage; -1: unlimited
-	limit  calc.Bytes    // maximum size; 0: the service's
+	used   fill
+	varies bool       // used follows the simulation, because the throughput is not constant
+	limit  calc.Bytes // maximum size; 0: the service's
 }
 
 // chase simulates the storage autoscaling of the fullest broker for ten years. If it cannot, ok is false, and why is the
@@ -130,19 +147,37 @@ func (r *Request) chase(rule *Rule) (c autoscaledDisk, why *Verdict, ok bool) {
 	if !hasRate || !known {
 		return c, &Verdict{Effect: Unknown, Missing: []string{"produce", "disk"}, Sentence: "To check storage autoscaling, specify the write throughput (produce) and the disk size (disk)."}, false
 	}
-	c = autoscaledDisk{rate: rate, disk: calc.Bytes(disk), most: -1} // usage is unlimited, unless a peak is known
+	l := &Ladder{Whose: "broker"}
+	u, most := r.usage(l), calc.Bytes(-1) // usage is unlimited, unless a peak is known
 	// u.growing is a topic that never stops growing. Without one, usage levels off at the peak of the fullest broker.
-	if u := r.usage(&Ladder{Whose: "broker"}); u.known && u.growing == nil {
-		c.most = u.bytes
+	if u.known && u.growing == nil {
+		most = u.bytes
 	} else if u.known && r.lacksKeys(u.growing) {
 		return c, r.askForKeys(u.growing, true), false // a compacted topic without a key count may only seem to grow
 	}
 	limit, _ := r.option("disk.max")
-	stored, _ := r.option("stored")
-	c.limit = calc.Bytes(limit)
-	c.stored = r.brokerShare(calc.Bytes(stored)) // the option is per partition
-	c.Growth = s.Climb(c.disk, c.stored, c.most, c.limit, rate, target, 3650*calc.Day)
+	c = autoscaledDisk{rate: rate, disk: calc.Bytes(disk), limit: calc.Bytes(limit)}
+	stored := r.storedOn(l)
+	if measured := r.measuredOn(l); measured < c.disk { // more than that was measured on other disks, or after these have grown
+		stored = max(stored, measured)
+	}
+	c.used = steadyFill(stored, most, r.onFullestDisk(l, (*Topic).fillRate))
+	if c.varies = len(u.dir.Series) > 1 && r.throughputVaries(); c.varies {
+		// The average hides a burst that fills the disk between two steps.
+		span, extra := r.placed().Span, max(stored-u.dir.Series[0], 0)
+		for i, size := range u.dir.Series {
+			stored = max(stored, intmath.Add(size, extra))
+			c.used.points = append(c.used.points, Arrived{calc.Millis(i+1) * span, stored})
+		}
+	}
+	c.Growth = s.climb(c.disk, c.limit, c.used, target, 3650*calc.Day)
 	return c, nil, true
+}
+
+// throughputVaries reports whether all topics were simulated over time, and the peak throughput of one is a tenth above its average.
+func (r *Request) throughputVaries() bool {
+	return !slices.ContainsFunc(r.Topics, func(t Topic) bool { return t.simulatedSizes() == nil || t.Traffic.Worst }) &&
+		slices.ContainsFunc(r.Topics, func(t Topic) bool { return t.Traffic.Busiest > t.Traffic.Mean+t.Traffic.Mean/10 })
 }
 
 // grown returns the final size of an autoscaled disk, or false without autoscaling.
@@ -164,12 +199,15 @@ func (r *Request) outgrown(rule *Rule) *Verdict {
 		return why
 	}
 	s := rule.Staircase
-	v := stating(fmt.Sprintf("The fullest broker receives %s, and storage autoscaling adds %s.", r.units().Rate(c.rate), r.units().Rate(c.Pace)),
+	cause := fmt.Sprintf("The fullest broker receives %s, and storage autoscaling adds %s.", r.units().Rate(calc.ByteRate(c.used.rate)), r.units().Rate(c.Pace))
+	if c.Disk >= s.Most || c.limit > 0 && c.Disk >= c.limit {
+		cause = fmt.Sprintf("The fullest broker fills its disk, because storage autoscaling stops at the maximum size of %s.", r.size(c.Disk))
+	} else if c.varies {
+		cause = fmt.Sprintf("The fullest broker receives too much at its peak throughput, because storage autoscaling adds only %s.", r.units().Rate(c.Pace))
+	}
+	v := stating(cause,
 		fmt.Sprintf("Its disk of %s grows by %s every %s. After %s the disk is full at %s, %s after the start.",
 			r.size(c.disk), r.size(s.step(c.disk)), s.CoolDown, textfmt.Count(int64(len(c.Steps)), "step", "steps"), r.size(c.Disk), c.FullAt))
-	if c.Disk >= s.Most || c.limit > 0 && c.Disk >= c.limit {
-		v.explain("The disk has reached its maximum size.")
-	}
 	v.propose = func() []Fix {
 		l := &Ladder{Whose: "broker"}
 		u, room := r.usage(l), r.maxUsage().level(c.disk)
@@ -220,11 +258,7 @@ func ChaseOf(r Request) (c Chase, ok bool) {
 
 // Use returns the disk usage at a time, capped at the disk size.
 func (c *Chase) Use(at calc.Millis) calc.Bytes {
-	b := calc.Bytes(intmath.Add(int64(c.stored), intmath.MulDiv(int64(c.rate), int64(at), 1000)))
-	if c.most >= 0 {
-		b = min(b, max(c.most, c.stored))
-	}
-	return min(b, c.Size(at))
+	return min(c.used.at(at), c.Size(at))
 }
 
 // Size is the size of the disk at a time.
@@ -247,7 +281,11 @@ func (r *Request) brokerRate() (calc.ByteRate, bool) {
 	return calc.ByteRate(r.onFullestDisk(&Ladder{Whose: "broker"}, (*Topic).rateOf)), true
 }
 
-// brokerShare returns the usage of the fullest broker if every replica has the given size.
-func (r *Request) brokerShare(each calc.Bytes) calc.Bytes {
-	return calc.Bytes(r.onFullestDisk(&Ladder{Whose: "broker"}, func(*Topic, int) int64 { return int64(each) }))
+// storedOn returns the initial usage of the disk that a ladder watches, on a plan that has the option stored.
+func (r *Request) storedOn(l *Ladder) calc.Bytes {
+	each, _ := r.option("stored") // per partition
+	if each == 0 || !slices.ContainsFunc(r.Relevant(), func(o Option) bool { return o.Key == "stored" }) {
+		return 0
+	}
+	return calc.Bytes(r.onFullestDisk(l, func(*Topic, int) int64 { return each }))
 }

@@ -252,6 +252,9 @@ func (r *Request) usage(l *Ladder) load {
 	if u.dir.Received > 0 { // the disk receives replicas after a broker failure, and has its peak then
 		u.basis += ", " + "once the lost replicas are reassigned"
 	}
+	if stored := r.storedOn(l); stored > u.bytes {
+		u.bytes, u.basis = stored, "the initial size (stored)"
+	}
 	return u
 }
 

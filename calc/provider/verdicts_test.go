@@ -87,3 +87,23 @@ func TestKnownThroughputAloneCanExceedALimit(t *testing.T) {
 	require.NotEmpty(t, v.Fixes)
 	assert.Equal(t, "set units to 3", v.Fixes[0].Text)
 }
+
+func TestAutoscalingFollowsTheUsageOfTheDisk(t *testing.T) {
+	t.Parallel()
+	for text, keeps := range map[string]bool{
+		"auto.scaling.target=80 produce=4.5MB/s":                                                true,
+		"auto.scaling.target=80 produce=4.5MB/s overhead=100%":                                  false,
+		"auto.scaling.target=60 produce=7MB/s":                                                  true,
+		"auto.scaling.target=60 produce=7MB/s partition.size=1050GB":                            false,
+		"auto.scaling.target=60 produce=100kB/s burst.rate=200MB/s burst.for=3h burst.every=7d": false,
+		"auto.scaling.target=60 produce=3MB/s burst.rate=3MB/s burst.for=3h burst.every=1d":     true,
+	} {
+		c, ok := ChaseOf(parsed(t, &amazonMSK, "disk=1000GiB "+text))
+		require.True(t, ok, text)
+		assert.Equal(t, keeps, c.Keeps, text)
+	}
+	expectEffects(t, &amazonMSK, map[string]Effect{"disk=1000GiB produce=100kB/s partitions=6 stored=500GB": Blocked})
+
+	all := Check(parsed(t, &amazonMSK, "disk=1000GiB disk.max=1200GiB produce=3MB/s"))
+	assert.Contains(t, all[0].Sentence, "because storage autoscaling stops at the maximum size of 1,200 GiB")
+}
