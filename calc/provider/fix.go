@@ -174,6 +174,20 @@ func (v *Verdict) proposals() []Fix {
 	return slices.Concat(v.Fixes, v.propose())
 }
 
+// require adds the size for which a verdict was calculated to each of its fixes. A fix that sets another size is left out.
+func (v *Verdict) require(size Fix) {
+	unsized := *v
+	v.Fixes = nil
+	v.propose = func() (fixes []Fix) {
+		for _, f := range unsized.proposals() {
+			if both, ok := f.with(size); ok {
+				fixes = append(fixes, both)
+			}
+		}
+		return fixes
+	}
+}
+
 // mostRepairs is the number of further changes that may be added to a fix.
 const mostRepairs = 2
 

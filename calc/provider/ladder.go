@@ -139,8 +139,11 @@ func (r *Request) maxUsage() *Rung {
 }
 
 // full checks whether the topics fit on the specified disk, for a service that has no rule for a full disk.
-// Those are the services that are marked Fills or AlwaysTiered.
+// Those are the services that are marked Fills or AlwaysTiered, and those that reserve storage.
 func (r *Request) full() *Verdict {
+	if r.Limits().Scope == ReservedStorage {
+		return r.beyondStorage()
+	}
 	if _, known := r.diskSize(); !known || !r.service().Fills && !r.service().AlwaysTiered {
 		return nil
 	}
@@ -264,16 +267,7 @@ func (r *Request) onLargestDisk(l *Ladder, target *Rung) *Verdict {
 	limit := fmt.Sprintf("The largest disk on %s is %s per broker.", r.who(), r.size(largest))
 	v.Sentence += " " + limit
 	v.threshold = limit + " " + v.threshold
-	// Each fix was calculated for the largest disk, so it must set that disk too. One that sets another disk size is left out.
-	unsized := *v
-	v.propose = func() (fixes []Fix) {
-		for _, f := range unsized.proposals() {
-			if both, ok := f.with(disk); ok {
-				fixes = append(fixes, both)
-			}
-		}
-		return fixes
-	}
+	v.require(disk)
 	return v
 }
 

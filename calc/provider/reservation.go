@@ -61,6 +61,15 @@ func (r *Request) reserve(rule *Rule) *Verdict {
 	if !account.Known && account.Endless {
 		return &Verdict{Sentence: account.endless(r)} // no storage is enough, so there is no need to ask for its size
 	}
+	if sizes := r.Limits().Sizes; !account.Known && len(sizes) > 0 && account.Needed() > slices.Max(sizes) {
+		// It is no use asking for a size if even the largest on offer is too small.
+		sized, storage := *r, set("storage", SizeText(slices.Max(sizes)))
+		_ = sized.Apply(storage) // the service's own size is valid
+		says := sized.reserve(rule)
+		says.explain(fmt.Sprintf("The largest storage size on %s is %s.", r.who(), storage.Value))
+		says.require(storage)
+		return says
+	}
 	if !account.Known {
 		says := &Verdict{Effect: Unknown, Missing: []string{v.Of}, Fixes: account.buy(r), Sentence: fmt.Sprintf(
 			"%s reserves %s for these topics. To check this limit, specify the storage size (storage). The minimum is %s.",
@@ -84,14 +93,54 @@ func (r *Request) reserve(rule *Rule) *Verdict {
 		// partitions, so the verdict on a change of settings states that doubt.
 		was := before.account(rule)
 		switch {
+		case r.grows(): // new topics and partitions are rejected, even if other changes free more than they reserve
 		case account.Reserved <= was.Reserved:
 			says.Effect = Advised
 			says.explain("This change reserves no more than before, so it is allowed. New topics and partitions will be rejected.")
-		case !r.grows(): // only settings have changed
+		default: // only settings have changed
 			says.explain(configDoubt)
 		}
 	}
 	return says
+}
+
+// beyondStorage checks that the data fits into the storage of a service that reserves it. The reservation does not ensure that, because
+// it has a fixed size for a compacted topic, whatever that topic stores.
+func (r *Request) beyondStorage() *Verdict {
+	a, _ := NewAccount(*r)
+	if !a.Known {
+		return nil
+	}
+	var certain, possible int64
+	var keyless *Topic
+	for i := range r.Topics {
+		t := &r.Topics[i]
+		var measured, peak int64
+		if a.Topics[i].Flat { // retention cuts any other topic to its reservation
+			measured = intmath.Mul(r.measuredAt(&Topic{Config: t.Config}, 0), t.partitions()) // without traffic, 0 is the average partition
+		}
+		if t.Traffic != nil && a.Topics[i].Flat {
+			peak = r.occupiedBy(t)
+		} else if t.Traffic != nil {
+			peak = min(r.occupiedBy(t), int64(a.Topics[i].Total))
+		}
+		possible = intmath.Add(possible, max(measured, peak))
+		if peak > measured && a.Topics[i].Flat && r.lacksKeys(t) {
+			keyless, peak = t, 0 // that peak assumes unique keys
+		}
+		certain = intmath.Add(certain, max(measured, peak))
+	}
+	switch {
+	case a.Over() > 0 || possible <= int64(a.Storage):
+		return nil // the rule on the reservation reports the first case
+	case certain <= int64(a.Storage):
+		return r.askForKeys(keyless, true)
+	}
+	v := stating(fmt.Sprintf("The topics store %s, which exceeds the storage of %s.", r.size(calc.Bytes(certain)), r.size(a.Storage)),
+		"A compacted topic can store more than the service reserves for it.")
+	a.Reserved = calc.Bytes(certain) // the size to buy must hold the data
+	v.Effect, v.Fixes = Blocked, a.buy(r)
+	return v
 }
 
 // configDoubt explains [Admission.Unverified].
@@ -99,12 +148,8 @@ const configDoubt = "This is unverified. The source says that configuration chan
 
 // grows reports whether a topic is new, or has more partitions than before.
 func (r *Request) grows() bool {
-	were := map[string]int64{}
-	for i := range r.Before.Topics {
-		were[r.Before.Topics[i].Name] = r.Before.Topics[i].partitions()
-	}
 	for i := range r.Topics {
-		if n, ok := were[r.Topics[i].Name]; !ok || n < r.Topics[i].partitions() {
+		if old := r.previous(&r.Topics[i]); old == nil || old.partitions() < r.Topics[i].partitions() {
 			return true
 		}
 	}

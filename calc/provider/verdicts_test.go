@@ -107,3 +107,20 @@ func TestAutoscalingFollowsTheUsageOfTheDisk(t *testing.T) {
 	all := Check(parsed(t, &amazonMSK, "disk=1000GiB disk.max=1200GiB produce=3MB/s"))
 	assert.Contains(t, all[0].Sentence, "because storage autoscaling stops at the maximum size of 1,200 GiB")
 }
+
+func TestIBMChecksWhatTheReservationLeavesOut(t *testing.T) {
+	t.Parallel()
+	const compacted = "storage=2TB partitions=6 cleanup.policy=compact "
+	expectEffects(t, &ibmEventStreams, map[string]Effect{
+		compacted + "partition.size=900GB":                                                              Blocked,
+		compacted + "partition.size=90GB":                                                               Accepted,
+		compacted + "produce=200kB/s record.key=16":                                                     Unknown,
+		compacted + "produce=200kB/s record.key=16 record.keys=1000":                                    Accepted,
+		"retention.bytes=100GB partitions=200":                                                          Refused, // above 90 % of 12 TB
+		"retention.bytes=100GB partitions=100":                                                          Unknown,
+		"storage=2TB was:partitions=100 was:retention.bytes=50GiB partitions=110 retention.bytes=40GiB": Refused,
+		"storage=2TB was:partitions=100 was:retention.bytes=50GiB partitions=100 retention.bytes=40GiB": Advised,
+	})
+	r := ibm(t, compacted+"partition.size=900GB")
+	assert.Equal(t, "set storage to 6TB", Decide(Check(r)).Fixes[0].Text)
+}

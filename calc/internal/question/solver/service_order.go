@@ -161,14 +161,15 @@ func (s *solver) buyStorage(r *Solution, a *attempt, req *provider.Request) {
 	}
 }
 
-// completeOrder applies the fixes that only enlarge what the user left open: the size of the brokers, and the disk of an
-// instance, whose cleanup keeps data longer than Kafka does. It reports whether there were any.
+// completeOrder applies the fixes that only enlarge what the user left open: the size of the brokers, the disk of an
+// instance, whose cleanup keeps data longer than Kafka does, and storage that the data exceeds. It reports whether there were any.
 func (s *solver) completeOrder(r *Solution, req *provider.Request, verdicts []provider.Verdict) (changed bool) {
 	for _, v := range verdicts {
 		for _, f := range v.Fixes {
 			openSize := f.Key == "broker.size" && s.service.Option(f.Key) == ""
 			solvedDisk := f.Key == "disk" && r.StorageKey == f.Key && s.target == Disk
-			if !openSize && !solvedDisk {
+			solvedStorage := f.Key == "storage" && r.StorageKey == f.Key && s.service.Option(f.Key) == ""
+			if !openSize && !solvedDisk && !solvedStorage {
 				continue
 			}
 			// The effects after Advised (a note, accepted, input needed) need no change. A fix with further changes (Also) would alter
@@ -177,7 +178,10 @@ func (s *solver) completeOrder(r *Solution, req *provider.Request, verdicts []pr
 				continue
 			}
 			changed = true
-			if f.Key == "disk" {
+			if solvedStorage { // the reservation no longer explains the size
+				r.Warnings = append(r.Warnings, "Compacted topics store more than the service reserves for them, so the data decides the storage size.")
+			}
+			if !openSize {
 				*r.StorageBytes, _ = calc.ParseBytes(f.Value) // Apply has parsed it
 			}
 		}
