@@ -71,6 +71,11 @@ func (r *Request) bound(rule *Rule, t *Topic) *Verdict {
 		return r.askForKeys(growing, rule.mayBreach())
 	case growing != nil: // it is within the limit only because the simulation has ended
 		v = stating(fmt.Sprintf("%s will exceed the limit of %s on %s.", textfmt.Capital(f.Label), r.quantity(a.kind, b.Most, b.Most), r.who()), r.growth(growing))
+		if b.Key == "stored.total" && r.lastsLong(b.Most) {
+			v.Effect = Noted
+			v.explain("That takes more than ten years.")
+			return v
+		}
 	case n < b.Least:
 		v.Sentence = compare(below, b.Least)
 		nearest = b.Least
@@ -90,6 +95,11 @@ func (r *Request) bound(rule *Rule, t *Topic) *Verdict {
 		v.explain(rule.Says)
 	}
 	return v
+}
+
+// lastsLong reports whether the stored data stays within a limit for ten years, as it must on a disk.
+func (r *Request) lastsLong(limit int64) bool {
+	return r.growsSteadily() && int64(afterLongestFill(r.filling(&Ladder{Whose: "instance"}))) <= limit
 }
 
 // askForKeys returns the verdict for a compacted topic whose size depends on an unknown number of keys.

@@ -49,7 +49,7 @@ func TestVerdicts(t *testing.T) {
 		{nil, "was:partitions=48 partitions=6", Refused, "Kafka removes no partitions"},
 		{nil, "was:partitions=48 retention.ms=1d", Accepted, "the count is not part of the change"},
 		{&confluentCloud, "partitions=2500 retention.bytes=1GB", Accepted, "segments have 100 MiB"},
-		{&confluentCloud, "retention.ms=-1 produce=10kB/s", Refused, "an unlimited topic outgrows 5 TB"},
+		{&confluentCloud, "retention.ms=-1 produce=100kB/s", Refused, "an unlimited topic outgrows 5 TB"},
 		{&confluentCloud, "retention.ms=-1 produce=10kB/s horizon=365d", Accepted, "not within a year"},
 		{&confluentCloud, "record.value=1500000 produce=1/s retention.ms=1d", Accepted, "the default message limit is 2 MB"},
 		{&eventHubs, "produce=900kB/s", Accepted, "the default retention of 24 h fits in 84 GB"},

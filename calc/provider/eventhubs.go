@@ -10,6 +10,8 @@ var (
 
 // The message size of the Dedicated tier is not checked, because versions of the source differ. On other tiers, the limit of 1 MB
 // is checked as 1,048,588 bytes, which is Kafka's default max.message.bytes.
+//
+// The retention time is used only if the cleanup policy deletes. Source: retentionTimeInHours in Azure's API reference.
 var eventHubs = Service{
 	ID:   "azure-event-hubs",
 	Name: "Azure Event Hubs",
@@ -57,16 +59,16 @@ var eventHubs = Service{
 		{ID: "premium.compacted.size", Says: "The maximum size of a compacted event hub is 250 GB per partition.", Plans: []string{"premium", "dedicated"}, When: Compacting, Effect: Advised,
 			Bound: &Bound{Key: "stored.partition", Least: noLeast, Most: 250 * gigabyte}, Source: hubsStorage,
 			Pass: "cleanup.policy=compact,delete retention.bytes=200GB", Break: "cleanup.policy=compact,delete retention.bytes=300GB"},
-		{ID: "basic.retention.ms", Says: "The maximum retention is 1 day.", Plans: []string{"basic"}, Effect: Refused,
+		{ID: "basic.retention.ms", Says: "The maximum retention is 1 day.", Plans: []string{"basic"}, When: Deleting, Effect: Refused,
 			Bound: &Bound{Key: "retention.ms", Least: noLeast, Most: 1 * int64(calc.Day)}, Source: hubsTiers,
 			Pass: "plan=basic retention.ms=1d", Break: "plan=basic retention.ms=100d"},
-		{ID: "standard.retention.ms", Says: "The maximum retention is 7 days.", Plans: []string{"standard"}, Effect: Refused,
+		{ID: "standard.retention.ms", Says: "The maximum retention is 7 days.", Plans: []string{"standard"}, When: Deleting, Effect: Refused,
 			Bound: &Bound{Key: "retention.ms", Least: noLeast, Most: 7 * int64(calc.Day)}, Source: hubsTiers,
 			Pass: "plan=standard retention.ms=1d", Break: "plan=standard retention.ms=100d"},
-		{ID: "premium.retention.ms", Says: "The maximum retention is 90 days. Unlimited retention (−1) requires a size limit.", Plans: []string{"premium"}, Effect: Refused,
+		{ID: "premium.retention.ms", Says: "The maximum retention is 90 days. Unlimited retention (−1) requires a size limit.", Plans: []string{"premium"}, When: Deleting, Effect: Refused,
 			Bound: &Bound{Key: "retention.ms", Least: noLeast, Most: 90 * int64(calc.Day), EndlessWith: "retention.bytes"}, Source: hubsTiers,
 			Pass: "plan=premium retention.ms=1d", Break: "plan=premium retention.ms=100d"},
-		{ID: "dedicated.retention.ms", Says: "The maximum retention is 90 days. Unlimited retention (−1) requires a size limit.", Plans: []string{"dedicated"}, Effect: Refused,
+		{ID: "dedicated.retention.ms", Says: "The maximum retention is 90 days. Unlimited retention (−1) requires a size limit.", Plans: []string{"dedicated"}, When: Deleting, Effect: Refused,
 			Bound: &Bound{Key: "retention.ms", Least: noLeast, Most: 90 * int64(calc.Day), EndlessWith: "retention.bytes"}, Source: hubsTiers,
 			Pass: "plan=dedicated retention.ms=1d", Break: "plan=dedicated retention.ms=100d"},
 		{ID: "basic.partitions", Says: "The maximum is 32 partitions per event hub.", Plans: []string{"basic"}, Effect: Refused,

@@ -48,6 +48,9 @@ func (r *Request) fixed(rule *Rule, t *Topic) *Verdict {
 	if !was.known || !a.known {
 		return nil // an option without a default, such as disk, is specified on one side only, or on neither
 	}
+	if r.Before.onlyStated && !was.given || f.Key == "partitions" && !a.given {
+		return nil // an assumed value is no evidence of a change
+	}
 	// 1TiB and 1024GiB are the same number. Words are compared only as text, because n is 0 for both delete and compact.
 	unchanged := sorted(was.text) == sorted(a.text) || (!a.word && was.n == a.n)
 	allowedRise := f.May == OnlyUp && a.n > was.n // a disk, for example, may grow but not shrink

@@ -291,7 +291,7 @@ func (r *Request) fillsEventually(l *Ladder, u load, target *Rung) *Verdict {
 	used, rate := r.filling(l)
 	full := calc.Millis(intmath.MulDivUp(int64(max(disk-used, 0)), 1000, max(rate, 1)))
 	// full needs a constant rate. It is 0 if the disk is full from the start.
-	constant := !slices.ContainsFunc(r.Topics, func(t Topic) bool { return t.unbounded() && t.Config.IsSet("produce.growth") })
+	constant := r.growsSteadily()
 	if full > 0 && constant {
 		v.explain(fmt.Sprintf("A disk of %s is full after about %s.", r.size(disk), format.RoundedDown(full)))
 	}
@@ -311,6 +311,11 @@ func (r *Request) fillsEventually(l *Ladder, u load, target *Rung) *Verdict {
 		return r.retainLess(l, u, target.level(disk)-r.Limits().Overhead)
 	}
 	return v
+}
+
+// growsSteadily reports whether the throughput of the unlimited topics stays as it is.
+func (r *Request) growsSteadily() bool {
+	return !slices.ContainsFunc(r.Topics, func(t Topic) bool { return t.unbounded() && t.Config.IsSet("produce.growth") })
 }
 
 // filling returns the usage of a disk before its unlimited topics grow, and the bytes per second by which they do. The limited topics

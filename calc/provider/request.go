@@ -39,6 +39,8 @@ type Request struct {
 	lacks     *lacks      // cache for one evaluation
 	awaitTurn func()      // waits for the earlier rows of a table, which may spend the cache's budget; may be nil
 
+	onlyStated bool // this earlier state has only the values of was:key, and its defaults say nothing
+
 	//lint:ignore U1000 package private reaches it
 	site // the cluster around the topics
 }
@@ -85,7 +87,7 @@ type Arrived struct {
 func (r *Request) Set(key, value string) error {
 	if after, ok := strings.CutPrefix(key, "was:"); ok { // such as was:disk=1TiB
 		if r.Before == nil {
-			r.Before = &Request{Service: r.Service}
+			r.Before = &Request{Service: r.Service, onlyStated: true}
 		}
 		return r.Before.Set(after, value)
 	}

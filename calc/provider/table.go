@@ -107,7 +107,7 @@ func (r *Request) movedTo(s *Service, plan string) Request {
 		}
 	}
 	if b := r.Before; b != nil { // the state before a change needs the new service's defaults too
-		moved.Before = &Request{Service: s, Topics: b.Topics, options: b.options}
+		moved.Before = &Request{Service: s, Topics: b.Topics, options: b.options, onlyStated: b.onlyStated}
 	}
 	moved.prepare()
 	for i := range moved.Topics {

@@ -124,3 +124,17 @@ func TestIBMChecksWhatTheReservationLeavesOut(t *testing.T) {
 	r := ibm(t, compacted+"partition.size=900GB")
 	assert.Equal(t, "set storage to 6TB", Decide(Check(r)).Fixes[0].Text)
 }
+
+func TestNoRejectionRestsOnAnUnusedOrAssumedValue(t *testing.T) {
+	t.Parallel()
+	expectEffects(t, &eventHubs, map[string]Effect{
+		"was:retention.ms=3d retention.ms=5d partitions=6": Accepted,
+		"was:partitions=6 retention.ms=5d":                 Accepted,
+		"cleanup.policy=compact retention.ms=-1":           Accepted,
+		"cleanup.policy=compact,delete retention.ms=-1":    Refused,
+	})
+	expectEffects(t, &confluentCloud, map[string]Effect{
+		"retention.ms=-1 produce=1kB/s":  Noted,   // 5 TB after 158 years
+		"retention.ms=-1 produce=20kB/s": Refused, // after 8 years
+	})
+}
