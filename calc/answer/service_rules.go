@@ -49,6 +49,9 @@ func (a *Answer) addService(d *brief.Draft, j *job, q Question, o scenario.Omiss
 	checked.AddVerdicts(d, name)
 	checked.AddStorage(d)
 	fit.AddCleanup(d, checked, simulated)
+	if !checked.Breach() {
+		fit.AddDefaultLimit(d, &checked.Request, name)
+	}
 	topic := slices.IndexFunc(checked.Request.Topics, func(t provider.Topic) bool { return name == "" || t.Name == name })
 	if o.Selected >= 0 && topic >= 0 {
 		fit.AddReservation(d, checked, topic)

@@ -98,7 +98,7 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 		}
 		addServiceFaults(&d, &c.Request, brokers)
 		if !r.Breach() {
-			addDefaultLimit(&d, &c.Request)
+			AddDefaultLimit(&d, &c.Request, "")
 		}
 	} else {
 		addLossOfAll(&d, c.Request, r.Rows)

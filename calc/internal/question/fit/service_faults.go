@@ -52,9 +52,13 @@ func addServiceFaults(d *brief.Draft, r *provider.Request, brokers int) {
 	}
 }
 
-// addDefaultLimit withholds the all-clear if the service's default size limit ends a retention time that the user has specified.
-func addDefaultLimit(d *brief.Draft, r *provider.Request) {
+// AddDefaultLimit withholds the all-clear if the service's default size limit ends a retention time that the user has specified. topic
+// is the one that the question is about, or "" for all.
+func AddDefaultLimit(d *brief.Draft, r *provider.Request, topic string) {
 	for i, t := range suspectsAt(r) {
+		if topic != "" && t.Name != topic {
+			continue
+		}
 		if t.LimitOrigin == scenario.Inherited && r.Topics[i].Config.IsSet("retention.ms") && IsCutBySize(t.Input, t.Input.HasThroughput()) {
 			if len(r.Topics) == 1 {
 				t.Name = ""
