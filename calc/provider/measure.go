@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/parallel"
 	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
@@ -324,7 +325,7 @@ func trafficOf(s calc.Scenario) *Traffic {
 		bound = calc.CompactedOf(s) // BoundOf does not cover compacted topics
 	}
 	tr.Peak = withIndexes(s, bound.OnDisk)
-	if !bound.OK {
+	if !bound.OK || neverLimited(s) {
 		// Without a bound, the worst case is everything that is written within the horizon.
 		_, steady := s.SteadyHorizon()
 		tr.Peak = usage.OverheadOf(s.Input().Given).On(s.MostBytes(s.Horizon()))
@@ -344,6 +345,18 @@ func trafficOf(s calc.Scenario) *Traffic {
 		tr.events = intmath.MulDiv(tr.events, sum, max(tr.hottest, 1)) // events are about proportional to the throughput
 	}
 	return tr
+}
+
+// neverLimited reports whether a log has limits that it does not reach in a hundred years, such as the largest long. It then grows as
+// one without limits does.
+func neverLimited(s calc.Scenario) bool {
+	const century = 100 * 365 * calc.Day
+	log := s.Log()
+	if _, steady := s.SteadyHorizon(); steady || log.Compact || limit.Expires(log) || s.MeanRate() == 0 {
+		return false
+	}
+	size, limited := limit.OfReplica(log) // a growing throughput has no steady state either, but may reach this limit
+	return !limited || int64(size) > intmath.Mul(int64(s.MeanRate()), int64(century/calc.Second))
 }
 
 // indexEntryBytes is the size of an offset index entry and a time index entry, of which a log has one per index.interval.bytes.

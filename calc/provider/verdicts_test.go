@@ -138,3 +138,15 @@ func TestNoRejectionRestsOnAnUnusedOrAssumedValue(t *testing.T) {
 		"retention.ms=-1 produce=20kB/s": Refused, // after 8 years
 	})
 }
+
+func TestALimitThatIsNeverReachedIsNoLimit(t *testing.T) {
+	t.Parallel()
+	const cluster = "produce=20kB/s partitions=6 disk=1TB "
+	expectEffects(t, &amazonMSK, map[string]Effect{
+		cluster + "retention.ms=-1":                                                                   Blocked,
+		cluster + "retention.ms=9223372036854775807":                                                  Blocked,
+		cluster + "retention.ms=-1 retention.bytes=100TB":                                             Blocked,
+		cluster + "retention.ms=-1 retention.bytes=10GB":                                              Accepted,
+		cluster + "retention.ms=9223372036854775807 remote.storage.enable=true local.retention.ms=1d": Accepted,
+	})
+}
