@@ -39,7 +39,7 @@ func AgesOf(s calc.Scenario, c calc.LogConfig) (Ages, bool) {
 	var size calc.Bytes
 	a.Retention, size = c.LocalRetention()
 	a.Key, _ = c.LocalRetentionKeys()
-	if size < 0 && s.MostBehind() == 0 {
+	if IsUnlimited(size) && s.MostBehind() == 0 {
 		a.Least = a.Retention
 	}
 	if a.Local {

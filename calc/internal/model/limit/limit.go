@@ -20,11 +20,14 @@ import (
 // Kafka: UnifiedLog.deleteRetentionSizeBreachedSegments.
 func OfReplica(c sim.LogConfig) (units.Bytes, bool) {
 	_, retention := c.LocalRetention()
-	if !c.Delete || retention < 0 {
+	if !c.Delete || IsUnlimited(retention) {
 		return 0, false
 	}
 	return intmath.Add(retention, WholeSegments(c, 1)), true
 }
+
+// IsUnlimited reports whether no replica can reach a retention size. People write -1 for that, or a size such as the largest long.
+func IsUnlimited(retention units.Bytes) bool { return retention < 0 || retention > 1<<50 }
 
 // Formula describes [OfReplica] with Kafka's keys.
 func Formula(c sim.LogConfig) string {

@@ -35,7 +35,7 @@ func GrowthOf(a *calc.Answer) Growth {
 	}
 	c := FinalConfig(a)
 	local := LocalRetention(c)
-	unlimited := !Deletes(c) || (local.Ms < 0 || local.Ms == calc.Never) && (local.Bytes < 0 || local.Bytes == MaxBytes)
+	unlimited := !Deletes(c) || (local.Ms < 0 || local.Ms == calc.Never) && limit.IsUnlimited(local.Bytes)
 	switch {
 	case c.Compact:
 		if g := compactedGrowth(a, unlimited); g != GrowthEnds {
@@ -53,7 +53,7 @@ func GrowthOf(a *calc.Answer) Growth {
 		return GrowthSlowUpload
 	case highWatermarkHeld(a):
 		return GrowthHighWatermark
-	case !c.Compact && local.Bytes < 0 && ThroughputGrows(a.Scenario):
+	case !c.Compact && limit.IsUnlimited(local.Bytes) && ThroughputGrows(a.Scenario):
 		return GrowthThroughput
 	}
 	return GrowthEnds

@@ -66,7 +66,7 @@ func changesPace(in calc.Input) bool { return in.IsSet("produce.series") || clus
 
 func keepsForever(log calc.LogConfig) bool {
 	ms, size := log.LocalRetention()
-	return !log.Compact && (!log.Delete || limit.IsForever(ms) && size < 0)
+	return !log.Compact && (!log.Delete || limit.IsForever(ms) && limit.IsUnlimited(size))
 }
 
 // addEndless says that the data grows without limit. If the disks are too small and nobody has chosen a time to plan for, it asks

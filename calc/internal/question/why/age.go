@@ -46,7 +46,7 @@ func (t *Topic) futureTimestamps() *Finding {
 	if ahead <= 0 || !t.expiresByTime() {
 		return nil
 	}
-	fact := explain.FutureTimestamps{Ahead: ahead, Least: intmath.Add(ahead, retention), Retention: retention, Limited: t.Log.RetentionBytes >= 0}
+	fact := explain.FutureTimestamps{Ahead: ahead, Least: intmath.Add(ahead, retention), Retention: retention, Limited: !limit.IsUnlimited(t.Log.RetentionBytes)}
 	return warning(fact).about(lateDeletion).leadsIf(t.shifts(ahead) && !t.hasOneTimestamp(), Age)
 }
 
@@ -125,7 +125,7 @@ func (t *Topic) youngRecord() *Finding {
 		return nil
 	}
 	fact := explain.YoungRecord{Age: t.Age, Retention: ages.Retention, Topic: t.shellName()}
-	if size := t.Log.RetentionBytes; size > 0 {
+	if size := t.Log.RetentionBytes; size > 0 && !limit.IsUnlimited(size) {
 		fact.Limited = measured.Over(size, t.Age)
 	}
 	return headlineOnly(Loss, fact)
@@ -197,7 +197,7 @@ func (t *Topic) deletedEarly() *Finding {
 // foreverLimited finds a size limit on a topic whose retention time was set to unlimited. It does not lead for -1 beside the topic's
 // own limit, which is the usual way to delete only by size.
 func (t *Topic) foreverLimited() *Finding {
-	if !t.Log.Delete || !limit.IsForever(t.Log.RetentionMs) || t.Log.RetentionBytes < 0 || !t.isSet("retention.ms") || t.IsPurged() || t.hasSteps() {
+	if !t.Log.Delete || !limit.IsForever(t.Log.RetentionMs) || limit.IsUnlimited(t.Log.RetentionBytes) || !t.isSet("retention.ms") || t.IsPurged() || t.hasSteps() {
 		return nil
 	}
 	fact := explain.NotForever{Limit: t.Log.RetentionBytes, Finite: t.Log.RetentionMs > 0}
@@ -309,7 +309,7 @@ func (t *Topic) tieredInVain() *Finding {
 		return nil
 	}
 	fact := explain.TieredInVain{Retention: retention, Limit: size, Set: log.LocalRetentionMs != -2 || log.LocalRetentionBytes != -2}
-	if !t.hasRate() && size < 0 {
+	if !t.hasRate() && limit.IsUnlimited(size) {
 		fact.Disk = new(t.perRate())
 	}
 	return defeated(fact)

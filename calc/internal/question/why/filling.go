@@ -142,7 +142,7 @@ func (t *Topic) endlessGrowth() *Finding {
 }
 
 func (t *Topic) remoteGrowth() *Finding {
-	if !t.Log.TieredCopy() || !limit.IsForever(t.Log.RetentionMs) || t.Log.RetentionBytes >= 0 || t.Peak.Remote.Bytes == 0 || !outcome.KeepsProducing(t.Simulated) {
+	if !t.Log.TieredCopy() || !limit.IsForever(t.Log.RetentionMs) || !limit.IsUnlimited(t.Log.RetentionBytes) || t.Peak.Remote.Bytes == 0 || !outcome.KeepsProducing(t.Simulated) {
 		return nil
 	}
 	return note(explain.RemoteGrowth(t.scenario().MeanBytes(calc.Day)))
