@@ -164,7 +164,12 @@ func (o *Outcome) estimateFull() calc.Millis {
 func (o *Outcome) extrapolate() calc.Millis {
 	a, placed := o.Simulated, Placed(o.Simulated)
 	growth := monthlyGrowth(a.Scenario)
-	if o.Growth == GrowthThroughput && o.Counts.Deletions > 0 { // retention works, so the size follows the throughput
+	followsThroughput := o.Growth == GrowthThroughput
+	if size, limited := limit.OfReplica(o.Log); limited && growth > 0 && o.Growth == GrowthEnds && !o.Log.Compact && !LimitedBySize(a) {
+		atLimits := placed.AtSize(usage.OverheadOf(a.Scenario.Input().Given).On(size))
+		followsThroughput = atLimits.Peak >= atLimits.Size // the disk is full before the size limit applies
+	}
+	if followsThroughput && o.Counts.Deletions > 0 { // retention works, so the size follows the throughput
 		size, room, at := a.Disk.Most.Bytes-placed.Dir.Others, a.Disk.Size-placed.Dir.Others, a.Timeline.Until()
 		for ; size < room && at < MaxHorizon; at += 30 * calc.Day {
 			next := calc.Bytes(intmath.MulDiv(int64(max(size, 0)), calc.WholeRatio+growth, calc.WholeRatio))
