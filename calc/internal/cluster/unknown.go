@@ -166,7 +166,8 @@ func (u UnknownRates) OpenText(clause string, units format.Units) string {
 	if s, err := calc.NewScenario(InputOf(u.d, t)); err == nil { // every question reports an error itself
 		delay = intmath.Add(delay, s.MostAhead())
 	}
-	if per := limit.PerThroughputText(LogOf(u.d, t), delay, int64(t.Replication), units); per != "" && len(open) == 1 {
+	hasOverhead := usage.OverheadOf(u.d.TopicInput(t).Given) > 0 // the sentence would leave it out
+	if per := limit.PerThroughputText(LogOf(u.d, t), delay, int64(t.Replication), units); per != "" && len(open) == 1 && !hasOverhead {
 		text += " " + per
 	}
 	return text + " " + strings.ReplaceAll(measured.HowToSpecify, "(topic.", "("+prefix+"topic.")

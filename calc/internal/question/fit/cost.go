@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -64,7 +65,8 @@ func (t *Topic) storage() Storage {
 	if !t.input.HasThroughput() {
 		return Storage{}
 	}
-	return Storage{outcome.TopicPeak(t.answer), t.answer.AllPartitions.Remote.Bytes, t.answer.Scenario.Input()}
+	in := t.answer.Scenario.Input()
+	return Storage{usage.OverheadOf(in.Given).On(outcome.TopicPeak(t.answer)), t.answer.AllPartitions.Remote.Bytes, in}
 }
 
 // remoteOfAll returns the remote storage of a topic and of the others on its disks.

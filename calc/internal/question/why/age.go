@@ -296,7 +296,7 @@ func (t *Topic) notTiered() *Finding {
 	tiered := t.Log
 	tiered.RemoteStorage = true
 	if s := t.scenario(); !t.hasRate() && !tiered.Compact && limit.Expires(tiered) {
-		f.explainer = explain.IfTiered(perRate(tiered, limit.CheckInterval(s, tiered), s.Partitions(), s.ReplicationFactor()))
+		f.explainer = explain.IfTiered(withOverhead(perRate(tiered, limit.CheckInterval(s, tiered), s.Partitions(), s.ReplicationFactor()), s.Input()))
 	}
 	return f
 }

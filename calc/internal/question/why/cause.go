@@ -5,6 +5,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/remedy"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
@@ -82,7 +83,7 @@ func Freed(a *calc.Answer) (parts []brief.Part) {
 		switch replicas := s.Partitions() * s.ReplicationFactor(); {
 		case s.Skewed():
 		case (hasBrokers || a.Disk != nil) && s.ReplicasPerDisk() > 1:
-			fact.Broker = outcome.Times(freed.Bytes, s.ReplicasPerDisk())
+			fact.Broker = usage.OverheadOf(s.Input().Given).On(outcome.Times(freed.Bytes, s.ReplicasPerDisk()))
 		case replicas > 1:
 			fact.Topic = outcome.Times(freed.Bytes, replicas)
 		}

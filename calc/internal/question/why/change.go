@@ -3,8 +3,8 @@ package why
 import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
@@ -107,7 +107,10 @@ func boundChange(before, after *Topic) brief.Part {
 		return nil
 	case differ(old.PerRate, now.PerRate, 50):
 		// A quiet topic stores what it receives in the longest time that a record stays.
-		quiet := ratio(intmath.Mul(int64(oldAges.Most), before.scenario().ReplicationFactor()), intmath.Mul(int64(newAges.Most), after.scenario().ReplicationFactor()))
+		stored := func(t *Topic, ages limit.Ages) int64 {
+			return int64(t.onDisk(limit.During(ages.Most, t.scenario().ReplicationFactor())))
+		}
+		quiet := ratio(stored(before, oldAges), stored(after, newAges))
 		return explain.RatioChange{Busy: ratio(int64(old.PerRate), int64(now.PerRate)), Quiet: quiet, Limited: limited}
 	case differ(old.Most, now.Most, 50):
 		return explain.AgeChange{From: old.Most, To: now.Most}

@@ -133,6 +133,8 @@ func (c *Cluster) perRate() *Finding {
 				one = later
 			}
 		}
+		in := c.Description.TopicInput(t)
+		one = withOverhead(one, in)
 		count := max(t.Count, 1)
 		if one.Endless && len(open) == 1 && count == 1 {
 			return headlineOnly(Size, one)
@@ -140,7 +142,7 @@ func (c *Cluster) perRate() *Finding {
 			return nil
 		}
 		sum.Topics += count
-		sum.Grows = sum.Grows || c.Description.TopicInput(t).IsSet("produce.growth")
+		sum.Grows = sum.Grows || in.IsSet("produce.growth")
 		sum.Bytes = intmath.Add(sum.Bytes, outcome.Times(one.Bytes, int64(count)))
 		sum.Segments = intmath.Add(sum.Segments, outcome.Times(one.Segments, int64(count)))
 	}

@@ -4,6 +4,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
@@ -23,7 +24,7 @@ func (c *Cluster) keyBounds() *Finding {
 			return nil
 		}
 		replicas := intmath.Mul(int64(t.Partitions)*int64(t.Replication), int64(max(t.Count, 1)))
-		all.Peak = intmath.Add(all.Peak, outcome.Times(bound.OnDisk, replicas))
+		all.Peak = intmath.Add(all.Peak, outcome.Times(usage.OverheadOf(in.Given).On(bound.OnDisk), replicas))
 		all.Rate = min(all.Rate, rate)
 	}
 	return headlineOnly(Size, all)

@@ -156,6 +156,13 @@ func (t *Topic) perRate() explain.PerRate {
 	s := t.scenario()
 	size := perRate(t.Log, t.delay(), s.Partitions(), s.ReplicationFactor())
 	size.Grows = t.isSet("produce.growth")
+	return withOverhead(size, s.Input())
+}
+
+// withOverhead returns what a size for each 1 MB/s uses on the disks.
+func withOverhead(size explain.PerRate, in calc.Input) explain.PerRate {
+	overhead := usage.OverheadOf(in.Given)
+	size.Bytes, size.Segments = overhead.On(size.Bytes), overhead.On(size.Segments)
 	return size
 }
 
