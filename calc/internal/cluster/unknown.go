@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
@@ -190,6 +191,20 @@ func (u UnknownRates) settles(t *Topic) bool {
 	return limit.Expires(log) || log.Compact && u.d.TopicInput(t).IsSet("record.keys")
 }
 
+// NeverDeleted reports whether Kafka deletes nothing from a topic once its steps have passed. Any throughput then fills the disks, unless
+// there is a horizon.
+func NeverDeleted(d *Description, t *Topic) bool {
+	log, stalled := LogOf(d, t), false
+	if hasKey(d.Settings, "steps") || hasKey(t.Settings, "steps") || d.changesConfig() {
+		if s, err := calc.NewScenario(InputOf(d, t)); err == nil { // every question reports an error itself
+			log = outcome.OfSettings(s).Log
+			_, stalled = limit.Stalls(s)
+		}
+	}
+	_, limited := limit.OfReplica(log)
+	return stalled || !log.Compact && !limited && !limit.Expires(log)
+}
+
 // AtAnyThroughput returns the description that even the lowest throughput leads to: the topics that only a size limit
 // bounds are at that limit, and the other scalable ones are empty. It returns nil if there are no such topics.
 func (u UnknownRates) AtAnyThroughput() *Description {
@@ -244,6 +259,9 @@ func (r *runner) highestThroughput(d *Description) measured.PerDay {
 	u, disk := r.unknownRates, r.cluster.Disk()
 	topics := u.Scalable()
 	if u.Others || disk == 0 || len(d.Changes) > 0 || len(topics) == 0 || len(topics) < len(u.Open)+len(u.Limited) || len(r.classes) > exactClasses {
+		return 0
+	}
+	if d.Horizon == 0 && slices.ContainsFunc(topics, func(t *Topic) bool { return NeverDeleted(d, t) }) {
 		return 0
 	}
 	var placed *usage.Placement

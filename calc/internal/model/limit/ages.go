@@ -110,27 +110,41 @@ func LongestAge(s calc.Scenario) (calc.Millis, bool) {
 func Throughout(s calc.Scenario) (largest calc.LogConfig, limited bool) {
 	largest = s.Log()
 	most, limited := OnDisk(s, largest)
-	tiered, holdsUploads := largest.TieredCopy(), false
+	for _, step := range s.Steps() {
+		if do, ok := step.Do.(calc.Configure); ok && step.At <= s.Horizon() {
+			size, hasLimit := OnDisk(s, do.Log)
+			if size > most {
+				largest, most = do.Log, size
+			}
+			limited = limited && hasLimit
+		}
+	}
+	stalls, _ := Stalls(s)
+	return largest, limited && !stalls
+}
+
+// Stalls reports whether a step keeps Kafka from deleting the segments of a log for some time, and whether it still does at the horizon.
+func Stalls(s calc.Scenario) (ever, atEnd bool) {
+	tiered := new(s.Log()).TieredCopy()
+	var watermark, stable, down bool
 	for _, step := range s.Steps() {
 		if step.At > s.Horizon() {
 			break
 		}
 		switch do := step.Do.(type) {
 		case calc.Configure:
-			size, hasLimit := OnDisk(s, do.Log)
-			if size > most {
-				largest, most = do.Log, size
-			}
-			limited, tiered = limited && hasLimit, tiered || do.Log.TieredCopy()
+			tiered = do.Log.TieredCopy()
 		case calc.HighWatermark:
-			limited = limited && do.Offset == -1
+			watermark = do.Offset != -1
 		case calc.LastStable:
-			holdsUploads = holdsUploads || do.Offset != -1
+			stable = do.Offset != -1
 		case calc.RemoteStore:
-			holdsUploads = holdsUploads || do.Down != 0
+			down = do.Down != 0
 		}
+		ever = ever || watermark || tiered && (stable || down)
 	}
-	return largest, limited && !(tiered && holdsUploads)
+	staysDown := slices.ContainsFunc(s.Outages(), func(o calc.Outage) bool { return o.From <= s.Horizon() && o.To == calc.Never })
+	return ever, watermark || tiered && (stable || staysDown)
 }
 
 // IsEven reports whether all partitions of a topic have the same throughput at all times.

@@ -123,6 +123,9 @@ func HighestThroughput(a *calc.Answer, run Runner) measured.PerDay {
 	if l, limited := SizeLimitOf(a); !Settles(a) && (!limited || l.ExceedsDisk()) {
 		return 0 // any throughput fills the disk
 	}
+	if _, stalled := limit.Stalls(a.Scenario); stalled && !a.Scenario.HorizonGiven() {
+		return 0 // likewise
+	}
 	rate := Placed(a).Highest(func() (rate measured.PerDay, finished bool) {
 		finished = true
 		rate = infer.HighestOf(a.Scenario.Input(), func(s calc.Scenario) (probe calc.Answer, ok bool) {

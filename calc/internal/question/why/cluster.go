@@ -102,13 +102,15 @@ func (c *Cluster) holds() *Finding {
 
 // unlimited answers for disks with topics from which nothing is deleted.
 func (c *Cluster) unlimited() *Finding {
-	endless := slices.DeleteFunc(slices.Clone(c.Unknown.Open), func(t *cluster.Topic) bool {
-		return c.isCompacted(t) || limit.Expires(cluster.LogOf(c.Description, t))
-	})
+	endless := slices.DeleteFunc(slices.Clone(c.Unknown.Open), func(t *cluster.Topic) bool { return !cluster.NeverDeleted(c.Description, t) })
 	if len(endless) == 0 || c.Worst.Size == 0 || c.Description.Horizon > 0 {
 		return nil
 	}
-	a := headlineOnly(Disk, explain.NeverDeleted{Topics: cluster.TopicList(cluster.NamesOf(endless))})
+	fact := explain.NeverDeleted{Topics: cluster.TopicList(cluster.NamesOf(endless))}
+	a := headlineOnly(Disk, fact)
+	if slices.ContainsFunc(endless, func(t *cluster.Topic) bool { return cluster.InputOf(c.Description, t).IsSet("steps") }) {
+		a.Headline.Fact = explain.AfterSteps{Fact: fact}
+	}
 	if c.Unknown.Limited == nil && !c.Unknown.NothingKnown() {
 		a.Headline.Also = []brief.Part{brief.Usage{Disk: c.Fullest, Amount: brief.Amount{Bytes: c.Worst.Peak, Size: c.Worst.Size}, Basis: brief.LowerBound}}
 	}
@@ -129,7 +131,11 @@ func (c *Cluster) perRate() *Finding {
 		one := perRate(cluster.LogOf(c.Description, t), cluster.CheckInterval(c.Description, t), int64(t.Partitions), int64(t.Replication))
 		if alone := c.ifDelayed(t); alone != nil {
 			one = perRate(alone.scenario().Log(), alone.delay(), int64(t.Partitions), int64(t.Replication))
-			if later := perRate(alone.Log, alone.delay(), int64(t.Partitions), int64(t.Replication)); later.Endless || one.Endless || later.Bytes > one.Bytes {
+			later := perRate(alone.Log, alone.delay(), int64(t.Partitions), int64(t.Replication))
+			if stalls, _ := limit.Stalls(alone.scenario()); stalls || one.Endless && !later.Endless {
+				return nil // the size depends on how long nothing is deleted
+			}
+			if later.Endless || later.Bytes > one.Bytes {
 				one = later
 			}
 		}
