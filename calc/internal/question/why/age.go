@@ -138,9 +138,14 @@ func CutShort(s calc.Scenario) *brief.CutShort {
 	if !log.Delete || log.RetentionBytes < 0 || !s.Input().IsSet("retention.ms") || limit.IsForever(log.RetentionMs) || s.MeanBytes(calc.Day) == 0 {
 		return nil
 	}
+	if k, _ := s.Compaction(); log.Compact && k.Keys > 0 && !keysExceedLimit(s, log) {
+		return nil
+	}
 	kept := outcome.TimeFor(log.RetentionBytes, s.MeanBytes(calc.Day), calc.Day)
 	if varies(s) {
-		if log.RetentionMs <= s.Horizon() && s.MostBytes(log.RetentionMs) <= log.RetentionBytes { // the writes end before the limit is reached
+		stop, err := calc.ParseMillis(s.Input().Get("produce.stop"))
+		coversWrites := log.RetentionMs <= s.Horizon() || err == nil && stop <= s.Horizon()
+		if coversWrites && s.MostBytes(min(log.RetentionMs, s.Horizon())) <= log.RetentionBytes { // the writes end before the limit is reached
 			return nil
 		}
 		busiest := min(7*calc.Day, log.RetentionMs, s.Horizon())
@@ -152,13 +157,19 @@ func CutShort(s calc.Scenario) *brief.CutShort {
 	return &brief.CutShort{Topic: "the topic", Kept: kept, Wanted: log.RetentionMs, Limit: log.RetentionBytes}
 }
 
+// keysExceedLimit reports whether the last values of the specified keys need more than retention.bytes.
+func keysExceedLimit(s calc.Scenario, log calc.LogConfig) bool {
+	k, _ := s.Compaction()
+	return k.LiveBytes > log.RetentionBytes
+}
+
 // varies reports whether the throughput changes over time.
 func varies(s calc.Scenario) bool { return slices.ContainsFunc(cluster.CurveKeys, s.Input().IsSet) }
 
 // deletedEarly finds a size limit that ends the retention time early. It leads if it at least halves a specified one.
 func (t *Topic) deletedEarly() *Finding {
 	s, retention := t.scenario(), t.Log.RetentionMs
-	if !t.hasRate() || t.Log.Compact || t.Log.RetentionBytes < 0 || t.IsPurged() || limit.IsForever(retention) {
+	if !t.hasRate() || t.Log.Compact && !keysExceedLimit(s, t.Log) || t.Log.RetentionBytes < 0 || t.IsPurged() || limit.IsForever(retention) {
 		return nil
 	}
 	fact := explain.DeletedEarly{Retention: retention, Replica: s.MeanBytes(retention)}
@@ -167,9 +178,10 @@ func (t *Topic) deletedEarly() *Finding {
 	}
 	cut := CutShort(s)
 	ages := t.Ages.Readable
-	always := t.IsSimulated() && outcome.DeletionReason(t.Simulated) == calc.BySize && !ages.Empty() && ages.High < retention
+	always := t.IsSimulated() && !t.Log.Compact && outcome.DeletionReason(t.Simulated) == calc.BySize && !ages.Empty() && ages.High < retention
 	// The local deletions do not show a limit that applies in remote storage, and their majority misses one that only busy times reach.
-	hidden := !t.hasSteps() && (t.Log.TieredCopy() || varies(s) && t.Counts.DeletionsBy.Of(calc.BySize) > 0)
+	// The ages in a compacted log are those of merged segments.
+	hidden := !t.hasSteps() && (t.Log.TieredCopy() || t.Log.Compact || varies(s) && t.Counts.DeletionsBy.Of(calc.BySize) > 0)
 	switch {
 	case !always && cut != nil && (!t.IsSimulated() || hidden):
 		fact.To = cut.Kept
