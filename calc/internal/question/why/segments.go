@@ -17,7 +17,11 @@ func (t *Topic) segmentAboveLimit() *Finding {
 	if !t.Log.Delete || local.Bytes <= 0 || size <= local.Bytes || t.Peak.Log.Bytes <= local.Bytes {
 		return nil
 	}
-	return warning(explain.SegmentAboveLimit{Log: t.Peak.Log.Bytes, Limit: local.Bytes, Segment: size, LimitKey: local.BytesKey, RollKey: key}).about(sizeLimit)
+	peak := t.Peak.Log.Bytes
+	if !t.hadFinalLimit(t.Peak.Log.At) {
+		peak = min(peak, local.Bytes+size)
+	}
+	return warning(explain.SegmentAboveLimit{Log: peak, Limit: local.Bytes, Segment: size, LimitKey: local.BytesKey, RollKey: key}).about(sizeLimit)
 }
 
 // aboveLimit returns by how much the peak exceeds the retention size, if that is the limit that deletes.
@@ -26,10 +30,15 @@ func (t *Topic) aboveLimit() (fact explain.AboveLimit, found bool) {
 	if size, _ := t.LargestSegment(); local.Bytes <= 0 || size > local.Bytes || t.Log.Compact || !outcome.LimitedBySize(t.Simulated) {
 		return fact, false
 	}
-	earlier := outcome.ConfigAt(t.Simulated, peak.At-limit.Window(t.Log, t.scenario().Broker().RetentionCheckInterval))
 	fact = explain.AboveLimit{Excess: peak.Bytes - local.Bytes, Limit: local.Bytes, Key: local.BytesKey, Cause: explain.MainCause(t.SizeCauses()[0])}
 	fact.Far = fact.Excess > fact.Limit/5
-	return fact, fact.Excess > 0 && outcome.LocalRetention(earlier).Bytes == local.Bytes
+	return fact, fact.Excess > 0 && t.hadFinalLimit(peak.At)
+}
+
+// hadFinalLimit reports whether the retention size that the steps end with has taken effect at some time.
+func (t *Topic) hadFinalLimit(at calc.Millis) bool {
+	earlier := outcome.ConfigAt(t.Simulated, at-limit.Window(t.Log, t.scenario().Broker().RetentionCheckInterval))
+	return outcome.LocalRetention(earlier).Bytes == outcome.LocalRetention(t.Log).Bytes
 }
 
 func (t *Topic) farAboveLimit() *Finding {
