@@ -215,6 +215,11 @@ func (n NeverDeleted) Phrase(w brief.Words) brief.Phrase {
 	return w.Say("nothing is ever deleted from %s, so any throughput fills the disks", n.Topics)
 }
 
+// Explain says what leads to a fix. None can be tested without a throughput.
+func (NeverDeleted) Explain(brief.Words) Explanation {
+	return Explanation{Tells: "for the time until the disks are full, and the fixes"}
+}
+
 // Abridged leaves out the names.
 func (n NeverDeleted) Abridged() brief.Part {
 	if n.Topics == "" {
