@@ -109,7 +109,7 @@ func (c *Cluster) unlimited() *Finding {
 	fact := explain.NeverDeleted{Topics: cluster.TopicList(cluster.NamesOf(endless))}
 	a := headlineOnly(Disk, fact)
 	if slices.ContainsFunc(endless, func(t *cluster.Topic) bool { return cluster.InputOf(c.Description, t).IsSet("steps") }) {
-		a.Headline.Fact = explain.AfterSteps{Fact: fact}
+		a.Headline.Fact, a.explainer = explain.AfterSteps{Fact: fact}, fact
 	}
 	if c.Unknown.Limited == nil && !c.Unknown.NothingKnown() {
 		a.Headline.Also = []brief.Part{brief.Usage{Disk: c.Fullest, Amount: brief.Amount{Bytes: c.Worst.Peak, Size: c.Worst.Size}, Basis: brief.LowerBound}}
