@@ -114,7 +114,7 @@ func (r *runner) run() (*Result, error) {
 	r.stagger()
 	r.loads()
 	if r.unknownRates = UnknownRatesOf(&user); r.unknownRates.Any() {
-		r.highest = r.highestThroughput(&user)
+		r.highest = r.highestThroughput(&user, usage.NoFailure)
 	}
 	r.balance()
 	return r.answer()

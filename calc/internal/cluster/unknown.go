@@ -253,9 +253,9 @@ func WithFactor(d *Description, num, den int64) *Description {
 	return &with
 }
 
-// highestThroughput returns the throughput per topic at which the first log directory is full, if no topic has one. It
-// returns 0 if there is none.
-func (r *runner) highestThroughput(d *Description) measured.PerDay {
+// highestThroughput returns the throughput per topic at which the first log directory is full, if no topic has one. The disks
+// must survive a failure, or [usage.NoFailure]. It returns 0 if there is none.
+func (r *runner) highestThroughput(d *Description, survive usage.Failure) measured.PerDay {
 	u, disk := r.unknownRates, r.cluster.Disk()
 	topics := u.Scalable()
 	if u.Others || disk == 0 || len(d.Changes) > 0 || len(topics) == 0 || len(topics) < len(u.Open)+len(u.Limited) || len(r.classes) > exactClasses {
@@ -276,7 +276,7 @@ func (r *runner) highestThroughput(d *Description) measured.PerDay {
 				return 2 * disk, true // any disk fills up in the end
 			}
 		}
-		if b := UploadBacklog(d, r.cluster, usage.NoFailure); b != nil && b.Lasting && u.d.Horizon == 0 {
+		if b := UploadBacklog(d, r.cluster, survive); b != nil && b.Lasting && u.d.Horizon == 0 {
 			return 2 * disk, true
 		}
 		if probe.simulateAll(); r.stopped {
@@ -286,8 +286,8 @@ func (r *runner) highestThroughput(d *Description) measured.PerDay {
 		if placed == nil {
 			placed = usage.NewPlacement(r.cluster, sizes.Topics)
 		}
-		fullest, err := usage.Evaluate(sizes, placed).Fullest(usage.LogDir, usage.NoFailure)
-		return fullest.Scaled, err == nil
+		worst, err := usage.Evaluate(sizes, placed).Worst(usage.LogDir, survive)
+		return worst.Scaled, err == nil
 	}
 	if least := u.AtAnyThroughput(); least != nil {
 		if used, ok := fullestOf(least); ok && used >= disk {
@@ -308,6 +308,14 @@ func UnknownRatesIn(r *Result) UnknownRates { return r.layout.unknownRates }
 
 // Highest returns the throughput of each topic that fills a disk, if no topic has one. It may be 0.
 func Highest(r *Result) measured.PerDay { return r.layout.highest }
+
+// HighestAfter is [Highest] for disks that must survive a failure. It searches anew, until alive returns false.
+func HighestAfter(result *Result, survive usage.Failure, alive func() bool) measured.PerDay {
+	u := UnknownRatesIn(result)
+	r := newRunner(u.d, func(int, int) bool { return alive() })
+	r.unknownRates = u
+	return r.highestThroughput(u.d, survive)
+}
 
 func joinSentences(all ...string) string {
 	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " ")

@@ -41,6 +41,7 @@ func TestBoundsFollowTheOverheadAndTheSteps(t *testing.T) {
 		{line: "cluster" + compacted + "topic.keys=100000", says: "not 2 days"},
 		{line: "cluster" + compacted + "topic.keys=100", never: "not 2 days"},
 		{line: "cluster retention.ms=30d retention.bytes=400MB produce.stop=8d horizon=10d", never: "not 30 days"},
+		{line: "cluster" + open + "segment.bytes= retention.ms=7d brokers=4 replication.factor=3 partitions=12 disk=1.2TB survive=broker", says: "After a lost broker, writes above 1.95 MB/s"},
 		{line: "simulate steps=3d~retention.bytes=2MB", says: "reaches 6.19 MB per partition"},
 	} {
 		t.Run(c.line, func(t *testing.T) {

@@ -177,7 +177,7 @@ func (c *Cluster) exportStep() brief.Step {
 	return step
 }
 
-// Summary returns the result in a few sentences, without simulating anything.
+// Summary returns the result in a few sentences, without simulating any fix.
 func (c *Cluster) Summary() string {
 	d := c.Disks.Draft(nil)
 	own, _ := c.judge(&d)

@@ -26,6 +26,12 @@ func (c *Cluster) answer(d *brief.Draft, verdict brief.Finding, topics int) (own
 	}
 	given := why.NewCluster(c.input.Description, unknown, c.forWhy(c.Worst))
 	given.Highest = cluster.Highest(c.result)
+	if survive := c.Goals.OfDisks().Survive; survive != usage.NoFailure && given.Highest > 0 && unknown.NothingKnown() {
+		endedBefore := !c.alive() // see [forFindings]
+		if after := cluster.HighestAfter(c.result, survive, func() bool { return endedBefore || c.alive() }); after < given.Highest {
+			given.Highest, given.Lost = after, survive
+		}
+	}
 	if !c.Fails() {
 		own, answered = forAnyThroughput(d, given, topics > 1)
 	}

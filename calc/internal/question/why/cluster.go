@@ -18,8 +18,9 @@ import (
 type Cluster struct {
 	Description *cluster.Description
 	Unknown     cluster.UnknownRates
-	// Highest is the throughput of each topic that fills a disk in normal operation. It is 0 if some topics have a throughput.
+	// Highest is the throughput of each topic that fills a disk. It is 0 if some topics have a throughput.
 	Highest measured.PerDay
+	Lost    usage.Failure // after which it does
 	Disks
 
 	window calc.Millis // the longest time whose writes come on top of the size limits
@@ -93,7 +94,7 @@ func (c *Cluster) holds() *Finding {
 	if !c.Unknown.NothingKnown() || found.Rate == 0 {
 		return nil
 	}
-	a := headlineOnly(Disk, explain.Holds{Throughput: found, Several: c.Fullest != brief.TheDisk})
+	a := headlineOnly(Disk, explain.Holds{Throughput: found, Several: c.Fullest != brief.TheDisk, Lost: c.Lost})
 	if slices.ContainsFunc(c.Unknown.Open, c.isCompacted) {
 		a.Headline.Also = []brief.Part{brief.CleanerKeepsUp{}}
 	}
