@@ -46,6 +46,7 @@ const bsdBlock = 512
 type dfReader struct {
 	volumes   []volume
 	exhausted []string    // the mount points of data volumes that have almost no free inodes
+	relieved  []string    // those that have enough of them, in the last output
 	unit      units.Bytes // of plain numbers; 0 before a header that names it
 	inodes    bool        // the rows are those of df -i
 	decimal   bool        // the command is df -H
@@ -68,6 +69,8 @@ func (r *dfReader) line(line string) error {
 		const almostAll = 99 // percent of the inodes
 		if v.percent >= almostAll && !v.isSystem() {
 			r.exhausted = append(r.exhausted, v.mount)
+		} else {
+			r.relieved = append(r.relieved, v.mount)
 		}
 		return nil
 	}
@@ -175,8 +178,7 @@ func (r *dfReader) header(line string) {
 	if !r.commanded { // the header starts another output, to which the options of the last command do not apply
 		*r = dfReader{volumes: r.volumes, exhausted: r.exhausted, isOld: r.isOld}
 	}
-	// macOS shows sizes and inodes in one table: "Filesystem 512-blocks Used Available Capacity iused ifree %iused Mounted on".
-	r.inodes = dfInodes.MatchString(line) && !strings.Contains(line, "Capacity")
+	r.inodes = dfInodes.MatchString(line) // not "iused" of macOS, which shows sizes and inodes in one table
 	if r.inodes {
 		return
 	}

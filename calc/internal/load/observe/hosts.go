@@ -141,7 +141,7 @@ func (f *hostFinder) mayJoin(h *host, p *piece) bool {
 		earlier, again := h.shown[subject]
 		switch {
 		case !again || f.isOne:
-		case p.Label != "" && p.Place == earlier.Place && p.Prompt != earlier.Prompt: // "k@a:~$ df", and later "k@a:~$ df -h /data"
+		case p.followsOnHost(earlier.piece): // "k@a:~$ df", and later "k@a:~$ df -h /data"
 		case !p.Looped && p.Place == earlier.Place && now.equals(earlier.subjects[subject]): // "$ df" twice, with the same figures
 			unchanged[earlier.piece]++
 		default:
@@ -173,8 +173,29 @@ func (h *host) add(p *piece) {
 	for subject := range p.subjects {
 		h.shown[subject] = sighting{p, run}
 	}
+	h.relieveInodes(p)
 	h.runs[run] = append(h.runs[run], p)
 	h.id = cmp.Or(p.id, h.id)
+}
+
+// relieveInodes lets an output of df -i end the lack of inodes in earlier ones, if its prompt shows the same host.
+func (h *host) relieveInodes(p *piece) {
+	if p.df.relieved == nil {
+		return
+	}
+	for _, earlier := range slices.Concat(h.runs...) {
+		if p.followsOnHost(earlier) {
+			earlier.df.exhausted = slices.DeleteFunc(earlier.df.exhausted, func(mount string) bool { return slices.Contains(p.df.relieved, mount) })
+		}
+		if len(earlier.df.exhausted) == 0 {
+			earlier.df.exhausted = nil
+		}
+	}
+}
+
+// followsOnHost reports whether an output is that of a later command on the named host of another.
+func (p *piece) followsOnHost(earlier *piece) bool {
+	return p.Label != "" && p.Place == earlier.Place && p.Prompt != earlier.Prompt
 }
 
 // hasOutput reports whether more is known of a host than its ID.

@@ -132,6 +132,7 @@ func TestBrokerVolumeAndSize(t *testing.T) {
 		"pdsh":             {paste("a: ", row("/data", 96), "b: ", row("/data", 50)), "? /data 0/50, ? /data 0/96"},
 		"back again":       {paste(a, "df\n", df(99), b, "df\n", df(96), a, "df\n", df(50), a), "? /data 0/50, ? /data 0/96, earlier 99"},
 		"inodes between":   {paste(a, "df\n", df(50), a, "df -i\n/dev/sdb 1000 10 990 1% /data\n", a, "df /data\n", df(99)), "? /data 0/99, earlier 50"},
+		"BusyBox inodes":   {paste(a, "df\n", df(96), a, "df -Pi\nFilesystem Inodes Used Available Capacity Mounted on\n/dev/sdb 1000 10 990 1% /data\n"), "? /data 0/96"},
 		"bare files":       {files{"1", df(96), "2", df(50)}, "? /data 0/50, ? /data 0/96"},
 		"no prompt":        {paste(df(96), df(50)), "? /data 0/50, ? /data 0/96"},
 		"a bare prompt":    {paste("$ df\n", df(96), "$ df\n", df(50)), "? /data 0/50, ? /data 0/96"},
@@ -190,6 +191,7 @@ func TestBrokerVolumeAndSize(t *testing.T) {
 		"a small root":   {paste(dfHeader, row("/", 9), row("/srv", 60)), "? /srv 0/60"},
 		"a full root":    {paste(dfHeader, "/dev/sda 10G 9G 1G 90% /\n", row("/srv", 60)), "? / 0/9, ? /srv 0/60"},
 		"a backup":       {paste(dfHeader, row("/var/lib/kafka", 40), row("/backup", 100)), "? /var/lib/kafka 0/40"},
+		"a snap":         {paste(df(40), "/dev/loop0 56M 56M 0 100% /var/lib/snapd/snap/core18/2128\n"), "? /data 0/40"},
 		"a sibling":      {paste(dfHeader, row("/d1", 100), row("/d2", 60), du("/d2/", 59)), "? /d1 0/100, ? /d2 59/60"},
 		"config mounts":  {paste(dfHeader, "overlay 80G 73G 7G 92% /\n/dev/vda 80G 73G 7G 92% /opt/kafka/config\ntmpfs 2G 0 2G 0% /opt/kafka/certs\n", row("/kafka", 25)), "? /kafka 0/25"},
 		"macOS":          {paste(dfHeader, row("/", 12), row("/System/Volumes/Data", 96), du("/opt/logs/", 5)), "? /opt/logs 5/96"},
@@ -321,4 +323,24 @@ func TestOlderExtractsKeepTheirFigures(t *testing.T) {
 	o, err = scan(sourcesOf("p (on a)", sizes, "p (on a)", onHost("a", 91), "p (on a) (from line 9)", onHost("a", 31), "p (on b)", onHost("b", 40)), nil)
 	require.NoError(t, err)
 	assert.Equal(t, "? /data 0/40, ? /data 30/31, earlier 91", outcome(o))
+}
+
+func TestALaterOutputEndsALackOfInodes(t *testing.T) {
+	t.Parallel()
+	const header = "df -i\nFilesystem Inodes IUsed IFree IUse% Mounted on\n"
+	const exhausted, free = header + "/dev/sdb 100 100 0 100% /data\n", header + "/dev/sdb 100 10 90 10% /data\n"
+	for text, lacksInodes := range map[string]bool{
+		"k@a:~$ " + exhausted + "k@a:~$ " + free: false,
+		"k@a:~$ " + free + "k@a:~$ " + exhausted: true,
+		"k@a:~$ " + exhausted + "k@b:~$ " + free: true,
+		"$ " + exhausted + "$ " + free:           true,
+	} {
+		o, err := scan(sourcesOf("paste", "k@a:~$ df\n"+df(40)+text), nil)
+		require.NoError(t, err)
+		assert.Equal(t, lacksInodes, hasWarning(o, kafkaconf.NoInodes), text)
+	}
+}
+
+func hasWarning(o observe.Observation, kind kafkaconf.Kind) bool {
+	return slices.ContainsFunc(o.Inventory.Warnings, func(n inventory.Notice) bool { return n.Kind == kind })
 }

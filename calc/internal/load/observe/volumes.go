@@ -13,7 +13,7 @@ import (
 // This file selects the volumes of df that may hold log directories, where no file locates those.
 
 // systemVolume matches the device and the mount point of a volume that holds no log directory.
-var systemVolume = regexp.MustCompile(`^(?:\w*tmpfs|udev|devfs|shm|map) | /(?:boot|dev|sys|proc|run|snap|etc|System|var/lib/(?:docker|kubelet)/\S*/(?:merged|shm))(?:/|$)`) //text:no
+var systemVolume = regexp.MustCompile(`^(?:\w*tmpfs|udev|devfs|shm|map) | /(?:boot|dev|sys|proc|run|snap|etc|System|var/lib/snapd/snap|var/lib/(?:docker|kubelet)/\S*/(?:merged|shm))(?:/|$)`) //text:no
 
 // macDataVolume has all writable directories of macOS, although their paths do not start with it.
 const macDataVolume = "/System/Volumes/Data" //text:no
