@@ -218,7 +218,14 @@ func (r *listingReader) dropTruncated() {
 	if !isPartition || hasEnd(last) {
 		return
 	}
-	if isShort || slices.ContainsFunc(r.dirs, hasEnd) {
+	// Unless its log directory is listed, nothing else would show that the partition exists.
+	isAlone := r.byPath[path.Dir(last.path)] == nil && slices.ContainsFunc(last.files, isSegment)
+	switch {
+	case !isShort && !slices.ContainsFunc(r.dirs, hasEnd):
+	case isAlone && last.hasTotal: // "ls -l /data/orders-0 | head"
+		last.elided = true
+	case isAlone && !slices.ContainsFunc(last.files, func(f shell.File) bool { return !isSegment(f) }): // "ls -l /data/orders-0/*.log"
+	default:
 		r.dirs = r.dirs[:len(r.dirs)-1]
 		delete(r.byPath, last.path)
 	}

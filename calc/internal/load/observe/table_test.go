@@ -344,3 +344,23 @@ func TestALaterOutputEndsALackOfInodes(t *testing.T) {
 func hasWarning(o observe.Observation, kind kafkaconf.Kind) bool {
 	return slices.ContainsFunc(o.Inventory.Warnings, func(n inventory.Notice) bool { return n.Kind == kind })
 }
+
+func TestAPartialListingKeepsItsSize(t *testing.T) {
+	t.Parallel()
+	file := func(size int, name string) string {
+		return fmt.Sprintf("-rw-r--r-- 1 k k %d 2026-03-01 01:10:00.000000000 +0000 %s\n", int64(size)<<30, name)
+	}
+	const segment = "00000000000000000000.log"
+	first := "$ ls -l /data/a-0\ntotal 3145728\n" + file(3, segment) + file(0, "leader-epoch-checkpoint")
+	shortened := "$ ls -l /data/orders-0 | head -2\ntotal 94371840\n" + file(1, segment)
+	for text, want := range map[string]string{
+		first + "$ ls -l /data/orders-0/*.log\n" + file(90, "/data/orders-0/"+segment): "? /data 93",
+		first + shortened:       "? /data 93",
+		logDirs(5) + shortened:  "1 /data 90",
+		logDirs(89) + shortened: "1 /data 89",
+	} {
+		o, err := scan(sourcesOf("paste", text), nil)
+		require.NoError(t, err)
+		assert.Equal(t, want, outcome(o), text)
+	}
+}
