@@ -128,6 +128,9 @@ func (p *piece) readDu() {
 	}
 }
 
+// harmlessDuError matches the messages that hide no replica: only root may read lost+found, and Kafka deletes segments while du runs.
+var harmlessDuError = regexp.MustCompile(`^du: .*(?:\blost\+found\W*: |/\d{20}\.\S+: No such file)`) //text:no
+
 // duText returns the outputs of du in a run as one file for the reader of du, which takes any name such as version-2 for a partition.
 // It has the block size of macOS if df shows that.
 //
@@ -141,7 +144,8 @@ func duText(run []*piece) []byte {
 		o := *p.Output
 		o.Rows = slices.Clone(o.Rows)
 		for i, r := range o.Rows {
-			if _, name, ok := shell.DuRow(strings.TrimSpace(r.Text)); ok && shell.IsPartition(name) && !p.isPartition(p.pathOf(name)) {
+			_, name, ok := shell.DuRow(strings.TrimSpace(r.Text))
+			if (ok && shell.IsPartition(name) && !p.isPartition(p.pathOf(name))) || harmlessDuError.MatchString(r.Text) {
 				o.Rows[i].Text = ""
 			}
 		}

@@ -21,18 +21,35 @@ var filterTexts = map[kafkaconf.Kind]string{
 	kafkaconf.SomeTopics:   "the output shows only some topics",
 }
 
-// filterPatterns match the pasted commands, and the errors, that show that an output omits something.
-//
-//text:no
-var filterPatterns = []struct {
+// filterPattern matches the pasted commands, and the errors, that show that an output omits something.
+type filterPattern struct {
 	format kafkaconf.Format
 	kind   kafkaconf.Kind
 	*regexp.Regexp
-}{
-	{kafkaconf.FormatLogDirs, kafkaconf.SomeReplicas, regexp.MustCompile(`--topic-list\b`)},
-	{kafkaconf.FormatLogDirs, kafkaconf.SomeBrokers, regexp.MustCompile(`--broker-list\b`)},
-	{kafkaconf.FormatDiskUsage, kafkaconf.SomeReplicas, regexp.MustCompile(`(?m)^du: |^[ \t]*(?:\.\.\.|…)[ \t]*$|\bdu .*(?:\| *(?:head|tail|e?grep)\b|[\w-]\*|-\d+/?\s*$)|\bdu (?:[^|\n]* )?(?:-[a-zA-Z]*t ?\d|--threshold)`)},
-	{kafkaconf.FormatTopics, kafkaconf.SomeTopics, regexp.MustCompile(`kafka-topics.*(?:--topics-with-overrides|--[a-z-]+-partitions\b|\| *(?:head|tail)\b)`)},
+}
+
+//text:no
+var (
+	duFilter = filterPattern{kafkaconf.FormatDiskUsage, kafkaconf.SomeReplicas, regexp.MustCompile(`(?m)^du: |^[ \t]*(?:\.\.\.|…)[ \t]*$` +
+		`|\bdu .*(?:\| *(?:head|tail|e?grep)\b|-\d+/?\s*$)` +
+		`|\bdu .*(?:\w\*|[^*\n]-[*?{\[]|-\d+\})[^/\s]*/?(?:[\s'"|;)]|$)` + // orders* or orders-{0,1}, but neither *-* nor /data*/kafka/*
+		`|\bdu (?:[^|\n]* )?-[a-zA-Z]*s[a-zA-Z]* [^|\n]*-\d+/?[ '"|]` + // "du -sh /data/orders-0 /data/orders-1 | sort"
+		`|\bdu (?:[^|\n]* )?(?:-[a-zA-Z]*t ?\d|--threshold)`)}
+	filterPatterns = []filterPattern{
+		{kafkaconf.FormatLogDirs, kafkaconf.SomeReplicas, regexp.MustCompile(`--topic-list\b`)},
+		{kafkaconf.FormatLogDirs, kafkaconf.SomeBrokers, regexp.MustCompile(`--broker-list\b`)},
+		duFilter,
+		{kafkaconf.FormatTopics, kafkaconf.SomeTopics, regexp.MustCompile(`kafka-topics.*(?:--topics-with-overrides|--[a-z-]+-partitions\b|\| *(?:head|tail)\b)`)},
+	}
+)
+
+// isIn reports whether a file shows the omission.
+func (p filterPattern) isIn(s inventory.Source) bool {
+	if extract.Settings.Is(s.Data) { // a saved plan has a line of its own in place of the command
+		return bytes.Contains(s.Data, omissionLine(p.format, p.kind))
+	}
+	text, _ := kafkaconf.Normalize(s.Data[:min(len(s.Data), maxFilterSearch)]) // its reader has accepted it
+	return p.MatchString(strings.TrimLeft(text.Full, "\n"))                    // blank lines stand for the rest of its paste
 }
 
 // maxFilterSearch is the number of bytes at the start of a file in which [filterPatterns] are searched for.
@@ -62,13 +79,7 @@ func addFilters(sources []inventory.Source, inv *inventory.Inventory) {
 			if !outputs[output{s.Name, p.format}] || snapshot.Is(s.Data) || isSuperseded {
 				continue
 			}
-			text, _ := kafkaconf.Normalize(s.Data[:min(len(s.Data), maxFilterSearch)]) // its reader has accepted it
-			omits := p.MatchString(strings.TrimLeft(text.Full, "\n"))                  // blank lines stand for the rest of its paste
-			// A saved plan has a line of its own in place of the command.
-			if extract.Settings.Is(s.Data) {
-				omits = bytes.Contains(s.Data, omissionLine(p.format, p.kind))
-			}
-			if omits {
+			if p.isIn(s) {
 				inv.Warnings = append(inv.Warnings, filteredNotice(s.Name, p.kind))
 			}
 		}

@@ -364,3 +364,19 @@ func TestAPartialListingKeepsItsSize(t *testing.T) {
 		assert.Equal(t, want, outcome(o), text)
 	}
 }
+
+func TestWhetherDuOmitsPartitions(t *testing.T) {
+	t.Parallel()
+	for arguments, omits := range map[string]bool{
+		"/data/orders*": true, "/data/orders-*/": true, "/data/orders-{0,1}": true, "/data/orders-[01]": true, "/data/{orders-0,orders-1}": true,
+		"/data/orders-0 /data/orders-1 | sort -h": true,
+		"/data*/*": false, "/data/*-*": false, "/data/*-[0-9]*": false, "/data-{1,2}/*": false, "/data-1/* | sort -h": false,
+		"/data/*\ndu: cannot read directory '/data/orders-2': Permission denied":                                  true,
+		"/data/*\ndu: cannot read directory '/data/lost+found': Permission denied":                                false,
+		"/data/*\ndu: cannot access '/data/orders-0/00000000000000000000.log.deleted': No such file or directory": false,
+	} {
+		o, err := scan(sourcesOf("paste", df(45)+"$ du -sh "+arguments+"\n"+du("/data/", 20, 20)), nil)
+		require.NoError(t, err)
+		assert.Equal(t, omits, hasWarning(o, kafkaconf.SomeReplicas), arguments)
+	}
+}
