@@ -186,8 +186,8 @@ func (r *reading) dropOutsideLogDirs(inv *inventory.Inventory) {
 		var volumes []volume
 		var shown []snapshot.Entry
 		for _, other := range r.outputs {
-			// In one file, the hosts are already told apart. Another file counts unless its prompt shows another host.
-			if other.isSameBroker(out) || (other.file != out.file && !other.isElsewhere(out)) {
+			// In one file, the hosts are already told apart. Another file counts unless it is that of another host or broker.
+			if other.isSameBroker(out) || (other.file != out.file && !other.isElsewhere(out) && other.complements(out)) {
 				located = append(located, other.locatedDirs()...)
 				volumes = append(volumes, other.volumes...)
 				shown = append(shown, entries[other]...)

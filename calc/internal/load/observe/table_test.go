@@ -159,6 +159,7 @@ func TestBrokerVolumeAndSize(t *testing.T) {
 		"named files":     {files{"broker-1.txt", du("/data/", 90), "broker-2.txt", df(89)}, "1 /data 90, 2 /data 0/89"},
 
 		"log.dir":         {files{"1", df(90) + du("/data/k/", 20, 20) + "25G\t/data/old/x-0\n25G\t/data/old/x-1\n", "2", "log.dir=/data/k\nlog.retention.hours=1\n"}, "? /data/k 40/90"},
+		"log.dirs of one": {files{"broker-1", df(45) + du("/data/k1/", 20, 20), "broker-2", df(95) + du("/data/k2/", 45, 45), "c", "log.dirs=/data/k1\nlog.retention.hours=1\n"}, "1 /data/k1 40/45, 2 /data/k2 90/95"},
 		"ls of a sibling": {paste(df(90), du("/data/d1/", 20), "25G\t/data/d2/x-0\n25G\t/data/d2/x-1\n", strings.ReplaceAll(ls(1, 20), "/data", "/data/d1")), "? /data/d1 20/90, ? /data/d2 50/90"},
 		"a copy below":    {paste(df(70), ls(9, 60), "\n", strings.ReplaceAll(ls(1, 5), "/data", "/data/old")), "? /data 60/70"},
 		"a copy above":    {paste(df(70), strings.ReplaceAll(ls(1, 5), "/data", "/backup"), "\n", ls(9, 60)), "? /data 60/70"},
