@@ -167,10 +167,18 @@ func (m *matcher) candidates(out *hostRun) (best []int32) {
 			best = append(best, id)
 		}
 	}
-	if id, ok := idInName(out.name); ok && (slices.Contains(best, id) || m.stopped[id]) {
+	id, hasName := idInName(out.name)
+	// kafka-log-dirs.sh omits a broker that has stopped, and its mirrors must not get its listing.
+	isOmitted := !m.assigned && !out.isGuess && m.dirs[id] == nil && continuesIDs(id, slices.Collect(maps.Keys(m.dirs)))
+	if hasName && (slices.Contains(best, id) || m.stopped[id] || isOmitted) {
 		return []int32{id}
 	}
 	return best
+}
+
+// continuesIDs reports whether the number in a name is next to the ID of a known broker. Pods count from 0 whatever their IDs are.
+func continuesIDs(number int32, ids []int32) bool {
+	return number > 0 && (slices.Contains(ids, number-1) || slices.Contains(ids, number+1))
 }
 
 // fit is how well a listing agrees with a broker.
@@ -258,13 +266,15 @@ func (m *matcher) rival(out *hostRun, id int32) *hostRun {
 
 //text:no
 var (
-	brokerInName  = regexp.MustCompile(`(?i)(?:^|[^a-z])(?:broker|node)[-_. ]?(\d{1,9})(?:\D|$)`)
+	brokerInName = regexp.MustCompile(`(?i)(?:^|[^a-z])(?:broker|node)[-_. ]?(\d{1,9})(?:\D|$)`)
+	// otherNumber matches a private IP address or a date in place of the ID, as in node-10.0.1.5.txt.
+	otherNumber   = regexp.MustCompile(`(?i)(?:broker|node)[-_. ]?(?:(?:10|172|192)(?:[-.]\d{1,3}){3}|20\d\d-?[01]\d-?[0-3]\d)(?:\D|$)`)
 	nameSeparator = regexp.MustCompile(`[^\pL\d]+`)
 )
 
 // idInName returns the last broker ID in a path such as ls-broker-2.txt.
 func idInName(name string) (int32, bool) {
-	matches := brokerInName.FindAllStringSubmatch(withoutFile(name), -1)
+	matches := brokerInName.FindAllStringSubmatch(otherNumber.ReplaceAllString(withoutFile(name), " "), -1)
 	if matches == nil {
 		return 0, false
 	}

@@ -145,6 +145,8 @@ func TestBrokerVolumeAndSize(t *testing.T) {
 		"another context":  {paste("$ kubectl exec k -- df\n", df(96), "$ kubectl config use-context y\n$ kubectl exec k -- df\n", df(50)), "? /data 0/50, ? /data 0/96"},
 		"a remote cleanup": {paste("$ ssh x df\n", df(96), "$ ssh x rm dump\n$ ssh x df\n", df(50)), "? /data 0/50, earlier 96"},
 		"the file's name":  {files{"broker-2.txt", df(96) + df(50)}, "2 /data 0/50, earlier 96"},
+		"named by address": {files{"node-10.0.1.5.txt", df(96), "node-10.0.1.6.txt", df(50)}, "? /data 0/50, ? /data 0/96"},
+		"named by date":    {files{"a/broker-2026-03-01", df(96), "b/broker-20260301", df(50)}, "? /data 0/50, ? /data 0/96"},
 		"IDs above":        {paste("node.id=1\n", a, "df\n", df(96), "node.id=2\n", a, "df\n", df(50)), "1 /data 0/96, 2 /data 0/50"},
 		"IDs below":        {paste(a, "df\n", df(96), "node.id=1\n", a, "df\n", df(50), "node.id=2\n"), "1 /data 0/96, 2 /data 0/50"},
 		"an ID in a file":  {paste(a, "df\n", df(96), a, "cat meta.properties\ncluster.id=x\nnode.id=7\nversion=1\n"), "7 /data 0/96"},
@@ -179,13 +181,15 @@ func TestBrokerVolumeAndSize(t *testing.T) {
 		"a new du, again":   {paste(a, "du\n", du("/data/", 95), a, "df\n", df(30), a, "du\n", du("/data/", 29)), "? /data 29/30, earlier 95"},
 
 		// The broker of df
-		"by its usage":     {paste(df(41), logDirs(90, 40)), "1 /data 90, 2? /data 40/41"},
-		"against a number": {paste("k@kafka1:~$ df\n", df(91), logDirs(30, 90)), "1 /data 30, 2 /data 90, ?[1 2] /data 0/91"},
-		"those that fit":   {paste(df(60), logDirs(10, 20, 90)), "1 /data 10, 2 /data 20, 3 /data 90, ?[1 2] /data 0/60"},
-		"by host numbers":  {paste("$ ssh k1 df\n", df(91), "$ ssh k2 df\n", df(92), logDirs(90, 90)), "1? /data 90/91, 2? /data 90/92"},
-		"other numbers":    {paste("$ ssh k0 df\n", df(91), "$ ssh k1 df\n", df(92), logDirs(90, 90)), "1 /data 90, 2 /data 90, ?[1 2] /data 0/91, ?[1 2] /data 0/92"},
-		"by its path":      {paste(row("/other", 80), strings.Replace(logDirs(20, 20), "/data", "/other", 1)), "1? /other 20/80, 2 /data 20"},
-		"a mirror's ls":    {paste(df(91), ls(1, 90), mirrors(90, 90)), "2 /data 90, ?[1 2] /data 90/91"},
+		"by its usage":      {paste(df(41), logDirs(90, 40)), "1 /data 90, 2? /data 40/41"},
+		"against a number":  {paste("k@kafka1:~$ df\n", df(91), logDirs(30, 90)), "1 /data 30, 2 /data 90, ?[1 2] /data 0/91"},
+		"those that fit":    {paste(df(60), logDirs(10, 20, 90)), "1 /data 10, 2 /data 20, 3 /data 90, ?[1 2] /data 0/60"},
+		"by host numbers":   {paste("$ ssh k1 df\n", df(91), "$ ssh k2 df\n", df(92), logDirs(90, 90)), "1? /data 90/91, 2? /data 90/92"},
+		"other numbers":     {paste("$ ssh k0 df\n", df(91), "$ ssh k1 df\n", df(92), logDirs(90, 90)), "1 /data 90, 2 /data 90, ?[1 2] /data 0/91, ?[1 2] /data 0/92"},
+		"by its path":       {paste(row("/other", 80), strings.Replace(logDirs(20, 20), "/data", "/other", 1)), "1? /other 20/80, 2 /data 20"},
+		"a mirror's ls":     {paste(df(91), ls(1, 90), mirrors(90, 90)), "2 /data 90, ?[1 2] /data 90/91"},
+		"an omitted mirror": {files{"dirs", mirrors(90), "broker-2.txt", df(91) + ls(1, 90)}, "1 /data 90, 2 /data 90/91"},
+		"the name of a pod": {files{"dirs", mirrors(90), "broker-0.txt", df(91) + ls(1, 90)}, "1 /data 90/91"},
 
 		// Volumes
 		"the program":    {paste(dfHeader, row("/opt/kafka", 10), row("/data", 100)), "? /data 0/100, ? /opt/kafka 0/10"},
