@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/shell"
 	"github.com/partsize/partsize/calc/inventory"
@@ -16,29 +17,64 @@ import (
 
 // This file uses what people have at hand, such as du, df and the listing of one partition.
 
+// supersedeDu marks the outputs of du whose sizes kafka-log-dirs.sh shows more exactly. It returns the names of the others: those of
+// a broker that it omits, or shows only in part.
+func (r *reading) supersedeDu(inv *inventory.Inventory) map[string]bool {
+	filters, isWhole, isOffline := filtersOf(inv), map[int32]bool{}, map[int32]bool{}
+	for _, d := range inv.LogDirs {
+		isWhole[d.Broker] = isWhole[d.Broker] || !filters[filter{d.File, kafkaconf.SomeReplicas}]
+		isOffline[d.Broker] = isOffline[d.Broker] || d.Error != ""
+	}
+	known, needed, neededRows := brokersIn(inv), map[string]bool{}, map[int]bool{}
+	for _, out := range r.outputs {
+		id := out.anyID()
+		if id == nil || cluster.Observed(inv) != nil || !(out.hasSizes || out.isStored) {
+			continue
+		}
+		isCertain := out.id != nil || (!out.isGuess && (slices.Contains(known, *id) || continuesIDs(*id, known)))
+		if isCertain && (!isWhole[*id] || isOffline[*id]) {
+			needed[out.name] = true
+			for _, i := range out.rows {
+				neededRows[i] = true
+			}
+		}
+	}
+	for _, in := range r.used {
+		if needed[in.Name] && duFilter.isIn(in.Source) { // [addFilters] has left it out
+			inv.Warnings = append(inv.Warnings, filteredNotice(in.Name, kafkaconf.SomeReplicas))
+		}
+	}
+	inv.Warnings = slices.DeleteFunc(inv.Warnings, func(n inventory.Notice) bool { return n.Kind == kafkaconf.Unexplained && !needed[n.File] })
+	for i := range r.rows {
+		row := &r.rows[i]
+		isCurrentDu := row.kind() == shell.Du && row.State != inventory.OutputReplaced && !neededRows[i]
+		// It no longer matters that nothing separates the hosts of "for h in x y; do ssh $h du /data/*; done".
+		if isCurrentDu && (row.problem == nil || row.problem == errMixed) {
+			row.isSuperseded = true
+			row.problem = nil
+			row.Detail = "kafka-log-dirs.sh has the same sizes"
+		}
+	}
+	return needed
+}
+
 // withDiskUsage returns the outputs, and after each one its sizes of du, which the inventory has read. The sizes of Kafka's tools
 // are more exact, and replace them.
 func (r *reading) withDiskUsage(inv *inventory.Inventory) (all []*hostRun) {
+	isUsed := func(string) bool { return true }
 	if len(inv.LogDirs) > 0 {
-		inv.Warnings = slices.DeleteFunc(inv.Warnings, func(n inventory.Notice) bool { return n.Kind == kafkaconf.Unexplained })
-		for i := range r.rows {
-			row := &r.rows[i]
-			isCurrentDu := row.kind() == shell.Du && row.State != inventory.OutputReplaced
-			// It no longer matters that nothing separates the hosts of "for h in x y; do ssh $h du /data/*; done".
-			if isCurrentDu && (row.problem == nil || row.problem == errMixed) {
-				row.isSuperseded = true
-				row.problem = nil
-				row.Detail = "kafka-log-dirs.sh has the same sizes"
-			}
+		needed := r.supersedeDu(inv)
+		if len(needed) == 0 {
+			return r.outputs
 		}
-		return r.outputs
+		isUsed = func(name string) bool { return needed[name] }
 	}
 	r.dropOutsideLogDirs(inv)
 	var files []string
 	byFile, seen, failed := map[string]*listing{}, map[inventory.Size]bool{}, map[string]error{}
 	filters := filtersOf(inv)
 	for _, size := range inv.Sizes {
-		if size.Broker != nil || size.Dir == "" { // a size of du has a directory and no broker
+		if size.Broker != nil || size.Dir == "" || !isUsed(size.File) { // a size of du has a directory and no broker
 			continue
 		}
 		if byFile[size.File] == nil {
@@ -71,7 +107,7 @@ func (r *reading) withDiskUsage(inv *inventory.Inventory) (all []*hostRun) {
 		all = append(all, out)
 		if err := failed[out.name]; err != nil {
 			r.reject(out, err, false, shell.Du)
-		} else if l := byFile[out.name]; l != nil || (out.duDirs != nil && !out.hasSizes) { // partitions, or an empty log directory
+		} else if l := byFile[out.name]; l != nil || (out.duDirs != nil && !out.hasSizes && isUsed(out.name)) { // partitions, or an empty log directory
 			sizes := new(*out)
 			sizes.listing = cmp.Or(l, &listing{ofDu: true})
 			sizes.volumes = nil
