@@ -104,7 +104,13 @@ func addMeasurements(inv *inventory.Inventory, s *snapshot.Snapshot, outputs []*
 		})
 	}
 	measured := inventory.Read([]inventory.Source{{Name: name, Data: s.JSON()}}, options)
-	inv.Sizes, inv.LogDirs = measured.Sizes, measured.LogDirs
+	isMeasured := map[string]bool{}
+	for _, size := range measured.Sizes {
+		isMeasured[size.Topic] = true
+	}
+	// A snapshot has no place for a size without a log directory, such as that of a metric.
+	unplaced := slices.DeleteFunc(slices.Clone(inv.Sizes), func(size inventory.Size) bool { return size.Dir != "" || isMeasured[size.Topic] })
+	inv.Sizes, inv.LogDirs = append(measured.Sizes, unplaced...), measured.LogDirs
 	*private.Of(inv) = cluster.Observed(measured)
 	known := map[string]bool{}
 	for _, r := range inv.Rates {

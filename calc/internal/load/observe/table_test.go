@@ -388,3 +388,12 @@ func TestWhetherDuOmitsPartitions(t *testing.T) {
 		assert.Equal(t, omits, hasWarning(o, kafkaconf.SomeReplicas), arguments)
 	}
 }
+
+func TestDfKeepsTheSizesOfMetrics(t *testing.T) {
+	t.Parallel()
+	const metric = `kafka_log_log_size{topic="orders",partition="0"} 1073741824` + "\n"
+	inv := observe.Split(sourcesOf("metrics", metric, "broker-1", df(45)), nil).Inventory(inventory.Options{}, formats.ReadFiles)
+	require.NoError(t, inv.Err())
+	require.Len(t, inv.Sizes, 1)
+	assert.EqualValues(t, units.GiB, inv.Sizes[0].Bytes)
+}
