@@ -71,6 +71,36 @@ func (r *reading) noteSuperseded(b *builder, m *matcher, inv *inventory.Inventor
 			})
 		}
 	}
+	r.noteReportedLevels(b, inv)
+}
+
+// noteReportedLevels adds a notice for each volume that is fuller in the last output of kafka-log-dirs.sh than in that of df.
+func (r *reading) noteReportedLevels(b *builder, inv *inventory.Inventory) {
+	type brokerMount struct {
+		broker int32
+		mount  string
+	}
+	seen := map[brokerMount]bool{}
+	for _, reported := range slices.Backward(inv.LogDirs) {
+		broker := b.broker(reported.Broker)
+		i := slices.IndexFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return d.Path == reported.Path && d.Mount != "" })
+		if i < 0 || reported.Total <= 0 || seen[brokerMount{broker.ID, broker.LogDirs[i].Mount}] {
+			continue
+		}
+		dir := broker.LogDirs[i]
+		seen[brokerMount{broker.ID, dir.Mount}] = true
+		percent := func(usable, total units.Bytes) int64 { return intmath.MulDiv(int64(total-usable), 100, int64(total)) }
+		level := earlierUsage{row: r.rowAt(reported.Place), mount: dir.Mount, used: reported.Total - reported.Usable, total: reported.Total}
+		if level.row < 0 || percent(reported.Usable, reported.Total) <= percent(*dir.Usable, *dir.Total)+samePercent {
+			continue
+		}
+		for _, n := range r.earlierNotice(level, broker) {
+			inv.Warnings = slices.DeleteFunc(inv.Warnings, func(other inventory.Notice) bool { // the level includes the replicas
+				return other.Kind == n.Kind && other.Subject == n.Subject && r.rowAt(other.Place) == level.row
+			})
+			inv.Warnings = append(inv.Warnings, n)
+		}
+	}
 }
 
 // dirIndex identifies a log directory of the snapshot.

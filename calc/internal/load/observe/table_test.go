@@ -397,3 +397,19 @@ func TestDfKeepsTheSizesOfMetrics(t *testing.T) {
 	require.Len(t, inv.Sizes, 1)
 	assert.EqualValues(t, units.GiB, inv.Sizes[0].Bytes)
 }
+
+func TestDfHidesNoLevelThatKafkaReports(t *testing.T) {
+	t.Parallel()
+	reported := strings.Replace(logDirs(40), `"partitions"`, fmt.Sprintf(`"totalBytes":%d,"usableBytes":%d,"partitions"`, int64(100)<<30, int64(2)<<30), 1)
+	const root = "/dev/sda 200G 60G 140G 30% /\n"
+	for volumes, want := range map[string]string{
+		row("/data", 44):                             "1 /data 40/44, earlier 98",
+		row("/data", 97):                             "1 /data 40/97",
+		root + row("/mnt/a", 97):                     "1 /data 40/97",
+		root + row("/mnt/a", 97) + row("/mnt/b", 50): "1 /data 40/98",
+	} {
+		o, err := scan(sourcesOf("dirs", reported, "broker-1", dfHeader+volumes), nil)
+		require.NoError(t, err)
+		assert.Equal(t, want, outcome(o), volumes)
+	}
+}
