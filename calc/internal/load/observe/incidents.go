@@ -71,7 +71,9 @@ var (
 	threadEvent      = regexp.MustCompile(`\[kafka-log-cleaner-thread-(\d+)\][:,]? *(Starting|Error due to)`)
 	loggedBroker     = regexp.MustCompile(`\[(?:BrokerServer id|KafkaServer id|KafkaRaftServer nodeId|ReplicaManager broker)=(\d{1,9})\]`)
 	loggedTime       = regexp.MustCompile(`(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)`)
-	zooKeeperStart   = regexp.MustCompile(`\[KafkaServer id=\d+\] started`)
+	// startBoundary matches the end of a start that has failed, and the beginning of the next one.
+	startBoundary  = regexp.MustCompile(`Exiting Kafka due to fatal exception|Registered kafka:type=kafka\.Log4jController| starting \(kafka\.server\.KafkaServer\)`)
+	zooKeeperStart = regexp.MustCompile(`\[KafkaServer id=\d+\] started`)
 	// containerPrefix matches "kafka-1 | " of Docker Compose, and "[pod/kafka-1/kafka] " of kubectl logs --prefix.
 	containerPrefix = regexp.MustCompile(`^(?:[\w.-]{1,79} *\||\[pod/[\w./-]+\]) `)
 )
@@ -150,18 +152,19 @@ func readLogs(s inventory.Source) (logs []*brokerLog) {
 			failure = line
 		}
 		id := loggedID(line)
-		if (id == nil && !isOfInterest(line)) || strings.HasPrefix(strings.TrimSpace(line), "#") {
+		isEvent := isOfInterest(line) || isStartBoundary(line)
+		if (id == nil && !isEvent) || strings.HasPrefix(strings.TrimSpace(line), "#") {
 			continue
 		}
 		container := containerPrefix.FindString(line) // "kafka-1 | ", or ""
 		log := byContainer[container]
 		if log == nil || (id != nil && log.id != nil && *id != *log.id) { // the start of one broker ends no failure of another
-			log = &brokerLog{}
+			log = &brokerLog{lines: log.takeLeadUp(line)}
 			byContainer[container] = log
 			logs = append(logs, log)
 		}
 		log.id = cmp.Or(id, log.id)
-		if isOfInterest(line) {
+		if isEvent {
 			time := timeOf(line)
 			if reportsFailedDir(line) {
 				time = cmp.Or(time, timeOf(failure))
@@ -177,6 +180,30 @@ func readLogs(s inventory.Source) (logs []*brokerLog) {
 		logs[0].id = &id
 	}
 	return logs
+}
+
+func isStartBoundary(line string) bool {
+	return strings.Contains(line, "kafka") && startBoundary.MatchString(line) && timeOf(line) != "" //text:no
+}
+
+// takeLeadUp removes and returns the last lines of a log, which may be nil, if they begin the failure that another broker reports in
+// the next line. Kafka logs the I/O error without an ID, just before ReplicaManager names the broker.
+func (l *brokerLog) takeLeadUp(next string) []logLine {
+	at := logLine{time: timeOf(next)}.at()
+	if l == nil || at == 0 || !reportsFailedDir(next) {
+		return nil
+	}
+	first := len(l.lines)
+	for ; first > 0; first-- {
+		line := l.lines[first-1]
+		isJustBefore := at-units.Second <= line.at() && line.at() <= at
+		if !isJustBefore || !reportsFailedDir(line.text) || loggedID(line.text) != nil {
+			break
+		}
+	}
+	taken := slices.Clone(l.lines[first:])
+	l.lines = l.lines[:first]
+	return taken
 }
 
 func loggedID(line string) *int32 {
@@ -248,6 +275,8 @@ func (l *brokerLog) incidents() []Incident {
 			last.add(line)
 			// "Error while loading log dir /a" begins such a failure. After "Shutdown broker because", the next start is a new one.
 			failsInStart = failedAtStart.MatchString(line.text) || (failsInStart && !strings.Contains(line.text, shutdownMessage))
+		case isStartBoundary(line.text):
+			failsInStart = false
 		case followsIncident && line.at() > 0 && line.at() < last.At:
 			// If some line lacks a time, the lines are not sorted, and "Kafka Server started" at 09:00 can follow a failure at 10:00.
 		case isStart && failsInStart: // the broker has started without that log directory
