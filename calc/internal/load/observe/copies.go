@@ -5,10 +5,24 @@ import (
 	"path"
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/parse/shell"
 	"github.com/partsize/partsize/calc/units"
 )
 
 // This file tells a replica from its copies in one listing, such as /data/kafka/orders-0 from /data/kafka.bak/orders-0.
+
+// isWrittenApart reports whether two directories of a partition have closed segments, but none with the same name and date, as those
+// of two brokers on one host do. They are then not one directory under two paths.
+func (d *directory) isWrittenApart(other *directory) bool {
+	own := slices.DeleteFunc(slices.Clone(d.files), func(f shell.File) bool { return !isSegment(f) || !f.SubMilli })
+	dates := map[string]units.Millis{}
+	for _, f := range other.files {
+		if isSegment(f) && f.SubMilli {
+			dates[f.Name] = f.Modified
+		}
+	}
+	return len(own) > 1 && len(dates) > 1 && !slices.ContainsFunc(own, func(f shell.File) bool { return dates[f.Name] == f.Modified })
+}
 
 // findCopies returns the directory of each partition that Kafka has written last, by name. isCopy has the directories that hold
 // partitions, but none of those.

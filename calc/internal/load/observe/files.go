@@ -303,6 +303,7 @@ func (f *Files) addRun(out *hostRun, run []*piece) {
 		rows[p.Kind] = append(rows[p.Kind], p.row)
 	}
 	out.pieces = run
+	c.ls.refusesMirrors = true
 	if err := out.take(c); err != nil {
 		for _, i := range rows[shell.Ls] {
 			f.rows[i].problem = err

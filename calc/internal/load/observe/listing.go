@@ -132,6 +132,10 @@ func (r *listingReader) finish() (*listing, error) {
 		if original := originals[path.Base(d.path)]; original != nil && original != d {
 			// An old copy is other data. A recent one may be the same directory under another path, and must not count twice.
 			replicas[d.path] = original.lastWrite()-d.lastWrite() <= units.Hour
+			if r.refusesMirrors && replicas[d.path] && d.isWrittenApart(original) {
+				return nil, fmt.Errorf("%s and %s both have recent segments; list each broker on its own, below a line such as node.id=2",
+					textfmt.Shown(d.path), textfmt.Shown(original.path))
+			}
 			continue
 		}
 		log, err := l.readLog(d)

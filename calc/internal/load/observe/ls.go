@@ -36,6 +36,8 @@ type listingReader struct {
 	denied  []string   // the paths that ls could not read
 	// logDirs are the log directories, if collect.sh has listed them. Nothing is then guessed about paths or missing lines.
 	logDirs []string
+	// refusesMirrors makes the replicas of two brokers an error. It is false for a saved plan, which must open.
+	refusesMirrors bool
 }
 
 // line reads a line, and reports whether it is a file or a total.

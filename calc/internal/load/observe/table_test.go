@@ -413,3 +413,25 @@ func TestDfHidesNoLevelThatKafkaReports(t *testing.T) {
 		assert.Equal(t, want, outcome(o), volumes)
 	}
 }
+
+func TestTwoBrokersInOneListing(t *testing.T) {
+	t.Parallel()
+	listing := func(dir string, second int) (text string) {
+		for i := range 2 {
+			text += fmt.Sprintf("-rw-r--r-- 1 k k %d 2026-03-01 0%d:00:0%d.123456789 +0000 %020d.log\n", 1<<30, i, second, i)
+		}
+		return dir + "/orders-0:\n" + text + "\n"
+	}
+	_, err := scan(sourcesOf("paste", listing("/data/b1", 1)+listing("/data/b2", 2)), nil)
+	require.ErrorContains(t, err, "both have recent segments")
+
+	for want, text := range map[string]string{
+		"? /data/b1 2":               listing("/data/b1", 1) + listing("/link", 1),
+		"1 /data/b1 2, 2 /data/b2 2": "node.id=1\n" + listing("/data/b1", 1) + "node.id=2\n" + listing("/data/b2", 2),
+		"? /data/b2 2":               "partsize-listing/1\n" + listing("/data/b1", 1) + listing("/data/b2", 2),
+	} {
+		o, err := scan(sourcesOf("paste", text), nil)
+		require.NoError(t, err)
+		assert.Equal(t, want, outcome(o))
+	}
+}
