@@ -435,3 +435,15 @@ func TestTwoBrokersInOneListing(t *testing.T) {
 		assert.Equal(t, want, outcome(o))
 	}
 }
+
+func TestAListingReplacesTheEntriesOfASnapshot(t *testing.T) {
+	t.Parallel()
+	const scanned = `{"format":"partsize-snapshot/1","bootstrap_server":"a:1","topics":[],"brokers":[` +
+		`{"id":1,"state":"running","log_dirs":[{"path":"/data"}],"other_files":[{"name":"/backup/x.tar","kind":"other","bytes":5}]}]}`
+	const backup = "\n/backup:\n-rw-r--r-- 1 k k 1073741824 2026-03-01 01:10:00.000000000 +0000 x.tar\n"
+	o, err := scan(sourcesOf("scan.json", scanned, "ls", "node.id=1\n"+ls(1, 4)+backup), nil)
+	require.NoError(t, err)
+	other := o.Cluster.Brokers[0].Other
+	require.Len(t, other, 1)
+	assert.Equal(t, units.GiB, other[0].Bytes)
+}
