@@ -318,12 +318,20 @@ func (r *Result) withCause() *Result {
 		if c.topic != nil {
 			r.Cause.Topic = &c.topic.Name
 		}
-	} else if lacksAges := m.BootstrapServer == "" && !v.hasDates(); m.isPartial(v) || m.lacksConfigs() || lacksAges {
+	} else if m.isPartial(v) || m.lacksConfigs() || m.lacksAges(v) {
 		// Ruling out a fault needs all replicas, their configs, and the age of their records from a scan or a listing.
 		r.Cause.ID = UnknownCause
 		r.Cause.Text = "The input does not show the cause."
 	}
 	return r
+}
+
+// lacksAges reports whether expired records could explain a volume, and the input would not show them.
+func (m *model) lacksAges(v *volume) bool {
+	if m.BootstrapServer == "" {
+		return !v.hasDates()
+	}
+	return isTenth(v.sizeWhere(func(p *partition) bool { return p.topic.unexplained }), v.total)
 }
 
 // pressed returns the log directory that fills up first, or else the one that is or will be furthest above the usage limit. It is

@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 )
 
 // This file gives a throughput to the partitions of which files show only the size. The forecast treats it like a setting.
@@ -36,7 +37,7 @@ func (m *model) estimateRates(r *resolver) {
 	var cache infer.Cache
 	for _, t := range m.topics {
 		c := &t.planned
-		t.unexplained = m.BootstrapServer == "" && t.exceedsSettings(r, m.settingsOf(t.Name), &cache)
+		t.unexplained = m.needsAges(t) && t.exceedsSettings(r, m.settingsOf(t.Name), &cache)
 		// Only the retention time turns a size into a throughput: 700 GB that are kept for 7 days imply about 100 GB per day. The size of
 		// a topic with another product's tiered storage follows other rules.
 		mayInfer := m.BootstrapServer == "" && c.timeKnown
@@ -86,11 +87,20 @@ func (m *model) estimateRates(r *resolver) {
 	}
 }
 
-// exceedsSettings reports whether a topic is larger than its specified throughput and key count allow, and no date shows why. Its
+// needsAges reports whether only its size can show that the retention of a topic fails. A scan that has read the timestamps shows that
+// itself, and checks a tiered topic by its uploads.
+func (m *model) needsAges(t *topic) bool {
+	if m.BootstrapServer == "" {
+		return !t.estimate.Throughput.Known()
+	}
+	return m.lacks(snapshot.GapTimestamps) && !t.today.log.RemoteStorage
+}
+
+// exceedsSettings reports whether a topic is larger than its throughput and key count allow, and no date shows why. Its
 // retention or compaction may then not work.
 func (t *topic) exceedsSettings(r *resolver, settings []calc.Pair, cache *infer.Cache) bool {
-	isSpecified := t.rate.Mean > 0 && !t.estimate.Throughput.Known() && t.estimate.Oldest == nil
-	if !isSpecified || t.bytes == 0 || !t.planned.limitKnown() || t.today.log.Compact && t.keyBytes == 0 {
+	hasOnlyRate := t.rate.Mean > 0 && t.estimate.Oldest == nil
+	if !hasOnlyRate || t.bytes == 0 || !t.planned.limitKnown() || t.today.log.Compact && t.keyBytes == 0 {
 		return false
 	}
 	measure := infer.Topic{Name: t.Name, Input: r.whenMeasured(t, settings)}

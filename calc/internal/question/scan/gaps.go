@@ -104,7 +104,7 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 		add("configs", "the retention of "+firstOf(unread, 2), m.toCollect(configsCommand), snapshot.GapTopicConfig)
 	}
 	if names := m.fillingIfKept(v, func(p *partition) bool { return p.topic.unexplained }); names != nil {
-		add("rates", "the age of the records of "+firstOf(names, 2), m.rateAdvice(v))
+		add("rates", "the age of the records of "+firstOf(names, 2), m.rateAdvice(v), snapshot.GapTimestamps)
 	}
 	if names := v.undecidedKeys(); names != nil {
 		all = append(all, volumeGap{"keys", keysGap(names)})

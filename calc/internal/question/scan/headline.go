@@ -368,15 +368,19 @@ func (r *Result) explainGrowth() brief.Growth {
 
 // hasLargeUnmeasured reports whether replicas of unknown throughput have over a hundredth of the data on a volume.
 func (v *volume) hasLargeUnmeasured() bool {
-	var size calc.Bytes
+	return v.sizeWhere(func(p *partition) bool { return !p.rate.Known() }) > v.replicas/100
+}
+
+// sizeWhere returns the size of the assigned replicas on a volume whose partitions meet a condition.
+func (v *volume) sizeWhere(condition func(*partition) bool) (size calc.Bytes) {
 	for _, d := range v.dirs {
 		for _, r := range d.replicas {
-			if !r.orphan && !r.partition.rate.Known() {
+			if !r.orphan && condition(r.partition) {
 				size = sum(size, r.size())
 			}
 		}
 	}
-	return size > v.replicas/100
+	return size
 }
 
 // guessedTopics returns the topics of unknown retention that the forecast lets grow, the largest growth first.

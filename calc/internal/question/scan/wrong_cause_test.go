@@ -193,3 +193,19 @@ func TestGuardsRecoveryStepsDoNotDisplaceTheLossOfAWhatIf(t *testing.T) {
 	assert.Contains(t, oneLine(screen.String()), "Recovery steps")
 	assert.Contains(t, oneLine(screen.String()), "Permanently lost")
 }
+
+func TestGuardsFailedLookUpsDoNotHideBlockedRetention(t *testing.T) {
+	t.Parallel()
+	undated := func(age calc.Millis, size calc.Bytes) *cluster {
+		c := newCluster(1, 1, 1e12).addPieces(topic{name: "orders", age: age},
+			piece{1, size, func(p *snapshot.Partition) { p.Lookups, p.Newest = nil, nil }})
+		c.Gaps = []snapshot.Gap{{What: snapshot.GapTimestamps, Reason: snapshot.Failed, Detail: "no response in time", Topics: []string{"orders"}}}
+		return c
+	}
+	b := undated(60*day, 700e9).brief(t, answer.Scan{})
+	assert.Equal(t, answer.StatusUnknown, b.Status, b.Headline)
+	assert.Equal(t, scan.UnknownCause, undated(60*day, 880e9).scan(t).Cause.ID)
+
+	assert.Equal(t, scan.Fits, undated(60*day, 300e9).scan(t).LogDirs[0].Verdict, "it fits even if nothing is deleted")
+	assert.Equal(t, scan.Fits, undated(7*day, 500e9).scan(t).LogDirs[0].Verdict, "its retention explains its size")
+}
