@@ -33,8 +33,8 @@ type causeRow struct {
 
 	// pausesRetention marks a cause that is about replicas on which retention does not run. Its findings are never minor.
 	pausesRetention bool
-	// hidesExplanations marks a cause whose topics get no finding of [classExplanation]. For example, a partition that the log
-	// cleaner skips is much larger than the others, and yet is not a hot partition.
+	// hidesExplanations marks a cause whose topics get no finding of [classExplanation], if it explains any of their size. For
+	// example, a partition that the log cleaner skips is much larger than the others, and yet is not a hot partition.
 	hidesExplanations bool
 }
 
@@ -53,10 +53,10 @@ func causeTable() []causeRow {
 			find: (*model).retentionBlocked, explains: (*model).bytesExpired, step: (*adviser).deleteExpired},
 		{id: SegmentNotRolled, class: classFault,
 			find: (*model).segmentNotRolled, explains: (*model).bytesExpired, step: (*adviser).deleteExpired},
-		{id: UploadLags, class: classFault, hidesExplanations: true,
-			find: (*model).uploadLags, explains: (*model).bytesNotUploaded, step: (*adviser).checkUploads},
 		{id: OpenTransaction, class: classFault, hidesExplanations: true,
 			find: (*model).openTransaction, explains: (*model).bytesBehindTransaction, step: (*adviser).findTransaction},
+		{id: UploadLags, class: classFault, hidesExplanations: true,
+			find: (*model).uploadLags, explains: (*model).bytesNotUploaded, step: (*adviser).checkUploads},
 		{id: CleanerStalled, class: classFault, hidesExplanations: true,
 			find: (*model).cleanerStalled, explains: (*model).bytesNotCleaned, step: (*adviser).checkCleaner},
 		{id: CompactionLag, class: classExplanation,
@@ -411,12 +411,19 @@ func (*model) bytesOfMove(r *replica) calc.Bytes {
 
 func (*model) bytesNotUploaded(r *replica) calc.Bytes { return r.partition.notUploaded }
 
-// bytesBehindTransaction returns the size of a replica whose compaction a transaction stops. Retention goes on.
+// bytesBehindTransaction returns the size of a replica whose compaction a transaction stops, or the part whose upload it stops.
+// Retention goes on.
 func (*model) bytesBehindTransaction(r *replica) calc.Bytes {
-	if p := r.partition; !p.openTransaction || !p.topic.today.log.Compact {
+	switch p := r.partition; {
+	case !p.openTransaction:
 		return 0
+	case p.topic.today.log.Compact:
+		return r.size()
+	case p.notUploaded > 0 && p.LocalStart != nil: // segments before the last stable offset wait for another reason
+		last := p.last()
+		return min(scaled(r.Bytes, last.End-last.Stable, last.End-*p.LocalStart), p.notUploaded)
 	}
-	return r.size()
+	return 0
 }
 
 // bytesNotCleaned returns the size of a replica that the log cleaner skips. If no replica of the topic is known to be stalled

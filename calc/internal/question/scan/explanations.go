@@ -17,7 +17,10 @@ import (
 func (m *model) explanations(faults []Finding) (all []Finding) {
 	isFaulty := map[string]bool{}
 	for _, f := range faults {
-		isFaulty[f.subject] = isFaulty[f.subject] || f.row().hidesExplanations
+		if row := f.row(); row.hidesExplanations {
+			i, _ := m.TopicIndex(f.subject)
+			isFaulty[f.subject] = isFaulty[f.subject] || m.largestShareOf(m.topics[i], row.explains) > 0
+		}
 	}
 	for _, row := range causeTable() {
 		if row.class != classExplanation {

@@ -279,7 +279,8 @@ func (t *topic) hasLocalLimit() bool {
 }
 
 func (m *model) segmentNotRolled(t *topic) *Finding {
-	if !t.rollsLate() {
+	// Segments that await their upload stay however soon they roll.
+	if !t.rollsLate() || t.any(func(p *partition) bool { return p.notUploaded > 0 }) {
 		return nil
 	}
 	retention, _ := t.today.localTime()

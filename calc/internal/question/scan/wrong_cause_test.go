@@ -209,3 +209,31 @@ func TestGuardsFailedLookUpsDoNotHideBlockedRetention(t *testing.T) {
 	assert.Equal(t, scan.Fits, undated(60*day, 300e9).scan(t).LogDirs[0].Verdict, "it fits even if nothing is deleted")
 	assert.Equal(t, scan.Fits, undated(7*day, 500e9).scan(t).LogDirs[0].Verdict, "its retention explains its size")
 }
+
+// hangsAt stops the last stable offset after some percent of a log.
+func hangsAt(percent calc.Offset) func(*snapshot.Partition) {
+	return func(p *snapshot.Partition) {
+		last := p.Readings[2]
+		for i := range p.Readings {
+			p.Readings[i].Stable = last.Start + (last.End-last.Start)*percent/100
+		}
+	}
+}
+
+func TestGuardsATransactionExplainsOnlyWhatItStops(t *testing.T) {
+	t.Parallel()
+	r := newCluster(1, 1, 1e12).addPieces(topic{name: "orders", age: 7 * day},
+		piece{1, 800e9, nil}, piece{1, 20e9, hangsAt(1)}, piece{1, 20e9, nil}).scan(t)
+	assert.Contains(t, found(r), scan.OpenTransaction+" orders")
+	assert.Equal(t, scan.HotPartition, r.Cause.ID)
+
+	tiered := topic{name: "orders", age: 5 * day, config: "remote.storage.enable=true local.retention.ms=1d retention.ms=30d"}
+	for percent, want := range map[calc.Offset]string{0: scan.OpenTransaction, 90: scan.UploadLags, 100: scan.UploadLags} {
+		r = newCluster(1, 1, 1e12).addPieces(tiered, piece{1, 850e9, func(p *snapshot.Partition) {
+			hangsAt(percent)(p)
+			p.LocalStart = new(p.Readings[2].Start)
+		}}).scan(t)
+		assert.Equal(t, want, r.Cause.ID, percent)
+		assert.NotContains(t, found(r), scan.SegmentNotRolled+" orders", percent)
+	}
+}
