@@ -36,6 +36,8 @@ type causeRow struct {
 	// hidesExplanations marks a cause whose topics get no finding of [classExplanation], if it explains any of their size. For
 	// example, a partition that the log cleaner skips is much larger than the others, and yet is not a hot partition.
 	hidesExplanations bool
+	// isAboutGrowth marks an explanation of why a topic keeps growing. It matters even while the topic is small.
+	isAboutGrowth bool
 }
 
 // causeTable returns the causes. Each byte counts for its earliest row, and an earlier row wins a tie.
@@ -63,11 +65,11 @@ func causeTable() []causeRow {
 			find: (*model).compactionLag, explains: (*model).wholeReplica, step: (*adviser).lowerLag},
 		{id: ActiveSegment, class: classExplanation,
 			find: (*model).activeSegment, explains: (*model).wholeReplica, step: (*adviser).rollSegments},
-		{id: RetentionIgnored, class: classExplanation,
+		{id: RetentionIgnored, class: classExplanation, isAboutGrowth: true,
 			find: (*model).retentionIgnored, explains: (*model).bytesPastRetention, step: (*adviser).makeRoomForKeys},
 		{id: UnlimitedGrowth, class: classFault,
 			find: (*model).unlimitedGrowth, explains: (*model).bytesWithoutLimit, step: (*adviser).endGrowth},
-		{id: SizeLimits, class: classExplanation,
+		{id: SizeLimits, class: classExplanation, isAboutGrowth: true,
 			find: (*model).sizeLimits, explains: (*model).bytesOvercommitted, step: (*adviser).makeRoomForGrowth},
 		{id: HotPartition, class: classExplanation,
 			find: (*model).hotPartition, explains: (*model).bytesAboveSiblings, step: (*adviser).makeRoomForPartition},

@@ -32,7 +32,7 @@ func (m *model) explanations(faults []Finding) (all []Finding) {
 			if f == nil || isFaulty[t.Name] {
 				continue
 			}
-			share = sum(share, m.largestShareOf(t, row.explains))
+			share = sum(share, m.largestShareOf(t, row.weighs))
 			f.Topic = &t.Name
 			f.subject = t.Name
 			f.bytes = t.bytes
@@ -45,6 +45,15 @@ func (m *model) explanations(faults []Finding) (all []Finding) {
 		}
 	}
 	return all
+}
+
+// weighs returns the part of a replica that decides whether an explanation is minor.
+func (row causeRow) weighs(m *model, r *replica) calc.Bytes {
+	size := row.explains(m, r)
+	if size > 0 && row.isAboutGrowth {
+		size = sum(size, max(r.growth, 0))
+	}
+	return size
 }
 
 // largestShareOf returns the largest share of any volume, in millionths, that some part of a topic's replicas has.

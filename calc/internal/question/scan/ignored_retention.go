@@ -53,7 +53,7 @@ func (*model) bytesPastRetention(r *replica) (size calc.Bytes) {
 		size = max(r.Bytes-written(p.rate.Mean, retention), 0)
 	}
 	// A younger log has nothing to delete yet. It counts if new keys make it grow, and the retention would end that in time.
-	if size == 0 && p.rate.Mean > 0 && !t.keysRepeat() && written(t.rate.Mean, retention) < r.dir.volume.usable {
+	if size == 0 && p.rate.Mean > 0 && !t.keysRepeat() && written(t.rateOn(r.dir.volume), retention) < r.dir.volume.usable {
 		return r.size()
 	}
 	return size

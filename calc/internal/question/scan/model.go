@@ -65,6 +65,8 @@ type topic struct {
 	isSmall      bool        // it is not among the largest of a large cluster
 	parts        int64       // see [run.coarsen]
 	grain        calc.Millis // as in [run]
+
+	volumeRates map[*volume]estimate.PerDay // see [topic.rateOn]
 }
 
 type partition struct {
@@ -283,6 +285,19 @@ func (t *topic) replicas(yield func(*replica) bool) {
 			}
 		}
 	}
+}
+
+// rateOn returns the mean throughput of a topic's replicas on a volume.
+func (t *topic) rateOn(v *volume) estimate.PerDay {
+	if t.volumeRates == nil {
+		t.volumeRates = map[*volume]estimate.PerDay{}
+		for r := range t.replicas {
+			if !r.orphan {
+				t.volumeRates[r.dir.volume] = sum(t.volumeRates[r.dir.volume], r.partition.rate.Mean)
+			}
+		}
+	}
+	return t.volumeRates[v]
 }
 
 // name returns a log directory's name in a sentence.

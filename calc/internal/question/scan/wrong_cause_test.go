@@ -237,3 +237,24 @@ func TestGuardsATransactionExplainsOnlyWhatItStops(t *testing.T) {
 		assert.NotContains(t, found(r), scan.SegmentNotRolled+" orders", percent)
 	}
 }
+
+func TestASmallTopicThatFillsTheDiskHasItsFinding(t *testing.T) {
+	t.Parallel()
+	for _, size := range []calc.Bytes{2e9, 20e9} {
+		c := newCluster(1, 1, 1e12).addPieces(topic{name: "base", age: 7 * day}, piece{1, 300e9, nil})
+		r := c.addPieces(topic{name: "orders", age: hour, young: true, config: "retention.ms=-1 retention.bytes=1TB"},
+			piece{1, size, nil}, piece{1, size, nil}).scan(t)
+		require.Equal(t, scan.SizeLimits, r.Cause.ID, size)
+		assert.False(t, r.Findings[0].Minor, size)
+	}
+}
+
+func TestAnIgnoredRetentionIsFoundOnAnyNumberOfBrokers(t *testing.T) {
+	t.Parallel()
+	var pieces []piece
+	for id := int32(1); id <= 6; id++ {
+		pieces = append(pieces, piece{id, 200e9, nil})
+		users := topic{name: "users", age: 5 * day, young: true, config: "cleanup.policy=compact retention.ms=7d"}
+		assert.Equal(t, scan.RetentionIgnored, newCluster(int(id), 1, 1e12).addPieces(users, pieces...).scan(t).Cause.ID, id)
+	}
+}
