@@ -284,13 +284,16 @@ func (r *Result) misplaced(v *volume, own []explained) (*Finding, calc.Bytes) {
 	var used, capacity calc.Bytes
 	weight := cmp.Or(v.total, calc.TiB) // volumes of unknown capacity count as equal to this one
 	for _, other := range r.model.volumes {
-		// A volume with unseen replicas would lower the average. v always counts, so that there is at least one volume to average.
-		if other == v || !r.model.isLeftOutOfBalance(other) {
+		if other == v || r.model.countsInAverage(other) { // v always counts, so that there is at least one volume to average
 			used = sum(used, rest(other, r.explain(other, false)))
 			capacity = sum(capacity, cmp.Or(other.total, weight))
 		}
 	}
-	return &r.Findings[i], rest(v, own) - scaled(used, weight, capacity)
+	excess := rest(v, own) - scaled(used, weight, capacity)
+	if s := r.spread; s != nil && s.fullest == v && s.mostFreed != nil {
+		excess = min(excess, *s.mostFreed)
+	}
+	return &r.Findings[i], excess
 }
 
 // blamedOf returns the cause that is blamed, or nil.

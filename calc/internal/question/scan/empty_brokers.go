@@ -24,8 +24,9 @@ func (m *model) emptyBrokers() []Finding {
 	var ids []int32
 	for i := range m.Brokers {
 		b := &m.Brokers[i]
-		bytes, seen := stored[b]                                                // one without an online log directory is not known to be empty
-		if isEmpty := seen && bytes == 0; isEmpty && most > 0 && m.isSpare(b) { // if most is 0, no broker has anything to hand over
+		bytes, seen := stored[b] // one without an online log directory is not known to be empty
+		// If most is 0, no broker has anything to hand over.
+		if isEmpty := seen && bytes == 0; isEmpty && most > 0 && m.isSpare(b) && m.hasRoomToSpare(b) {
 			ids = append(ids, b.ID)
 		}
 	}
@@ -43,12 +44,30 @@ func (m *model) emptyBrokers() []Finding {
 	if !slices.ContainsFunc(m.volumes, func(v *volume) bool { return v.total == 0 }) { // an average needs every capacity
 		var used, total calc.Bytes
 		for _, v := range m.volumes {
-			used = sum(used, v.used())
-			total = sum(total, v.total)
+			if m.countsInAverage(v) {
+				used = sum(used, v.used())
+				total = sum(total, v.total)
+			}
 		}
 		f.Evidence = fmt.Sprintf("If you move replicas there, the disks are %s full on average.", format.Share(used, total))
 	}
 	return []Finding{f}
+}
+
+// hasRoomToSpare reports whether a broker without replicas has a volume that could relieve the fullest one. Other data rules that out
+// if it takes over half of the volume, and leaves it within a tenth of the fullest.
+func (m *model) hasRoomToSpare(b *snapshot.Broker) bool {
+	var fullest int64
+	for _, v := range m.volumes {
+		if v.total > 0 && v.replicas > 0 {
+			fullest = max(fullest, millionths(v.used(), v.total))
+		}
+	}
+	return slices.ContainsFunc(m.dirs, func(d *logDir) bool {
+		v := d.volume
+		isTaken := v.isOnOneBroker() && v.outside() > v.total/2 && millionths(v.used(), v.total) > fullest-fullest/10
+		return d.Broker == b && !isTaken
+	})
 }
 
 // isOnlyController reports whether a node's own config shows that it is no broker, although it has a log directory.

@@ -24,6 +24,7 @@ type spread struct {
 	fullest, emptiest *volume
 	helps             bool        // balancing takes a tenth from the fullest
 	balanced          brief.Level // of the fullest volume afterwards, if it helps
+	mostFreed         *calc.Bytes // on the fullest volume, if whole replicas are too large for balancing to help
 }
 
 // level returns the usage of a volume.
@@ -33,6 +34,13 @@ func (v *volume) level() brief.Level { return brief.Level{Bytes: v.used(), Size:
 func (m *model) isLeftOutOfBalance(v *volume) bool {
 	return m.isPartial(v) || isOnlyController(v.dirs[0].Broker)
 }
+
+func (v *volume) isCordoned() bool {
+	return !slices.ContainsFunc(v.dirs, func(d *logDir) bool { return !d.Cordoned })
+}
+
+// countsInAverage reports whether a volume has a part in the usage that balancing would reach.
+func (m *model) countsInAverage(v *volume) bool { return !m.isLeftOutOfBalance(v) && !v.isCordoned() }
 
 // findSpread returns the fullest and the emptiest volume, and the effect of balancing. It is nil unless several volumes are known with all
 // their replicas, and nothing has failed.
@@ -74,7 +82,7 @@ func (m *model) findSpread() *spread {
 	if !isWorthIt(average) { // no plan brings the fullest volume below the average, so the planner need not run
 		return s
 	}
-	c := m.balancedCluster(volumes, disks)
+	c, today := m.balancedCluster(volumes, disks), loads[fullest]
 	// Whole replicas move, so the plan can fall short of the average.
 	for i, partitions := range balance.Plan(c) {
 		for n, planned := range partitions {
@@ -92,6 +100,8 @@ func (m *model) findSpread() *spread {
 		}
 		_, after = ends()
 		s.balanced = brief.Level{Bytes: max(loads[after], 0), Size: volumes[after].total}
+	} else {
+		s.mostFreed = new(scaled(today, before-share(after), before))
 	}
 	return s
 }
@@ -107,7 +117,7 @@ func balancedDisks(volumes []*volume) (disks []balance.Disk, loads []calc.Bytes)
 			brokers[b] = len(brokers)
 		}
 		d := balance.Disk{Broker: brokers[b], Weight: int64(cmp.Or(v.total, largest, calc.TiB)), Room: calc.Bytes(calc.Never)}
-		d.Closed = !slices.ContainsFunc(v.dirs, func(d *logDir) bool { return !d.Cordoned })
+		d.Closed = v.isCordoned()
 		if v.outside() > v.total/10 {
 			d.Other = v.outside()
 		}

@@ -258,3 +258,26 @@ func TestAnIgnoredRetentionIsFoundOnAnyNumberOfBrokers(t *testing.T) {
 		assert.Equal(t, scan.RetentionIgnored, newCluster(int(id), 1, 1e12).addPieces(users, pieces...).scan(t).Cause.ID, id)
 	}
 }
+
+func TestGuardsAnEmptyBrokerExplainsOnlyWhatItCanTake(t *testing.T) {
+	t.Parallel()
+	orders := topic{name: "orders", age: 7 * day}
+	crowded := func(brokers int) *cluster {
+		return newCluster(brokers, 1, 1e12).addPieces(orders, slices.Repeat([]piece{{1, 110e9, nil}}, 8)...)
+	}
+	for other, isEmpty := range map[calc.Bytes]bool{600e9: true, 850e9: false} {
+		c := crowded(2)
+		c.outside[[2]int32{2, 0}] = other
+		assert.Equal(t, isEmpty, slices.Contains(found(c.scan(t)), scan.EmptyBroker), other)
+	}
+
+	c := crowded(4)
+	c.Brokers[2].LogDirs[0].Cordoned = true
+	c.Brokers[3].Config = map[string]string{"process.roles": "controller"}
+	r := c.scan(t)
+	assert.InEpsilon(t, 440e9, int64(*r.Cause.Bytes), 0.01)
+	assert.Contains(t, oneLine(r.Findings[0].Evidence), "44 % full on average")
+
+	r = newCluster(2, 1, 1e12).addPieces(orders, piece{1, 880e9, nil}).addPieces(topic{name: "t", age: 7 * day}, piece{1, 1e9, nil}).scan(t)
+	assert.Equal(t, scan.TooMuchData, r.Cause.ID, "the large replica would fill the other broker as much")
+}
