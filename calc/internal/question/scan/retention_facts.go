@@ -88,7 +88,7 @@ func (r *Result) generousLimit(d *LogDir) brief.Part {
 func (r *Result) pastTypedRetention() brief.Part {
 	for _, t := range r.model.largest {
 		retention, _ := t.planned.log.LocalRetention()
-		if t.today.timeKnown || !t.planned.timeKnown || retention < 0 {
+		if t.today.timeKnown || !t.planned.timeKnown || retention < 0 || !t.planned.log.Delete {
 			continue
 		}
 		_, p := affected(t, (*partition).oldestSegmentAge)

@@ -281,3 +281,15 @@ func TestGuardsAnEmptyBrokerExplainsOnlyWhatItCanTake(t *testing.T) {
 	r = newCluster(2, 1, 1e12).addPieces(orders, piece{1, 880e9, nil}).addPieces(topic{name: "t", age: 7 * day}, piece{1, 1e9, nil}).scan(t)
 	assert.Equal(t, scan.TooMuchData, r.Cause.ID, "the large replica would fill the other broker as much")
 }
+
+func TestACompactedTopicIsNotPastATypedRetention(t *testing.T) {
+	t.Parallel()
+	listing := "/data/a/users-0:\ntotal 3145728\n"
+	for i, date := range []string{"2025-09-01", "2026-03-27", "2026-03-30"} {
+		listing += fmt.Sprintf("-rw-r--r-- 1 k k %d %s 12:00:00.000000000 +0000 %020d.log\n", GiB, date, (i+5)*1_000_000)
+	}
+	for policy, isPast := range map[string]bool{"delete": true, "compact": false} {
+		_, _, screen := scanOf(t, []string{listing}, "retention.ms=7d", "users:cleanup.policy="+policy)
+		assert.Equal(t, isPast, strings.Contains(oneLine(screen), "past that retention"), screen)
+	}
+}
