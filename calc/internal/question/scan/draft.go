@@ -246,6 +246,9 @@ func (r *Result) alarm(s summary) brief.Entry {
 	if s.fact() != nil { // an estimate only matters if the state of a disk is shown
 		causes = append(causes, r.estimate())
 	}
+	if s.fullest != nil { // the state is about an emptier disk that has no forecast
+		s.alerts = append(s.alerts, s.fullest)
+	}
 	return brief.Entry{Rank: brief.Answer, Alerts: s.alerts, Headline: state, Holds: state, Causes: causes}
 }
 

@@ -60,12 +60,12 @@ func (m *model) hasRoomToSpare(b *snapshot.Broker) bool {
 	var fullest int64
 	for _, v := range m.volumes {
 		if v.total > 0 && v.replicas > 0 {
-			fullest = max(fullest, millionths(v.used(), v.total))
+			fullest = max(fullest, v.pressure())
 		}
 	}
 	return slices.ContainsFunc(m.dirs, func(d *logDir) bool {
 		v := d.volume
-		isTaken := v.isOnOneBroker() && v.outside() > v.total/2 && millionths(v.used(), v.total) > fullest-fullest/10
+		isTaken := v.isOnOneBroker() && v.outside() > v.total/2 && v.pressure() > fullest-fullest/10
 		return d.Broker == b && !isTaken
 	})
 }

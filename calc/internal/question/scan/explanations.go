@@ -219,7 +219,7 @@ func (*model) bytesOvercommitted(r *replica) calc.Bytes {
 }
 
 // sizeLimits returns the finding for a topic that still grows on an overcommitted volume, or nil. For example, 12 partitions with a
-// retention.bytes of 100 GiB can grow to 1,200 GiB on a disk of 1 TiB. It names the volume of which the topic can use the largest share.
+// retention.bytes of 100 GiB can grow to 1,200 GiB on a disk of 1 TiB. It names the fullest such volume.
 func (m *model) sizeLimits(t *topic) *Finding {
 	var worst *volume
 	allowed := map[*volume]calc.Bytes{} // the size of the topic's replicas once they have reached the limit
@@ -228,7 +228,7 @@ func (m *model) sizeLimits(t *topic) *Finding {
 		v := r.dir.volume
 		allowed[v] = sum(allowed[v], r.Bytes, r.roomInLimit())
 		grows[v] = grows[v] || v.overcommitted > 0 && r.roomInLimit() > 0
-		if grows[v] && (worst == nil || millionths(allowed[v], v.total) > millionths(allowed[worst], worst.total)) {
+		if grows[v] && (worst == nil || cmp.Or(cmp.Compare(v.pressure(), worst.pressure()), cmp.Compare(allowed[v], allowed[worst])) > 0) {
 			worst = v
 		}
 	}
@@ -247,6 +247,9 @@ func (m *model) sizeLimits(t *topic) *Finding {
 		Next: "Add disk space. Otherwise, --free SIZE shows what a lower limit would delete.",
 	}
 }
+
+// pressure returns how full a volume of known capacity is, in millionths.
+func (v *volume) pressure() int64 { return millionths(v.used(), v.total) }
 
 // hotFactor is how many times the median size of its topic's partitions a hot partition exceeds.
 const hotFactor = 3
@@ -343,11 +346,10 @@ func (m *model) hotPartition(t *topic) *Finding {
 		return nil
 	}
 	// Of several hot partitions, the largest need not be on the disk that is too full.
-	pressure := func(r *replica) int64 { return millionths(r.dir.volume.used(), r.dir.volume.total) }
 	worst := p.fullest()
 	for r := range t.replicas {
 		if excess := m.bytesAboveSiblings(r); excess > 0 && !r.orphan && r.dir.volume.total > 0 &&
-			cmp.Or(cmp.Compare(pressure(r), pressure(worst)), cmp.Compare(excess, m.bytesAboveSiblings(worst))) > 0 {
+			cmp.Or(cmp.Compare(r.dir.volume.pressure(), worst.dir.volume.pressure()), cmp.Compare(excess, m.bytesAboveSiblings(worst))) > 0 {
 			worst = r
 		}
 	}

@@ -293,3 +293,21 @@ func TestACompactedTopicIsNotPastATypedRetention(t *testing.T) {
 		assert.Equal(t, isPast, strings.Contains(oneLine(screen), "past that retention"), screen)
 	}
 }
+
+func TestSizeLimitsAreThoseOfTheFullestDisk(t *testing.T) {
+	t.Parallel()
+	pieces := append(slices.Repeat([]piece{{1, 300e9, nil}}, 3), slices.Repeat([]piece{{2, 5e9, nil}}, 10)...)
+	r := newCluster(2, 1, 1e12).addPieces(topic{name: "orders", age: 3 * day, young: true, config: "retention.ms=-1 retention.bytes=400GB"}, pieces...).scan(t)
+	assert.Equal(t, "Size limits let topic orders grow to 1.09 TiB on a disk of 931 GiB.", oneLine(r.Cause.Text))
+}
+
+func TestGuardsAnAlarmNamesTheDiskAboveTheLimit(t *testing.T) {
+	t.Parallel()
+	c := newCluster(2, 1, 1e12).addPieces(topic{name: "a", age: 7 * day}, piece{1, 930e9, nil})
+	c.addPieces(topic{name: "b", age: 7 * day}, piece{2, 100e9, func(p *snapshot.Partition) { p.Readings, p.Lookups, p.Newest = nil, nil, nil }})
+	c.addPieces(topic{name: "old", age: day}, piece{1, 1e9, func(p *snapshot.Partition) {
+		p.Newest.Timestamp, p.Lookups = now-30*day, p.Lookups[:1]
+		p.Lookups[0].Timestamp = now - 31*day
+	}})
+	assert.Contains(t, oneLine(c.brief(t, answer.Scan{}).Headline), "expire on arrival. /data/a on broker 1 is 93 % full")
+}
