@@ -2,8 +2,8 @@ package cluster
 
 import "slices"
 
-// AppliesTo reports whether the step changes the settings of a topic.
-func (s Set) AppliesTo(t *Topic) bool { return s.Topic == "" || names(s.Topic, t) }
+// StepApplies reports whether a step changes the settings of a topic.
+func StepApplies(s Set, t *Topic) bool { return s.Topic == "" || names(s.Topic, t) }
 
 // changesConfig reports whether some step changes the settings of a topic.
 func (d *Description) changesConfig() bool {

@@ -32,7 +32,7 @@ func (s *solver) changesBesideSolved(changes []cluster.Change) (kept []cluster.C
 		}
 		for i := range s.topics.Topics {
 			switch t := &s.topics.Topics[i]; {
-			case !set.AppliesTo(t):
+			case !cluster.StepApplies(set, t):
 			case slices.Contains(s.varied, i):
 				dropped = true
 			default:
