@@ -16,7 +16,7 @@ import (
 )
 
 // addInventory adds the configs, the assignment and the sizes that Kafka's tools printed.
-func (b *builder) addInventory(inv *inventory.Inventory, options inventory.Options) {
+func (b *builder) addInventory(inv *inventory.Inventory, options inventory.Options, outputs []*hostRun) {
 	b.TopicDefaults = map[string]string{}
 	for i := range inv.Topics {
 		if inv.Topics[i].Name != "" {
@@ -35,9 +35,13 @@ func (b *builder) addInventory(inv *inventory.Inventory, options inventory.Optio
 			dir.Total, dir.Usable = &d.Total, &d.Usable
 		}
 	}
+	isUsedDu := map[string]bool{}
+	for _, out := range outputs {
+		isUsedDu[out.name] = isUsedDu[out.name] || (out.listing != nil && out.listing.ofDu)
+	}
 	for _, size := range inv.Sizes {
 		// A size with a directory and no broker is from du. It is used later, unless kafka-log-dirs.sh shows the sizes.
-		if size.Dir == "" || (size.Broker == nil && len(inv.LogDirs) > 0) {
+		if size.Dir == "" || (size.Broker == nil && len(inv.LogDirs) > 0 && !isUsedDu[size.File]) {
 			b.gap(snapshot.GapLogDirs, snapshot.NotGiven, size.Prefix("sizes without a broker and a log directory were not used"))
 			break
 		}

@@ -447,3 +447,10 @@ func TestAListingReplacesTheEntriesOfASnapshot(t *testing.T) {
 	require.Len(t, other, 1)
 	assert.Equal(t, units.GiB, other[0].Bytes)
 }
+
+func TestDuOfAStoppedBrokerLeavesNoGap(t *testing.T) {
+	t.Parallel()
+	o, err := scan(sourcesOf("dirs", logDirs(30), "broker-2", df(96)+du("/data/", 30, 65)), nil)
+	require.NoError(t, err)
+	assert.NotContains(t, fmt.Sprint(o.Cluster.Gaps), "were not used")
+}
