@@ -125,7 +125,7 @@ func (r *reading) hasAnswered(id int32, since units.Millis, b *builder) bool {
 	if broker := b.brokers[id]; b.scanned && broker != nil && broker.State == snapshot.Running && b.TakenAt >= since {
 		return true
 	}
-	return slices.ContainsFunc(r.scripts, func(s *script) bool { return s.TakenAt >= since && s.Running()[id] })
+	return slices.ContainsFunc(r.suppliers(), func(s *script) bool { return s.TakenAt >= since && s.Running()[id] })
 }
 
 // describeUnusedFile returns the problem of a file for which [collected.File.MayBeUnused] holds.

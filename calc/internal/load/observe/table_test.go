@@ -454,3 +454,20 @@ func TestDuOfAStoppedBrokerLeavesNoGap(t *testing.T) {
 	require.NoError(t, err)
 	assert.NotContains(t, fmt.Sprint(o.Cluster.Gaps), "were not used")
 }
+
+func TestALaterIncompleteScriptShowsThatABrokerRuns(t *testing.T) {
+	t.Parallel()
+	const volumes = "Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sdb 104857600 41943040 62914560 40% /data\n"
+	const start, settings = "# partsize-collect/1\n== k1\n", "# From /etc/server.properties\nnode.id=1\nlog.dirs=/data\n"
+	const end = "# partsize-collect end\n"
+	stopped := start + "# 2026-03-01 02:00:00 UTC\n# no Kafka process was found with the properties file\n" + volumes + "node.id=1\n" + ls(1, 40) + "\n" +
+		settings + "# failed: kafka-topics: no running broker found\n" + end
+	running := start + "# 2026-03-02 02:00:00 UTC\n" + volumes + "# failed: ls /data: Permission denied\n" + settings +
+		"\nQuerying brokers for log directories information\nReceived log directory information from brokers 1\n" + logDirs(40) + end
+	for isStopped, files := range map[bool][]string{true: {"old", stopped}, false: {"old", stopped, "new", running}} {
+		o, err := scan(sourcesOf(files...), nil)
+		require.NoError(t, err)
+		require.Len(t, o.Collected, 1)
+		assert.Equal(t, isStopped, o.Collected[0].NoProcess)
+	}
+}
