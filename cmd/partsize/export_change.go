@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
@@ -77,6 +78,11 @@ func (e *configExport) edit(d *declaration.Declaration) export.Output {
 		} else if !row.Own && slices.ContainsFunc(e.Typed, func(p calc.Pair) bool { return p.Key == row.Key }) {
 			before.Reset(row.Key)
 		}
+		// A declared value that the running topic does not have yet is applied together with the edit.
+		after, _ := e.After.KafkaValue(row.Key)
+		if running, known := d.Running(row.Key); known && !row.Own && d.Values[row.Key] == after && after != "" {
+			_ = before.Set(row.Key, running)
+		}
 	}
 	if e.Read.Replication != nil {
 		_ = before.Set("replication.factor", strconv.FormatInt(e.Read.Replication.N, 10))
@@ -124,7 +130,37 @@ func (e *configExport) edit(d *declaration.Declaration) export.Output {
 	if o.Text = text; d.Partial {
 		o.Warnings = append(o.Warnings, d.Prefix(fmt.Sprintf("The output replaces only %s. Keep the rest of the file.", d.Name)))
 	}
+	e.reviewEdits(&o, d, edits)
 	return o
+}
+
+// reviewEdits warns where applying an edited resource does more or less than the user has asked for.
+func (e *configExport) reviewEdits(o *export.Output, d *declaration.Declaration, edits []calc.Pair) {
+	warn := func(text string) { o.Warnings = append(o.Warnings, d.Prefix(text)) }
+	asked := e.Diff(e.Before).Settings
+	var others []string
+	for _, p := range edits {
+		if p.Key != declaration.Partitions && !slices.ContainsFunc(asked, func(s export.Setting) bool { return s.Key == p.Key }) {
+			others = append(others, p.Key+"="+p.Value)
+		}
+	}
+	if others != nil {
+		warn(fmt.Sprintf("%s also sets these values of the baseline: %s.", d.Name, strings.Join(others, " ")))
+	}
+	// Edit has refused a lower count, and an edit of the count has its own warning.
+	isEdited := slices.ContainsFunc(edits, func(p calc.Pair) bool { return p.Key == declaration.Partitions })
+	declared, isDeclared := d.Values[declaration.Partitions]
+	if running, known := d.Running(declaration.Partitions); known && isDeclared && !isEdited && running != declared {
+		warn(fmt.Sprintf("%s also raises the running topic's partition count from %s to %s, which cannot be undone.", d.Name, running, declared))
+	}
+	if configs := d.MayRemove(edits); configs != nil {
+		warn(fmt.Sprintf("The running topic has %s. If these are config overrides, applying %s removes them. Specify them to keep them.",
+			strings.Join(configs, " "), d.Name))
+	}
+	if d.Ignored {
+		o.Incomplete = true
+		warn(fmt.Sprintf("Strimzi's Topic Operator does not apply %s, because it is paused or not managed.", d.Name))
+	}
 }
 
 const metadataRetention = "rlmm.config.remote.log.metadata.topic.retention.ms"

@@ -32,6 +32,8 @@ const (
 // Partitions is the key of an edit that sets the partition count.
 const Partitions = "partitions"
 
+const replication = "replication.factor"
+
 // Declaration is the place where files declare a topic.
 type Declaration struct {
 	inventory.Place
@@ -39,9 +41,11 @@ type Declaration struct {
 	Name string // such as "KafkaTopic orders" or "kafka_topic.orders"
 	// Reverts reports whether the tool is known to undo changes that are made outside the declaration.
 	Reverts bool
+	// Ignored reports whether the tool does not apply the resource at present.
+	Ignored bool
 	// Partial reports whether the file has content other than this resource.
 	Partial bool
-	// Values has the declared config overrides and partition count, in Kafka's notation.
+	// Values has the declared config overrides and counts, in Kafka's notation.
 	Values map[string]string
 
 	resource resource
@@ -49,6 +53,9 @@ type Declaration struct {
 	topic    string
 	files    Files
 	index    int // of the declaring file
+
+	running         running
+	removesUnlisted bool // the tool removes the config overrides that the resource does not list
 }
 
 // resource is a parsed declaration.
@@ -81,7 +88,8 @@ func Topics(files Files) map[string]bool {
 
 // Find returns the declaration of a topic, or nil if the files only describe it. Of several, it returns the last one.
 func Find(files Files, topic string) (found *Declaration) {
-	for i, file := range formats.ReadFiles(files.Sources, files.Options).Files {
+	read := formats.ReadFiles(files.Sources, files.Options).Files
+	for i, file := range read {
 		values, line := declared(file, topic)
 		text, err := kafkaconf.Normalize(files.Sources[i].Data)
 		if values == nil || err != nil {
@@ -105,6 +113,7 @@ func Find(files Files, topic string) (found *Declaration) {
 		if found != nil {
 			d.obstacle = errDeclaredTwice
 		}
+		d.running = runningIn(read, topic)
 		found = d
 	}
 	return found
@@ -118,23 +127,35 @@ var (
 
 // declared returns what one file says about a topic, or nil if the file does not have the topic.
 func declared(file inventory.File, name string) (values map[string]string, line int64) {
-	if file.Document == nil {
-		return nil, 0
-	}
-	for _, topic := range inventory.Of(file.Name, file.Document).Topics {
-		if topic.Name != name {
-			continue
-		}
-		values = map[string]string{}
-		for _, s := range topic.Settings {
-			values[s.Key] = canonical(s.Key, s.Value)
-		}
-		if topic.Partitions != nil {
-			values[Partitions] = strconv.FormatInt(topic.Partitions.N, 10)
-		}
-		return values, topic.Line
+	if topic := topicIn(file, name); topic != nil {
+		return valuesOf(topic), topic.Line
 	}
 	return nil, 0
+}
+
+func topicIn(file inventory.File, name string) *inventory.Topic {
+	if file.Document == nil {
+		return nil
+	}
+	topics := inventory.Of(file.Name, file.Document).Topics
+	if i := slices.IndexFunc(topics, func(t inventory.Topic) bool { return t.Name == name }); i >= 0 {
+		return &topics[i]
+	}
+	return nil
+}
+
+// valuesOf returns the configs and counts of a topic, in Kafka's notation.
+func valuesOf(topic *inventory.Topic) map[string]string {
+	values := map[string]string{}
+	for _, s := range topic.Settings {
+		values[s.Key] = canonical(s.Key, s.Value)
+	}
+	for key, count := range map[string]*inventory.Count{Partitions: topic.Partitions, replication: topic.Replication} {
+		if count != nil {
+			values[key] = strconv.FormatInt(count.N, 10)
+		}
+	}
+	return values
 }
 
 // canonical returns a value as [calc.Input.KafkaValue] spells it, or unchanged if it is invalid.
@@ -154,13 +175,13 @@ func (d *Declaration) Edit(edits []calc.Pair) (string, error) {
 	if d.obstacle != nil {
 		return "", d.obstacle
 	}
+	want := d.with(edits)
+	if err := d.conflict(want); err != nil {
+		return "", err
+	}
 	text, file, err := d.resource.edit(edits)
 	if err != nil {
 		return "", err
-	}
-	want := maps.Clone(d.Values)
-	for _, e := range edits {
-		want[e.Key] = e.Value
 	}
 	sources := slices.Clone(d.files.Sources)
 	sources[d.index].Data = []byte(file)
@@ -168,6 +189,15 @@ func (d *Declaration) Edit(edits []calc.Pair) (string, error) {
 		return "", errors.New("the edited resource would not have the intended settings")
 	}
 	return text, nil
+}
+
+// with returns the declared values after some edits.
+func (d *Declaration) with(edits []calc.Pair) map[string]string {
+	values := maps.Clone(d.Values)
+	for _, e := range edits {
+		values[e.Key] = e.Value
+	}
+	return values
 }
 
 // Lines returns the edits in the notation of the declaration, as far as that is known.

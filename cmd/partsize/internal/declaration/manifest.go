@@ -100,6 +100,8 @@ func (d *Declaration) findManifest(text string, isJSON bool) bool {
 	}
 	annotations := child(m.object, "metadata", "annotations")
 	d.Tool, d.resource, d.Reverts = Strimzi, &m, valueAt(annotations, "strimzi.io/managed") != "false"
+	d.Ignored = !d.Reverts || valueAt(annotations, "strimzi.io/pause-reconciliation") == "true"
+	d.removesUnlisted = true
 	if len(named) > 1 {
 		d.obstacle = errDeclaredTwice
 	}

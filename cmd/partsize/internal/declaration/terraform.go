@@ -95,6 +95,7 @@ func (d *Declaration) findBlock(file string, isCalled bool) {
 		start := r.Start.Byte - len(commentsAbove.FindString(file[:r.Start.Byte]))
 		resource := &block{layouts[b.Labels[0]], file[:start], file[start:r.End.Byte], file[r.End.Byte:], slices.ContainsFunc(d.files.Sources, isEnvironment)}
 		d.resource, d.obstacle = resource, resource.obstacle(b.Body, file)
+		d.removesUnlisted = b.Labels[0] == "kafka_topic"
 		if isCalled {
 			d.obstacle = errors.New("it is in a module, so an edit can change the topics of other calls")
 		}
