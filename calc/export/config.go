@@ -72,6 +72,7 @@ func (c *Change) write(format Format) (o Output) {
 		c.writeJSON(&o)
 		c.reviewUnknownCounts(&o)
 		c.reviewCreation(&o)
+		c.reviewSteps(&o)
 		o.Warnings = append(o.Warnings, c.consequences()...)
 		return o
 	default:
@@ -168,7 +169,13 @@ func (c *Change) onlyRestated(keys []string) bool {
 	return !slices.ContainsFunc(keys, func(key string) bool { return !slices.Contains(c.restated, key) })
 }
 
-// review adds the warnings of all formats.
+func (c *Change) reviewSteps(o *Output) {
+	if steps := strings.TrimSpace(c.after.Get("steps")); steps != "" && steps != strings.TrimSpace(c.before.Get("steps")) {
+		o.fail("Scheduled changes (steps) are not included. Export each of them as a change of its own.")
+	}
+}
+
+// review adds the warnings of the formats that apply a change.
 func (c *Change) review(o *Output) {
 	if p := c.count(partitionsKey); p.changed() && p.after < p.before {
 		o.fail("Kafka cannot reduce the partition count from %d to %d. Create a new topic instead.", p.before, p.after)
@@ -176,9 +183,7 @@ func (c *Change) review(o *Output) {
 	if r := c.count(replicationKey); r.changed() {
 		o.fail("Changing the replication factor from %d to %d needs a partition reassignment.", r.before, r.after)
 	}
-	if steps := strings.TrimSpace(c.after.Get("steps")); steps != "" && steps != strings.TrimSpace(c.before.Get("steps")) {
-		o.fail("Scheduled changes (steps) are not included. Export each of them as a change of its own.")
-	}
+	c.reviewSteps(o)
 	if producer := c.in(ProducerScope); len(producer) > 0 {
 		var pairs []string
 		for _, s := range producer {

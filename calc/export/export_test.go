@@ -129,6 +129,12 @@ func TestChangesThatKafkaRejectsAreIncomplete(t *testing.T) {
 	}
 }
 
+func TestJSONWithoutTheStepsIsIncomplete(t *testing.T) {
+	t.Parallel()
+	assert.True(t, export.Diff(input(""), input("steps=1d")).Write(export.JSON).Incomplete)
+	assert.False(t, export.Diff(input("steps=1d"), input("steps=1d segment.ms=1h")).Write(export.JSON).Incomplete)
+}
+
 func TestTypedDefaultsAreWritten(t *testing.T) {
 	t.Parallel()
 	change := export.Diff(calc.Defaults(), input("retention.ms=7d remote.storage.enable=false log.retention.check.interval.ms=5min"))
