@@ -114,6 +114,11 @@ func flagError(flags *flag.FlagSet, err error) error {
 	if value, rest, ok := strings.Cut(strings.TrimPrefix(text, "invalid value "), " for flag "); ok {
 		name, _, _ := strings.Cut(rest, ":")
 		text = fmt.Sprintf("invalid value %s for -%s", value, name)
+		if f := flags.Lookup(strings.TrimPrefix(name, "-")); f != nil {
+			if _, selects := f.Value.(*selection); selects {
+				text, hint = fmt.Sprintf("-%s is specified more than once", name), "run the command once for each value"
+			}
+		}
 	}
 	return bad(hint, "%s: %s", flags.Name(), text)
 }
@@ -138,6 +143,24 @@ type list []string
 
 func (l *list) String() string     { return strings.Join(*l, ",") }
 func (l *list) Set(s string) error { *l = append(*l, s); return nil }
+
+// selection is a flag that names one thing. A second name is an error, because the first would be left out of the answer.
+type selection string
+
+func (s *selection) String() string { return string(*s) }
+
+func (s *selection) Set(name string) error {
+	if *s != "" && string(*s) != name {
+		return errors.ErrUnsupported // flagError has the words
+	}
+	*s = selection(name)
+	return nil
+}
+
+func selectionFlag(flags *flag.FlagSet, value *string, name string) *string {
+	flags.Var((*selection)(value), name, "")
+	return value
+}
 
 // asked prints a command's help if err is flag.ErrHelp, and returns any other error unchanged.
 func (t *terminal) asked(err error, help string) error {

@@ -64,7 +64,7 @@ func check(t *terminal, args []string) error {
 	t.screenFlags(flags)
 	var before list
 	flags.Var(&before, "before", "")
-	service := flags.String("service", "", "")
+	service := selectionFlag(flags, new(string), "service")
 	formats := formatFlag(flags, "text", "json")
 	source := seriesFlags(flags)
 	others, err := parseArguments(flags, args)

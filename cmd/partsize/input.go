@@ -41,14 +41,14 @@ func seriesFlags(flags *flag.FlagSet) *inputFlags {
 func topicFlags(flags *flag.FlagSet) *inputFlags {
 	f := seriesFlags(flags)
 	flags.Var(&f.configs, "config", "")
-	flags.StringVar(&f.topic, "topic", "", "")
+	selectionFlag(flags, &f.topic, "topic")
 	flags.StringVar(&f.horizon, "horizon", "", "")
 	return f
 }
 
 // withService adds the flag that applies a managed service.
 func (f *inputFlags) withService() *inputFlags {
-	f.flags.StringVar(&f.service, "service", "", "")
+	selectionFlag(f.flags, &f.service, "service")
 	return f
 }
 
@@ -61,7 +61,7 @@ func (f *inputFlags) takeService(args []string) []string {
 			return false
 		}
 		name, earlier := settings[0].Value, service.Value.String()
-		return (earlier == "" || sameService(earlier, name)) && f.flags.Set("service", name) == nil
+		return sameService(earlier, name) && earlier != "" || f.flags.Set("service", name) == nil
 	})
 }
 

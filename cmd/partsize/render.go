@@ -101,8 +101,8 @@ func render(t *terminal, args []string) error {
 	common := newCardFlags(flags)
 	format, view := flags.String("format", "svg", ""), flags.String("view", "", "")
 	image, input := flags.String("image", "", ""), &inputFlags{flags: flags, contents: map[string][]byte{}}
-	flags.StringVar(&input.topic, "topic", "", "")
-	service := flags.String("service", "", "")
+	selectionFlag(flags, &input.topic, "topic")
+	service := selectionFlag(flags, new(string), "service")
 	others, err := parseArguments(flags, args)
 	if err != nil {
 		return t.asked(err, renderHelp)

@@ -92,7 +92,7 @@ func scan(t *terminal, args []string) error {
 	var q answer.Scan
 	flags.StringVar(&options.BootstrapServer, "bootstrap-server", "", "")
 	flags.StringVar(&options.CommandConfig, "command-config", "", "")
-	flags.StringVar(&q.On, "on", "", "")
+	selectionFlag(flags, &q.On, "on")
 	t.screenFlags(flags)
 	save, free := flags.String("save", "", ""), flags.String("free", "", "")
 	script := flags.Bool("script", false, "")
