@@ -77,7 +77,8 @@ func asInFiles(in answer.Input) *answer.Scenario {
 	in.Settings = nil
 	files, _ := answer.Load(in).Topic(context.Background()) // an invalid value is one of the files too
 	for _, p := range typed {
-		row, synonym, isSetting := calc.SettingOf(p.Key[strings.LastIndexByte(p.Key, ':')+1:])
+		key, _, _ := readSetting(p) // the question reports an invalid value
+		row, synonym, isSetting := calc.SettingOf(key)
 		_, inFiles := files.Input.Given(row.Key)
 		isChange := !row.Own || synonym != nil || inFiles && len(row.Inherits) > 0
 		if !isSetting || !isChange {

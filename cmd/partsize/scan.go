@@ -19,8 +19,6 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/cmd/internal/collectscript"
 	"github.com/partsize/partsize/cmd/partsize/internal/collect"
 )
@@ -191,12 +189,7 @@ func checkScanFlags(q *answer.Scan, free, save string, connects bool, files int)
 // settingProblems returns the what-ifs that are invalid for any cluster.
 func settingProblems(settings []calc.Pair) (problems []*calc.FieldError) {
 	for _, p := range settings {
-		name := p.Key[strings.LastIndexByte(p.Key, ':')+1:]
-		key, value := keyOf(provider.KafkasName(name)), p.Value
-		r, err := link.ReadSetting(name, value)
-		if err == nil {
-			key, value = r.Key, r.Value
-		}
+		key, value, err := readSetting(p)
 		isOfCluster := key == "move" || slices.ContainsFunc(clusterSettings(), func(s settingInfo) bool { return s.Key == key })
 		if !isSettingKey(key) && (err == nil || isOfCluster) { // only the question can check these
 			continue

@@ -12,6 +12,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/sizing"
 )
@@ -180,6 +181,17 @@ func keyOf(name string) string {
 		return name
 	}
 	return answer.KeyOf(name)
+}
+
+// readSetting returns the key and the value that an argument stands for, without its topic. With an error, the key is the
+// most likely one, and the value is as typed.
+func readSetting(p calc.Pair) (key, value string, err error) {
+	name := p.Key[strings.LastIndexByte(p.Key, ':')+1:]
+	r, err := link.ReadSetting(name, p.Value)
+	if err != nil {
+		return keyOf(provider.KafkasName(name)), p.Value, err
+	}
+	return r.Key, r.Value, nil
 }
 
 func listSettings(b *strings.Builder, infos []settingInfo) {
