@@ -150,11 +150,16 @@ func (d *directory) follows(link string) bool {
 	if err != nil {
 		return false
 	}
-	if relative, err := filepath.Rel(d.resolved, target); err != nil || !filepath.IsLocal(relative) {
+	relative, err := filepath.Rel(d.resolved, target)
+	if err != nil || !filepath.IsLocal(relative) {
 		if kafkafile.HasCandidateName(link) || isDirectory(target) {
 			d.links = append(d.links, link)
 		}
 		return false
+	}
+	// A mounted ConfigMap links its subdirectories into ..data, which is skipped without a warning.
+	if strings.Contains("/"+filepath.ToSlash(relative), "/..") && !isHiddenOrInstalled(filepath.Base(link)) && isDirectory(target) {
+		d.addHidden(link + string(filepath.Separator))
 	}
 	info, err := os.Stat(target)
 	return err == nil && info.Mode().IsRegular()
@@ -174,7 +179,7 @@ func (d *directory) add(t *terminal, file string) (err error) {
 		return err
 	case whole && kafkafile.Candidate(s):
 		d.sources = append(d.sources, s)
-	case !kafkafile.IsHarmless(file) && kafkafile.MayConfigure(file, s.Data):
+	case !kafkafile.IsHarmless(file) && (kafkafile.MayConfigure(file, s.Data) || kafkafile.IsSpreadsheet(s)):
 		d.others = append(d.others, s)
 		d.skipped++
 	default:
@@ -218,7 +223,7 @@ func (d *directory) addHidden(dir string) {
 		return err
 	})
 	if err != nil || d.hiddenText.Len() > before {
-		d.hidden = append(d.hidden, filepath.ToSlash(dir))
+		d.hidden = append(d.hidden, filepath.ToSlash(filepath.Clean(dir)))
 	}
 }
 
@@ -322,7 +327,16 @@ func (ds *directories) read(sources []inventory.Source, options inventory.Option
 			others = append(others, slices.DeleteFunc(slices.Clone(d.others), func(s inventory.Source) bool { return names[s.Name] })...)
 		}
 	}
-	return formats.ReadAmong(sources, others, options)
+	inv := formats.ReadAmong(sources, others, options)
+	for _, s := range others {
+		if kafkafile.IsSpreadsheet(s) && !slices.ContainsFunc(inv.Warnings, func(n inventory.Notice) bool { return n.File == s.Name }) {
+			inv.Warnings = append(inv.Warnings, inventory.Notice{
+				Text: "the table of topics is not read; to read it, specify it as an argument", Place: inventory.Place{File: s.Name},
+				Effect: kafkaconf.Incomplete, Kind: kafkaconf.UnreadFile, Subject: s.Name, Digest: kafkafile.Digest(string(s.Data)),
+			})
+		}
+	}
+	return inv
 }
 
 // isAmong reports whether the directory is part of an input, which may be one side of a comparison.

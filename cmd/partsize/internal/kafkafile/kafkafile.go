@@ -28,8 +28,8 @@ var tests = map[string]func(inventory.Source) bool{
 	".yaml": isNotEmpty, ".yml": isNotEmpty, ".json": isNotEmpty, ".env": isNotEmpty,
 	".tf": isNotEmpty, ".tfvars": isNotEmpty, ".tfstate": isNotEmpty,
 	".properties": isBrokerConfig,
-	".sh":         hasFormat(inventory.FormatCommands),
-	".txt":        hasFormat(kafkaconf.FormatTopics, kafkaconf.FormatDescribe, kafkaconf.FormatLogDirs, kafkaconf.FormatListing),
+	".sh":         hasCommands,
+	".txt":        isToolOutput,
 }
 
 func testOf(name string) func(inventory.Source) bool { return tests[path.Ext(strings.ToLower(name))] }
@@ -47,9 +47,28 @@ func isBrokerConfig(s inventory.Source) bool {
 	return err == nil && slices.ContainsFunc(kafkaconf.Properties(text.Body), isLogSetting)
 }
 
-func hasFormat(formats ...kafkaconf.Format) func(inventory.Source) bool {
-	return func(s inventory.Source) bool { return slices.Contains(formats, inventory.Detect(s.Data, s.Name)) }
+func hasCommands(s inventory.Source) bool {
+	return inventory.Detect(s.Data, s.Name) == inventory.FormatCommands
 }
+
+// IsSpreadsheet reports whether a file would be read as a table of topics if it were an argument.
+func IsSpreadsheet(s inventory.Source) bool {
+	return hasSuffix(s.Name, ".csv", ".tsv") && inventory.Detect(s.Data, s.Name) == inventory.FormatTable
+}
+
+// isToolOutput reports whether a file is the output of a Kafka tool, of ls, or of du on partitions.
+func isToolOutput(s inventory.Source) bool {
+	switch inventory.Detect(s.Data, s.Name) {
+	case kafkaconf.FormatTopics, kafkaconf.FormatDescribe, kafkaconf.FormatLogDirs, kafkaconf.FormatListing:
+		return true
+	case kafkaconf.FormatDiskUsage:
+		text, err := kafkaconf.Normalize(s.Data)
+		return err == nil && partitionDirectory.MatchString(text.Body)
+	}
+	return false
+}
+
+var partitionDirectory = regexp.MustCompile(`(?m)-\d+/?[ \t]*$`)
 
 // hasContent matches a line that is neither empty nor a comment.
 var hasContent = regexp.MustCompile(`(?m)^[ \t]*[^#\s]`)
