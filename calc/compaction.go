@@ -180,7 +180,7 @@ func (s *Scenario) compactionCycle(c *LogConfig, rate Rate) Millis {
 		return Never // without a cleaner, Kafka does not even apply retention to a compacted log
 	}
 	// The time until a segment rolls and the cleaner sees it.
-	segment := intmath.Add(min(c.MaxSegmentMs(), timeToWrite(c.SegmentBytes, rate)), k.Backoff)
+	segment := intmath.Add(s.rollTime(c, rate), k.Backoff)
 	times := func(t Millis, n int64) Millis { return Millis(intmath.MulDiv(int64(t), n, 1)) }
 
 	// Compaction alone settles the log if the keys are finite, or if every record is a tombstone.

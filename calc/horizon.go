@@ -172,7 +172,7 @@ func (s *Scenario) settlingTime(cycle func(*LogConfig, Rate) Millis) Millis {
 		case Configure:
 			// The log grows again if the change retains records for longer: in total, on the broker, or by their timestamps.
 			longer := cycle(&do.Log, rate) > cycle(&config, rate) || s.localRetentionCycle(&do.Log, rate) > s.localRetentionCycle(&config, rate)
-			if longer || config.LogAppendTime && !do.Log.LogAppendTime && s.MostAhead() > 0 {
+			if longer || loosens(&config, &do.Log) || config.LogAppendTime && !do.Log.LogAppendTime && s.MostAhead() > 0 {
 				from = max(from, step.At)
 			}
 			config = do.Log
@@ -218,6 +218,25 @@ func (s *Scenario) settlingTime(cycle func(*LogConfig, Rate) Millis) Millis {
 	return needed
 }
 
+// loosens reports whether a change lifts any limit of a log. The log can then grow although its cycle is no longer, because a cycle
+// also has waiting times in which it stays small.
+func loosens(old, c *LogConfig) bool {
+	above := func(now, before int64) bool { return before >= 0 && (now < 0 || now > before) } // negative means unlimited
+	return old.Compact && !c.Compact || c.MinCompactionLagMs > old.MinCompactionLagMs || c.MinCleanableRatio > old.MinCleanableRatio ||
+		above(int64(c.RetentionMs), int64(old.RetentionMs)) || above(int64(c.RetentionBytes), int64(old.RetentionBytes))
+}
+
+// rollTime estimates how long a segment stays active.
+func (s *Scenario) rollTime(c *LogConfig, rate Rate) Millis {
+	full := timeToWrite(c.SegmentBytes, rate)
+	// Kafka measures segment.ms between the timestamps of records, so a fixed timestamp never reaches it. Only a retention time,
+	// which deletes the active segment too, then ends a segment early.
+	if s.work.stamp.Kind == FixedTimestamp && !c.LogAppendTime && (!c.Delete || c.RetentionMs < 0) {
+		return full
+	}
+	return min(c.MaxSegmentMs(), full)
+}
+
 // retentionCycle estimates the time from the first record until two segments have been deleted, locally and in remote
 // storage. It is Never if no segment is ever deleted.
 func (s *Scenario) retentionCycle(c *LogConfig, rate Rate) Millis {
@@ -227,7 +246,7 @@ func (s *Scenario) retentionCycle(c *LogConfig, rate Rate) Millis {
 	if !c.Delete && !c.TieredCopy() {
 		return Never // an empty cleanup.policy deletes nothing, except the uploaded segments of a tiered log
 	}
-	segment := min(c.MaxSegmentMs(), timeToWrite(c.SegmentBytes, rate))
+	segment := s.rollTime(c, rate)
 	retained := Never
 	if c.RetentionMs >= 0 {
 		retained = intmath.Add(c.RetentionMs, s.MostAhead()) // future timestamps expire that much later
