@@ -59,12 +59,11 @@ func (j *job) askWithRange(q Question) (*Answer, error) {
 		return a, nil
 	}
 	isUpper := false
-	hasRange := slices.ContainsFunc(c.Estimates, func(e estimate.Topic) bool { return e.Throughput.Known() })
 	var free calc.Bytes
 	if a.Fullest == nil && a.Status != Fails { // all logs are empty, and stay so
 		free = c.LeastUsable()
 	}
-	if hasRange && a.Status != Fails && a.Fullest != nil && a.Fullest.Size > 0 {
+	if hasRange(c) && a.Status != Fails && a.Fullest != nil && a.Fullest.Size > 0 {
 		if compare, ok := q.(Compare); ok {
 			q = Compare{compare.With.atUpperEnd()}
 		}
@@ -100,6 +99,11 @@ func (j *job) askWithRange(q Question) (*Answer, error) {
 		}
 	}
 	return a, nil
+}
+
+// hasRange reports whether the history of a cluster, which may be nil, shows the throughput of any topic.
+func hasRange(c *estimate.Cluster) bool {
+	return c != nil && slices.ContainsFunc(c.Estimates, func(e estimate.Topic) bool { return e.Throughput.Known() })
 }
 
 // askIfFull returns the answer of a job at the upper end of the traffic, if it fails or fills the disk of the answer at the mean.

@@ -157,9 +157,15 @@ func (q Scan) ask(j *job) (*Answer, error) {
 
 // survival simulates the scanned cluster for the failure that it must survive. It returns nil if the input does not allow that.
 func (j *job) survival(horizon calc.Millis) *fit.Cluster {
-	a, err := Cluster{}.ask(&job{j.ctx, j.With(nil, calc.Pair{Key: "horizon", Value: horizon.Text()})})
+	s := j.With(nil, calc.Pair{Key: "horizon", Value: horizon.Text()})
+	a, err := Cluster{}.ask(&job{j.ctx, s})
 	if err != nil || a.disks.Worst.Size == 0 {
 		return nil
+	}
+	if a.Status != Fails && hasRange(cluster.Observed(s.in.Inventory)) { // as in normal operation, the upper end raises the alarm
+		if upper, err := (Cluster{}).ask(&job{j.ctx, s.atUpperEnd()}); err == nil && upper.Status == Fails {
+			return upper.disks
+		}
 	}
 	return a.disks
 }
