@@ -118,6 +118,7 @@ type Answer struct {
 	storage func() []solver.Line // may be nil
 
 	sharedVolume    string      // a warning for exports; see [job.doubtSharedVolume]
+	overQuota       bool        // the upload quota fills the disks, which no figure shows
 	othersGrowUntil calc.Millis // as in [scenario.Topic]
 	shortenedTo     []calc.Pair // the planned values of the keys in shortened, which may be from files
 	shortened       []calc.Pair // as in [Brief]; set by draft

@@ -106,7 +106,7 @@ func (s *Scenario) isBalanced() bool {
 func (r *resolvedPlan) missing() []string { return nonEmpty(r.guide.Missing(), r.shortfall) }
 
 func (r *resolvedPlan) caveats() []string {
-	return slices.Concat(r.simulated.fullAfterFailure(), nonEmpty(r.simulated.sharedVolume), r.pendingConfigs())
+	return slices.Concat(r.simulated.fullOtherwise(), nonEmpty(r.simulated.sharedVolume), r.pendingConfigs())
 }
 
 // pendingConfigs warns if the moves were planned for configs that the cluster may not have yet.
@@ -202,7 +202,7 @@ func (r *resolvedPlan) addPlacement(e *Exported, format export.Format) {
 			"Export the reassignment for the same input too, and run it before any producer starts."}
 	}
 	e.Incomplete = e.Incomplete || needs != nil
-	e.Warnings = slices.Concat(nonEmpty(rollout.Outage(g.Down)), needs, e.Warnings, g.Warnings(), r.simulated.fullAfterFailure())
+	e.Warnings = slices.Concat(nonEmpty(rollout.Outage(g.Down)), needs, e.Warnings, g.Warnings(), r.simulated.fullOtherwise())
 }
 
 const cannotAssign = "This format cannot assign replicas to brokers, so it does not give the balanced placement. " +

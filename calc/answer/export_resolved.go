@@ -140,13 +140,17 @@ func (s *Scenario) fullDisk(ctx context.Context) []string {
 		first = min(first, dir.Crosses[len(dir.Crosses)-1])
 	}
 	if first == calc.Never {
-		return a.fullAfterFailure()
+		return a.fullOtherwise()
 	}
 	return nonEmpty(fmt.Sprintf("After this change, a disk is full %s.", rollout.When(first)), a.sharedVolume)
 }
 
-// fullAfterFailure returns a warning if a disk of a [Cluster] answer fills up in a failure that it must survive.
-func (a *Answer) fullAfterFailure() []string {
+// fullOtherwise returns a warning if a disk of a [Cluster] answer fills up for a reason that the simulation of normal operation
+// does not show: the upload quota, or a failure that it must survive.
+func (a *Answer) fullOtherwise() []string {
+	if a.overQuota {
+		return []string{"After this change, a broker leads more throughput than its upload quota allows, so the disks fill up."}
+	}
 	worst := a.disks.Worst
 	if worst.Failure == usage.NoFailure || worst.Size == 0 || worst.Peak < worst.Size {
 		return nil

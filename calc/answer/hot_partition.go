@@ -6,8 +6,11 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
@@ -37,17 +40,26 @@ func (j *job) doubtEvenSpread(q Question, a *Answer) {
 	a.draft = func() brief.Draft {
 		d := draft()
 		topics, skews := todaysSkews(s.in, plan)
-		if topics == nil {
+		if topics == nil || a.overQuota {
 			return d
 		}
 		s, q := s, q
-		_, solved := q.(Size)
-		if r, ok := a.Detail.(*sizing.Result); ok && r.SolvedFor != sizing.Disk && r.SolvedFor != sizing.Brokers && a.Plan() != nil {
-			// Another solution would only have less data, and fit again.
-			s, q = s.With(nil, a.Plan().Solved...), Cluster{AnswerOnly: true}
+		size, solved := q.(Size)
+		if r, ok := a.Detail.(*sizing.Result); ok && r.SolvedFor != sizing.Disk && a.Plan() != nil {
+			// Another solution would only have more brokers or less data, and fit again.
+			if r.SolvedFor == sizing.Brokers {
+				s, q = j.onSolvedBrokers(size, a)
+			} else {
+				s, q = s.With(nil, a.Plan().Solved...), Cluster{AnswerOnly: true}
+			}
 		}
-		hot, err := q.ask(&job{j.ctx, s.edited(func(in *scenario.Input) { in.Settings = slices.Concat(in.Settings, skews) })})
+		skewedJob := &job{j.ctx, s.edited(func(in *scenario.Input) { in.Settings = slices.Concat(in.Settings, skews) })}
+		hot, err := q.ask(skewedJob)
 		if err != nil || hot.Fullest == nil {
+			return d
+		}
+		if skewedJob.uploads(q, hot).Fails() && d.Brief().Status != brief.Fails {
+			d.Add(hotLeader(topics))
 			return d
 		}
 		even, skewed := a.tightest(&d), *hot.Fullest
@@ -58,6 +70,32 @@ func (j *job) doubtEvenSpread(q Question, a *Answer) {
 		}
 		fit.AddHotPartitions(&d, topics, brief.Amount{Bytes: even.Peak, Size: even.Size}, brief.Amount{Bytes: skewed.Peak, Size: skewed.Size}, solved)
 		return d
+	}
+}
+
+// onSolvedBrokers returns the question how large the disks must be for the number of brokers that the headline of a starts with.
+// Unlike [Cluster], it places the replicas as that solution does.
+func (j *job) onSolvedBrokers(q Size, a *Answer) (*Scenario, Size) {
+	solved := a.Plan().Solved
+	if !q.Leading && !a.balanced {
+		q.Leading = true
+		if leading, err := q.ask(j); err == nil && leading.Plan() != nil {
+			solved = leading.Plan().Solved
+		}
+	}
+	s := j.With(nil, slices.Concat(solved, j.in.PathsWithoutSizes())...).edited(func(in *scenario.Input) {
+		in.Settings = link.Pairs(in.Settings).Without("disk")
+	})
+	return s, Size{For: sizing.Disk, Seeds: q.Seeds, AnswerOnly: true}
+}
+
+// hotLeader returns the entry for hot partitions that exceed the upload quota of their leader.
+func hotLeader(topics []string) brief.Entry {
+	spread := gap.Gap{Missing: "the spread over the partitions", Of: topics[0], Next: gap.Set(topics[0], "skew=even"), About: gap.Usage}
+	fact := brief.Words{}.Say("a broker exceeds its upload quota, and the disks fill up, if today's hot partitions stay hot")
+	return brief.Entry{
+		Rank: brief.Cause, Holds: brief.Finding{Fact: fact}, Causes: []brief.Part{explain.EvenSpread}, Refutes: brief.ItsFixes,
+		Despite: []brief.Open{{Gap: spread, Tells: "if the writes will be spread evenly"}},
 	}
 }
 

@@ -107,7 +107,7 @@ func (j *job) weigh(r reading, q Question, a *Answer, d brief.Draft) brief.Entry
 	size, solves := q.(Size)
 	isWorse := false
 	switch {
-	case own.Status == brief.Fails:
+	case own.Status == brief.Fails || a.overQuota:
 	case solves && isSolved(a):
 		other, isWorse = j.trySolution(r, size, a)
 	default:
@@ -169,9 +169,12 @@ func (j *job) askWithReading(r reading, q Question) (*Answer, *brief.Brief) {
 	case Scan:
 		q = Scan{SkipUnreadable: asked.SkipUnreadable, Now: asked.Now}
 	}
-	_, a, err := (&job{j.ctx, r.of(j.Scenario)}).project(q)
+	other, a, err := (&job{j.ctx, r.of(j.Scenario)}).project(q)
 	if err != nil {
 		return nil, nil
+	}
+	if uploads := other.uploads(q, a); uploads.Fails() { // the draft that this one is compared with has no milder verdict on them yet
+		a.addUploads(uploads)
 	}
 	return a, a.draft().Brief()
 }
@@ -221,8 +224,8 @@ func afterSeries(s *scenario.Scenario) []reading {
 	return []reading{r}
 }
 
-// atSpecifiedTotal returns the reading in which the running topics receive cluster.produce. That setting is not used if each of them
-// has a throughput, although it may be far above their sum.
+// atSpecifiedTotal returns the reading in which the measured topics receive cluster.produce, or all topics if none was measured. That
+// setting is not used if each of them has a throughput, although it may be far above their sum.
 func atSpecifiedTotal(s *scenario.Scenario) []reading {
 	total, err := cluster.ParseTotal(link.Pairs(s.Settings).Get(cluster.TotalKey))
 	if err != nil {
@@ -232,25 +235,26 @@ func atSpecifiedTotal(s *scenario.Scenario) []reading {
 	if err != nil || !slices.Contains(c.Unused, cluster.TotalKey) {
 		return nil
 	}
-	var running, others measured.PerDay
-	rates := make([]measured.PerDay, len(c.Topics)) // of the running topics
+	anyMeasured := slices.ContainsFunc(c.Topics, func(t cluster.Topic) bool { return t.Present != nil && cluster.IsUserTopic(&t) })
+	var receiving, others measured.PerDay
+	rates := make([]measured.PerDay, len(c.Topics)) // of the receiving topics
 	for i := range c.Topics {
 		t := &c.Topics[i]
 		rate := writtenTo(c.Description, t)
-		if ofAll := intmath.Mul(int64(rate), int64(max(t.Count, 1))); t.Present != nil && cluster.IsUserTopic(t) {
-			running, rates[i] = intmath.Add(running, measured.PerDay(ofAll)), rate
+		if ofAll := intmath.Mul(int64(rate), int64(max(t.Count, 1))); (t.Present != nil || !anyMeasured) && cluster.IsUserTopic(t) {
+			receiving, rates[i] = intmath.Add(receiving, measured.PerDay(ofAll)), rate
 		} else {
 			others = intmath.Add(others, measured.PerDay(ofAll))
 		}
 	}
-	specified, sum := measured.Over(calc.Bytes(total.Amount()), total.Per()), intmath.Add(running, others)
-	if running == 0 || specified <= sum || !usage.Differ(sum, specified) {
+	specified, sum := measured.Over(calc.Bytes(total.Amount()), total.Per()), intmath.Add(receiving, others)
+	if receiving == 0 || specified <= sum || !usage.Differ(sum, specified) {
 		return nil
 	}
 	var settings []calc.Pair
 	replacesSeries := false
 	for i, rate := range rates {
-		if scaled := intmath.MulDiv(int64(rate), int64(specified-others), int64(running)); scaled > 0 {
+		if scaled := intmath.MulDiv(int64(rate), int64(specified-others), int64(receiving)); scaled > 0 {
 			settings = append(settings, calc.Pair{Key: c.Topics[i].Name + ":topic.produce", Value: fmt.Sprintf("%dB/d", scaled)}) //text:no
 			replacesSeries = replacesSeries || s.Series != nil && c.Topics[i].Produce.Zero()
 		}

@@ -13,14 +13,17 @@ import (
 )
 
 // checkUploadQuota adds the verdict on brokers that lead more tiered throughput than they may upload. A [Diff] does that itself.
-func (j *job) checkUploadQuota(q Question, a *Answer) {
+func (j *job) checkUploadQuota(q Question, a *Answer) { a.addUploads(j.uploads(q, a)) }
+
+// uploads returns that verdict, or nil.
+func (j *job) uploads(q Question, a *Answer) *fit.Uploads {
 	s := j.in
 	if compare, ok := q.(Compare); ok {
 		s = compare.With.in
 	}
 	d := a.withUploadQuota(s, q)
 	if d == nil {
-		return
+		return nil
 	}
 	brokers := cluster.BrokersOf(d)
 	if r := a.service; r != nil && r.Usage != nil && r.Usage.Brokers > 0 && len(brokers.Brokers) > 0 { // the service may assume another number
@@ -29,9 +32,12 @@ func (j *job) checkUploadQuota(q Question, a *Answer) {
 	if _, solves := q.(Size); solves && s.Given("seed") == nil {
 		brokers.Seed, brokers.Seeds = 1, 0 // the solution has the placement with the fullest disk, whose leaders may be well spread
 	}
-	uploads := fit.UploadsOf(d, brokers, s.Goals.OfDisks().Survive)
+	return fit.UploadsOf(d, brokers, s.Goals.OfDisks().Survive)
+}
+
+func (a *Answer) addUploads(uploads *fit.Uploads) {
 	if uploads.Fails() {
-		a.Status = Fails
+		a.Status, a.overQuota = Fails, true
 	}
 	if draft := a.draft; uploads != nil {
 		a.draft = func() brief.Draft {
