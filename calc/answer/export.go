@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -13,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
 )
@@ -103,15 +105,25 @@ func (c Change) addedSettings() link.Pairs {
 	return c.added("", before, c.After.in.Settings)
 }
 
-// ofOtherTopics returns the keys of the changed configs that name another topic than the exported one.
+// ofOtherTopics returns the keys of the changed configs and counts that name another topic than the exported one.
 func (c Change) ofOtherTopics(topic string) (keys []string) {
 	for _, p := range c.addedSettings() {
 		name, key, _ := strings.Cut(p.Key, ":")
-		if row, _, known := calc.SettingOf(key); known && !row.Own && name != topic && name != calc.MetadataTopicName && c.After.link == nil {
+		row, _, known := calc.SettingOf(key)
+		isChange := known && (!row.Own || c.changesCount(name, row.Key, p.Value))
+		if isChange && name != topic && name != calc.MetadataTopicName && c.After.link == nil {
 			keys = append(keys, p.Key)
 		}
 	}
 	return keys
+}
+
+// changesCount reports whether a setting gives a topic other partitions or replicas than the files do. Otherwise it only describes it.
+func (c Change) changesCount(topic, key, value string) bool {
+	return slices.ContainsFunc(c.After.Inventory().Topics, func(t inventory.Topic) bool {
+		count := map[string]*inventory.Count{"partitions": t.Partitions, "replication.factor": t.Replication}[key]
+		return t.Name == topic && count != nil && strconv.FormatInt(count.N, 10) != value
+	})
 }
 
 // applied returns the cluster after the export of a topic. changed are the exported configs, which may reach fewer or more topics

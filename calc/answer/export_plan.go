@@ -382,12 +382,12 @@ func (p *planExport) review() {
 	about(p.assumedReplicas, "The replication factor was assumed for %s. With one replica, a lost disk loses records.")
 	about(p.defaultRetention, "No retention time is set for %s. Check that the brokers' default is the one that the plan assumes.")
 	about(p.unread, "Not changed, because the config was not read: %s. Add the output of kafka-configs.sh --describe --all.")
-	if d := p.source.in.Document; d != nil && d.Cluster.Get(link.ClusterSteps) != "" {
+	assigned, scheduled := p.onlyDescribed()
+	if d := p.source.in.Document; scheduled || d != nil && d.Cluster.Get(link.ClusterSteps) != "" {
 		first = append(first, "The plan's scheduled changes are not included.")
 	}
-	assigned := p.assigned()
 	about(assigned, "The replica assignment of %s is not included, so Kafka chooses the brokers.")
-	p.Incomplete = p.Incomplete || p.unread != nil || assigned != nil
+	p.Incomplete = p.Incomplete || p.unread != nil || assigned != nil || scheduled
 	deletions := p.source.deletions(p.altered)
 	p.Warnings = slices.Concat(deletions, first, p.Warnings)
 	if p.existing != nil && p.Text != "" && p.format != export.Properties {
@@ -395,19 +395,32 @@ func (p *planExport) review() {
 	}
 }
 
-// assigned returns the new topics whose brokers a cluster description lists.
-func (p *planExport) assigned() (names []string) {
+// onlyDescribed returns what a cluster description has and no export does: the new topics whose brokers it lists, and whether its
+// steps change a topic.
+func (p *planExport) onlyDescribed() (assigned []string, scheduled bool) {
 	in := p.source.in
-	if p.guide != nil || p.format == export.Properties || !slices.ContainsFunc(in.Files, func(f cluster.File) bool { return cluster.IsDescription(f.Data) }) {
-		return nil
+	if !slices.ContainsFunc(in.Files, func(f cluster.File) bool { return cluster.IsDescription(f.Data) }) {
+		return nil, false
 	}
 	c, err := in.Cluster()
-	for i := 0; err == nil && i < len(c.Topics); i++ {
-		if t := &c.Topics[i]; t.Assignment != nil && len(c.Brokers) > t.Replication && slices.Contains(p.created, t.Name) {
-			names = append(names, t.Name)
+	if err != nil {
+		return nil, false
+	}
+	for _, step := range c.Changes {
+		switch step.Do.(type) {
+		case cluster.Set, cluster.Create, cluster.AddPartitions:
+			scheduled = true
 		}
 	}
-	return names
+	if p.guide != nil || p.format == export.Properties {
+		return nil, scheduled
+	}
+	for i := range c.Topics {
+		if t := &c.Topics[i]; t.Assignment != nil && len(c.Brokers) > t.Replication && slices.Contains(p.created, t.Name) {
+			assigned = append(assigned, t.Name)
+		}
+	}
+	return assigned, scheduled
 }
 
 // heading returns the comment that starts an export which alters existing topics. A saved file is read without the warnings.

@@ -76,12 +76,23 @@ func replaces(own, shared calc.Pair) bool {
 // Overridden returns the keys of the settings without a name that reach no topic of a question.
 func (s *Scenario) Overridden(o Omissions) (keys []string) {
 	var topics []string
+	unreached := without(s.Settings, func(p calc.Pair) bool { // of the broker configs that topics inherit
+		_, synonym, _ := calc.SettingOf(p.Key)
+		return synonym == nil
+	})
 	for _, t := range withCreated(o.Description) {
 		if cluster.IsUserTopic(&t) {
 			topics = append(topics, t.Name)
+			unreached = without(unreached, func(p calc.Pair) bool {
+				_, shadowed := shadowOf(cluster.InputOf(o.Description, &t), p.Key)
+				return !shadowed
+			})
 		}
 	}
 	left := overriddenByAll(s.Settings, topics)
+	if topics != nil {
+		left = append(left, without(unreached, func(p calc.Pair) bool { return slices.Contains(left, p) })...)
+	}
 	if o.Selected >= 0 {
 		left = append(left, without(overriddenByAll(s.Settings, []string{o.Topics[o.Selected].Name}), func(p calc.Pair) bool { return !s.isOfSelected(p.Key) })...)
 	}
@@ -91,6 +102,21 @@ func (s *Scenario) Overridden(o Omissions) (keys []string) {
 		}
 	}
 	return keys
+}
+
+// shadowOf returns the setting that overrides a broker config, such as log.retention.ms for log.retention.hours.
+func shadowOf(in calc.Input, brokerKey string) (by calc.Pair, shadowed bool) {
+	row, _, _ := calc.SettingOf(brokerKey)
+	keys := []string{row.Key}
+	for _, s := range row.Inherits {
+		keys = append(keys, s.Key)
+	}
+	for _, key := range keys[:slices.Index(keys, brokerKey)] {
+		if value, given := in.Given(key); given && value != in.Get(brokerKey) {
+			return calc.Pair{Key: key, Value: value}, true
+		}
+	}
+	return by, false
 }
 
 // isOfSelected reports whether a setting without a name applies only to the selected topic in a question about one. Among named

@@ -225,15 +225,8 @@ func (t *Topic) warnIfShadowed() {
 				continue // Inventory.Review warns about this case
 			}
 		}
-		keys := []string{row.Key}
-		for _, s := range row.Inherits {
-			keys = append(keys, s.Key)
-		}
-		for _, key := range keys[:slices.Index(keys, p.Key)] {
-			if value, given := t.Input.Given(key); given && value != t.Input.Get(p.Key) {
-				t.Warnings = append(t.Warnings, fmt.Sprintf("%s=%s is overridden by %s=%s", p.Key, p.Value, key, value))
-				break
-			}
+		if by, shadowed := shadowOf(t.Input, p.Key); shadowed {
+			t.Warnings = append(t.Warnings, fmt.Sprintf("%s=%s is overridden by %s=%s", p.Key, p.Value, by.Key, by.Value))
 		}
 	}
 }
