@@ -222,7 +222,8 @@ func (c *chart) addDefaultVolumes() {
 		switch {
 		case pool.Name == "kafka" && c.bitnami:
 			path = path[1:]
-		case !slices.Contains(nodeGroups, pool.Name) || !c.bitnami && c.versions.first < firstWithGroups && !isBitnamiLayout(c.values):
+		case !slices.Contains(nodeGroups, pool.Name) || !c.bitnami && c.versions.first < firstWithGroups && !isBitnamiLayout(c.values) &&
+			!slices.ContainsFunc(c.layers, isBitnamiLayout):
 			continue
 		}
 		value := func(key string) *yaml.Node { return c.merged(append(path, key)...) }

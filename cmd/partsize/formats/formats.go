@@ -40,6 +40,7 @@ func (s *fileSet) parse(texts []inventory.Text) []*inventory.Document {
 		f.fail(f.load())
 	}
 	s.clusters.selectCluster()
+	s.helm.findOverlays()
 	s.mergeComposeOverrides()
 	s.findExtendedServices()
 	s.mergeTerraformOverrides()

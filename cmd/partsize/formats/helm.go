@@ -58,10 +58,7 @@ func (c *chart) read() {
 	found := false
 	for _, name := range nodeGroups {
 		group := child(values, name)
-		has := func(key, value string) bool {
-			return text(child(group, key)) == value || text(c.merged(name, key)) == value
-		}
-		if !isMap(group) || has("replicaCount", "0") || has("controllerOnly", "true") {
+		if !isMap(group) || text(c.merged(name, "replicaCount")) == "0" || text(c.merged(name, "controllerOnly")) == "true" {
 			continue
 		}
 		if name == "broker" && c.merged(name, "replicaCount") == nil && firstChild(group, configKeys...) != nil {
@@ -72,7 +69,7 @@ func (c *chart) read() {
 	if names == nil {
 		found = c.addGroup("kafka", values)
 	}
-	if c.named || found || isBitnamiLayout(values) {
+	if c.named || found || isBitnamiLayout(values) || c.set.helm.overlays[values] {
 		c.readVersion()
 		c.readRacks()
 		c.readPools(names)
@@ -358,28 +355,31 @@ func (c *chart) readPools(groups []string) {
 	c.addDefaultVolumes()
 }
 
-func (f *file) chartPool(name string, values *yaml.Node) {
+func (c *chart) chartPool(name string, values *yaml.Node) {
 	var volumes []inventory.Volume
 	if persistence := child(values, "persistence"); text(child(persistence, "enabled")) != "false" {
-		volumes = f.volume(child(persistence, "size"), nil)
-		if disks := f.number(kafkaconf.NoCapacity, "disksPerBroker", child(persistence, "disksPerBroker")); disks != nil && *disks > maxVolumes {
-			f.warn(kafkaconf.NoCapacity, persistence.Line, "disksPerBroker is larger than %d; the volumes are not applied", maxVolumes)
+		volumes = c.volume(child(persistence, "size"), nil)
+		if disks := c.number(kafkaconf.NoCapacity, "disksPerBroker", child(persistence, "disksPerBroker")); disks != nil && *disks > maxVolumes {
+			c.warn(kafkaconf.NoCapacity, persistence.Line, "disksPerBroker is larger than %d; the volumes are not applied", maxVolumes)
 			volumes = nil
 		} else if disks != nil {
 			volumes = slices.Repeat(volumes, int(*disks))
 		}
 	}
 	if volumes == nil && isMap(child(values, "storage")) { // charts that wrap Strimzi
-		volumes = f.strimziStorage(child(values, "storage"))
+		volumes = c.strimziStorage(child(values, "storage"))
 	}
 	var brokers *int64
 	for _, key := range keys("replicaCount replicas brokers") {
 		// In the values of a client, brokers is an address.
 		if n := child(values, key); brokers == nil && n != nil && (key != "brokers" || n.Tag == intTag) {
-			brokers = f.number(kafkaconf.NoBrokers, key, n)
+			brokers = c.number(kafkaconf.NoBrokers, key, n)
 		}
 	}
-	f.addPods(name, brokers, volumes, values, values.Line)
+	if brokers != nil && *brokers == 0 && slices.Contains(nodeGroups, name) {
+		brokers = nil // the group is only read if a later file gives it brokers, which have these volumes
+	}
+	c.addPods(name, brokers, volumes, values, values.Line)
 }
 
 // declaredTopics reads the key topics. In the values of a client, it may only list the topics that the client uses.

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/partsize/partsize/calc/kafkaconf"
 )
 
 // otherComponent matches the names of programs that work with Kafka but are not brokers.
@@ -22,9 +24,10 @@ func isKafkaChart(name string) bool {
 
 // helmIndex is what the files say about charts, apart from the file that is being read.
 type helmIndex struct {
-	values   []*yaml.Node   // the documents that may be values, in the order in which Helm merges them
-	files    []*file        // of the values
-	versions map[string]int // the major version of Bitnami's chart by its key in the values, from Chart.yaml
+	values   []*yaml.Node        // the documents that may be values, in the order in which Helm merges them
+	files    []*file             // of the values
+	versions map[string]int      // the major version of Bitnami's chart by its key in the values, from Chart.yaml
+	overlays map[*yaml.Node]bool // the values that only a number of nodes identifies
 }
 
 const maxValuesFiles = 1000
@@ -76,9 +79,13 @@ func (f *file) helmRelease(spec *yaml.Node) {
 	for _, from := range items(child(spec, "valuesFrom")) {
 		ref, at := objectKey{kindOf(from), text(child(from, "name"))}, text(child(from, "targetPath"))
 		// A single value is usually a password.
-		mayConfigure := at == "" || isStorageKey(at) || hasWord(at, keys("config persistence replicacount"))
-		if _, present := f.set.objects[ref]; top.named && mayConfigure && !present {
+		configures := func(text string) bool { return hasWord(text, keys("config persistence replicacount controlleronly")) }
+		switch o, present := f.set.objects[ref]; {
+		case !top.named || at != "" && !isStorageKey(at) && !configures(at):
+		case !present:
 			f.missingSource(from.Line, "valuesFrom "+ref.name)
+		case at != "" || configures(text(child(o.root, "data", cmp.Or(text(child(from, "valuesKey")), "values.yaml")))):
+			f.warn(kafkaconf.Incomplete, from.Line, "valuesFrom %s is not applied; move its values to spec.values, or %s", safe(ref.name), renderChart)
 		}
 	}
 	f.readCharts(values, top, []*yaml.Node{values})
@@ -90,6 +97,13 @@ type candidate struct {
 	values   *yaml.Node
 	named    bool // its key is named like Kafka
 	evidence evidence
+	later    []layer // the documents that Helm merges after its own
+}
+
+// isDisabled reports whether the map is switched off, and no later file switches it on.
+func (c candidate) isDisabled() bool {
+	return text(child(c.values, "enabled")) == "false" &&
+		!slices.ContainsFunc(c.later, func(l layer) bool { return text(child(child(l.values, c.path...), "enabled")) == "true" })
 }
 
 // evidence is how clearly a map configures brokers.
@@ -107,8 +121,8 @@ func (f *file) readCharts(root *yaml.Node, top chart, layers []*yaml.Node) {
 	if root == nil {
 		return
 	}
-	all := []candidate{{values: root, named: top.named, evidence: evidenceOf(root, true)}}
-	if top.named {
+	all := []candidate{{values: root, named: top.named, evidence: evidenceOf(root, true), later: f.set.helm.laterLayers(root, nil)}}
+	if top.named || f.set.helm.overlays[root] {
 		all[0].evidence = certainBroker
 	}
 	all = appendSubcharts(all, all[0])
@@ -123,7 +137,7 @@ func (f *file) readCharts(root *yaml.Node, top chart, layers []*yaml.Node) {
 			c.statedVersion = f.set.helm.versions[found.path[len(found.path)-1]]
 		}
 		for _, layer := range layers {
-			if n := child(layer, found.path...); n == found.values || n != nil && (found.path != nil || isOverlay(n)) {
+			if n := child(layer, found.path...); n == found.values || n != nil && (found.path != nil || isOverlay(n) || f.set.helm.overlays[n]) {
 				c.layers = append(c.layers, n)
 			}
 		}
@@ -138,18 +152,44 @@ func isOverlay(values *yaml.Node) bool {
 	return isBrokerChart(values) || !otherImage(values) && (hasBitnamiTag || child(values, "provisioning") != nil)
 }
 
+// findOverlays records the documents that set the number of nodes of the Bitnami chart in another file. Other charts have a
+// broker or a controller too, so one must be beside that chart's values.yaml, or have brokers and no key that the chart lacks.
+func (x *helmIndex) findOverlays() {
+	x.overlays = map[*yaml.Node]bool{}
+	for i, base := range x.values {
+		if firstChild(base, nodeGroups...) == nil && !isBitnamiLayout(base) || !isBrokerChart(base) {
+			continue
+		}
+		for k, values := range x.values {
+			count := firstPath(countPaths, values)
+			if k == i || count == "" || x.overlays[values] || isClient(values) {
+				continue
+			}
+			fits := count == "broker.replicaCount"
+			for key := range pairs(values) {
+				fits = fits && (slices.Contains(nodeGroups, key.Value) || child(base, key.Value) != nil)
+			}
+			x.overlays[values] = fits || x.files[i].hasDefaultsOf(x.files[k])
+		}
+	}
+}
+
+var countPaths = keys("broker.replicaCount controller.replicaCount")
+
 // appendSubcharts appends the maps below a parent that are named like Kafka or that have the structure of a Kafka chart.
 func appendSubcharts(all []candidate, parent candidate) []candidate {
 	const maxDepth = 4
 	for key, value := range pairs(parent.values) {
 		name := key.Value
 		isGroup := slices.Contains(nodeGroups, name) && (parent.path == nil || parent.evidence != noBroker)
-		if !isMap(value) || len(parent.path) == maxDepth || text(child(value, "enabled")) == "false" || isGroup ||
+		if !isMap(value) || len(parent.path) == maxDepth || isGroup ||
 			otherComponent.MatchString(name) || strings.Contains(strings.ToLower(name), "controller") {
 			continue
 		}
-		c := candidate{path: append(slices.Clip(parent.path), name), values: value, named: isKafkaChart(name)}
+		c := candidate{path: append(slices.Clip(parent.path), name), values: value, named: isKafkaChart(name), later: parent.later}
 		switch {
+		case c.isDisabled():
+			continue
 		case c.named:
 			c.evidence = evidenceOf(value, parent.path == nil && brokerKey.MatchString(name))
 		case ruleOf(imageOf(value)).broker || isBitnamiLayout(value) && hasBrokerConfig(value): // an alias
