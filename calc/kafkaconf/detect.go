@@ -220,6 +220,9 @@ func lineFormat(line string) Format {
 // isJSON reports whether a line starts an object or an array.
 func isJSON(line string) bool {
 	rest := strings.TrimLeft(line[1:], " \t\r")
+	if line[0] == '[' && strings.HasPrefix(rest, `"$`) { // a shell's test of a variable
+		return false
+	}
 	return line[0] == '{' && (rest == "" || rest[0] == '"' || rest[0] == '}') || line[0] == '[' && (rest == "" || rest[0] == '{' || rest[0] == '"')
 }
 

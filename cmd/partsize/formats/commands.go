@@ -20,6 +20,7 @@ var (
 	shellAssignment = regexp.MustCompile(`^([A-Za-z_]\w*)=(.*)$`)
 	kafkaTool       = regexp.MustCompile(`(?:^|[/\\])kafka-(topics|configs)(?:\.sh|\.bat)?$`)
 	addedConfig     = regexp.MustCompile(`([^=,\s]+)\s*=\s*(?:\[([^\]]*)\]|([^,]*))`)
+	declarations    = keys("export readonly local declare typeset")
 	withoutQuotes   = strings.NewReplacer(`"`, "", "'", "")
 )
 
@@ -33,6 +34,7 @@ type script struct {
 
 	branches int      // the depth of if and case
 	chained  bool     // the command follows && or ||
+	tested   bool     // the command follows a test and && or ||
 	disputed []string // the variables to which a branch gives another value
 }
 
@@ -40,6 +42,7 @@ type declaredTopic struct {
 	kafkaconf.TopicSettings
 	line    int
 	created bool
+	depth   int      // of the conditions under which it is created
 	altered []string // the keys that a command sets on the existing topic
 }
 
@@ -59,7 +62,10 @@ func (f *file) readCommands() {
 		case len(token) == 1 && strings.Contains("\n;&|", token):
 			s.followBranches(words)
 			s.command(words)
-			words, s.chained = words[:0], token == "&" || token == "|"
+			if s.chained = token == "&" || token == "|"; len(words) > 0 {
+				s.tested = s.chained && slices.Contains(keys("[ [[ test"), words[0].key)
+			}
+			words = words[:0]
 		case token[0] != '#' && !strings.HasSuffix(token, "\n"):
 			words = append(words, keyAt{token, line})
 		}
@@ -97,6 +103,27 @@ func (s *script) followBranches(words []keyAt) {
 		s.branches, s.disputed = max(s.branches-1, 0), nil
 	case words[0].key == "for" && len(words) > 1:
 		delete(s.variables, words[1].key)
+	}
+}
+
+// depth returns the number of conditions on which the current command depends.
+func (s *script) depth() int {
+	if s.tested {
+		return s.branches + 1
+	}
+	return s.branches
+}
+
+// warnOfCondition warns if a command that may not run changes a setting. If isWhole, a key that is not in old has its default.
+func (s *script) warnOfCondition(topic string, old []kafkaconf.Setting, next kafkaconf.Setting, isWhole bool) {
+	before := ""
+	for _, setting := range old {
+		if setting.Key == next.Key {
+			before = setting.Value
+		}
+	}
+	if s.depth() > 0 && (before != "" || isWhole) && kafkaconf.EffectOfOverride(next.Key, next.Value, before) != kafkaconf.Harmless {
+		s.warnOfOverride(topic, next, before, "%s=%s is applied, although its command depends on a condition", safe(next.Key), safe(next.Value))
 	}
 }
 
@@ -145,7 +172,7 @@ func (s *script) command(words []keyAt) {
 			m := shellAssignment.FindStringSubmatch(w.key)
 			before := words[max(i-1, 0)].key
 			isFirst := i == 0 || before == "then" || before == "else" || s.branches > 0 && strings.HasSuffix(before, ")")
-			if m != nil && (isFirst || words[0].key == "export" || before == "export") && len(s.variables) < maxTopics {
+			if m != nil && (isFirst || slices.Contains(declarations, words[0].key) || slices.Contains(declarations, before)) && len(s.variables) < maxTopics {
 				s.assign(m[1], s.expand(m[2]))
 			} else {
 				s.unapplied = append(s.unapplied, storageKeysIn(w.key, w.line)...)
@@ -188,7 +215,7 @@ func (s *script) command(words []keyAt) {
 		if id != "" {
 			level = inventory.DynamicBroker
 		}
-		s.entities[id] = s.configs("", s.entities[id], options)
+		s.entities[id] = s.configs("", s.entities[id], options, false)
 		for _, added := range options["--add-config"] {
 			s.setLevel(added.line, level)
 		}
@@ -212,13 +239,15 @@ func (s *script) alterTopic(name keyAt, options map[string][]keyAt) {
 	t := &s.declared[i]
 	if options["--create"] != nil && t.created {
 		effect := kafkaconf.Incomplete // the command fails, or the two are alternatives
-		if options["--if-not-exists"] != nil {
+		if options["--if-not-exists"] != nil && t.depth == 0 {
 			effect = kafkaconf.Harmless
 		}
 		s.warn(effect, name.line, "topic %s is already created in line %d, so Kafka keeps those settings", safe(t.Name), t.line)
 		return
 	}
-	t.created = t.created || options["--create"] != nil
+	if options["--create"] != nil {
+		t.created, t.depth = true, s.depth()
+	}
 	for _, o := range options["--partitions"] {
 		t.Partitions = s.topicCount(t.Name, "partitions", s.node(o.key, o.line))
 	}
@@ -234,7 +263,7 @@ func (s *script) alterTopic(name keyAt, options map[string][]keyAt) {
 		t.Partitions = s.topicCount(t.Name, "partitions", s.node(partitions, o.line))
 		t.Replication = s.topicCount(t.Name, "replication.factor", s.node(replicas, o.line))
 	}
-	t.Settings = s.configs(t.Name, t.Settings, options)
+	t.Settings = s.configs(t.Name, t.Settings, options, t.created && t.depth < s.depth())
 	if options["--create"] != nil {
 		return
 	}
@@ -248,10 +277,11 @@ func (s *script) alterTopic(name keyAt, options map[string][]keyAt) {
 	}
 }
 
-// configs applies the options that add and delete settings.
-func (s *script) configs(topic string, all []kafkaconf.Setting, options map[string][]keyAt) []kafkaconf.Setting {
+// configs applies the options that add and delete settings. isWhole is as in [script.warnOfCondition].
+func (s *script) configs(topic string, all []kafkaconf.Setting, options map[string][]keyAt, isWhole bool) []kafkaconf.Setting {
 	add := func(key, value string, line int) {
 		if setting, ok := s.setting(topic, &yaml.Node{Value: key, Line: line}, s.node(strings.TrimSpace(value), line), kafkaSpelling); ok {
+			s.warnOfCondition(topic, all, setting, isWhole)
 			all = append(all, setting)
 		}
 	}
@@ -262,7 +292,7 @@ func (s *script) configs(topic string, all []kafkaconf.Setting, options map[stri
 	}
 	for _, o := range options["--config"] {
 		if key, value, ok := strings.Cut(o.key, "="); ok {
-			add(key, value, o.line)
+			add(strings.TrimSpace(key), value, o.line)
 		}
 	}
 	for _, o := range options["--add-config"] {
