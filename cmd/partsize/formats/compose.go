@@ -46,8 +46,8 @@ func (f *file) compose(services *yaml.Node) {
 		}
 		c := container{name: "service " + name.Value, line: name.Line, interpolate: lookup}
 		layers, missing := f.layersOf(service, services)
-		for _, l := range layers {
-			missing = append(missing, f.addService(&c, l)...)
+		for i, l := range layers {
+			missing = append(missing, f.addService(&c, l, layers[i+1:])...)
 		}
 		c.image, _, _ = interpolate(c.image, c.interpolate)
 		if c.isBroker(true) || len(missing) > 0 && len(c.variables) == 0 && c.image == "" && isKafkaChart(name.Value) {
@@ -101,11 +101,16 @@ func (c container) isSetup(services *yaml.Node) bool {
 }
 
 // addService adds the definition of a service to a container. It returns the files that the service needs but that were not
-// provided.
-func (f *file) addService(c *container, l definition) (missing []keyAt) {
+// provided. later are the definitions that extend it.
+func (f *file) addService(c *container, l definition, later []definition) (missing []keyAt) {
 	service := l.service
 	c.image = cmp.Or(text(child(service, "image")), c.image)
-	for _, command := range []*yaml.Node{child(service, "entrypoint"), child(service, "command")} {
+	for _, key := range keys("entrypoint command") {
+		command := child(service, key)
+		if slices.ContainsFunc(later, func(next definition) bool { return child(next.service, key) != nil }) {
+			l.file.use(command) // it is replaced as a whole
+			continue
+		}
 		if command != nil && l.file != f {
 			command, c.bases = copyAt(command, l.line), append(c.bases, l.file)
 		}
@@ -128,14 +133,17 @@ func (f *file) addService(c *container, l definition) (missing []keyAt) {
 	}
 	for _, v := range items(child(service, "volumes")) {
 		source, destination, _ := strings.Cut(text(v), ":")
-		destination, _, _ = strings.Cut(cmp.Or(destination, text(child(v, "target"))), ":")
-		if brokerFile.MatchString(path.Base(destination)) {
-			f.doc.PartialBroker = true
-			source = safe(cmp.Or(source, text(child(v, "source"))))
-			f.warnOfKind(kafkaconf.UnreadFile, source, cmp.Or(l.line, v.Line), "%s mounts %s; add that file to apply its settings", safe(c.name), source)
-		}
+		f.warnOfMount(*c, cmp.Or(source, text(child(v, "source"))), cmp.Or(destination, text(child(v, "target"))), cmp.Or(l.line, v.Line))
 	}
 	return missing
+}
+
+// warnOfMount warns if a container mounts a broker's configuration file. destination may end with a mode such as :ro.
+func (f *file) warnOfMount(c container, source, destination string, line int) {
+	if destination, _, _ = strings.Cut(destination, ":"); brokerFile.MatchString(path.Base(destination)) {
+		f.doc.PartialBroker = true
+		f.warnOfKind(kafkaconf.UnreadFile, safe(source), line, "%s mounts %s; add that file to apply its settings", safe(c.name), safe(source))
+	}
 }
 
 // envFileEntries returns the entries of a service's env_file.

@@ -28,6 +28,8 @@ type container struct {
 	variables   []variable // later ones override earlier ones
 	command     []*yaml.Node
 	bases       []*file // the other files that have a part of its command
+	envFiles    []keyAt // of docker run
+	mounts      []keyAt // of docker run, as SOURCE:DESTINATION
 	// interpolate resolves ${NAME} in values. It may be nil.
 	interpolate func(name string) (string, bool)
 }
@@ -217,12 +219,15 @@ func (f *file) containerSettings(c container) (all []kafkaconf.Setting, isBroker
 	}
 	rule := ruleOf(c.image)
 	c.variables = slices.Concat(c.variables, f.exported(c))
-	last := map[string]int{}
+	last, roles := map[string]int{}, ""
 	for i, v := range c.variables {
-		if key, _ := rule.settingOf(v.name); key == "process.roles" && strings.TrimSpace(v.value) == "controller" {
-			return nil, false
+		if key, _ := rule.settingOf(v.name); key == "process.roles" {
+			roles, _, _ = interpolate(v.value, c.interpolate)
 		}
 		last[v.name] = i
+	}
+	if strings.TrimSpace(roles) == "controller" {
+		return nil, false
 	}
 	f.runs(c.image, c.line)
 	var aliased []kafkaconf.Setting

@@ -16,6 +16,9 @@ var (
 	afterTest     = regexp.MustCompile(`(?:\|\||\]\s*&&)[\s\\]*export$`)
 )
 
+// conditionalExport describes a value that a script sets only under a condition.
+const conditionalExport = "a conditional export"
+
 // exported returns the log settings that a container's command exports before it starts the broker. The value of an export
 // that depends on a condition is unresolved.
 func (f *file) exported(c container) (all []variable) {
@@ -51,7 +54,7 @@ func exportsOf(n *yaml.Node) (all []variable) {
 		for _, m := range envOption.FindAllStringSubmatch(script[at[2]:at[3]], -1) {
 			v := variable{name: m[1], value: unquoted(m[2]), line: line}
 			if depth > 0 || afterTest.MatchString(before) {
-				v.value, v.external = "a conditional export", true
+				v.value, v.external = conditionalExport, true
 			}
 			all = append(all, v)
 		}

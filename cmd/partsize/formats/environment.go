@@ -19,6 +19,10 @@ var (
 	imageName = regexp.MustCompile(`(?:^|\s)((?:[\w.:-]+/)+[\w.-]+(?::[\w.-]+)?)`)
 	// runCommand matches the start of a command that starts a container.
 	runCommand = regexp.MustCompile(`\b(?:docker|podman|nerdctl) +(?:container +)?(?:run|create)\b`)
+	// fileOption matches the options of docker run that pass a file of variables, or that mount a path.
+	fileOption = regexp.MustCompile(`(?:^|\s)(?:--env-file[= ]+(\S+)|(?:-v|--volume)[= ]+(\S+))`)
+	// conditionStart matches a line that starts with if, case or a test, up to the end of the condition.
+	conditionStart = regexp.MustCompile(`^(?:(if|case)\s[^;]*|\[.*\]\s*(?:&&|\|\|))`)
 )
 
 // loadEnvironment parses a file of environment variables.
@@ -35,12 +39,21 @@ func (f *file) loadEnvironment() {
 	budget := maxDocumentBytes // for the values that references add
 	var shared []variable      // those outside of commands
 	var running *container     // whose command is being read
+	var conditions []string    // of the if and case around the line
+	test := ""                 // the condition that the line starts with
 	add := func(name, value string, line int) {
 		if expanded, defaulted, ok := interpolate(value, lookup); ok && defaulted == nil && budget > 0 {
 			budget, value = budget-len(expanded), expanded
 		}
 		f.assigned[name] = value
 		v := variable{name: name, value: value, line: line, file: f}
+		// A condition that names the variable only gives it a default.
+		isOpen := func(condition string) bool { return condition != "" && !strings.Contains(condition, name) }
+		if running == nil && (isOpen(test) || slices.ContainsFunc(conditions, isOpen)) {
+			if delete(f.assigned, name); isStorageKey(name) {
+				v.value, v.external = conditionalExport, true
+			}
+		}
 		f.variables = append(f.variables, v)
 		if running != nil {
 			running.variables = append(running.variables, v)
@@ -58,16 +71,28 @@ func (f *file) loadEnvironment() {
 		if line = strings.TrimSpace(line); line == "" || line[0] == '#' {
 			continue
 		}
+		uncommented, _, _ := strings.Cut(strings.ReplaceAll(line, "\t", " "), " #")
+		if test = ""; conditionStart.MatchString(uncommented) {
+			m := conditionStart.FindStringSubmatch(uncommented)
+			if test = m[0]; m[1] != "" && len(conditions) < maxDepth {
+				conditions = append(conditions, test)
+			}
+		}
+		if len(conditions) > 0 && branchEnd.MatchString(uncommented) {
+			conditions = conditions[:len(conditions)-1]
+		}
 		if runCommand.MatchString(line) {
 			f.started = append(f.started, container{name: fmt.Sprintf("the container in line %d", number), line: number, variables: slices.Clone(shared)})
 			running = &f.started[len(f.started)-1]
+		}
+		if running != nil {
+			running.addFiles(uncommented, number)
 		}
 		m := envLine.FindStringSubmatch(line)
 		if m == nil {
 			m = envSpaced.FindStringSubmatch(line)
 		}
-		uncommented, _, _ := strings.Cut(line, " #")
-		if m != nil && strings.Count(uncommented, " KAFKA_") < 2 && !strings.Contains(unquoted(m[2]), " KAFKA_") {
+		if _, rest, _ := strings.Cut(uncommented, "="); m != nil && !strings.Contains(strings.TrimSpace(rest), " KAFKA_") {
 			if strings.HasPrefix(line, `Environment="`) {
 				m[2] = strings.TrimSuffix(m[2], `"`)
 			}
@@ -86,6 +111,30 @@ func (f *file) loadEnvironment() {
 			}
 		}
 		f.unapplied = append(f.unapplied, storageKeysIn(envOption.ReplaceAllString(uncommented, " "), number)...)
+	}
+}
+
+// addFiles records the files that a line of docker run passes to the container.
+func (c *container) addFiles(line string, number int) {
+	for _, m := range fileOption.FindAllStringSubmatch(withoutQuotes.Replace(line), -1) {
+		if m[1] != "" {
+			c.envFiles = append(c.envFiles, keyAt{m[1], number})
+		} else {
+			c.mounts = append(c.mounts, keyAt{m[2], number})
+		}
+	}
+}
+
+// warnOfFiles warns of the files with settings that docker run passes to a broker.
+func (f *file) warnOfFiles(c container) {
+	for _, env := range c.envFiles {
+		if f.envFile(env.key) == nil {
+			f.missingSource(env.line, "--env-file "+env.key)
+		}
+	}
+	for _, m := range c.mounts {
+		source, destination, _ := strings.Cut(m.key, ":")
+		f.warnOfMount(c, source, destination, m.line)
 	}
 }
 
@@ -118,7 +167,11 @@ func (f *file) readEnvironment() {
 		}
 		return
 	}
-	if started := slices.DeleteFunc(slices.Clone(f.started), func(c container) bool { return !c.isBroker(true) }); len(started) > 1 {
+	started := slices.DeleteFunc(slices.Clone(f.started), func(c container) bool { return !c.isBroker(true) })
+	for _, broker := range started {
+		f.warnOfFiles(broker)
+	}
+	if len(started) > 1 {
 		f.wholeBrokers = true
 		f.addContainers(started)
 	} else if settings, isBroker := f.containerSettings(c); isBroker {
