@@ -24,6 +24,7 @@ type fileSet struct {
 
 	objects        map[objectKey]object
 	nodePools      map[string]bool // the Strimzi clusters that have node pools; "" for pools without a cluster label
+	workloads      []objectKey     // that run brokers
 	kafkaResources []*yaml.Node
 	helm           helmIndex
 	clusters       clusterIndex

@@ -34,7 +34,7 @@ type terraformSet struct {
 	clusterName   string          // that cluster in messages
 	withTopics    map[string]bool // the clusters that topics refer to
 	otherClusters map[string]bool // by address, whether a cluster or its configuration is left out
-	configured    bool            // the cluster that is read refers to an aws_msk_configuration
+	configured    bool            // the files show which aws_msk_configuration the cluster that is read has, if any
 }
 
 // directory is the Terraform files of one directory, which form a module.

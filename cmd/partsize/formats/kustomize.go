@@ -86,8 +86,21 @@ func (f *file) warnOfPatch(line int) {
 func (s *fileSet) targetsKafka(selector *yaml.Node, body string) bool {
 	isBrokers := func(kind, name string) bool { return slices.Contains(workloadKinds, kind) && s.hasPool(name) }
 	objects, _ := parseYAML(body) // Kustomize rejects an invalid patch
-	return kafkaKind.MatchString(body+"\nkind: "+kindOf(selector)) || isBrokers(kindOf(selector), text(child(selector, "name"))) ||
+	return kafkaKind.MatchString(body+"\nkind: "+kindOf(selector)) || s.selectsBrokers(selector) ||
 		slices.ContainsFunc(objects, func(o *yaml.Node) bool { return isBrokers(kindOf(o), nameOf(o)) })
+}
+
+// selectsBrokers reports whether the target of a patch may be brokers. Its kind and its name are optional, and the name is a
+// regular expression.
+func (s *fileSet) selectsBrokers(selector *yaml.Node) bool {
+	kind, name := kindOf(selector), text(child(selector, "name"))
+	pattern, err := regexp.Compile("^(?:" + cmp.Or(name, ".*") + ")$")
+	if err != nil || kind+name == "" {
+		return false
+	}
+	return kind == "" && s.hasPool(name) || slices.ContainsFunc(s.workloads, func(w objectKey) bool {
+		return (kind == "" || w.kind == "" || w.kind == kind) && pattern.MatchString(w.name)
+	})
 }
 
 func (s *fileSet) hasPool(name string) bool {

@@ -2,6 +2,7 @@ package formats
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2/hclsyntax"
@@ -89,6 +90,10 @@ func (f *file) belongsToOtherCluster(block *hclsyntax.Block) bool {
 func (f *file) claimConfigurations(block *hclsyntax.Block) {
 	others := f.module.otherClusters
 	isOther, isRead := others[f.scope()+block.Labels[0]+"."+block.Labels[1]]
+	isConfiguration := func(b *hclsyntax.Block) bool { return nestedType(b) == "configuration_info" }
+	if isRead && !isOther && block.Labels[0] == "aws_msk_cluster" && !slices.ContainsFunc(block.Body.Blocks, isConfiguration) {
+		f.module.configured = true // with MSK's default configuration
+	}
 	for _, address := range f.references(block.Body) {
 		if before, claimed := others[f.scope()+address]; isRead && strings.HasPrefix(address, "aws_msk_configuration.") {
 			others[f.scope()+address] = isOther && (before || !claimed)

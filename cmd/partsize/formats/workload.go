@@ -41,6 +41,7 @@ func (f *file) workload(root, pod *yaml.Node) {
 				f.requireServerProperties(pod, n)
 			}
 			f.findRackScript(pod)
+			f.set.workloads = append(f.set.workloads, objectKey{kindOf(root), nameOf(root)})
 			brokers := f.number(kafkaconf.NoBrokers, "replicas", child(spec, "replicas"))
 			f.addPods(nameOf(root), brokers, f.dataVolumes(spec, pod, n, c), pod, root.Line)
 		}
@@ -119,9 +120,12 @@ func (f *file) configMap(root *yaml.Node) {
 		return
 	}
 	var settings []kafkaconf.Setting
+	var numbered []brokerGroup
 	for key, value := range pairs(data) {
 		switch {
 		case f.used[value]:
+		case isBrokerProperties(key.Value, text(value)) && numberedFile.MatchString(key.Value):
+			numbered = append(numbered, brokerGroup{name: key.Value, settings: f.settings("", key.Value, value, kafkaSpelling)})
 		case isBrokerProperties(key.Value, text(value)):
 			settings = append(settings, f.settings("", key.Value, value, kafkaSpelling)...)
 		case kafkaconf.IsBrokerSetting(key.Value) && isStorageKey(key.Value):
@@ -136,10 +140,16 @@ func (f *file) configMap(root *yaml.Node) {
 		fromVariables, _ := f.containerSettings(c)
 		settings = append(settings, fromVariables...)
 	}
-	if settings != nil {
+	for _, own := range numbered {
+		f.addBroker(own.name+" of ConfigMap "+nameOf(root), slices.Concat(settings, own.settings))
+	}
+	if settings != nil && numbered == nil {
 		f.addBroker("ConfigMap "+nameOf(root), settings)
 	}
 }
+
+// numberedFile matches the configuration file of one of several brokers, such as server-1.properties.
+var numberedFile = regexp.MustCompile(`\d\.(?:properties|conf)`)
 
 // isBrokerProperties reports whether an entry of a ConfigMap is a broker's configuration file.
 func isBrokerProperties(name, content string) bool {
