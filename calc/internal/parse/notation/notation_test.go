@@ -119,6 +119,7 @@ func TestTwoReadings(t *testing.T) {
 		"compression=70%":                  "compression.ratio=0.7 compression.ratio=0.3",
 		"compression=1.5":                  "compression.ratio=150% compression.ratio=1.5:1",
 		"compression=4":                    "compression.ratio=4:1 compression.ratio=0.04",
+		"retention.ms=7d (-1 in prod)":     "refused: retention.ms=7d retention.ms=-1",
 		"retention.ms=7d (30d in prod)":    "refused: retention.ms=7d retention.ms=30d",
 		"retention_days=7 (prod: forever)": "refused: retention.ms=7d retention.ms=forever",
 		"produce=1MB/s (peak 5 MB/s)":      "refused: produce=1MB/s produce=5MB/s",

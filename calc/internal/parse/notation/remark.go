@@ -13,7 +13,7 @@ import (
 )
 
 // remarkFigure matches the start of a figure in a remark. The 5 of m5.large is none.
-var remarkFigure = regexp.MustCompile(`(?i)(?:^|[^\pL\d.,])x?(\d|forever|unlimited|infinite)`) //text:no
+var remarkFigure = regexp.MustCompile(`(?i)(?:^|[^\pL\d.,])x?(-1\b|\d|forever|unlimited|infinite)`) //text:no
 
 // HasFigure reports whether a remark has a number that may matter.
 func HasFigure(remark string) bool { return remarkFigure.MatchString(remark) }
