@@ -59,10 +59,15 @@ func (t *table) inferMarks() {
 		if c.Quantity() == 0 {
 			continue
 		}
+		mixed := false
 		for _, r := range t.rows {
 			if mark, _ := figure.DecimalMark(digitsOf(tabular.CellAt(r.cells, i))); mark != 0 {
+				mixed = mixed || c.Mark != 0 && c.Mark != mark
 				c.Mark, proven[mark] = mark, true
 			}
+		}
+		if mixed {
+			c.Mark = 0
 		}
 	}
 	if len(proven) != 1 {

@@ -91,8 +91,10 @@ func tablesOf(text string, t *table) ([]*table, error) {
 		return nil, err
 	}
 	tables := []*table{t}
+	var titles []row
 	for r := range rowsOf(text, t.delimiter) {
 		if r.number <= t.headerRow {
+			titles = append(titles, r)
 			continue
 		}
 		var next *table
@@ -110,6 +112,9 @@ func tablesOf(text string, t *table) ([]*table, error) {
 			t = next
 			tables = append(tables, next)
 		}
+	}
+	for _, t := range tables {
+		t.titles = titles[:max(len(titles)-1, 0)] // the last is the header
 	}
 	return tables, nil
 }
@@ -160,6 +165,7 @@ func (r *reader) readTable(t *table) {
 	}
 	r.warnOfHeaders(t)
 	r.warnOfUnused(t, assumed)
+	r.warnOfTitles(t, assumed)
 }
 
 func (read *reading) topic() Topic {

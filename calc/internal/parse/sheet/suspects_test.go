@@ -58,3 +58,40 @@ func TestLimitsAreCheckedBeforeCellsAreStored(t *testing.T) {
 		assert.Less(t, allocations, 100.0)
 	}
 }
+
+// openKeys returns the keys for which a table is incomplete.
+func openKeys(t *testing.T, text string) string {
+	t.Helper()
+	s, err := Read([]byte(text))
+	require.NoError(t, err, text)
+	var open []string
+	for _, n := range s.Warnings {
+		if n.Effect != kafkaconf.Harmless {
+			open = append(open, n.Key)
+		}
+	}
+	return strings.Join(open, " ")
+}
+
+func TestSettingsAboveTheHeader(t *testing.T) {
+	for title, want := range map[string]string{
+		"Retention (days),90": "retention.ms", "Retention: 90 days": "retention.ms", ",Replication factor,,3": "replication.factor",
+		"Brokers,6": "brokers", "Total throughput (MB/s),1": "", "Message size (kB),2": "", "Version,2": "", "Date,2026-01-05": "",
+		"Kafka plan 2027": "",
+	} {
+		assert.Equal(t, want, openKeys(t, title+"\n\nTopic,Partitions,Throughput (MB/s)\na,3,1\n"), title)
+	}
+}
+
+func TestUnusedThroughputBesideAnAssumedMessageSize(t *testing.T) {
+	const header, row = "Topic,RF,Retention,Messages/s,Total throughput (MB/s)", "\na,3,7d,100,50"
+	assert.Equal(t, "record.value", openKeys(t, header+row))
+	assert.Empty(t, openKeys(t, header+",Message size"+row+",170kB"))
+}
+
+func TestColumnWithBothDecimalSeparators(t *testing.T) {
+	const rows = "Topic;Throughput (kB/s)\na;2,5\nb;0.5\n"
+	assert.Equal(t, "a topic.produce=2500B/s b topic.produce=500B/s", summary(t, rows))
+	_, err := Read([]byte(rows + "c;9.000\n"))
+	assert.ErrorContains(t, err, "row 4")
+}

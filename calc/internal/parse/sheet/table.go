@@ -103,7 +103,8 @@ type table struct {
 	delimiter byte
 	headerRow int // 0 if the rows have no header
 	columns   []*column
-	name      int // the index of the topics' column
+	name      int   // the index of the topics' column
+	titles    []row // above the first header
 	rows      []row
 	width     int // the number of cells that a row may have
 }

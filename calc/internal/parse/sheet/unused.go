@@ -44,6 +44,8 @@ func (r *reader) warnOfUnused(t *table, assumed map[string]bool) {
 		case c.suspected != "" && !(c.hasUnreadNumbers() && (assumed[c.suspected] || guess == c.suspected)):
 			r.warnOfSuspect(t, c, name)
 		case c.used || i == t.name || !t.anyCell(i, func(text string) bool { return !isUnset(c, text) }):
+		case c.Key == throughputKey && c.Class != figure.Records && !c.peak && assumed[recordSizeKey]: // it may contradict that size
+			deciding = append(deciding, name)
 		case !c.hasUnreadNumbers():
 			harmless = append(harmless, name)
 		case guess == nameKey || multiplier.MatchString(c.header) && !t.has("topic.size"):
