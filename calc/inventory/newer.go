@@ -101,7 +101,7 @@ func (m *merger) findOlderTopics(sources []Source, documents []*Document) {
 			})
 			if at < 0 {
 				for _, next := range later[old.Name] {
-					if documents[next.document].Format == kafkaconf.FormatDescribe {
+					if documents[next.document].Format == kafkaconf.FormatDescribe || next.Partitions != nil { // that line has the overrides
 						m.compareOverrides(old, next.Topic, sources[i].Name, sources[next.document].Name)
 					}
 				}
@@ -121,9 +121,9 @@ func (m *merger) findOlderTopics(sources []Source, documents []*Document) {
 	}
 }
 
-// compareOverrides notes the settings of a topic that a later output of kafka-configs.sh lacks.
+// compareOverrides notes the settings of a topic that a later output lacks, or shows as inherited.
 func (m *merger) compareOverrides(old, next *kafkaconf.Topic, oldFile, file string) {
-	if old.Name == "" || next.Filtered() {
+	if old.Name == "" {
 		return
 	}
 	for _, s := range settingsOf(old.Config, oldFile, nil) {
@@ -131,7 +131,9 @@ func (m *merger) compareOverrides(old, next *kafkaconf.Topic, oldFile, file stri
 			Place: Place{file, next.Line}, Key: s.Key, Subject: old.Name, Kind: kafkaconf.Override, Other: s.Place,
 			Effect: kafkaconf.EffectOfOverride(s.Key, s.Value, ""),
 		}
-		if _, both := next.Config[s.Key]; !both && n.Effect != kafkaconf.Harmless {
+		now, both := next.Config[s.Key]
+		isReset := s.Origin == kafkaconf.OriginSet && now.Origin() == kafkaconf.OriginInherited && now.String() != s.Value
+		if (!both && !next.Filtered() || isReset) && n.Effect != kafkaconf.Harmless {
 			m.notOverridden = append(m.notOverridden, notOverridden{s, n})
 		}
 	}

@@ -86,18 +86,22 @@ type describeReader struct {
 	brokers map[string][]given // by ID
 	order   []string           // of brokers
 
-	filtered    bool           // the command removes lines of kafka-configs.sh
-	several     bool           // the file has more than one topic
-	places      map[string]int // of topics in the result, by name
-	topic       int            // the place of the current topic
-	headerLines map[string]int // of topics in kafka-topics.sh output
-	listedAgain map[int]int    // the line of the last list of a topic's overrides, by its place, if the file has described it before
+	filtered    bool             // the command removes lines of kafka-configs.sh
+	several     bool             // the file has more than one topic
+	places      map[string]int   // of topics in the result, by name
+	topic       int              // the place of the current topic
+	headerLines map[string]int   // of topics in kafka-topics.sh output
+	listedAgain map[int]int      // the line of the last list of a topic's overrides, by its place, if the file has described it before
+	lastListed  map[topicKey]int // the last line that has a setting of such a topic
 }
+
+type topicKey struct{ topic, key string }
 
 func newDescribeReader(r *reader, several bool) *describeReader {
 	return &describeReader{
 		reader: r, several: several, topic: -1,
 		brokers: map[string][]given{}, places: map[string]int{}, headerLines: map[string]int{}, listedAgain: map[int]int{},
+		lastListed: map[topicKey]int{},
 	}
 }
 
@@ -379,6 +383,9 @@ func (d *describeReader) topicSetting(g given) {
 		}
 		return
 	}
+	if d.listedAgain[d.topic] > 0 {
+		d.lastListed[topicKey{topic.Name, g.key}] = g.line
+	}
 	before, had := topic.Config[g.key]
 	if had && g.origin == OriginUnclear && before.String() == g.value {
 		return // the earlier listing may know the origin
@@ -398,8 +405,8 @@ func (d *describeReader) warnOfRemovedOverrides() {
 	for _, place := range slices.Sorted(maps.Keys(d.listedAgain)) {
 		t, line := &d.result.Read.Topics[place], d.listedAgain[place]
 		for _, key := range slices.Sorted(maps.Keys(t.Config)) {
-			v := t.Config[key]
-			if n := override(line, t.Name, key, v.String(), ""); v.line < line && v.Origin() == OriginSet && n.Effect != Harmless {
+			v, isListed := t.Config[key], d.lastListed[topicKey{t.Name, key}] >= line
+			if n := override(line, t.Name, key, v.String(), ""); !isListed && v.Origin() == OriginSet && n.Effect != Harmless {
 				d.notice(n, "topic %s: %s=%s from line %d is used, although this output lacks it; keep only the current output",
 					clipped(t.Name), key, clipped(v.String()), v.line)
 			}

@@ -58,6 +58,9 @@ func (d *describeReader) topicRecord(fields map[string]string, line string, numb
 		t.Replicas, t.Config = nil, map[string]Value{}
 	}
 	d.headerLines[t.Name] = number
+	if _, listed := fields["Configs"]; listed && len(t.Config) > 0 {
+		d.listedAgain[d.topic] = number
+	}
 	if _, ok := calc.ParseTopicID(fields["TopicId"]); ok {
 		t.ID = fields["TopicId"]
 	}
