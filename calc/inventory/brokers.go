@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -26,10 +27,11 @@ var (
 	brokerEntity = regexp.MustCompile(`^brokers?[ :]'?(\d{1,9})'?$|^brokers in the cluster$|default broker`)
 )
 
-// describedBrokers returns the settings behind [effect.KeepingKeys] for each broker in the output of kafka-configs.sh.
-func describedBrokers(data []byte, config *kafkaconf.Result) (all map[int32][]Setting) {
+// describedBrokers returns the settings behind [effect.KeepingKeys] for each broker in the output of kafka-configs.sh, and
+// warns of those that only an earlier listing of the broker has.
+func describedBrokers(data []byte, config *kafkaconf.Result) (all map[int32][]Setting, warnings []kafkaconf.Notice) {
 	if config.Read.Broker == nil || config.Format != kafkaconf.FormatDescribe && config.Format != kafkaconf.FormatTopics {
-		return nil
+		return nil, nil
 	}
 	text, _ := kafkaconf.Normalize(data) // Parse has accepted it
 	lines := strings.SplitAfter(text.Body, "\n")
@@ -50,11 +52,57 @@ func describedBrokers(data []byte, config *kafkaconf.Result) (all map[int32][]Se
 		if all == nil {
 			all = map[int32][]Setting{}
 		}
-		if _, hasLater := all[int32(id)]; !hasLater {
-			all[int32(id)] = sectionSettings(section, int64(start), id == allBrokers)
+		settings := sectionSettings(section, int64(start), id == allBrokers)
+		last, hasLater := all[int32(id)]
+		if !hasLater {
+			all[int32(id)] = settings
+			continue
+		}
+		for _, s := range removedSettings(int32(id), settings, last) {
+			warnings = append(warnings, kafkaconf.Notice{Line: s.Line, Text: describeRemoval(s), Key: s.Key, Effect: kafkaconf.Conflict})
 		}
 	}
-	return all
+	return all, warnings
+}
+
+// removedSettings returns the dynamic settings that the last listing of a broker would show if they still applied.
+func removedSettings(id int32, earlier, last []Setting) []Setting {
+	// For a single broker, only --all shows the dynamic defaults.
+	showsDefaults := id == allBrokers || slices.ContainsFunc(last, func(s Setting) bool { return s.Level == Static })
+	return slices.DeleteFunc(slices.Clone(earlier), func(s Setting) bool {
+		row, _, _ := calc.SettingOf(s.Key)
+		remains := slices.ContainsFunc(last, func(now Setting) bool { return now.Level != Static && effect.IsInheritedFrom(row.Key, now.Key) })
+		return remains || s.Level == Static || s.Level == DynamicDefault && !showsDefaults
+	})
+}
+
+func describeRemoval(s Setting) string {
+	return fmt.Sprintf("a later output lacks the dynamic broker config %s=%s; keep only the current output", s.Key, textfmt.Clip(s.Value, 60))
+}
+
+// compareListings warns of the dynamic settings that a later file no longer lists for their broker.
+func (m *merger) compareListings() {
+	for _, id := range slices.Sorted(maps.Keys(m.brokers.listings)) {
+		listings := m.brokers.listings[id]
+		last := listings[len(listings)-1]
+		for _, earlier := range listings[:len(listings)-1] {
+			for _, s := range removedSettings(id, earlier.settings, last.settings) {
+				n := Notice{Place: s.Place, Key: s.Key, Kind: kafkaconf.Override, Other: Place{File: last.file}, Effect: kafkaconf.Conflict}
+				m.disagree(n, "%s", describeRemoval(s))
+			}
+		}
+	}
+}
+
+// listing is what one file shows of a broker.
+type listing struct {
+	file     string
+	settings []Setting
+}
+
+// isKeeping reports whether a broker setting is behind one of [effect.KeepingKeys].
+func isKeeping(s Setting) bool {
+	return slices.ContainsFunc(effect.KeepingKeys, func(key string) bool { return effect.IsInheritedFrom(key, s.Key) })
 }
 
 // sectionSettings reads the lines of one broker, which follow a number of others.
@@ -65,7 +113,7 @@ func sectionSettings(lines []string, before int64, isDefault bool) []Setting {
 		return nil
 	}
 	settings := slices.DeleteFunc(settingsOf(config.Read.Broker, "", levelsOf(data, config)), func(s Setting) bool {
-		return !slices.ContainsFunc(effect.KeepingKeys, func(key string) bool { return effect.IsInheritedFrom(key, s.Key) })
+		return !isKeeping(s)
 	})
 	for i := range settings {
 		s := &settings[i]
@@ -80,17 +128,19 @@ func sectionSettings(lines []string, before int64, isDefault bool) []Setting {
 
 // brokerConfigs has the broker settings of all files, before they are merged.
 type brokerConfigs struct {
-	own    map[int32][]Setting
-	shared []Setting // all but the dynamic settings of single brokers, in the order of the files
+	own      map[int32][]Setting
+	shared   []Setting // all but the dynamic settings of single brokers, in the order of the files
+	listings map[int32][]listing
 }
 
-func (c *brokerConfigs) add(file string, d *Document) {
+func (c *brokerConfigs) add(file string, d *Document, merged []Setting) {
 	ownLines := map[int64]bool{}
 	for _, id := range slices.Sorted(maps.Keys(d.brokers)) {
 		settings := slices.Clone(d.brokers[id])
 		for i, s := range settings {
 			settings[i].File, ownLines[s.Line] = file, s.Level == DynamicBroker
 		}
+		c.listings[id] = append(c.listings[id], listing{file, settings})
 		if id == allBrokers {
 			c.shared = append(c.shared, settings...)
 			continue
@@ -99,7 +149,7 @@ func (c *brokerConfigs) add(file string, d *Document) {
 		}
 		c.own[id] = append(c.own[id], settings...)
 	}
-	for _, s := range settingsOf(d.Config.Read.Broker, file, d.Levels) {
+	for _, s := range merged {
 		if !ownLines[s.Line] {
 			c.shared = append(c.shared, s)
 		}

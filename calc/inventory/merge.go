@@ -39,12 +39,14 @@ type merger struct {
 	outdated      map[*kafkaconf.Topic]bool // see [merger.findOlderTopics]
 	notOverridden []notOverridden
 	anyUnit       []*calc.Pair // inherited values whose file does not say which broker key sets them
+
+	hasBrokerProperties bool // see [merger.brokerSettings]
 }
 
 func newMerger() *merger {
 	return &merger{
 		topics: map[string]int{}, pools: map[string]int{}, scanned: map[string][]Unknown{}, filtered: map[string]bool{},
-		declared: map[string]Topic{}, outdated: map[*kafkaconf.Topic]bool{},
+		declared: map[string]Topic{}, outdated: map[*kafkaconf.Topic]bool{}, brokers: brokerConfigs{listings: map[int32][]listing{}},
 	}
 }
 
@@ -220,8 +222,9 @@ func (m *merger) addConfig(file string, d *Document) {
 	m.addWarnings(file, d.Config.Warnings)
 	if read.Broker != nil {
 		inv.HasBroker = true
-		m.brokers.add(file, d)
-		inv.Broker = m.override("", inv.Broker, settingsOf(read.Broker, file, d.Levels))
+		settings := m.brokerSettings(file, d)
+		m.brokers.add(file, d, settings)
+		inv.Broker = m.override("", inv.Broker, settings)
 		if len(read.Topics)+len(d.Config.Refused)+len(d.Unresolved) == 0 && !slices.ContainsFunc(slices.Collect(maps.Keys(read.Broker)), applicable) {
 			m.warn(kafkaconf.Harmless, Place{File: file}, "the broker configuration has no retention, segment or other log settings; the defaults apply")
 		}
@@ -364,6 +367,7 @@ func (m *merger) update(t, next *Topic) {
 	t.ID, t.Live = cmp.Or(next.ID, t.ID), t.Live || next.Live
 	t.Partitions = m.overrideCount(t.Name, "partitions", t.Partitions, next.Partitions)
 	t.Replication = m.overrideCount(t.Name, "replication.factor", t.Replication, next.Replication)
+	m.dropOtherScopes(t, next)
 	t.Settings = m.override(t.Name, t.Settings, next.Settings)
 	if next.showsMoreThan(t) {
 		t.Unknown = next.Unknown
@@ -482,8 +486,10 @@ func (m *merger) finish() *Inventory {
 	m.racks.finish(inv)
 	m.mergeMeasurements()
 	m.settleBrokers()
+	m.compareListings()
 	m.chooseUnits()
 	m.compareProperties()
+	m.compareInherited()
 	m.compareNotOverridden()
 	if i, ok := m.topics[""]; ok && len(inv.Topics) == 2 { // a list of settings without a name belongs to the only topic
 		first, second := inv.Topics[0], inv.Topics[1]

@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -18,10 +19,26 @@ type propertiesFile struct {
 	settings []Setting
 }
 
-// propertiesFiles returns the properties files that are not those of a controller, which stores no topics.
+// isBrokerProperties reports whether a document is a properties file, and not that of a controller, which stores no topics.
+func (d *Document) isBrokerProperties() bool {
+	return d.Err == nil && d.Format == kafkaconf.FormatProperties && d.Config != nil && !d.onlyController
+}
+
+// brokerSettings returns the broker settings of a document. Beside a broker's properties, those of a controller do not decide where
+// or how long records are kept. Others still count, because the controller creates the topics.
+func (m *merger) brokerSettings(file string, d *Document) []Setting {
+	all := settingsOf(d.Config.Read.Broker, file, d.Levels)
+	if !d.onlyController || !m.hasBrokerProperties {
+		return all
+	}
+	m.warn(kafkaconf.Harmless, Place{File: file}, "a controller stores no topics, so its retention, segment settings and log directories are not used")
+	return slices.DeleteFunc(all, func(s Setting) bool { return isKeeping(s) || s.Key == "log.dirs" || s.Key == "log.dir" })
+}
+
+// propertiesFiles returns the properties files of brokers.
 func (inv *Inventory) propertiesFiles() (all []propertiesFile) {
 	for _, f := range inv.Files {
-		if d := f.Document; d.Err == nil && d.Format == kafkaconf.FormatProperties && d.Config != nil && !d.onlyController {
+		if d := f.Document; d.isBrokerProperties() {
 			file := propertiesFile{name: f.Name, settings: settingsOf(d.Config.Read.Broker, f.Name, nil)}
 			if i := slices.IndexFunc(file.settings, func(s Setting) bool { return isIdentityKey(s.Key) }); i >= 0 {
 				file.id = file.settings[i].Value
@@ -48,6 +65,32 @@ func (m *merger) compareProperties() {
 			if effect.CompareKept(key, own.value, used.value) > 0 && (own.isSet && own.Key != used.Key || !own.isSet && isOtherBroker) {
 				n := Notice{Place: used.Place, Key: used.Key, Kind: kafkaconf.Override, Other: Place{f.name, own.Line}, Effect: kafkaconf.Conflict}
 				m.disagree(n, "%s is used, although %s has %s, which keeps more data", used.text(), f.name, own.text())
+				break
+			}
+		}
+	}
+}
+
+// compareInherited warns if a properties file replaces a value that a running topic inherits by one that keeps less data. The
+// file applies only at the next start.
+func (m *merger) compareInherited() {
+	files := m.inv.propertiesFiles()
+	for _, key := range effect.KeepingKeys {
+		used := valueAmong(m.inv.Broker, key)
+		if !slices.ContainsFunc(files, func(f propertiesFile) bool { return f.name == used.File && used.isSet }) {
+			continue
+		}
+		for i := range m.inv.Topics {
+			t := &m.inv.Topics[i]
+			s, _ := t.Setting(key)
+			// A snapshot also has the broker's settings, which have been compared.
+			if _, scanned := m.scanned[t.Name]; scanned || !t.Live || s.Inherited == nil || s.File == used.File {
+				continue
+			}
+			if effect.CompareKept(key, s.Value, used.value) > 0 && valueAmong(m.inv.Settings(t), key).value == used.value {
+				n := Notice{Place: used.Place, Key: used.Key, Kind: kafkaconf.Override, Other: s.Place, Effect: kafkaconf.Conflict}
+				m.disagree(n, "%s is used, although topic %s inherits %s=%s in %s, which keeps more data",
+					used.text(), textfmt.Clip(t.Name, 80), key, textfmt.Clip(s.Value, 60), s.File)
 				break
 			}
 		}

@@ -55,3 +55,40 @@ func TestJoinedPropertiesFilesDisagree(t *testing.T) {
 	assert.Empty(t, conflictingKeys(t, "node.id=1\n"+day+"node.id=2\n"+month), "the longer one is used")
 	assert.Empty(t, conflictingKeys(t, "node.id=1\n"+month+day), "one broker uses its last value")
 }
+
+func TestJoinedPropertiesFilesDisagreeUnderDifferentKeys(t *testing.T) {
+	const hour = "node.id=1\nlog.retention.ms=3600000\n"
+	for other, want := range map[string][]string{
+		"node.id=2\nlog.retention.hours=720\n":  {"log.retention.ms"},
+		"node.id=2\n":                           {"log.retention.ms"},
+		"node.id=2\nlog.retention.hours=1\n":    nil,
+		"node.id=2\nlog.retention.ms=3600000\n": nil,
+		"node.id=9\nprocess.roles=controller\n": nil,
+	} {
+		assert.Equal(t, want, conflictingKeys(t, hour+other), other)
+	}
+}
+
+func TestControllerDoesNotSetTheBrokersRetention(t *testing.T) {
+	broker := inventory.Source{Name: "broker.properties", Data: []byte("node.id=1\nlog.dirs=/a,/b\n")}
+	controller := inventory.Source{
+		Name: "controller.properties", Data: []byte("node.id=9\nprocess.roles=controller\nlog.dirs=/m\nlog.retention.hours=1\n"),
+	}
+	valuesOf := func(sources ...inventory.Source) [2]string {
+		values := map[string]string{}
+		for _, s := range inventory.Read(sources, inventory.Options{}).Broker {
+			values[s.Key] = s.Value
+		}
+		return [2]string{values["log.dirs"], values["log.retention.hours"]}
+	}
+	assert.Equal(t, [2]string{"/a,/b", ""}, valuesOf(broker, controller))
+	assert.Equal(t, [2]string{"/a,/b", ""}, valuesOf(controller, broker))
+	assert.Equal(t, [2]string{"/m", "1"}, valuesOf(controller))
+}
+
+func TestPropertiesKeepLessThanATopicInherits(t *testing.T) {
+	const week = "All configs for topic orders are:\n  retention.ms=604800000 sensitive=false synonyms={}\n"
+	assert.Equal(t, []string{"log.retention.hours"}, conflictingKeys(t, week, "log.retention.hours=1\n"))
+	assert.Empty(t, conflictingKeys(t, week, "log.retention.hours=168\n"))
+	assert.Empty(t, conflictingKeys(t, week, "log.retention.hours=720\n"))
+}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -122,6 +123,7 @@ func Read(sources []Source, options Options) *Inventory {
 		documents[i] = contents[i].Document
 	}
 	m := newMerger()
+	m.hasBrokerProperties = slices.ContainsFunc(documents, (*Document).isBrokerProperties)
 	m.findOlderTopics(sources, documents)
 	for i, c := range contents {
 		for _, other := range c.others {
@@ -212,7 +214,8 @@ func readKafkaFormat(s Source, format kafkaconf.Format, options Options) *Docume
 	}
 	if d.Err == nil {
 		d.Format, d.Version, d.Segments = d.Config.Format, d.Config.KafkaVersion, len(d.Config.Read.Events) > 0
-		d.Levels, d.brokers = levelsOf(s.Data, d.Config), describedBrokers(s.Data, d.Config)
+		d.Levels = levelsOf(s.Data, d.Config)
+		d.brokers, d.Warnings = describedBrokers(s.Data, d.Config)
 		d.onlyController = d.Format == kafkaconf.FormatProperties && controllerRole.Match(s.Data)
 	}
 	return d

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc/internal/parse/sheet"
 	"github.com/partsize/partsize/calc/inventory"
@@ -19,4 +20,13 @@ func TestHeaderInAnotherFormatIsNoTable(t *testing.T) {
 	} {
 		assert.Equal(t, want, inventory.Detect([]byte(text), ""), text)
 	}
+}
+
+func TestLaterTableReplacesAThroughputInAnotherScope(t *testing.T) {
+	const whole, each = "Topic,Throughput (MB/s)\norders,1\n", "Topic,Throughput per partition (MB/s)\norders,10\n"
+	inv := inventory.Read([]inventory.Source{{Name: "a.csv", Data: []byte(whole)}, {Name: "b.csv", Data: []byte(each)}}, inventory.Options{})
+	require.Len(t, inv.Topics[0].Settings, 1)
+	s, _ := inv.Topics[0].Setting("produce")
+	assert.Equal(t, "10MB/s", s.Value)
+	assert.Equal(t, []string{"topic.produce"}, conflictingKeys(t, each, whole))
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 )
 
 // readProperties reads server.properties. Kafka silently ignores a key that it does not know, so each one is reported.
@@ -13,7 +14,7 @@ func (r *reader) readProperties(text Text) error {
 	var settings settingList
 	var oddSpaces tally
 	count, brokerKeys := 0, 0
-	joined := hasSeveralIDs(text.Body)
+	nodes, repeats := nodesIn(text.Body), map[string]int{}
 	for p := range properties(text.Body) {
 		count++
 		r.yield(count)
@@ -52,7 +53,8 @@ func (r *reader) readProperties(text Text) error {
 		if p.slipped && (f.typ == listType || f.typ == stringType) {
 			r.warn(Harmless, p.line, "%s has a single backslash, so Kafka reads %s; use \\\\ or /", g, quoted(p.value))
 		}
-		if before, again := settings.put(g); again && joined && IsStorageKey(g.key) {
+		repeats[g.key]++
+		if before, again := settings.put(g); again && nodes.ids > 1 && IsStorageKey(g.key) {
 			r.warnDuplicate(override(p.line, "", g.key, javaTrim(g.value), javaTrim(before.value)), g, before.value, before.line)
 		} else if again {
 			r.warnDuplicate(Notice{Effect: Harmless}, g, before.value, before.line) // Kafka also uses the last
@@ -67,21 +69,48 @@ func (r *reader) readProperties(text Text) error {
 	if text.UTF16 {
 		r.note(0, "the file is in UTF-16, which a broker cannot read")
 	}
+	r.warnOfUnsharedSettings(&settings, repeats, nodes.ids-nodes.controllers)
 	r.result.wholeBroker = true
 	r.takeBroker(settings.all)
 	r.warnIfNoStorageSettings()
 	return nil
 }
 
-// hasSeveralIDs reports whether properties name more than one broker, as the output of cat for several files does.
-func hasSeveralIDs(text string) bool {
+// nodeCount counts the nodes that properties name. The output of cat for several files has more than one.
+type nodeCount struct{ ids, controllers int }
+
+func nodesIn(text string) (n nodeCount) {
 	ids := map[string]bool{}
 	for p := range properties(text) {
 		if p.key == "broker.id" || p.key == "node.id" {
 			ids[javaTrim(p.value)] = true
+		} else if p.key == "process.roles" && javaTrim(p.value) == "controller" {
+			n.controllers++
 		}
 	}
-	return len(ids) > 1
+	n.ids = len(ids)
+	return n
+}
+
+// warnOfUnsharedSettings warns of a setting that only some of several brokers have, if the others keep more data.
+func (r *reader) warnOfUnsharedSettings(settings *settingList, repeats map[string]int, brokers int) {
+	if brokers < 2 {
+		return
+	}
+	without := func(skipped string) func(string) (string, bool) {
+		return func(key string) (string, bool) {
+			g, ok := settings.get(key)
+			return javaTrim(g.value), ok && key != skipped
+		}
+	}
+	for _, key := range effect.KeepingKeys {
+		used, from, isSet := effect.Inherited(key, without(""))
+		other, _, _ := effect.Inherited(key, without(from.Key))
+		if g, _ := settings.get(from.Key); isSet && repeats[from.Key] < brokers && effect.CompareKept(key, other, used) > 0 {
+			r.notice(Notice{Line: int64(g.line), Key: g.key, Effect: Conflict},
+				"the file has the IDs of several brokers, and those without %s keep more data; use one file per broker", g)
+		}
+	}
 }
 
 // isLogged reports whether a value has the notation of "KafkaConfig values", and cannot be meant literally.
