@@ -42,12 +42,14 @@ type Dir struct {
 	Used     units.Bytes
 	Cordoned bool
 	Unseen   bool // it may hold more than Used
+	Volume   int  // equal for log directories that share one, or 0
 
 	// Incoming starts with what its replicas have yet to catch up on. Both grow with the moves.
 	Incoming, Outgoing units.Bytes
 
 	named    int         // the moves that name it
 	arriving units.Bytes // the part of Incoming that is new to its broker
+	beside   units.Bytes // what the moves copy into the other log directories of its volume
 }
 
 // RealSize returns the size to check copies against. A larger disk in the settings may not have been bought yet. A size of 0
@@ -100,11 +102,26 @@ func (l *Ledger) book(m Move, sign int) {
 			if !isOn(r.Broker, m.From) {
 				d.arriving += units.Bytes(sign) * r.Bytes
 			}
+			l.bookBeside(d, units.Bytes(sign)*r.Bytes)
 		}
 	}
 	for _, r := range without(m.From, m.To) {
 		if d := l.Dir(r.Place); d != nil {
 			d.Outgoing += units.Bytes(sign) * r.Bytes
+		}
+	}
+}
+
+// bookBeside takes the room for a copy into a log directory from the others on its volume.
+func (l *Ledger) bookBeside(d *Dir, size units.Bytes) {
+	if d.Volume == 0 {
+		return
+	}
+	for _, b := range l.Brokers {
+		for i := range b.Dirs {
+			if other := &b.Dirs[i]; other != d && other.Volume == d.Volume {
+				other.beside += size
+			}
 		}
 	}
 }

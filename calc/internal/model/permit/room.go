@@ -19,7 +19,7 @@ func (d Dir) Room() units.Bytes {
 	if d.Size == 0 {
 		return math.MaxInt64
 	}
-	return d.Size - d.Size/reserveParts - d.Used - d.Incoming
+	return d.Size - d.Size/reserveParts - d.Used - d.Incoming - d.beside
 }
 
 func (l *Ledger) isAboveLimit(d Dir) bool {

@@ -3,6 +3,7 @@ package scan
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -27,11 +28,15 @@ func (m *model) newLedger() *permit.Ledger {
 	c := permit.Cluster{Limit: scenario.GoalsOf(m.in.Settings).UsageLimit(), Version: cluster.ScannedVersion(m.in.Inventory, m.in.Settings)}
 	dirs := map[*snapshot.Broker][]permit.Dir{}
 	for _, d := range m.dirs {
-		v := d.volume
+		v, shared := d.volume, 0
+		if len(v.dirs) > 1 && !v.mayBeSeveral {
+			shared = 1 + slices.Index(m.volumes, v)
+		}
 		dirs[d.Broker] = append(dirs[d.Broker], permit.Dir{
 			Path: d.Path, Size: permit.RealSize(v.total, valueOf(d.Total)), Used: v.used(), Cordoned: m.IsCordoned(d.Broker, d.LogDir),
 			// With a typed capacity and unlisted replicas, and without df, the disk may hold more than Used.
 			Unseen: v.total > 0 && d.Usable == nil && m.isPartial(v),
+			Volume: shared, Incoming: v.catchingUp(),
 		})
 	}
 	for i := range m.Brokers {
@@ -40,6 +45,20 @@ func (m *model) newLedger() *permit.Ledger {
 		}
 	}
 	return permit.New(c)
+}
+
+// catchingUp returns what the replicas on a volume have yet to copy, because they are being moved or are out of sync.
+func (v *volume) catchingUp() (size calc.Bytes) {
+	for _, d := range v.dirs {
+		for _, r := range d.replicas {
+			p := r.partition
+			isOutOfSync := p.ISR != nil && !slices.Contains(p.ISR, r.Broker)
+			if !r.orphan && (r.Future || isOutOfSync || slices.Contains(p.Adding, r.Broker)) {
+				size = sum(size, max(p.largestBytes()-r.size(), 0))
+			}
+		}
+	}
+	return size
 }
 
 // newLedger counts the broker of a log directory that is down as stopped, as it is during the recovery.
