@@ -42,7 +42,7 @@ func (r *Result) newAdviser(d *LogDir, causes []cause, plan func() *Balanced, pr
 	if plan != nil {
 		a.plan = sync.OnceValue(plan)
 	}
-	a.planner = &planner{forecaster: r.model.newForecaster(), dir: d.dir, need: Amount(r, d.Name), progress: progress}
+	a.planner = &planner{forecaster: r.model.newForecaster(), dir: d.dir.withNeighbors(), need: Amount(r, d.Name), progress: progress}
 	if c := blamedOf(causes); c != nil {
 		a.planner.blamed = c.topic
 	}

@@ -43,7 +43,7 @@ func (r *Result) WithFree(size calc.Bytes, on string, progress Progress) (*Resul
 		if r.Failure == nil { // otherwise, the recovery steps come first
 			with.Target.First = a.stepsBeforeOptions()
 		}
-		p.blamed = a.planner.blamed
+		p.dir, p.blamed = a.planner.dir, a.planner.blamed
 		p.stopped = a.planner.stopped // the user may have cancelled during the first steps
 		with.Free = p.options(p.moves())
 		for i := 0; i < len(with.Free) && p.proceed(); i++ {
@@ -167,16 +167,38 @@ func (d *LogDir) isNamed(name string) bool {
 	return isBroker && (rest == "" || path.Clean(rest) == path.Clean(d.Path))
 }
 
+// sharesRoom reports whether two online log directories are the same, or those of one broker on one volume.
+func (d *logDir) sharesRoom(other *logDir) bool {
+	return d.LogDir == other.LogDir || d.volume == other.volume && d.Broker == other.Broker && !d.volume.mayBeSeveral
+}
+
+// withNeighbors returns an online log directory with the replicas of all that share its room.
+func (d *logDir) withNeighbors() *logDir {
+	return d.withReplicasOf(slices.DeleteFunc(slices.Clone(d.volume.dirs), func(other *logDir) bool { return !d.sharesRoom(other) }))
+}
+
+// withReplicasOf returns a copy of a log directory that has the replicas of some log directories instead of its own.
+func (d *logDir) withReplicasOf(dirs []*logDir) *logDir {
+	with := *d
+	with.replicas, with.Replicas = nil, 0
+	for _, other := range dirs {
+		with.replicas = append(with.replicas, other.replicas...)
+		with.Replicas += other.Replicas
+	}
+	return &with
+}
+
 // planner finds the ways to free space in one log directory.
 type planner struct {
 	*forecaster
-	dir    *logDir
+	dir    *logDir // with the replicas of the broker's other log directories on its volume, which make room too
 	need   calc.Bytes
 	down   bool   // see [model.isDown]
 	blamed *topic // the cause on the volume, or nil
 	notes  []string
 
 	leastToMove calc.Bytes // see [planner.leastWorthMoving]
+	foreign     []place    // as in [plan]
 
 	progress Progress
 	steps    int
@@ -199,6 +221,8 @@ func (p *planner) options(moves []Option) []Option {
 		all = slices.DeleteFunc(all, func(o Option) bool { return !o.Enough })
 	} else if v := p.dir.volume; p.isPartial(v) {
 		p.notes = append(p.notes, fmt.Sprintf("The input does not show all replicas. For more options, add the output of %s.", p.collector()))
+	} else if p.need > p.dir.Replicas && len(v.dirs) > 1 {
+		p.notes = append(p.notes, fmt.Sprintf("The replicas of this broker use only %s of the volume.", p.units.Size(p.dir.Replicas)))
 	} else if p.need > p.dir.Replicas {
 		p.notes = append(p.notes, fmt.Sprintf("The replicas in this log directory use only %s.", p.units.Size(p.dir.Replicas)))
 	} else if !p.lacksInput(p.dir) { // otherwise the notes of the moves and of the topics say what is missing

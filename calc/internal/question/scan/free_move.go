@@ -241,7 +241,8 @@ func (p *planner) mayMove(m move, ledger *permit.Ledger) bool {
 	case m.to.volume.total == 0 || len(m.Segments) == 0: // work by hand needs a measured destination, and a listing of the replica
 		return false
 	case m.to.Broker == p.dir.Broker: // a move within one mount would free nothing
-		return !m.to.hasCopyOf(m.replica) && !p.IsCordoned(m.to.Broker, m.to.LogDir) && (m.to.Mount == "" || m.to.Mount != p.dir.Mount)
+		isOpen := !p.IsCordoned(m.to.Broker, m.to.LogDir) && !slices.Contains(p.foreign, place{m.to.Broker, m.to.LogDir})
+		return isOpen && !m.to.hasCopyOf(m.replica) && (m.to.Mount == "" || m.to.Mount != p.dir.Mount)
 	case !p.hasOtherCopy(m.replica):
 		return false
 	}

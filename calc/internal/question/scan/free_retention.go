@@ -450,8 +450,8 @@ func (p *planner) bound(c *change) {
 		}
 		for k := range part.replicas {
 			r, kept := &part.replicas[k], calc.Bytes(0)
-			switch { // the loss is that of all partitions, but only the replicas in the target directory free space there
-			case r.dir != p.dir || !r.canShrink():
+			switch { // the loss is that of all partitions, but only the replicas on the target's volume free space there
+			case p.dir == nil || !p.dir.sharesRoom(r.dir) || !r.canShrink():
 				continue
 			case bySize:
 				kept = part.keptBySize(r, limit)

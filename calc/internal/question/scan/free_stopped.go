@@ -22,6 +22,9 @@ type plan struct {
 	at   place
 	size calc.Bytes // that --free has asked for, or 0
 
+	foreign []place // see [model.foreignDirs]
+	caution string  // the same
+
 	anytime    []Step // the broker may run
 	lossless   []Step // it must be stopped, as for lastResort
 	lastResort []Step
@@ -41,7 +44,8 @@ func (m *model) emptyPlan(at place, size calc.Bytes) *plan {
 // newPlan returns a plan with the files that the broker does not need.
 func (m *model) newPlan(at place, size calc.Bytes) *plan {
 	p := m.emptyPlan(at, size)
-	for _, d := range at.onVolume() {
+	p.foreign, p.caution = m.foreignDirs(at.broker)
+	for _, d := range p.ownDirs() {
 		p.removeDeleted(d)
 	}
 	p.moveOtherFiles()
@@ -52,6 +56,11 @@ func (m *model) newPlan(at place, size calc.Bytes) *plan {
 // onVolume returns the broker's log directories on the volume of one, including that one.
 func (d place) onVolume() []place {
 	return slices.DeleteFunc(placesOf(d.broker), func(other place) bool { return !other.sharesVolume(d) })
+}
+
+// ownDirs returns the log directories on the volume whose files the plan may change.
+func (p *plan) ownDirs() []place {
+	return slices.DeleteFunc(p.at.onVolume(), func(d place) bool { return slices.Contains(p.foreign, d) })
 }
 
 // target returns the free space to reach, once some replicas are gone.
@@ -86,7 +95,7 @@ func (p *plan) frees(size calc.Bytes) string {
 
 // onFiles returns a step whose commands change the broker's files.
 func (p *plan) onFiles(kind StepKind, title, text string, a advice.Advice) Step {
-	return newStep(kind, title, sentences(text, a.Note(), p.platform.shell()), a.Commands...)
+	return newStep(kind, title, sentences(text, a.Note(), p.caution, p.platform.shell()), a.Commands...)
 }
 
 // removeDeleted removes the segments and the replicas that Kafka has deleted, but whose files are still there. Kafka first
@@ -121,7 +130,7 @@ func (p *plan) removeDeleted(at place) {
 // otherFiles returns the listed entries on the volume that the broker does not use, and whether any is a replica.
 func (p *plan) otherFiles() (entries []snapshot.Entry, replicas bool) {
 	files := p.besideLogDirs(p.at)
-	for _, at := range p.at.onVolume() {
+	for _, at := range p.ownDirs() {
 		d := p.dirAt(at)
 		files.addFrom(d, p.liveNames(at.broker))
 		add := func(e snapshot.Entry) {
@@ -196,7 +205,7 @@ func (p *plan) moveOtherFiles() {
 		step.Text = sentences(step.Text, "Check who else uses them.", liveDataStays)
 	}
 	if replicas {
-		step.Text = sentences(step.Text, "Do not delete a stray replica, which may be the only copy.")
+		step.Text = sentences(step.Text, "Do not delete a stray replica, which may be the only copy.", p.caution)
 	}
 	if entries != nil && p.size > 0 { // with --free, the later steps count these files as freed
 		step.Text = sentences(step.Text, "If the files must stay, add their size to the space that you ask for.")
@@ -259,13 +268,14 @@ func (p *planner) byHand(at place) *plan {
 		p.notes = append(p.notes, fmt.Sprintf("The volume already has %s free. Follow the recovery steps, and scan again.", p.units.Size(*at.Usable)))
 		return nil
 	}
-	// The replicas of every log directory on the volume make room for this one.
-	p.dir = new(*p.dir)
-	for _, other := range at.onVolume() {
-		if d := p.dirAt(other); other.LogDir != at.LogDir {
-			p.dir.replicas = slices.Concat(p.dir.replicas, d.replicas)
-			p.dir.Replicas += d.Replicas
-		}
+	var dirs []*logDir
+	for _, d := range plan.ownDirs() {
+		dirs = append(dirs, p.dirAt(d))
+	}
+	p.dir, p.foreign = p.dir.withReplicasOf(dirs), plan.foreign
+	for _, d := range plan.foreign {
+		p.notes = append(p.notes, fmt.Sprintf("No step changes %s, which may be another broker's log directory. "+
+			"If it is not, add the output of collect.sh.", shownPath(d.Path)))
 	}
 	hasMore := p.relocate(plan)
 	plan.lacking = plan.shortfall()
