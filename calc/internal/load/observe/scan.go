@@ -49,6 +49,8 @@ type Reading struct {
 	Differences []Difference
 	// Edits are the properties files beside a snapshot that keep less than its brokers do. A dynamic config may override them.
 	Edits []Difference
+	// Properties are the broker settings of all files, if a snapshot has replaced them in the inventory.
+	Properties []inventory.Setting
 }
 
 // Unreadable is a file of which nothing was read.
@@ -204,7 +206,7 @@ func (r *reading) withoutFailures(inv *inventory.Inventory) *inventory.Inventory
 func (r *reading) besideSnapshot(snapshots []inventory.Source, all *inventory.Inventory, options inventory.Options) *inventory.Inventory {
 	inv := inventory.Read(snapshots, options)
 	inv.Warnings = append(inv.Warnings, newTopics(all, inv)...)
-	r.found.Edits = r.edits(all, inv)
+	r.found.Edits, r.found.Properties = r.edits(all, inv), all.Broker
 	for _, f := range all.Files { // either may be newer, so a config that Kafka's tools show can still forbid a deletion
 		if f.Format == kafkaconf.FormatTopics || f.Format == kafkaconf.FormatDescribe {
 			inv.Files = slices.Insert(inv.Files, 0, f)

@@ -43,7 +43,7 @@ func (m *model) foreignDirs(b *snapshot.Broker) (foreign []place, caution string
 // configuredDirs returns log.dirs from the properties files, or nil if they are another broker's.
 func (m *model) configuredDirs(b *snapshot.Broker) (dirs []string) {
 	values := map[string]string{}
-	for _, s := range m.in.Inventory.Broker {
+	for _, s := range slices.Concat(m.in.Inventory.Broker, m.in.Reading.Properties) {
 		values[s.Key] = s.Value
 	}
 	if id := cmp.Or(values["node.id"], values["broker.id"]); id != "" && b.ID >= 0 && id != strconv.Itoa(int(b.ID)) {

@@ -26,6 +26,10 @@ func TestNoStepChangesADirectoryOutsideLogDirs(t *testing.T) {
 			properties := pastedText("server.properties", "process.roles=broker\nnode.id=1\nlog.dirs="+dirs+"\n")
 			r := ask(t, answer.Scan{Free: 1e9, On: "/data/a"}, []inventory.Source{listing, properties}, "events:cleanup.policy=delete")
 			assert.Equal(t, changes, strings.Contains(commandsOf(r), "/data/b/"), "%s: %s", dirs, commandsOf(r))
+
+			c, _ := failedCluster(2, 1, needsBoth)
+			r = ask(t, answer.Scan{Free: 1e9, On: "1:/data/a"}, []inventory.Source{c.file(), twoVolumes(), properties})
+			assert.Equal(t, changes, strings.Contains(commandsOf(r), "/data/b/"), "%s beside a snapshot: %s", dirs, commandsOf(r))
 		}
 	}
 }
