@@ -65,6 +65,9 @@ func Inherited(key string, broker func(key string) (string, bool)) (value string
 		}
 	}
 	value, _ = calc.Defaults().KafkaValue(key)
+	if len(row.Inherits) == 0 { // no broker setting stands for it, as for remote.storage.enable
+		return value, calc.Pair{}, false
+	}
 	// Kafka has its default in the coarsest unit, which a setting in any unit replaces.
 	coarsest := row.Inherits[len(row.Inherits)-1]
 	from = calc.Pair{Key: coarsest.Key, Value: value}
