@@ -21,6 +21,7 @@ import (
 type listing struct {
 	logDirs    []*listedDir
 	outside    []snapshot.Entry // directories that are in no log directory
+	mirrors    []string         // directories whose recent partitions are left out, because a log directory has them too
 	latest     units.Millis     // the last write in any log directory; 0 if there are no dates
 	zoned      bool             // the dates have a time zone
 	offset     units.Millis     // of that zone from UTC, at the last write
@@ -135,6 +136,9 @@ func (r *listingReader) finish() (*listing, error) {
 			if r.refusesMirrors && replicas[d.path] && d.isWrittenApart(original) {
 				return nil, fmt.Errorf("%s and %s both have recent segments; list each broker on its own, below a line such as node.id=2",
 					textfmt.Shown(d.path), textfmt.Shown(original.path))
+			}
+			if parent := path.Dir(d.path); replicas[d.path] && !slices.Contains(l.mirrors, parent) {
+				l.mirrors = append(l.mirrors, parent)
 			}
 			continue
 		}

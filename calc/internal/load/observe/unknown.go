@@ -139,6 +139,12 @@ func (r *reading) noteBrokers(b *builder, m *matcher, inv *inventory.Inventory) 
 			continue
 		}
 		hosts[id] = true
+		if l := out.listing; l != nil && l.mirrors != nil {
+			if r.found.Mirrors == nil {
+				r.found.Mirrors = map[int32][]string{}
+			}
+			r.found.Mirrors[id] = append(r.found.Mirrors[id], l.mirrors...)
+		}
 		r.found.Others = append(r.found.Others, otherVolumes(b.broker(id), out)...)
 		isUnstated := !out.isStated && out.named == nil    // neither a line "node.id=2" nor a name such as broker-2.txt
 		isChosen := out.id != nil && id >= 0 && isUnstated // by the user, who can change that choice

@@ -23,7 +23,10 @@ func (m *model) foreignDirs(b *snapshot.Broker) (foreign []place, caution string
 	}
 	configured := m.configuredDirs(b)
 	isConfigured := func(d place) bool { return slices.Contains(configured, path.Clean(d.Path)) }
-	if slices.ContainsFunc(dirs, isConfigured) { // otherwise, the listing has other paths, as on the host of a container
+	// Of a partition that is listed twice, only the copy that was written last counts. That may be a running broker's.
+	mirrors := m.in.Reading.Mirrors[b.ID]
+	ownsMirror := slices.ContainsFunc(mirrors, func(dir string) bool { return slices.Contains(configured, dir) })
+	if ownsMirror || slices.ContainsFunc(dirs, isConfigured) { // otherwise, the listing has other paths, as on the host of a container
 		return slices.DeleteFunc(dirs, isConfigured), ""
 	}
 	var unproven []string
@@ -32,6 +35,11 @@ func (m *model) foreignDirs(b *snapshot.Broker) (foreign []place, caution string
 			foreign = append(foreign, d)
 		} else {
 			unproven = append(unproven, shownPath(d.Path))
+		}
+	}
+	for _, dir := range mirrors {
+		if !slices.ContainsFunc(dirs, func(d place) bool { return d.Path == dir }) {
+			unproven = append(unproven, shownPath(dir))
 		}
 	}
 	if len(unproven) > 1 && !isRunning(b) { // a running broker has reported its log directories

@@ -66,3 +66,18 @@ func TestAStepAsksForTheOwnerThatNothingShows(t *testing.T) {
 	r := ask(t, answer.Scan{Free: 1e9}, []inventory.Source{twoVolumes()})
 	assert.Contains(t, stepOf(t, r, scan.StepMoveReplicas).Text, "First check that /data/a and /data/b belong to the same broker.")
 }
+
+// Only the copy in /data/a counts, although the failed broker may be the owner of /data/b.
+func TestAPartitionThatIsListedTwiceMayBeAnotherBrokers(t *testing.T) {
+	t.Parallel()
+	listing := pastedText("broker-1.txt", listed("/data/a", "orders-0", 9, 0)+"\n"+listed("/data/b", "orders-0", 9, 0)+
+		"\nFilesystem 1B-blocks Used Available Use% Mounted on\n/dev/sdb 18000004096 18000000000 4096 100% /data\n")
+	r := ask(t, answer.Scan{Free: 1e9}, []inventory.Source{listing}, "orders:cleanup.policy=delete")
+	assert.Contains(t, stepOf(t, r, scan.StepDeleteSegments).Text, "First check that /data/a and /data/b belong to the same broker.")
+
+	for dir, changes := range map[string]bool{"/data/a": true, "/data/b": false} {
+		properties := pastedText("server.properties", "process.roles=broker\nnode.id=1\nlog.dirs="+dir+"\n")
+		r = ask(t, answer.Scan{Free: 1e9}, []inventory.Source{listing, properties}, "orders:cleanup.policy=delete")
+		assert.Equal(t, changes, strings.Contains(commandsOf(r), "/data/a/orders-0"), "%s: %s", dir, commandsOf(r))
+	}
+}
