@@ -25,7 +25,9 @@ type Change struct {
 	Rebalances bool
 	// Relocates reports that a reassignment empties brokers or log directories of the running cluster, which After then lacks.
 	Relocates bool
-	Warnings  []string
+	// Resumed has the topics that Strimzi reconciles again, so that it applies what their resources already declare.
+	Resumed  map[string]bool
+	Warnings []string
 	// Gaps are input that changes and is not applied, or that can hide a change.
 	Gaps []gap.Gap
 	// Standing are the gaps of both sides, such as a value on which the files disagree. They matter only if something changes.
@@ -61,6 +63,7 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 		Departures: slices.Concat(planned.destroyedClusters(), after.applyTopicChanges(before, paired, planned), after.refuseStorage(before, resources)),
 		Undeclared: len(after.running) == 0 && !turnsOff(paired.now, "auto.create.topics.enable"),
 		Rebalances: slices.ContainsFunc(paired.now, func(r inventory.Resource) bool { return r.Rebalances }),
+		Resumed:    resumedTopics(paired),
 		before:     before, after: after,
 	}
 	kept, ignored := after.keepIgnored(before, paired.now)

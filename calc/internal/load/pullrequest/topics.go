@@ -121,6 +121,17 @@ func byTopic(resources []inventory.Resource) map[string]*inventory.Resource {
 	return all
 }
 
+// resumedTopics returns [Change.Resumed].
+func resumedTopics(p *pairing) map[string]bool {
+	old, resumed := byTopic(p.old), map[string]bool{}
+	for name, r := range byTopic(p.now) {
+		if was := old[name]; was != nil && was.Unmanaged && !r.Unmanaged && r.Tool == inventory.ToolStrimzi {
+			resumed[name] = true
+		}
+	}
+	return resumed
+}
+
 func blockOf(r *inventory.Resource) identity {
 	return identity{r.Tool, r.Root, blockAddress(r.Address)}
 }

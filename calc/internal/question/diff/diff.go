@@ -135,7 +135,7 @@ func Compare(c *pullrequest.Change, maxIncrease *calc.Bytes, progress func(done,
 	}
 	after.relocates = c.Relocates
 	r.measured = slices.ContainsFunc(after.topics, func(s *state) bool { return s.hasOwnThroughput || s.measured != nil })
-	topics := match(before, after, c.Departures)
+	topics := match(before, after, c)
 	r.looseLimit = ignoreLooseLimit(before, after)
 	saving := dropUncertainSavings(topics)
 	r.brokerChanges = brokerChanges(before, after)
@@ -173,9 +173,9 @@ func Compare(c *pullrequest.Change, maxIncrease *calc.Bytes, progress func(done,
 }
 
 // match pairs the topics of both sides by name, and finds the settings that differ.
-func match(before, after *side, departures []pullrequest.Departure) (topics []Topic) {
+func match(before, after *side, c *pullrequest.Change) (topics []Topic) {
 	outcomes := map[string][]pullrequest.Outcome{}
-	for _, d := range departures {
+	for _, d := range c.Departures {
 		outcomes[d.Topic] = append(outcomes[d.Topic], d.Outcome)
 	}
 	for _, now := range after.topics {
@@ -185,7 +185,7 @@ func match(before, after *side, departures []pullrequest.Departure) (topics []To
 			shareThroughput(t.before, now)
 			shareMeasured(t.before, now)
 			t.Settings = changedSettings(t.before, now)
-			t.findDrift(before)
+			t.findDrift(before, c.Resumed[t.Name])
 		}
 		topics = append(topics, t)
 	}
@@ -198,9 +198,9 @@ func match(before, after *side, departures []pullrequest.Departure) (topics []To
 }
 
 // findDrift notes the config of the running topic if a new limit or policy deletes records that the old files do not show, as
-// after somebody has raised the retention by hand.
-func (t *Topic) findDrift(before *side) {
-	setsLimit := slices.ContainsFunc(t.Settings, func(s Setting) bool { return slices.Contains(effect.DeletingKeys(), s.Key) })
+// after somebody has raised the retention by hand. For a resumed topic, every declared limit is new.
+func (t *Topic) findDrift(before *side, isResumed bool) {
+	setsLimit := isResumed || slices.ContainsFunc(t.Settings, func(s Setting) bool { return slices.Contains(effect.DeletingKeys(), s.Key) })
 	if !setsLimit || t.loss() != "" {
 		return
 	}
