@@ -192,7 +192,7 @@ func (r *Result) unknownSizes() (gaps []gap.Gap) {
 	}
 	mayExceed := r.mayExceedIncrease()
 	isOpen := mayExceed || r.some(func(t *Topic) bool { return t.mayGrow() || t.keepsLonger() && r.Disk.mayLackRoom(t.After.Bytes) }) ||
-		r.Disk != nil && r.Disk.uncounted != nil && (r.addsToDisks() || r.losesStorage())
+		r.Disk != nil && r.Disk.uncounted != nil && (r.addsToDisks() || r.losesStorage() || slices.ContainsFunc(r.Disk.uncounted, (*state).isMoved))
 	var changed, others []*state
 	var segments calc.Bytes
 	isChanged := map[*state]bool{}
@@ -250,6 +250,9 @@ func (r *Result) sizeGap(changed, others []*state) gap.Gap {
 	}
 	return g
 }
+
+// isMoved reports whether the change gives a partition of the topic another broker.
+func (s *state) isMoved() bool { return s.was != nil && moves(s.was, s) }
 
 func (s *state) lacksKeys() bool {
 	return s.log.Compact && !s.log.Delete && !s.input.IsSet("record.keys")

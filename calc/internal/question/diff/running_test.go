@@ -192,3 +192,12 @@ func TestAddedPartitionsTakeOverTheWrites(t *testing.T) {
 	r, _ := compare(t, in, nil)
 	assert.InEpsilon(t, int64(30*calc.GiB), int64(r.Topics[0].After.Bytes), 0.05)
 }
+
+func TestMovingATopicOfUnknownSizeNeedsItsSize(t *testing.T) {
+	t.Parallel()
+	for brokers, want := range map[string]string{"0": brief.Unknown, "1": brief.OK} {
+		in := pr.Files("topics.txt", "«"+listed("", "0", "1", "2")+"|"+listed("", "0", brokers, "2")+"»").With("brokers=3 disk=100GiB")
+		_, b := compare(t, in, nil)
+		assert.Equal(t, want, b.Status, brokers)
+	}
+}
