@@ -179,8 +179,10 @@ func valueAmong(settings []Setting, key string) (v brokerValue) {
 	return v
 }
 
-// valuesOf returns the default of a topic config on each broker of which it is known, by ID.
+// valuesOf returns the default of a topic config on each broker of which it is known, by ID. A broker that no file
+// describes counts too if Kafka's default keeps more data than all of those, because their dynamic values do not apply to it.
 func (m *merger) valuesOf(key string, ids []int32) (all []brokerValue) {
+	var unknown []brokerValue
 	for _, id := range ids {
 		own, isDescribed := m.brokers.own[id]
 		shared := m.brokers.shared
@@ -190,7 +192,12 @@ func (m *merger) valuesOf(key string, ids []int32) (all []brokerValue) {
 		v := valueAmong(slices.Concat(shared, own), key)
 		if v.id = id; isDescribed || v.isSet || m.fullBroker {
 			all = append(all, v)
+		} else {
+			unknown = append(unknown, v)
 		}
+	}
+	if unknown != nil && !slices.ContainsFunc(all, func(v brokerValue) bool { return effect.CompareKept(key, v.value, unknown[0].value) >= 0 }) {
+		all = append(all, unknown[0])
 	}
 	return all
 }

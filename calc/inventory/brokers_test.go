@@ -40,6 +40,8 @@ func TestOneBrokersOverrideDoesNotShortenTheOthers(t *testing.T) {
 		"it is longer":         {[]string{all(1, 24, dynamic("log.retention.ms", month)), all(2, 24, "")}, nil, month + " -1", true},
 		"static values":        {[]string{all(1, 24, ""), all(2, 720, "")}, nil, month + " -1", true},
 		"one is not described": {[]string{all(1, 720, short)}, nil, month + " -1", true},
+		"only its override":    {[]string{only(1, short)}, nil, "604800000 -1", true},
+		"only a longer one":    {[]string{only(1, dynamic("log.retention.ms", month))}, nil, month + " -1", false},
 		"time and size":        {[]string{all(1, 720, short), all(2, 720, dynamic("log.retention.bytes", "1000000"))}, nil, month + " -1", true},
 		"beside the file":      {[]string{only(1, dynamic("log.retention.ms", "864000000")), only(2, "")}, []string{properties}, month + " -1", true},
 		"both beside the file": {[]string{only(1, short), only(2, short)}, []string{properties}, day + " -1", false},
