@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -58,10 +59,25 @@ func (t *TopicChange) Diff(before calc.Input) *export.Change {
 			copySetting(&today, before, key)
 		}
 	}
+	// A manifest may have fewer partitions than the running topic, and Kafka cannot reduce their number.
+	running := t.today.Input()
+	if n := partitionsIn(after); n != partitionsIn(before) && 0 < n && n < partitionsIn(running) {
+		copySetting(&today, running, "partitions")
+	}
 	change := export.Diff(today, after)
 	change.Topic = t.Name
 	change.Settings = export.Diff(before, after).Settings
 	return change
+}
+
+// partitionsIn returns the partition count that an input specifies, or 0.
+func partitionsIn(in calc.Input) int {
+	if _, given := in.Given("partitions"); !given {
+		return 0
+	}
+	text, _ := in.KafkaValue("partitions")
+	n, _ := strconv.Atoi(text) // an invalid count is reported elsewhere
+	return n
 }
 
 // ignoreBrokerDefaults makes each of the user's topic configs a change, even if it equals the brokers' default. Kafka's own topics
