@@ -127,6 +127,7 @@ func (in Input) WithDocument(typed planfile.Document) Input {
 
 // overridden enters settings into a plan, and returns those that it has no field for.
 func overridden(d planfile.Document, settings []calc.Pair) (_ planfile.Document, rest []calc.Pair) {
+	saved := d
 	d.Topics = slices.Clone(d.Topics)
 	for _, p := range defaultsFirst(settings) {
 		key, entered := withoutTopic(p.Key), false
@@ -145,7 +146,26 @@ func overridden(d planfile.Document, settings []calc.Pair) (_ planfile.Document,
 			d.Cluster = append(d.Cluster.Without(key), p)
 		}
 	}
+	for i, row := range saved.Topics {
+		if len(settings) > 0 && len(row.Today) == 0 {
+			d.Topics[i].Settings = withMeasuredRetention(d.Topics[i].Settings, link.Override(saved.Cluster, row.Settings))
+		}
+	}
 	return d, rest
+}
+
+// withMeasuredRetention adds the saved retention time to the settings of a row, if it explains the row's size and an argument has
+// replaced it. Otherwise the new time would explain that size, and the disks would seem to stay as full as they are.
+func withMeasuredRetention(settings, saved link.Pairs) link.Pairs {
+	if len(saved.Only("topic.size", "partition.size")) == 0 {
+		return settings
+	}
+	key, all := LocalRetentionKey(planfile.Row{Settings: saved}), link.Override(saved, settings)
+	isExplained := link.Input(all).HasThroughput() || len(all.Only(cluster.MeasuredRetention, "oldest.record")) > 0
+	if isExplained || all.Get(key) == saved.Get(key) || key != LocalRetentionKey(planfile.Row{Settings: all}) {
+		return settings
+	}
+	return settings.With(cluster.MeasuredRetention, saved.Get(key))
 }
 
 // solvedKeys are the settings that the solution of each question replaces.

@@ -2,10 +2,12 @@ package scenario
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -64,7 +66,25 @@ func (s *Scenario) completeDocument(d *cluster.Description, hasDefaults bool) (p
 	for _, p := range f.problems {
 		problems = append(problems, &cluster.Problem{Text: p.Text, Setting: p.Field})
 	}
-	return append(problems, s.unknownRetentions(d)...)
+	return slices.Concat(problems, s.unknownRetentions(d), s.unresolvedPeak(d))
+}
+
+// unresolvedPeak reports an argument such as peak=3x if the files have a topic that is no row. Only a row resolves the factor, so
+// that topic would have no daily peak.
+func (s *Scenario) unresolvedPeak(d *cluster.Description) []*cluster.Problem {
+	const key = "topic.peak"
+	factor := valueOf(s.arguments, key)
+	if factor == "" || s.KeepsReplicas() || new(calc.Input).Set(key, factor) == nil {
+		return nil
+	}
+	for _, t := range d.Topics {
+		isRow := slices.ContainsFunc(s.Document.Topics, func(r planfile.Row) bool { return r.Label() == t.Name })
+		if !isRow && cluster.IsUserTopic(&t) && !hasKey(s.arguments, t.Name+":"+key) {
+			text := fmt.Sprintf("%s=%s cannot be applied to topic %s; set its peak as a rate, such as %[3]s:%[1]s=5MB/s", key, factor, calc.Printable(t.Name))
+			return []*cluster.Problem{{Text: text}}
+		}
+	}
+	return nil
 }
 
 // unknownRetentions asks for today's retention time where a plan sets a new one, and only the size says how much is written.
