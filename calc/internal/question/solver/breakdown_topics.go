@@ -168,12 +168,13 @@ func (l *replicaLoad) divide(from basis, add func(kind string, b calc.Bytes)) (p
 	}
 	// rest is what the log stores beyond retained, or less than it. It is named after a cause that can have its sign: late uploads only
 	// add data, and a size limit or a short horizon only leaves data out.
+	cleaner, _ := l.Scenario.Compaction()
 	switch log, rest := l.Scenario.Log(), data-retained; {
-	case log.Compact:
+	case log.Compact && (rest >= 0 || !log.Delete || cleaner.LiveBytes > 0): // compaction removes nothing if every key is unique
 		add("compaction", rest)
 	case rest > 0 && uploadsFallBehind(*l.Profile, 1):
 		add("uploads", rest)
-	case rest < 0 && l.limit >= 0: // the size limit deletes before the retention time ends
+	case rest < 0 && 0 <= l.limit && l.limit <= l.Peak: // the size limit deletes before the retention time ends
 		add("size_limit", rest)
 	case rest < 0 && l.Growing: // the simulation ends before the log has its full size
 		add("horizon", rest)
@@ -230,10 +231,10 @@ func (l *replicaLoad) divideWrites(data calc.Bytes, add func(kind string, b calc
 	// A size limit or the horizon may keep the log below what is written. The addition must not exceed what the log stores.
 	written = min(written, max(data, steady))
 	otherPattern := func(key string) bool { return key != "topic.peak" && key != "topic.peak.hours" && in.IsSet(key) }
-	switch {
-	case in.IsSet("produce.growth"):
+	switch isCutShort := l.retention > l.Scenario.Horizon(); {
+	case in.IsSet("produce.growth") && (!isCutShort || written >= steady):
 		add("growth", written-steady)
-	case l.retention > l.Scenario.Horizon(): // MostBytes stops at the horizon, so the difference is missing time
+	case isCutShort: // MostBytes stops at the horizon, so the difference is missing time
 		return steady
 	case slices.ContainsFunc(cluster.CurveKeys, otherPattern):
 		add("traffic", written-steady)
