@@ -221,7 +221,8 @@ func (s *solver) keptBySize(a *attempt) brief.Keeps {
 	for _, t := range a.workload.Topics {
 		for _, k := range t.Profiles {
 			p := &a.workload.Profiles[k]
-			if ms, size := p.Scenario.Log().LocalRetention(); size >= 0 && p.Rate > 0 {
+			log := p.Scenario.Log()
+			if ms, size := log.LocalRetention(); log.Delete && size >= 0 && p.Rate > 0 {
 				kept := keptAt(size, fillingRate(p))
 				// Without a retention time (ms < 0), the size limit always decides. One that cuts a time short counts only if it is the answer.
 				sizeDecides := ms < 0 || (kept < ms && s.target == SizeLimit)
