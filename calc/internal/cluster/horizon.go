@@ -219,10 +219,20 @@ func (r *runner) laterHorizon(result *Result) calc.Millis {
 
 // endlessRate returns the bytes per second by which a replica of a class grows forever.
 func (r *runner) endlessRate(class int) int64 {
-	if class == internalClass || r.classes[class].settles != calc.Never {
+	if class == internalClass {
 		return 0
 	}
-	return int64(r.classes[class].finalRate())
+	c := &r.classes[class]
+	if c.settles == calc.Never {
+		return int64(c.finalRate())
+	}
+	// The local retention deletes only uploaded segments, so without another limit, what the uploads leave behind piles up.
+	if log := c.scenario.Log(); log.TieredCopy() && log.RetentionMs < 0 && log.RetentionBytes < 0 {
+		if upload, err := calc.ParseRate(c.input.Get("remote.upload.rate")); err == nil && !upload.Zero() {
+			return int64(max(c.finalRate()-c.bytesPerSecond(upload), 0))
+		}
+	}
+	return 0
 }
 
 // replicasOf returns the number of replicas of a partition.
