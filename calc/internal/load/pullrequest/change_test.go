@@ -270,6 +270,13 @@ func TestChangeBelievesAPlan(t *testing.T) {
 		const manifest = `{"manifest": {"apiVersion": "kafka.strimzi.io/v1", "kind": "KafkaNodePool", "metadata": {"name": "p"}, "spec": {%s}}}`
 		return pr.Files("a.json", plan("kubernetes_manifest", `"update"`, fmt.Sprintf(manifest, old), fmt.Sprintf(manifest, now)), "b.yaml", other)
 	}
+	kafkaTopic := func(annotations, name string) string {
+		return fmt.Sprintf(`{"manifest": {"apiVersion": "kafka.strimzi.io/v1", "kind": "KafkaTopic", "metadata": {"name": "a", "annotations": {%s}}, `+
+			`"spec": {"topicName": %q, "partitions": 1, "replicas": 3}}}`, annotations, name)
+	}
+	manifest := func(actions, before, after string) pr.Input {
+		return pr.Files("a.json", plan("kubernetes_manifest", actions, before, after), "b.yaml", other)
+	}
 	const controllers, class = `"roles": ["controller"], "replicas": `, `"roles": ["broker"], "storage": {"size": "1Ti", "class": `
 	const body = `{"yaml_body": "kind: KafkaTopic\n"}`
 	update := string(pr.Side("head", topic(`"update"`, three).Files)[0].Data)
@@ -278,6 +285,10 @@ func TestChangeBelievesAPlan(t *testing.T) {
 		{"replace", topic(`"delete", "create"`, two), "Replaced a"},
 		{"replace with another name", topic(`"create", "delete"`, `{"name": "b"}`), "+b 1×3; -a; Replaced a"},
 		{"delete", topic(`"delete"`, "null"), "-a"},
+		{"delete, which the brokers refuse", pr.Files(append(topic(`"delete"`, "null").Files, "b.yaml", pr.Kafka("1Ti", "delete.topic.enable: false"))...), "Retained a"},
+		{"delete a manifest", manifest(`"delete"`, kafkaTopic("", "a"), "null"), "-a"},
+		{"delete an unmanaged manifest", manifest(`"delete"`, kafkaTopic(`"strimzi.io/managed": "false"`, "a"), "null"), "Retained a"},
+		{"another topicName", manifest(`"update"`, kafkaTopic("", "a"), kafkaTopic("", "b")), "+b 1×3; NameRefused a b"},
 		{"forget", topic(`"forget"`, "null"), "Retained a"},
 		{"from an empty state", topic(`"create"`, three), "+a 1×3; MayReplace a"},
 		{"the first plan", pr.Files("a.json", `«{"format_version": "1.0"}|`+strings.Replace(update, "update", "create", 1)+"»"), "+a 1×3"},

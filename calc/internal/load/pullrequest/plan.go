@@ -56,8 +56,38 @@ func (c *topicChange) follow(r *inventory.Resource) []Departure {
 		return []Departure{{Outcome: Replaced, Tool: r.Tool, Topic: r.Topic}}
 	case slices.Contains(r.Actions, "forget") && !isDeclared && c.oldTopics[r.Topic] != nil:
 		return c.keep(r, Retained)
+	case !isDeclared && c.oldTopics[r.Topic] != nil:
+		return c.followRemoval(r)
 	case r.Tool == inventory.ToolStrimzi: // the plan only changes the manifest
 		return c.alter(r.Topic, r)
+	}
+	return nil
+}
+
+// followRemoval keeps a topic that the plan no longer declares, if Strimzi or the brokers do not delete it.
+func (c *topicChange) followRemoval(r *inventory.Resource) []Departure {
+	old := c.before.strimziResource(func(m inventory.Resource) bool { return m.Topic == r.Topic })
+	if old != nil && slices.Contains(r.Actions, "update") { // the manifest stays, with another topicName
+		if now := c.after.strimziResource(func(m inventory.Resource) bool { return m.Address == old.Address }); now != nil && !old.Unmanaged {
+			refused := c.keep(r, NameRefused)
+			refused[0].To = now.Topic
+			return refused
+		}
+	}
+	// Retained alone may come from an annotation for Helm or Argo CD, which Terraform ignores.
+	if c.keepsTopics || old != nil && old.Unmanaged && old.Retained {
+		return c.keep(r, Retained)
+	}
+	return nil
+}
+
+// strimziResource returns the first manifest of Strimzi that matches, or nil.
+func (s *side) strimziResource(matches func(inventory.Resource) bool) *inventory.Resource {
+	all, _ := s.resources()
+	for _, r := range all {
+		if r.Tool == inventory.ToolStrimzi && !isPlanned(r) && matches(r) {
+			return &r
+		}
 	}
 	return nil
 }
