@@ -53,7 +53,7 @@ func init() {
 		}.reader().of("redpanda"),
 		"yandex_mdb_kafka_topic": yandexTopic.reader().of("yandex"),
 		"alicloud_alikafka_topic": topicResource{
-			arguments: "topic partition_num - configs compact_topic", finish: alicloudTopic,
+			arguments: "topic partition_num - configs compact_topic", replicationConfig: "replication-factor", finish: alicloudTopic,
 		}.reader().of("apsaramq"),
 		"ibm_event_streams_topic": topicResource{
 			arguments: "name partitions - config", partitions: 1, finish: ibmTopic,
@@ -84,8 +84,9 @@ type topicResource struct {
 	// arguments are those for the name, partitions, replication factor and settings, then those that finish reads.
 	// "-" stands for one that the resource does not have.
 	arguments               string
-	underscores             bool  // settings are written as retention_ms
-	partitions, replication int64 // the provider's defaults; 0 if it has none
+	underscores             bool   // settings are written as retention_ms
+	partitions, replication int64  // the provider's defaults; 0 if it has none
+	replicationConfig       string // the key among the settings from which the service takes the replication factor
 	finish                  func(f *file, t *kafkaconf.TopicSettings, arguments *yaml.Node)
 }
 
@@ -99,7 +100,13 @@ func (r topicResource) reader() resourceType {
 	}
 	return resourceType{arguments: names, isTopic: true, read: func(f *file, label, arguments *yaml.Node) {
 		t := f.topic(arguments, label, layout)
-		t.Settings = f.withoutCounts(t.Name, f.settings(t.Name, names[3], f.embeddedJSON(child(arguments, names[3])), layout.spell))
+		config := f.embeddedJSON(child(arguments, names[3]))
+		settings := f.settings(t.Name, names[3], config, layout.spell)
+		if r.replicationConfig != "" {
+			t.Replication = f.topicCount(t.Name, "replication.factor", child(config, r.replicationConfig))
+			settings = slices.DeleteFunc(settings, func(s kafkaconf.Setting) bool { return s.Key == r.replicationConfig })
+		}
+		t.Settings = f.withoutCounts(t.Name, settings)
 		if r.partitions > 0 && child(arguments, names[1]) == nil {
 			t.Partitions = new(r.partitions)
 		}
@@ -214,10 +221,9 @@ func aivenKafka(f *file, label, arguments *yaml.Node) {
 	}
 	f.useService("aiven")
 	settings := f.settings("", "kafka_user_config", block(arguments, "kafka_user_config", "kafka"), underscoreSpelling)
-	if tiered := block(arguments, "kafka_user_config", "tiered_storage", "enabled"); text(tiered) == "true" {
-		settings = append(settings, kafkaconf.Setting{Key: "remote.log.storage.system.enable", Value: "true", Line: tiered.Line})
-	} else if text(tiered) == "false" {
-		settings = append(settings, kafkaconf.Setting{Key: "remote.log.storage.system.enable", Value: "false", Line: tiered.Line})
+	tiered := block(arguments, "kafka_user_config", "tiered_storage", "enabled")
+	if enabled := f.word("tiered_storage", tiered); enabled == "true" || enabled == "false" {
+		settings = append(settings, kafkaconf.Setting{Key: "remote.log.storage.system.enable", Value: enabled, Line: tiered.Line})
 	}
 	f.version(block(arguments, "kafka_user_config", "kafka_version"))
 	f.addServiceBroker(name, settings)
@@ -259,7 +265,7 @@ func kubernetesManifest(f *file, label, arguments *yaml.Node) {
 	manifest := child(arguments, "manifest")
 	if expression, _, ok := placeholder(manifest); ok {
 		f.warn(kafkaconf.Incomplete, manifest.Line, "kubernetes_manifest.%s is not applied; %s is unresolved", safe(label.Value), safe(expression))
-	} else if strings.HasPrefix(kindOf(manifest), "Kafka") {
+	} else if kind := kindOf(manifest); strings.HasPrefix(kind, "Kafka") || kind == "Topic" {
 		if f.index(manifest); f.set.clusters.selected.name == "" {
 			f.set.clusters.selectCluster()
 		}
