@@ -192,7 +192,8 @@ func (a *Answer) decide(j *job, q Question) *brief.Brief {
 	d := a.draft()
 	typed, asked := s.in.Settings, s.in
 	if compare, ok := q.(Compare); ok {
-		typed, asked = slices.Concat(typed, compare.With.in.Settings), compare.With.in
+		typed = slices.Concat(typed, compare.With.in.Settings)
+		asked = compare.With.in
 	}
 	d.Gaps = append(d.Gaps, s.in.Gaps...)
 	d.Add(brief.Entry{Rank: brief.Doubt, Causes: []brief.Part{brief.Text(fit.MissingUnit(typed))}}) // it explains all the rest

@@ -22,7 +22,9 @@ func (j *job) doubtEvenSpread(q Question, a *Answer) {
 	case Partition:
 		plan.OneTopic = true
 	case Compare:
-		s, q, plan.OneTopic = asked.With, Partition{}, true
+		s = asked.With
+		q = Partition{}
+		plan.OneTopic = true
 	case Cluster:
 		asked.AnswerOnly = true
 		q = asked
@@ -50,7 +52,8 @@ func (j *job) doubtEvenSpread(q Question, a *Answer) {
 			if r.SolvedFor == sizing.Brokers {
 				s, q = j.onSolvedBrokers(size, a)
 			} else {
-				s, q = s.With(nil, a.Plan().Solved...), Cluster{AnswerOnly: true}
+				s = s.With(nil, a.Plan().Solved...)
+				q = Cluster{AnswerOnly: true}
 			}
 		}
 		skewedJob := &job{j.ctx, s.edited(func(in *scenario.Input) { in.Settings = slices.Concat(in.Settings, skews) })}

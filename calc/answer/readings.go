@@ -102,7 +102,9 @@ func (j *job) weighReadings(q Question, a *Answer) {
 
 // weigh returns the entry for a reading. d is the draft of the answer.
 func (j *job) weigh(r reading, q Question, a *Answer, d brief.Draft) brief.Entry {
-	entry, w, own := brief.Entry{Rank: brief.Doubt}, d.Words(), d.Brief()
+	entry := brief.Entry{Rank: brief.Doubt}
+	w := d.Words()
+	own := d.Brief()
 	var other *brief.Brief
 	size, solves := q.(Size)
 	isWorse := false
@@ -142,7 +144,8 @@ func (j *job) trySolution(r reading, q Size, a *Answer) (other *brief.Brief, fai
 	plan := a.Plan()
 	if plan != nil {
 		_, other = (&job{j.ctx, j.With(nil, plan.Solved...)}).askWithReading(r, Cluster{})
-		if fails = other == nil || other.Status == brief.Fails; !fails || r.apply == nil {
+		fails = other == nil || other.Status == brief.Fails
+		if !fails || r.apply == nil {
 			return other, fails
 		}
 	}
@@ -242,12 +245,14 @@ func atSpecifiedTotal(s *scenario.Scenario) []reading {
 		t := &c.Topics[i]
 		rate := writtenTo(c.Description, t)
 		if ofAll := intmath.Mul(int64(rate), int64(max(t.Count, 1))); (t.Present != nil || !anyMeasured) && cluster.IsUserTopic(t) {
-			receiving, rates[i] = intmath.Add(receiving, measured.PerDay(ofAll)), rate
+			receiving = intmath.Add(receiving, measured.PerDay(ofAll))
+			rates[i] = rate
 		} else {
 			others = intmath.Add(others, measured.PerDay(ofAll))
 		}
 	}
-	specified, sum := measured.Over(calc.Bytes(total.Amount()), total.Per()), intmath.Add(receiving, others)
+	specified := measured.Over(calc.Bytes(total.Amount()), total.Per())
+	sum := intmath.Add(receiving, others)
 	if receiving == 0 || specified <= sum || !usage.Differ(sum, specified) {
 		return nil
 	}

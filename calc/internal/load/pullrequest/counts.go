@@ -17,7 +17,8 @@ func (c *topicChange) counts(topic, key, defaultKey string, old, now *inventory.
 	supplied := func(s *side) *inventory.Count { return countOf(link.Pairs(s.Settings).Get(topic + ":" + key)) }
 	inv, oldDefault := c.before.Inventory, c.before.brokerValue(defaultKey)
 	changesDefault := oldDefault != c.after.brokerValue(defaultKey)
-	was, is = cmp.Or(old, supplied(c.before)), cmp.Or(now, supplied(c.after))
+	was = cmp.Or(old, supplied(c.before))
+	is = cmp.Or(now, supplied(c.after))
 	switch listed := c.listed[topic]; {
 	case was != nil:
 	case key == "partitions" && listed.partitions > 0:

@@ -78,7 +78,9 @@ func (c *resourceChange) fields() (changed []fieldChange) {
 	for _, key := range slices.Sorted(maps.Keys(paths)) {
 		was, is := old[key], now[key]
 		if len(was) == len(is) { // as with a file for each broker, where the others must not hide the change of one
-			was, is = unmatched(was, is), unmatched(is, was)
+			removed := unmatched(was, is)
+			is = unmatched(is, was)
+			was = removed
 		}
 		f := fieldChange{path: paths[key], old: distinct(was), now: distinct(is)}
 		if !slices.Equal(f.old, f.now) {

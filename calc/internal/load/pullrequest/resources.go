@@ -140,7 +140,8 @@ func turnsOff(resources []inventory.Resource, key string) (off bool) {
 	for _, r := range resources {
 		for _, f := range r.Fields {
 			if slices.Contains(f.Path, key) {
-				if off = isBool(f.Value, false); !off {
+				off = isBool(f.Value, false)
+				if !off {
 					return false
 				}
 			}

@@ -51,7 +51,8 @@ func (s *side) resizeVolumes(before *side) {
 // resizeRunning adds the brokers that the change adds. After a reassignment, it also removes brokers, and gives the others
 // their new volumes. Without one, [lostStorage] decides.
 func (c *Change) resizeRunning() {
-	old, now := volumesByBroker(c.before.Inventory), volumesByBroker(c.after.Inventory)
+	old := volumesByBroker(c.before.Inventory)
+	now := volumesByBroker(c.after.Inventory)
 	brokers := cluster.BrokersOf(c.After.Description)
 	isRunning := len(c.after.Inventory.LogDirs) > 0 || len(now) < len(old)
 	if !isRunning || old == nil || now == nil || len(brokers.Brokers) != len(old) || hasKey(c.after.Settings, "brokers") ||
@@ -59,7 +60,8 @@ func (c *Change) resizeRunning() {
 		return
 	}
 	resized := brokers.Resized(len(now)).Brokers
-	c.resized, c.Relocates = len(now) != len(old), len(now) < len(old)
+	c.resized = len(now) != len(old)
+	c.Relocates = len(now) < len(old)
 	sameSize := func(a, b inventory.Volume) bool { return a.Bytes == b.Bytes }
 	for i, volumes := range now {
 		switch {

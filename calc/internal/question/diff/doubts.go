@@ -26,7 +26,8 @@ func (r *Result) addUploads(before, after *side) {
 	}
 	old, now := brokersOf(before, after)
 	survive := after.OfDisks().Survive
-	if r.uploads = fit.UploadsOf(after.described(), now, survive); r.uploads.Fails() {
+	r.uploads = fit.UploadsOf(after.described(), now, survive)
+	if r.uploads.Fails() {
 		was := fit.UploadsOf(before.described(), old, survive)
 		r.slowsUploads = !was.Fails() || was.Share < r.uploads.Share
 	}

@@ -25,7 +25,8 @@ func keepReplicas(topics []usage.Topic, before *side, c usage.Cluster) (kept []u
 			for _, paths := range dirs {
 				existing.Dirs = append(existing.Dirs, slices.Concat(paths, make([]string, t.Replication))[:t.Replication])
 			}
-			kept, found = append(kept, existing), true
+			kept = append(kept, existing)
+			found = true
 			t.Profiles = t.Profiles[n:]
 		}
 		if len(t.Profiles) > 0 {

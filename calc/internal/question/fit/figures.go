@@ -22,7 +22,9 @@ import (
 // figures returns the figures that the headline, the findings and the bar do not have.
 func (t *Topic) figures(answer *why.Answer) layout.Table {
 	a, size := t.answer, t.Units.Size
-	peak, replica, log := a.Timeline.Peak(), outcome.ReplicaPeak(a), a.Scenario.Log()
+	peak := a.Timeline.Peak()
+	replica := outcome.ReplicaPeak(a)
+	log := a.Scenario.Log()
 	table := layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"One partition", size(replica), "at its peak"}}}
 	if _, steady := a.Timeline.Band(); !steady && a.Timeline.Counts().Deletions == 0 {
 		table.Rows[0][2] = fmt.Sprintf("after %s", format.Duration(a.Timeline.Until()))

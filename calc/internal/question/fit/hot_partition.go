@@ -20,7 +20,8 @@ func AssumesEvenSpread(t *cluster.Topic, settings []calc.Pair) bool {
 // fullest disk of the answer, and hot the one with today's hot partitions. solved reports that the answer has chosen the disk. It is then
 // at max.disk.usage, so that any skew would exceed that, and only a full disk counts.
 func AddHotPartitions(d *brief.Draft, topics []string, even, hot brief.Amount, solved bool) {
-	status, ifHot := d.Limit.Status(even.Bytes, even.Size), d.Limit.Status(hot.Bytes, hot.Size)
+	status := d.Limit.Status(even.Bytes, even.Size)
+	ifHot := d.Limit.Status(hot.Bytes, hot.Size)
 	if brief.Worst(status, ifHot) == status || solved && ifHot != brief.Fails || d.Brief().Status == brief.Fails {
 		return
 	}

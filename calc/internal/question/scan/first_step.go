@@ -202,7 +202,8 @@ func (a *adviser) withPrecautions(step *FirstStep, done *cause) *FirstStep {
 
 // finished returns the step with the note and the lists that its JSON needs.
 func (s *FirstStep) finished() *FirstStep {
-	s.noteAlone, s.Note = s.Note, sentences(s.Note, s.fallback.For)
+	s.noteAlone = s.Note
+	s.Note = sentences(s.Note, s.fallback.For)
 	s.Settings = append([]string{}, s.Settings...)
 	s.Commands = append([]string{}, s.Commands...)
 	s.Undo = append([]string{}, s.Undo...)

@@ -278,7 +278,8 @@ func (p *planner) noteLossless(all []Option) {
 		if o.Kind != KindRetention && o.Enough {
 			return
 		} else if o.Kind != KindRetention {
-			total, least = sum(total, o.Freed), min(least, o.Freed)
+			total = sum(total, o.Freed)
+			least = min(least, o.Freed)
 		}
 	}
 	if total >= p.need {

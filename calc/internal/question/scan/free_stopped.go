@@ -272,7 +272,8 @@ func (p *planner) byHand(at place) *plan {
 	for _, d := range plan.ownDirs() {
 		dirs = append(dirs, p.dirAt(d))
 	}
-	p.dir, p.foreign = p.dir.withReplicasOf(dirs), plan.foreign
+	p.dir = p.dir.withReplicasOf(dirs)
+	p.foreign = plan.foreign
 	for _, d := range plan.foreign {
 		p.notes = append(p.notes, fmt.Sprintf("No step changes %s, which may be another broker's log directory. "+
 			"If it is not, add the output of collect.sh.", shownPath(d.Path)))

@@ -114,7 +114,8 @@ func (r *Result) summary(now calc.Millis) summary {
 	taken, until := "", ""
 	if r.IsOld(now) {
 		r.describePast(&s, worst, now)
-		taken, until = r.date(0), r.date(r.Horizon)
+		taken = r.date(0)
+		until = r.date(r.Horizon)
 	} else {
 		r.describe(&s, worst)
 	}

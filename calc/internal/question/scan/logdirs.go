@@ -121,10 +121,12 @@ func (m *model) logDirResults() []LogDir {
 				r.EarlyNotice = v.notice
 				mean, high := v.peak()
 				// The data outside the replicas is assumed to keep its size.
-				mean, high = sum(v.used()-v.replicas, mean), sum(v.used()-v.replicas, high)
+				mean = sum(v.used()-v.replicas, mean)
+				high = sum(v.used()-v.replicas, high)
 				if m.growth > 0 { // as for the time until it is full, the faster of disk.growth and the forecast counts
 					grown := sum(v.total, -m.freeOn(v), scaled(m.growth, m.horizon, calc.Day))
-					mean, high = max(mean, grown), max(high, grown)
+					mean = max(mean, grown)
+					high = max(high, grown)
 				}
 				r.VolumePeak, r.VolumePeakHigh = &mean, &high
 			}

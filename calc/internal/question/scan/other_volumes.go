@@ -28,7 +28,9 @@ func (r *Result) aboutOtherVolumes(own *brief.Entry) (only, causes []brief.Part)
 	// A nearly full volume must not be buried below a healthy headline. A failure, or a log directory that is too full, matters more.
 	readsHealthy := len(others) > 0 && r.Failure == nil && r.pressed() == nil
 	if readsHealthy && own.Headline.Fact != nil && isNearlyFull(others[0]) {
-		name, level, mount := m.volumeName(others[0]), format.Share(others[0].Used, others[0].Size), calc.Printable(others[0].Mount)
+		name := m.volumeName(others[0])
+		level := format.Share(others[0].Used, others[0].Size)
+		mount := calc.Printable(others[0].Mount)
 		if m.isFromScript(others[0]) { // Kafka writes to it, so it comes first. A long headline would lose a clause.
 			own.Alerts = append(own.Alerts, m.levelAlert(others[0]))
 			causes = append(causes, w.Say("there is no log directory on %s, but Kafka may write its own logs or other files there", mount))

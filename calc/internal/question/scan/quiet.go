@@ -30,11 +30,16 @@ func (m *model) excuseQuiet(v *volume) {
 			}
 			most, isSmall := m.smallGrowth(v, m.topics[i])
 			if keys, isQuiet := m.quietGrowth([]string{name}, m.horizon); mayBeCompacted && isQuiet && (!isSmall || keys < most) {
-				most, quiet = keys, append(quiet, name)
-			} else if small[m.topics[i]] = true; !isSmall {
-				return false
+				most = keys
+				quiet = append(quiet, name)
+			} else {
+				small[m.topics[i]] = true
+				if !isSmall {
+					return false
+				}
 			}
-			if spare -= most; spare <= 0 {
+			spare -= most
+			if spare <= 0 {
 				return false
 			}
 		}
@@ -43,7 +48,9 @@ func (m *model) excuseQuiet(v *volume) {
 	if !excuse(v.unmeasured, peak < v.room()) {
 		return
 	}
-	v.quiet, v.small, v.unmeasured = quiet, maps.Clone(small), nil
+	v.quiet = quiet
+	v.small = maps.Clone(small)
+	v.unmeasured = nil
 	if excuse(v.assumedSteady(), false) {
 		v.small = small
 	}

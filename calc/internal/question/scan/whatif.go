@@ -215,7 +215,8 @@ func (m *model) addCommands(c *Change, t *topic, p calc.Pair) {
 	}
 	// A value above the one in the input may still be below today's: that of another broker if their defaults differ, or that of a skipped
 	// output. The latter may also have replaced an override.
-	if key, skips := m.disputedDefault(t), m.in.Reading.SkipsConfigs; key != "" || skips {
+	key, skips := m.disputedDefault(t), m.in.Reading.SkipsConfigs
+	if key != "" || skips {
 		for _, key := range []string{key, "retention.ms", "retention.bytes"} {
 			delete(today.Values, key)
 			if skips {

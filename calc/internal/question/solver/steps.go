@@ -55,10 +55,13 @@ func (s *solver) dropSolvedSteps() (dropped bool) {
 		var kept []string
 		changed := false
 		for step := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ';' || r == '\n' }) {
-			if fields := strings.Fields(step); !slices.ContainsFunc(fields, isSolved) {
+			fields := strings.Fields(step)
+			if !slices.ContainsFunc(fields, isSolved) {
 				kept = append(kept, step)
 				continue
-			} else if fields = slices.DeleteFunc(fields, isSolved); len(fields) > 1 { // the first field is the time
+			}
+			fields = slices.DeleteFunc(fields, isSolved)
+			if len(fields) > 1 { // the first field is the time
 				kept = append(kept, strings.Join(fields, " "))
 			}
 			changed = true

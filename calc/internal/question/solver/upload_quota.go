@@ -33,7 +33,8 @@ func (s *solver) fewestThatUpload(w *workload) (*attempt, error) {
 		return a, nil
 	}
 	search := s.brokerSearch(w)
-	search.Least, search.Most = a.brokers+1, usage.ReasonableBrokers(a.brokers)
+	search.Least = a.brokers + 1
+	search.Most = usage.ReasonableBrokers(a.brokers)
 	best := a
 	_, err = search.Fewest(func(brokers int) (bool, error) {
 		more, err := s.tryBrokers(w, brokers)

@@ -162,7 +162,8 @@ func (t *Topic) perRate() explain.PerRate {
 // withOverhead returns what a size for each 1 MB/s uses on the disks.
 func withOverhead(size explain.PerRate, in calc.Input) explain.PerRate {
 	overhead := usage.OverheadOf(in.Given)
-	size.Bytes, size.Segments = overhead.On(size.Bytes), overhead.On(size.Segments)
+	size.Bytes = overhead.On(size.Bytes)
+	size.Segments = overhead.On(size.Segments)
 	return size
 }
 
