@@ -126,9 +126,13 @@ func TestDiffAccountsForEveryEditedField(t *testing.T) {
 				differs := !slices.Equal(storageOf(name, original), storageOf(name, content))
 				for i, r := range []diffResult{diffOfArgs(t, head, "--before", base), diffOfArgs(t, base, "--before", head)} {
 					isDowngrade := i == 1 && strings.Contains(description, "apache/kafka")
-					assert.Equal(t, harmless && !differs && !isDowngrade, r.isPlain(), "%s: %s %v", description, r.Brief.Headline, r.Problems)
+					keepsCount := i == 0 && removedCount.MatchString(description) && name != "values.yaml" // a chart reports that it alters no topic
+					assert.Equal(t, harmless && !differs && !isDowngrade || keepsCount, r.isPlain(), "%s: %s %v", description, r.Brief.Headline, r.Problems)
 				}
 			}
 		})
 	}
 }
+
+// removedCount matches the removal of a topic's partition count or replication factor, which an existing topic keeps.
+var removedCount = regexp.MustCompile(`^removed +(?:partitions|replication_factor)\b`)
