@@ -46,6 +46,9 @@ func OfLink(settings, options link.Pairs) Input {
 	return in
 }
 
+// IsOfLink reports whether the input is that of [OfLink].
+func (in *Input) IsOfLink() bool { return in.link != nil }
+
 // serviceOptions returns the options of the link's service, without those that describe the brokers.
 func (l *linkInput) serviceOptions() link.Pairs {
 	return l.options.Only(link.InstanceKeys...).Without(link.Service, link.ServiceTopics, "volumes")

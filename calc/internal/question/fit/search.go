@@ -139,8 +139,11 @@ func (t *Topic) addFixes(e *brief.Entry, f *why.Finding) {
 }
 
 // prefix returns what a setting needs in front to change this topic, and no other. Among named topics, a setting without a name is
-// the default of all, and loses to a topic's own.
+// the default of all, and loses to a topic's own. In a link, it belongs to the main topic.
 func (t *Topic) prefix() string {
+	if t.IsOfLink() {
+		return ""
+	}
 	if t.SharesSettings || t.TypedTopics() != nil || t.hasOwnSettings(t.input.Name) {
 		return t.input.Name + ":"
 	}
