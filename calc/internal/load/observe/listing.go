@@ -137,7 +137,8 @@ func (r *listingReader) finish() (*listing, error) {
 				return nil, fmt.Errorf("%s and %s both have recent segments; list each broker on its own, below a line such as node.id=2",
 					textfmt.Shown(d.path), textfmt.Shown(original.path))
 			}
-			if parent := path.Dir(d.path); replicas[d.path] && !slices.Contains(l.mirrors, parent) {
+			// Whatever its age, it may be the replica of a broker that has stopped, and the recent one that of a broker that still runs.
+			if parent := path.Dir(d.path); !slices.Contains(l.mirrors, parent) {
 				l.mirrors = append(l.mirrors, parent)
 			}
 			continue

@@ -39,7 +39,7 @@ type Reading struct {
 	Twins []int
 	// Guessed are the brokers whose df no file assigns to them.
 	Guessed []int32
-	// Mirrors are the directories in the listing of each broker whose recent partitions were left out as duplicates.
+	// Mirrors are the directories in the listing of each broker whose partitions were left out as duplicates.
 	Mirrors map[int32][]string
 	// Candidates are the brokers that each one with a negative ID may be.
 	Candidates map[int32][]int32

@@ -3,6 +3,7 @@ package scan_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 
@@ -80,4 +81,19 @@ func TestAPartitionThatIsListedTwiceMayBeAnotherBrokers(t *testing.T) {
 		r = ask(t, answer.Scan{Free: 1e9}, []inventory.Source{listing, properties}, "orders:cleanup.policy=delete")
 		assert.Equal(t, changes, strings.Contains(commandsOf(r), "/data/a/orders-0"), "%s: %s", dir, commandsOf(r))
 	}
+}
+
+// The broker of /data/b has failed two days ago, and that of /data/a still writes its own replica of orders-0.
+func TestAnOldCopyMayBeThatOfTheFailedBroker(t *testing.T) {
+	t.Parallel()
+	date := func(at calc.Millis) string { return time.UnixMilli(int64(at)).UTC().Format(time.DateOnly) }
+	old := strings.NewReplacer(date(now), date(now-2*day), date(now-day), date(now-3*day)).Replace(listed("/data/b", "orders-0", 9, 0))
+	listing := pastedText("broker-1.txt", listed("/data/a", "orders-0", 9, 0)+"\n"+old+
+		"\nFilesystem 1B-blocks Used Available Use% Mounted on\n/dev/sdb 18000004096 18000000000 4096 100% /data\n")
+	properties := pastedText("server.properties", "process.roles=broker\nnode.id=1\nlog.dirs=/data/b\n")
+	r := ask(t, answer.Scan{Free: 12e9}, []inventory.Source{listing, properties}, "orders:cleanup.policy=delete")
+	assert.NotContains(t, commandsOf(r), "/data/a/orders-0")
+
+	r = ask(t, answer.Scan{Free: 12e9}, []inventory.Source{listing}, "orders:cleanup.policy=delete")
+	assert.Contains(t, stepOf(t, r, scan.StepDeleteSegments).Text, "First check that /data/a and /data/b belong to the same broker.")
 }
