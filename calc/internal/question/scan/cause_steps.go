@@ -102,7 +102,7 @@ func (a *adviser) checkProducers(t *topic, room *FirstStep) *FirstStep {
 // followFinding returns a step with the commands of a finding. They only read.
 func (a *adviser) followFinding(c *cause, text string, notes ...string) *FirstStep {
 	if len(c.finding.Commands) == 0 { // such as for a log cleaner that is switched off; the finding has its own advice then
-		text = c.finding.Next
+		text = c.finding.remedy
 	}
 	step := a.removes(c, FirstCheck, text, notes...)
 	step.Commands = c.finding.Commands

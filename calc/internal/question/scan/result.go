@@ -259,6 +259,7 @@ type Finding struct {
 	volume  *volume    // of a finding about files, or nil
 	kind    string     // of the entries of a [StrayDirectory]
 	entries string     // the part of Evidence that names the files that are not in replicas
+	remedy  string     // Next without what a start of the broker deletes, which a step states as its own loss
 	// usualCause, if not "", is the one sentence of Cause that a first screen shows.
 	usualCause string
 	logged     bool // a broker's log shows it, so it is never minor

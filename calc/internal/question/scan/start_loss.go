@@ -156,6 +156,7 @@ func (m *model) needsStart(f *Finding) bool {
 func (m *model) withStartLoss(findings []Finding) []Finding {
 	for i := range findings {
 		f := &findings[i]
+		f.remedy = f.Next
 		if len(m.in.Reading.Differences)+len(m.in.Reading.Edits) == 0 || !m.needsStart(f) {
 			continue
 		}
@@ -171,9 +172,8 @@ func (m *model) withStartLoss(findings []Finding) []Finding {
 // stepOf returns the step of a cause, with the loss if it starts the broker.
 func (a *adviser) stepOf(c *cause) *FirstStep {
 	step := c.step(a, c)
-	// A step may quote the next step of its finding, which has the loss already.
-	if loss := a.model.startLoss(a.d.dir.Broker); a.model.needsStart(c.finding) && !strings.Contains(step.Text, loss) {
-		step.Loss = sentences(step.Loss, loss)
+	if a.model.needsStart(c.finding) {
+		step.Loss = sentences(step.Loss, a.model.startLoss(a.d.dir.Broker))
 	}
 	return step
 }

@@ -80,9 +80,9 @@ func (a *adviser) moveStrays(c *cause) *FirstStep {
 	level := a.levelWithout(c.today)
 	switch kind := c.finding.kind; {
 	case kind == snapshot.KindFuture:
-		return a.removes(c, FirstCheck, c.finding.Next)
+		return a.removes(c, FirstCheck, c.finding.remedy)
 	case kind == unassigned:
-		return a.removes(c, FirstWait, c.finding.Next)
+		return a.removes(c, FirstWait, c.finding.remedy)
 	case kind == snapshot.KindDelete:
 		step := a.removes(c, FirstWait, fmt.Sprintf("Scan again in a minute. Kafka should remove the -delete directories, which brings the disk to %s.", level),
 			"If they remain, look for errors in the broker's log.", offline, "Stop it only to move them off the volume.")
