@@ -56,6 +56,7 @@ func (f *Files) inventory(options inventory.Options, read Reader) (*reading, *in
 	r := f.begin()
 	inv := r.read(true, options, read)
 	addUnsizedDirs(inv)
+	inv.Warnings = append(inv.Warnings, noInodes(f.outputs)...)
 	for _, out := range f.outputs {
 		if len(out.volumes) > 0 {
 			r.reject(out, errors.New("nothing shows which lines of du belong to this output of df"), false, shell.Df)

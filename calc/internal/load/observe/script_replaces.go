@@ -277,7 +277,7 @@ func (r *reading) compare(s *script, other replacedRun, broker *snapshot.Broker,
 		return false
 	}
 	if other.exhausted != nil {
-		inv.Warnings = append(inv.Warnings, noInodes(other.hostRun))
+		inv.Warnings = append(inv.Warnings, noInodes([]*hostRun{other.hostRun})...)
 	}
 	for i, v := range other.volumes {
 		own := s.volumeLike(v)

@@ -134,7 +134,7 @@ func (c *Cluster) Draft() brief.Draft {
 	for i := range suspects {
 		suspects[i].GrowthNamed = endless
 	}
-	d.Add(Faults(suspects, len(c.Cluster.Brokers), c.Units)...)
+	d.Add(c.withProcessLimits(Faults(suspects, len(c.Cluster.Brokers), c.Units), d.Words())...)
 	d.Say(brief.Note, limits)
 	d.Say(c.rankOfPlacement(c.Worst), placed)
 	return d

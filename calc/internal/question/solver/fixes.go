@@ -112,8 +112,7 @@ func (s *solver) answerAfter(before, found *attempt, settings []calc.Pair) strin
 
 // exceedsMaps reports whether a broker of an attempt needs more memory maps than Linux allows. No other fault of a topic is a failure.
 func (s *solver) exceedsMaps(a *attempt) bool {
-	fails := func(e brief.Entry) bool { return e.Rank == brief.Failure }
-	return s.service.PerBroker() && slices.ContainsFunc(fit.FaultsWhile(fit.Suspects(a.topics), a.brokers, s.units, s.progress.alive), fails)
+	return s.service.PerBroker() && slices.ContainsFunc(fit.FaultsWhile(fit.Suspects(a.topics), a.brokers, s.units, s.progress.alive), fit.IsTooManyMaps)
 }
 
 func (s *solver) fix(settings []calc.Pair, answer string) testedFix {
