@@ -2,12 +2,11 @@ package provider
 
 import (
 	"fmt"
-	"regexp"
 	"strconv"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/instancetype"
 )
 
 var (
@@ -186,8 +185,8 @@ func (r *Request) brokerWrites(rule *Rule) *Verdict {
 	limit, size := rule.Bound.Most, rule.If.Value
 	// An instance type can have a lower maximum than the rule for its size. The rule writes.provisioned (Noted) keeps its own limit,
 	// because provisioned storage throughput is needed above 250 MiB/s on every type.
-	if lower, ok := lowerWriteLimits[r.text("broker.size")]; ok && rule.Effect != Noted {
-		limit, size = int64(lower), r.text("broker.size")
+	if lower := instancetype.WriteLimit(r.text("broker.size")); lower > 0 && rule.Effect != Noted {
+		limit, size = lower, r.text("broker.size")
 	}
 	var ingress int64
 	for i := range r.Topics {
@@ -210,34 +209,3 @@ func (r *Request) brokerWrites(rule *Rule) *Verdict {
 	v.Fixes = append(r.suggestFixes(nil, rule, calc.KindRate, limit), largerChoices(rule)...)
 	return v
 }
-
-// lowerWriteLimits are the bytes per second of the instance types that write less than others of their size. See mskVolume.
-//
-//text:no
-var lowerWriteLimits = map[string]calc.Bytes{
-	"kafka.m5.2xlarge": 250 * calc.MiB, "kafka.m5.4xlarge": 593 * calc.MiB, "kafka.m7g.4xlarge": 625 * calc.MiB,
-	"kafka.m5.8xlarge": 850 * calc.MiB,
-}
-
-// storedBrokerSize is [brokerSizeOf], but keeps an instance type that has a limit of its own.
-func storedBrokerSize(text string) string {
-	if name := "kafka." + strings.TrimPrefix(strings.ToLower(strings.TrimSpace(text)), "kafka."); lowerWriteLimits[name] > 0 {
-		return name
-	}
-	return brokerSizeOf(text)
-}
-
-// brokerSizeOf returns the value of broker.size for an instance type such as kafka.m5.large. It returns any other text unchanged.
-func brokerSizeOf(text string) string {
-	switch m := instanceType.FindStringSubmatch(strings.ToLower(strings.TrimSpace(text))); {
-	case m == nil:
-		return text
-	case m[1] == "xlarge":
-		return "large"
-	case m[1] == "small", m[1] == "large", m[1] == "2xlarge":
-		return m[1]
-	}
-	return "4xlarge" // it also stands for all larger types
-}
-
-var instanceType = regexp.MustCompile(`^(?:kafka\.)?(?:[a-z]\d\w*\.)?(small|x?large|(?:[248]|[1-9]\d)xlarge)$`)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/figure"
+	"github.com/partsize/partsize/calc/internal/model/instancetype"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -94,7 +95,7 @@ func (o *Option) parse(text string) (int64, error) {
 			if strings.HasPrefix(word, "express.") {
 				return 0, &calc.FieldError{Key: o.Key, Value: text, Problem: "is an Express broker", Hint: "replace it with plan=express"}
 			}
-			word = brokerSizeOf(word)
+			word = instancetype.Size(word)
 		}
 		if len(o.Words) > 0 && !slices.Contains(o.Words, word) { // plan has no list, because its values depend on the service
 			return 0, &calc.FieldError{Key: o.Key, Value: text, Problem: "is not one of " + strings.Join(o.Words, ", "), Nearest: closest(word, slices.Values(o.Words))}

@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	usual "github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/instancetype"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -103,7 +104,7 @@ func (r *Request) Set(key, value string) error {
 	}
 	if o, ok := OptionOf(key); ok {
 		if key == "broker.size" {
-			value = storedBrokerSize(value) // an instance type is stored as its size, unless it has a limit of its own
+			value = instancetype.Stored(value) // an instance type is stored as its size, unless it has a limit of its own
 		}
 		i := slices.IndexFunc(r.options, func(p calc.Pair) bool { return p.Key == key })
 		if i < 0 {
@@ -281,7 +282,7 @@ func (r *Request) word(key string) string {
 		return strconv.FormatInt(a.n, 10)
 	}
 	if key == "broker.size" {
-		return brokerSizeOf(a.text) // the option may hold an instance type, such as kafka.m5.2xlarge
+		return instancetype.Size(a.text) // the option may hold an instance type, such as kafka.m5.2xlarge
 	}
 	return a.text
 }

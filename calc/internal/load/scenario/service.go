@@ -10,6 +10,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/instancetype"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/provider"
@@ -236,10 +237,10 @@ func (svc *Service) Throttles(writes calc.ByteRate) bool {
 	}
 	var most int64
 	for _, rule := range svc.Offer.Rules {
-		size := cmp.Or(svc.Option(rule.If.Key), rule.If.Value)
+		size := cmp.Or(instancetype.Size(svc.Option(rule.If.Key)), rule.If.Value)
 		if rule.Bound != nil && rule.Bound.Key == "traffic.broker" && strings.EqualFold(size, rule.If.Value) {
 			most = max(most, rule.Bound.Most)
 		}
 	}
-	return most > 0 && int64(writes) > most
+	return most > 0 && int64(writes) > cmp.Or(instancetype.WriteLimit(svc.Option("broker.size")), most)
 }

@@ -168,8 +168,8 @@ func ThroughputGap(names []string, several bool) gap.Gap {
 	return gap.Gap{Missing: fmt.Sprintf("the throughput of %s", cluster.TopicList(names)), Of: names[0], Next: next, About: gap.Usage}
 }
 
-// keysGap is the gap for a compacted topic whose keys are assumed to be unique, which is the worst case.
-func keysGap(mayExcuse bool) gap.Gap {
+// KeysGap is the gap for a compacted topic whose keys are assumed to be unique, which is the worst case.
+func KeysGap(mayExcuse bool) gap.Gap {
 	return gap.Gap{Missing: "the number of keys per partition", Next: gap.Set("", "record.keys=N"), About: gap.Usage, MayExcuse: mayExcuse}
 }
 

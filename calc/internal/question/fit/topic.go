@@ -334,7 +334,7 @@ func (t *Topic) addGaps(d *brief.Draft, own *brief.Entry, given *why.Topic, answ
 	}
 	if given.AssumesKeys() {
 		excusable := t.Worst.Size == 0 || t.placed.AtSize(0).Peak < t.Worst.Size // unless the other topics fill the disk
-		open = append(open, brief.Open{Gap: keysGap(excusable), Tells: explain.TellsKeys})
+		open = append(open, brief.Open{Gap: KeysGap(excusable), Tells: explain.TellsKeys})
 		if isVerdict && holds.Verdict != nil {
 			holds = brief.Finding{Fact: brief.IfKeysUnique{Fact: holds.Fact}}
 		} else if isVerdict {

@@ -34,6 +34,7 @@ type solver struct {
 	varied       []int  // the topics whose retention is solved for
 	running      []bool // by topic: it may exist already
 	unknownRates cluster.UnknownRates
+	lacksKeys    bool          // see [solver.omitUnreserved]
 	finalDirs    []cluster.Dir // the log directories that a cluster's steps leave; nil if no step changes them
 
 	brokers, racks   int        // 0: not specified
@@ -205,7 +206,7 @@ func (s *solver) takeBrokers(typed []calc.Pair) {
 	}
 	s.disk = s.template.Disk()
 	s.units = cluster.UnitChoice(d).For(s.disk, format.Decimal)
-	if text, given := typedValue(typed, "disk"); given {
+	if text, given := typedValue(typed, "disk"); given && !cluster.HasTypedSizes(d) { // sizes in log.dirs win over disk
 		// The typed size was divided among the log directories, which drops a remainder, so it is restored.
 		// s.disk is 0 if the disk is solved for, and the typed size must then not come back.
 		if size, err := calc.ParseBytes(text); err == nil && 0 < s.disk && s.disk < size {

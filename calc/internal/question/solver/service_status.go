@@ -23,6 +23,9 @@ func (s *solver) withServiceStatus(d brief.Draft, r *Solution, a *attempt) brief
 		clause := brief.Text(fmt.Sprintf("%s advises against this", s.service.Offer.Name))
 		d.Add(brief.Entry{Rank: brief.Warning, Status: brief.Tight, Clause: clause, Says: brief.Text(advice)})
 	}
+	if s.lacksKeys {
+		d.Gaps = append(d.Gaps, fit.KeysGap(false))
+	}
 	for i := range a.topics.Topics {
 		t, name := &a.topics.Topics[i], ""
 		if isSolved := s.target == SizeLimit && slices.Contains(s.varied, i); isSolved || !s.isCutByDefault(a.topics, t) {

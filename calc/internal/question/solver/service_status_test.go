@@ -67,3 +67,23 @@ func TestAServiceCountsAMeasuredSizeOnce(t *testing.T) {
 	r = solutionAt(t, "amazon-msk", Throughput, plan+"disk=920GiB max.disk.usage=95%")
 	assert.True(t, r.Fits, r.Sentence)
 }
+
+func TestAReservationDoesNotBoundCompactedData(t *testing.T) {
+	t.Parallel()
+	for settings, want := range map[string]string{
+		"topic.produce=1MB/s":                  brief.Unknown,
+		"topic.produce=1MB/s record.keys=1000": brief.OK,
+		"":                                     brief.OK,
+	} {
+		r := solutionAt(t, "ibm-event-streams", Disk, "cleanup.policy=compact partitions=6 "+settings)
+		assert.Equal(t, want, r.Draft().Brief().Status, settings)
+	}
+}
+
+func TestTheSearchForBrokersKnowsTheWritesOfAnInstanceType(t *testing.T) {
+	t.Parallel()
+	const plan = "topic.produce=700MB/s partitions=30 replication.factor=3 disk=10TB retention.ms=1h broker.size="
+	for size, want := range map[string]int{"4xlarge": 3, "kafka.m5.4xlarge": 6, "kafka.m5.2xlarge": 9, "kafka.m7g.12xlarge": 3} {
+		assert.EqualValues(t, want, *solutionAt(t, "amazon-msk", Brokers, plan+size).Brokers, size)
+	}
+}
