@@ -81,11 +81,11 @@ func partsOf(s Source) (parts []*part, skipped []kafkaconf.Notice) {
 		}
 	}
 	if slices.ContainsFunc(byKind[shell.Ls], paste.ListsSegments) && slices.ContainsFunc(byKind[shell.Du], paste.ListsPartitions) {
-		delete(byKind, shell.Ls) // it shows the same replicas
+		byKind[shell.Ls] = slices.DeleteFunc(byKind[shell.Ls], func(o *shell.Output) bool { return paste.MayRepeat(o, byKind[shell.Du]) })
 	}
 	var tools []*part
 	for _, kind := range []shell.Kind{shell.Topics, shell.LogDirs, shell.Du, shell.Ls, shell.Log} {
-		if own := byKind[kind]; own != nil {
+		if own := byKind[kind]; len(own) > 0 {
 			at := max(slices.IndexFunc(own, paste.MayHaveSizes), 0)
 			tools = append(tools, &part{Source: Source{s.Name, paste.Text(own...)}, output: own[at]})
 		}

@@ -236,6 +236,11 @@ func (r *reading) take(d *inventory.Document) {
 		return
 	}
 	r.document, r.Read = d, d.Detail
+	if shape, ok := d.Detail.(*formats.Shape); ok && formats.Reads(d.Format) && len(d.Sizes) > len(shape.Sizes) {
+		for _, s := range d.Sizes[len(shape.Sizes):] { // of a further output, such as ls beside du
+			shape.Sizes = append(shape.Sizes, formats.Size{Topic: s.Topic, Partition: s.Partition, Bytes: int64(s.Bytes), Broker: s.Broker})
+		}
+	}
 	warnings := d.Warnings
 	if c := d.Config; c != nil {
 		if shape, ok := d.Detail.(*formats.Shape); !ok {

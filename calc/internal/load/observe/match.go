@@ -267,8 +267,8 @@ func (m *matcher) rival(out *hostRun, id int32) *hostRun {
 //text:no
 var (
 	brokerInName = regexp.MustCompile(`(?i)(?:^|[^a-z])(?:broker|node)[-_. ]?(\d{1,9})(?:\D|$)`)
-	// otherNumber matches a private IP address or a date in place of the ID, as in node-10.0.1.5.txt.
-	otherNumber   = regexp.MustCompile(`(?i)(?:broker|node)[-_. ]?(?:(?:10|172|192)(?:[-.]\d{1,3}){3}|20\d\d-?[01]\d-?[0-3]\d)(?:\D|$)`)
+	// otherNumber matches a private IP address, a date or a zone in place of the ID, as in node-10.0.1.5.txt or broker-1a.txt.
+	otherNumber   = regexp.MustCompile(`(?i)(?:broker|node)[-_. ]?(?:(?:(?:10|172|192)(?:[-.]\d{1,3}){3}|20\d\d-?[01]\d-?[0-3]\d)(?:\D|$)|\d[a-z](?:[^a-z]|$))`)
 	nameSeparator = regexp.MustCompile(`[^\pL\d]+`)
 )
 

@@ -146,6 +146,7 @@ func TestBrokerVolumeAndSize(t *testing.T) {
 		"a remote cleanup": {paste("$ ssh x df\n", df(96), "$ ssh x rm dump\n$ ssh x df\n", df(50)), "? /data 0/50, earlier 96"},
 		"the file's name":  {files{"broker-2.txt", df(96) + df(50)}, "2 /data 0/50, earlier 96"},
 		"named by address": {files{"node-10.0.1.5.txt", df(96), "node-10.0.1.6.txt", df(50)}, "? /data 0/50, ? /data 0/96"},
+		"named by zone":    {files{"broker-1a.txt", df(96), "broker-1b.txt", df(50)}, "? /data 0/50, ? /data 0/96"},
 		"named by date":    {files{"a/broker-2026-03-01", df(96), "b/broker-20260301", df(50)}, "? /data 0/50, ? /data 0/96"},
 		"IDs above":        {paste("node.id=1\n", a, "df\n", df(96), "node.id=2\n", a, "df\n", df(50)), "1 /data 0/96, 2 /data 0/50"},
 		"IDs below":        {paste(a, "df\n", df(96), "node.id=1\n", a, "df\n", df(50), "node.id=2\n"), "1 /data 0/96, 2 /data 0/50"},

@@ -184,6 +184,9 @@ func solvedArgument(d planfile.Document, question string, arguments []calc.Pair)
 		if row, _, ok := calc.SettingOf(key); ok {
 			key = row.Key
 		}
+		if _, sizes := cluster.CutDirSizes(p.Value); key == "log.dirs" && sizes != nil && question == d.Question {
+			key = "disk"
+		}
 		if !slices.Contains(solvedKeys[question], key) {
 			continue
 		}

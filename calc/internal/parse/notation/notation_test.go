@@ -125,6 +125,7 @@ func TestTwoReadings(t *testing.T) {
 		"produce=1MB/s (peak 5 MB/s)":      "refused: produce=1MB/s produce=5MB/s",
 		"disk=4TB (3TB usable)":            "refused: disk=4TB disk=3TB",
 		"produce=1MB/s (x3 in May)":        "produce=1MB/s",
+		"headroom=10% (30% in prod)":       "refused: max.disk.usage=90% max.disk.usage=70%",
 		"headroom=30%":                     "max.disk.usage=70% max.disk.usage=76.92%",
 	} {
 		r, err := read(form)

@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 )
 
 // remarkFigure matches the start of a figure in a remark. The 5 of m5.large is none.
@@ -30,8 +31,8 @@ func (f Field) judgeRemark(r *Reading, text string) *calc.FieldError {
 		used, unused := f.amountOf(r.Figure), f.amountOf(other.Figure)
 		switch {
 		case ok && max(used-unused, unused-used) <= used/10: // rounded, or in powers of 1024
-		case ok && (unused > used) != slices.Contains(capacities, r.Key):
-			if other.Figure.Divisor != 0 {
+		case ok && (unused > used) != slices.Contains(capacities, f.Key):
+			if other.Figure.Divisor != 0 && f.Key != names.Headroom { // the figure of a headroom is not the value of r.Key
 				other.Value = other.Figure.String()
 			}
 			both := figure.Readings{{Text: r.Value, When: "for the first"}, {Text: other.Value, When: "for the second"}}
@@ -48,11 +49,15 @@ var capacities = []string{"disk", "brokers", "log.dirs", maxUsage}
 
 // leadingValue reads the longest start of a text that is a value like a given one.
 func (f Field) leadingValue(text string, like figure.Figure) (Reading, bool) {
+	key := f.Key
+	if key == names.Headroom {
+		key = maxUsage // see [readHeadroom]
+	}
 	const longest = 5
 	words := strings.Fields(strings.ReplaceAll(text, "(", " "))
 	for n := min(len(words), longest); n > 0; n-- {
 		r, err := f.Read(strings.TrimRight(strings.Join(words[:n], " "), ",;"))
-		if err == nil && r.Key == f.Key && (r.Figure.Divisor == 0 || r.Figure.CountsRecords() == like.CountsRecords() || f.Quantity() != figure.Rate) {
+		if err == nil && r.Key == key && (r.Figure.Divisor == 0 || r.Figure.CountsRecords() == like.CountsRecords() || f.Quantity() != figure.Rate) {
 			return r, !r.Figure.Bare || like.Bare
 		}
 	}

@@ -233,6 +233,36 @@ func ListsPartitions(o *shell.Output) bool {
 	})
 }
 
+// MayRepeat reports whether an output may show a replica that some others show too. It may unless it names only other partitions.
+func MayRepeat(o *shell.Output, others []*shell.Output) bool {
+	own, shown := partitionsIn(o), partitionsIn(others...)
+	for name := range own {
+		if shown[name] {
+			return true
+		}
+	}
+	return len(own) == 0
+}
+
+// partitionsIn returns the names of the partition directories in the commands and the rows of some outputs.
+func partitionsIn(outputs ...*shell.Output) map[string]bool {
+	names := map[string]bool{}
+	add := func(text string) {
+		for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune("/: \t", r) }) {
+			if shell.IsPlainPartition(word) {
+				names[word] = true
+			}
+		}
+	}
+	for _, o := range outputs {
+		add(o.Dir + " " + o.Command)
+		for _, r := range o.Rows {
+			add(r.Text[strings.LastIndexAny(strings.TrimRight(r.Text, " \t"), " \t")+1:]) // the last field is the path
+		}
+	}
+	return names
+}
+
 // IsDocument reports whether an output of the kind [shell.Text] is for a reader. The readers are lenient, so they would also
 // find topics in a table of consumer groups, or a broker's defaults in any list of variables.
 func IsDocument(o *shell.Output, detect Detector) bool {
