@@ -73,6 +73,7 @@ func (r *runner) classOf(t *Topic, config string, p partition) int {
 	rates, err := r.course(t, p.rate)
 	if err != nil {
 		r.problem(t.Place, "topic %q: %v", t.Name, err)
+		r.lacksClass = true
 		return 0
 	}
 	own := r.inputOf(t, p, rates)
@@ -324,6 +325,13 @@ func (r *runner) course(t *Topic, rate calc.Rate) (steps []rateStep, err error) 
 			continue
 		}
 		steps = append(steps, rateStep{c.At, rate})
+	}
+	if len(steps) > 1 && !rate.Zero() { // they become a produce.series, and its error would name a setting that nobody has entered
+		for key := range r.d.TopicInput(t).Changed() {
+			if slices.Contains([]string{"topic.peak", "produce.daily", "produce.weekly", "produce.growth"}, key) {
+				return nil, fmt.Errorf("%s cannot be combined with a step that creates the topic or changes its traffic; remove one of them", key)
+			}
+		}
 	}
 	return steps, nil
 }

@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 	"math"
+	"path"
 	"slices"
 	"strings"
 
@@ -153,7 +154,7 @@ func (d *decoder) stepField(c *Change, f *stepFields, key string) bool {
 	case "broker", "lose_broker", "add_broker":
 		f.broker = d.Number(0, math.MaxInt32)
 	case "dir", "fail_dir", "add_dir":
-		f.dir = d.Text()
+		f.dir = cleanDir(d.Text())
 	case "log.dirs":
 		f.dirs, f.ofPaths = d.logDirs()
 	case "rack", "lose_rack":
@@ -184,6 +185,14 @@ func (d *decoder) stepField(c *Change, f *stepFields, key string) bool {
 	return true
 }
 
+// cleanDir spells an absolute path as [decoder.logDirs] does, so that "/a/" in a step names the log directory "/a".
+func cleanDir(dir string) string {
+	if !path.IsAbs(dir) {
+		return dir
+	}
+	return path.Clean(dir)
+}
+
 // allDirs is the directories of a step.
 func (f *stepFields) allDirs() []string {
 	if f.dir != "" {
@@ -196,8 +205,8 @@ func (f *stepFields) allDirs() []string {
 func (f *stepFields) addedDirs() []placement.DirSpec {
 	paths := f.allDirs()
 	dirs := withSizesOfPaths(specsOf(paths, totals(perDir(f.sizes, len(paths)))), f.ofPaths)
-	if path, sizes := CutDirSizes(f.dir); len(sizes) == 1 {
-		dirs[0] = placement.DirSpec{Path: path, Size: sizes[0]}
+	if dir, sizes := CutDirSizes(f.dir); len(sizes) == 1 {
+		dirs[0] = placement.DirSpec{Path: cleanDir(dir), Size: sizes[0]}
 	}
 	return dirs
 }

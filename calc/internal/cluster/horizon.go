@@ -63,7 +63,7 @@ func (r *runner) resolveClasses() {
 			valid = false
 		}
 	}
-	if !valid {
+	if !valid || r.lacksClass {
 		return
 	}
 	if automatic {

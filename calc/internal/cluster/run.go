@@ -36,6 +36,7 @@ type runner struct {
 	extendedTo   calc.Millis     // see [runner.laterHorizon]
 	large        bool            // see [largeVaryingWork]
 	huge         bool            // more replicas than are placed
+	lacksClass   bool            // the steps of some topic are invalid, so its partitions have no class
 	problems     Problems
 
 	progress  func(done, all int) bool

@@ -8,9 +8,9 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -202,6 +202,9 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 		set = fmt.Sprintf("Set local.retention.ms=%d on the tiered topics, and retention.ms=%d on those without tiered storage.", a.retention, a.retention)
 		sizeKey = "retention.bytes or local.retention.bytes"
 	}
+	if capped := s.cappedTopics(a); capped != nil {
+		r.say(fmt.Sprintf("For %s, set local.retention.ms=-2 instead, because Kafka rejects a local retention above retention.ms.", cluster.TopicList(capped)))
+	}
 	var guard string
 	switch {
 	case r.RetentionBytes == nil: // it would not keep the disks from filling up; see [solver.guardsProtect]
@@ -213,6 +216,17 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 		guard = fmt.Sprintf("Set each topic's %s as a guard: it limits each partition if the throughput rises.", sizeKey)
 	}
 	r.Notes = append(r.Notes, set+" "+guard)
+}
+
+// cappedTopics returns the tiered topics whose own retention.ms is shorter than the solved local retention.
+func (s *solver) cappedTopics(a *attempt) (names []string) {
+	for _, i := range s.varied {
+		t := &a.topics.Topics[i]
+		if in := a.topics.TopicInput(t); millisOf(in, retentionKey(in)) != a.retention {
+			names = append(names, t.Name)
+		}
+	}
+	return names
 }
 
 // keptBySize returns the shortest time for which the size limit of a topic keeps its data, which may be Never.
@@ -238,14 +252,9 @@ func (s *solver) keptBySize(a *attempt) brief.Keeps {
 	return shortest
 }
 
-// fillingRate returns the throughput at which a partition fills its size limit: the average with its peaks, or with growth that of the
-// busiest week. p.Rate is only the one at the start.
+// fillingRate returns the throughput at which a partition fills its size limit. p.Rate is only the one at the start.
 func fillingRate(p *cluster.Profile) calc.ByteRate {
-	s := &p.Scenario
-	if week := min(7*calc.Day, s.Horizon()); s.Input().IsSet("produce.growth") {
-		return max(p.Rate, calc.ByteRate(intmath.MulDiv(int64(s.MostBytes(week)), int64(calc.Second), int64(week))))
-	}
-	return max(p.Rate, s.MeanRate())
+	return max(p.Rate, calc.ByteRate(limit.FillingBytes(p.Scenario, calc.Second)))
 }
 
 // variedNames names the topics that a solved retention applies to, or returns "" if that is all.

@@ -213,7 +213,7 @@ func (t *Topic) foreverLimited() *Finding {
 		return nil
 	}
 	fact := explain.NotForever{Limit: t.Log.RetentionBytes, Finite: t.Log.RetentionMs > 0}
-	if daily := t.scenario().MeanBytes(calc.Day); t.hasRate() && daily > 0 && !t.Log.Compact {
+	if daily := limit.FillingBytes(t.scenario(), calc.Day); t.hasRate() && daily > 0 && !t.Log.Compact {
 		fact.Kept = outcome.TimeFor(fact.Limit, daily, calc.Day)
 	}
 	inherited := t.Typed("retention.ms") && !t.Typed("retention.bytes")
