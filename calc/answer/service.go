@@ -52,7 +52,7 @@ func (q Service) check(j *job, c *scenario.ServiceCheck) (*Answer, error) {
 		d := fit.Service(j.in, c, r)
 		j.addTimeOfPeak(&d, a)
 		if r.Reserves() {
-			d.Sum = solver.ReservationSum(c.Request, r.Units(), false)
+			d.Sum = solver.ReservationSum(c.Request, r.Units())
 		} else if q.Sum && c.Request.Service != nil {
 			d.Sum = j.sumAt(&c.Request)
 		}

@@ -119,9 +119,9 @@ func (r *Request) beyondStorage() *Verdict {
 		if a.Topics[i].Flat { // retention cuts any other topic to its reservation
 			measured = intmath.Mul(r.measuredAt(&Topic{Config: t.Config}, 0), t.partitions()) // without traffic, 0 is the average partition
 		}
-		if t.Traffic != nil && a.Topics[i].Flat {
+		if isWritten := t.Traffic != nil && t.Traffic.Mean > 0; isWritten && a.Topics[i].Flat {
 			peak = r.occupiedBy(t)
-		} else if t.Traffic != nil {
+		} else if isWritten {
 			peak = min(r.occupiedBy(t), int64(a.Topics[i].Total))
 		}
 		possible = intmath.Add(possible, max(measured, peak))
@@ -131,14 +131,20 @@ func (r *Request) beyondStorage() *Verdict {
 		certain = intmath.Add(certain, max(measured, peak))
 	}
 	switch {
-	case a.Over() > 0 || possible <= int64(a.Storage):
+	case a.Over() > 0 || certain <= int64(a.Limit) && possible <= int64(a.Storage):
 		return nil // the rule on the reservation reports the first case
-	case certain <= int64(a.Storage):
+	case certain <= int64(a.Storage) && possible > int64(a.Storage):
 		return r.askForKeys(keyless, true)
 	}
-	v := stating(fmt.Sprintf("The topics store %s, which exceeds the storage of %s.", r.size(calc.Bytes(certain)), r.size(a.Storage)),
-		"A compacted topic can store more than the service reserves for it.")
-	a.Reserved = calc.Bytes(certain) // the size to buy must hold the data
+	const cause = "A compacted topic can store more than the service reserves for it."
+	a.Reserved = calc.Bytes(certain) // the size to buy must hold the data, with the same headroom
+	if certain <= int64(a.Storage) {
+		v := stating(fmt.Sprintf("The topics store %s of %s (%s %%), which is more than they may reserve.",
+			r.size(a.Reserved), r.size(a.Storage), percent(certain, int64(a.Storage))), cause)
+		v.Effect, v.Fixes = Advised, a.buy(r)
+		return v
+	}
+	v := stating(fmt.Sprintf("The topics store %s, which exceeds the storage of %s.", r.size(a.Reserved), r.size(a.Storage)), cause)
 	v.Effect, v.Fixes = Blocked, a.buy(r)
 	return v
 }

@@ -12,7 +12,7 @@ import (
 // instanceLines leads from the topics to the storage of a solution.
 func (s *solver) instanceLines(r *Solution, a *attempt, topics int) []Line {
 	if _, reserves := provider.NewAccount(*r.request); reserves { // the service's formula replaces the simulated sum
-		return ReservationLines(*r.request, s.reservedUnits(r), -1)
+		return s.withStorageToOrder(r, ReservationLines(*r.request, s.reservedUnits(r), -1))
 	}
 	c, storage := s.sum(r, a), s.units.Up(*r.StorageBytes)
 	sum := &format.Sum{Unit: s.units.UnitFor(storage)}

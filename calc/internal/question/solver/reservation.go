@@ -76,7 +76,7 @@ func (s *solver) reservationDraft(r *Solution, a *attempt, misfit func() brief.D
 	d.Add(brief.Entry{Rank: brief.Detail, Covers: render.Unreserved(&account)})
 	units := s.reservedUnits(r)
 	if !account.Endless { // an unlimited retention.bytes has no sum
-		d.Sum = ReservationSum(*r.request, units, true)
+		d.Sum = s.reservationSum(r)
 	}
 	if !r.Fits { // d has the headline and the fixes from misfit
 		return d
@@ -113,12 +113,30 @@ func (s *solver) reservedUnits(r *Solution) format.Units {
 	return render.UnitsOfTopics(r.request)
 }
 
-// ReservationSum returns [ReservationLines] for a terminal. It ends with the storage to order only if that is the question.
-func ReservationSum(r provider.Request, units format.Units, withStorage bool) brief.Sum {
+// ReservationSum returns [ReservationLines] for a terminal, without the storage to order.
+func ReservationSum(r provider.Request, units format.Units) brief.Sum {
+	return sumOfReservation(r, units, func(lines []Line) []Line { return lines[:len(lines)-1] })
+}
+
+// reservationSum is [ReservationSum] for the question how much storage to order, which it ends with.
+func (s *solver) reservationSum(r *Solution) brief.Sum {
+	return sumOfReservation(*r.request, s.reservedUnits(r), func(lines []Line) []Line { return s.withStorageToOrder(r, lines) })
+}
+
+// withStorageToOrder ends the lines of a reservation with the storage of a solution, if the reservation does not explain that.
+func (s *solver) withStorageToOrder(r *Solution, lines []Line) []Line {
+	if last := &lines[len(lines)-1]; r.dataDecides {
+		last.Note, last.Value, last.Bytes = "compacted topics store more than they reserve", s.storageText(*r.StorageBytes), *r.StorageBytes
+	}
+	return lines
+}
+
+// sumOfReservation returns [ReservationLines] as a table. end changes its last line, which is the storage.
+func sumOfReservation(r provider.Request, units format.Units, end func([]Line) []Line) brief.Sum {
 	return func(topics int) layout.Table {
 		table := layout.Table{Remarks: true}
-		for _, line := range reservationLines(r, units, -1, min(topics, mostTopicLines)) {
-			if line.Kind == "head" || line.Kind == "disk" && !withStorage {
+		for _, line := range end(reservationLines(r, units, -1, min(topics, mostTopicLines))) {
+			if line.Kind == "head" {
 				continue
 			}
 			remark := line.Label

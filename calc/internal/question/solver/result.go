@@ -99,6 +99,9 @@ type Solution struct {
 
 	advice    string // why the service advises against the order, or ""
 	throttled bool   // the service slows down its producers
+	// dataDecides reports that compacted topics need more storage for their data than for their reservation.
+	dataDecides bool
+	lacksKeys   bool // whether their data fits depends on their number of keys
 
 	// TopicProduce is the solved throughput, if all topics have the same. Factor is that by which known throughputs can grow.
 	TopicProduce *measured.PerDay      `json:"topic_produce_bytes_per_second"`

@@ -109,6 +109,10 @@ func (s *solver) checkAgainstService(r *Solution, a *attempt) {
 	if s.completeOrder(r, req, verdicts) {
 		verdicts = provider.Check(*req) // the order has changed
 	}
+	if typed := svc.Option(r.StorageKey); typed != "" { // the order has the size that is needed, but the user's own is the one to check
+		_ = req.Set(r.StorageKey, typed)
+		verdicts = provider.Check(*req)
+	}
 	// A violation makes the answer fail. Any other finding of a rule is a warning, with two exceptions.
 	for _, v := range verdicts {
 		r.throttled = r.throttled || v.Effect == provider.Slowed
@@ -123,9 +127,10 @@ func (s *solver) checkAgainstService(r *Solution, a *attempt) {
 		case svc.PerBroker() && slices.ContainsFunc(svc.Offer.Rules, func(rule provider.Rule) bool { return rule.ID == v.Rule && rule.Ladder != nil }):
 			// A Ladder is the service's usage thresholds. The search has kept each broker below them already, for the real placement. For
 			// a whole instance, the service's own calculation of the usage decides, so its finding stays.
-		case v.Effect == provider.Unknown && s.ordersReservation(): // the storage does not depend on what is missing
+		case v.Effect == provider.Unknown && s.ordersReservation(): // a reservation does not depend on what is missing, but the stored data may
+			r.lacksKeys = r.lacksKeys || slices.Contains(v.Missing, "record.keys")
 			r.Notes = append(r.Notes, v.Sentence)
-		case v.Rule != "": // the summary and Kafka's own limits have no rule ID
+		case v.Rule != "" || v.Effect == provider.Advised && s.ordersReservation(): // the summary and the limits on stored data have no rule ID
 			r.Warnings = append(r.Warnings, v.Sentence)
 			if v.Effect <= provider.Advised {
 				r.advice = cmp.Or(r.advice, v.Sentence)
@@ -156,19 +161,21 @@ func (s *solver) buyStorage(r *Solution, a *attempt, req *provider.Request) {
 		return
 	}
 	r.StorageBytes, r.StorageKey = &size, key
-	if svc.Option(key) == "" { // a size that the user has entered stays, and is the one that is checked
-		_ = req.Set(key, size.Text())
-	}
+	_ = req.Set(key, size.Text())
 }
 
 // completeOrder applies the fixes that only enlarge what the user left open: the size of the brokers, the disk of an
 // instance, whose cleanup keeps data longer than Kafka does, and storage that the data exceeds. It reports whether there were any.
 func (s *solver) completeOrder(r *Solution, req *provider.Request, verdicts []provider.Verdict) (changed bool) {
 	for _, v := range verdicts {
+		if sizes := s.service.Limits.Sizes; v.Effect == provider.Blocked && len(v.Fixes) == 0 && s.ordersReservation() && sizes != nil {
+			// No size holds the data with headroom, so the verdict is that on the largest.
+			v.Fixes = []provider.Fix{{Key: "storage", Value: slices.Max(sizes).Text()}}
+		}
 		for _, f := range v.Fixes {
 			openSize := f.Key == "broker.size" && s.service.Option(f.Key) == ""
 			solvedDisk := f.Key == "disk" && r.StorageKey == f.Key && s.target == Disk
-			solvedStorage := f.Key == "storage" && r.StorageKey == f.Key && s.service.Option(f.Key) == ""
+			solvedStorage := f.Key == "storage" && r.StorageKey == f.Key
 			if !openSize && !solvedDisk && !solvedStorage {
 				continue
 			}
@@ -179,6 +186,7 @@ func (s *solver) completeOrder(r *Solution, req *provider.Request, verdicts []pr
 			}
 			changed = true
 			if solvedStorage { // the reservation no longer explains the size
+				r.dataDecides = true
 				r.Warnings = append(r.Warnings, "Compacted topics store more than the service reserves for them, so the data decides the storage size.")
 			}
 			if !openSize {

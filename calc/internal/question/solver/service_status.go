@@ -23,7 +23,7 @@ func (s *solver) withServiceStatus(d brief.Draft, r *Solution, a *attempt) brief
 		clause := brief.Text(fmt.Sprintf("%s advises against this", s.service.Offer.Name))
 		d.Add(brief.Entry{Rank: brief.Warning, Status: brief.Tight, Clause: clause, Says: brief.Text(advice)})
 	}
-	if s.lacksKeys {
+	if s.lacksKeys || r.lacksKeys {
 		d.Gaps = append(d.Gaps, fit.KeysGap(false))
 	}
 	for i := range a.topics.Topics {

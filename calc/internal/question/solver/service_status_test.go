@@ -1,6 +1,7 @@
 package solver
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -73,6 +74,8 @@ func TestAReservationDoesNotBoundCompactedData(t *testing.T) {
 	for settings, want := range map[string]string{
 		"topic.produce=1MB/s":                  brief.Unknown,
 		"topic.produce=1MB/s record.keys=1000": brief.OK,
+		"topic.produce=1MB/s horizon=1d":       brief.OK,
+		"topic.produce=1MB/s horizon=60d":      brief.Unknown,
 		"":                                     brief.OK,
 	} {
 		r := solutionAt(t, "ibm-event-streams", Disk, "cleanup.policy=compact partitions=6 "+settings)
@@ -85,5 +88,26 @@ func TestTheSearchForBrokersKnowsTheWritesOfAnInstanceType(t *testing.T) {
 	const plan = "topic.produce=700MB/s partitions=30 replication.factor=3 disk=10TB retention.ms=1h broker.size="
 	for size, want := range map[string]int{"4xlarge": 3, "kafka.m5.4xlarge": 6, "kafka.m5.2xlarge": 9, "kafka.m7g.12xlarge": 3} {
 		assert.EqualValues(t, want, *solutionAt(t, "amazon-msk", Brokers, plan+size).Brokers, size)
+	}
+}
+
+func TestCompactedDataDecidesTheStorageWhateverIsSpecified(t *testing.T) {
+	t.Parallel()
+	const plan = "cleanup.policy=compact partitions=10 replication.factor=3 "
+	for settings, want := range map[string]struct {
+		terabytes int64
+		status    string
+	}{
+		"topic.size=3TB":             {2, brief.OK},
+		"topic.size=5.9TB":           {4, brief.OK},
+		"topic.size=9TB":             {4, brief.OK},
+		"topic.size=9TB storage=6TB": {4, brief.OK},
+		"topic.size=34TB":            {12, brief.Tight},
+	} {
+		r := solutionAt(t, "ibm-event-streams", Disk, plan+settings)
+		assert.EqualValues(t, want.terabytes*1e12, *r.StorageBytes, settings)
+		d := r.Draft()
+		assert.Equal(t, want.status, d.Brief().Status, settings)
+		assert.Contains(t, fmt.Sprint(d.Sum(3).Rows), fmt.Sprintf("%d TB Storage needed", want.terabytes), settings)
 	}
 }
