@@ -26,6 +26,14 @@ func TestASpecifiedLimitOfTheProcessCounts(t *testing.T) {
 	}
 }
 
+func TestOtherQuestionsSayThatTheyCheckNoLimit(t *testing.T) {
+	t.Parallel()
+	for _, q := range []answer.Question{answer.Size{For: "disk"}, answer.Service{ID: "apache-kafka"}} {
+		a := ask(t, onSmallSegments(1, `"ulimit":1024,`), q)
+		assert.Contains(t, fmt.Sprint(a.Warnings), "ulimit and max_map_count are not checked", "%T", q)
+	}
+}
+
 func TestTheMemoryMapsOfAllTopicsAddUp(t *testing.T) {
 	t.Parallel()
 	warns := func(topics int, limits string) bool {

@@ -193,3 +193,17 @@ func JoinDirs(d *Description) {
 		}
 	}
 }
+
+// OnlyForCluster returns a warning for each part of a description that only the simulation of a whole cluster uses.
+func OnlyForCluster(d *Description) (warnings []string) {
+	if MovesReplicas(d) {
+		warnings = append(warnings, `steps that change brokers or replicas are not used; "partsize cluster" simulates them`)
+	}
+	if d.Limits != (Limits{}) {
+		warnings = append(warnings, UncheckedLimits)
+	}
+	return warnings
+}
+
+// UncheckedLimits is the warning of a question that counts no open files or memory maps.
+const UncheckedLimits = `ulimit and max_map_count are not checked; "partsize cluster" checks them`

@@ -352,9 +352,7 @@ func (c *ServiceCheck) complete(r *provider.Request, m *cluster.Merged, s *Scena
 			c.add(p, inventory.Place{})
 		}
 	}
-	if cluster.MovesReplicas(m.Description) {
-		c.Warnings = append(c.Warnings, `steps that change brokers or replicas are not used; "partsize cluster" simulates them`)
-	}
+	c.Warnings = append(c.Warnings, cluster.OnlyForCluster(m.Description)...)
 	typed := c.Problems
 	c.Problems, c.Warnings = nil, append(c.Warnings, m.Warnings...)
 	c.warnFirst(c.addInventory(inv, use))

@@ -264,9 +264,8 @@ func (t *Topic) place(s *Scenario, progress func(done, all int) bool) {
 		site.Name = cmp.Or(strings.TrimPrefix(s.Selected, own.Name), "-1")
 		site.Name = own.Name + site.Name
 	}
-	if site.SkipsSteps = cluster.MovesReplicas(d); site.SkipsSteps {
-		t.Warnings = append(t.Warnings, `steps that change brokers or replicas are not used; "partsize cluster" simulates them`)
-	}
+	site.SkipsSteps = cluster.MovesReplicas(d)
+	t.Warnings = append(t.Warnings, cluster.OnlyForCluster(d)...)
 	if (len(d.Topics) > 1 || own.Count > 1) && (t.Input.IsSet("brokers") || t.Input.IsSet("disk")) && !t.Failed() {
 		t.addOthers(site, progress)
 	}

@@ -230,8 +230,8 @@ func (s *solver) takeBrokers(typed []calc.Pair) {
 func (s *solver) simplifyTopics(typed []calc.Pair) {
 	d := s.topics
 	s.skipsSteps = cluster.MovesReplicas(d)
-	if s.skipsSteps {
-		s.warn(`steps that change brokers or replicas are not used; "partsize cluster" simulates them`)
+	for _, warning := range cluster.OnlyForCluster(d) {
+		s.warn(warning)
 	}
 	steps, skipsChanges := s.changesBesideSolved(cluster.TopicSteps(d))
 	if s.dropSolvedSteps() || skipsChanges {
