@@ -20,7 +20,7 @@ func onSmallSegments(topics int, limits string) *answer.Scenario {
 func TestASpecifiedLimitOfTheProcessCounts(t *testing.T) {
 	t.Parallel()
 	for limits, want := range map[string]string{
-		`"ulimit":50000,`: "tight", `"ulimit":100000,`: "ok", `"max_map_count":100000,`: "tight", `"max_map_count":262144,`: "ok",
+		`"ulimit":50000,`: "tight", `"ulimit":60000,`: "ok", `"max_map_count":100000,`: "tight", `"max_map_count":262144,`: "ok",
 	} {
 		assert.Equal(t, want, ask(t, onSmallSegments(2, limits), answer.Cluster{AnswerOnly: true}).Brief().Status, limits)
 	}
@@ -42,6 +42,7 @@ func TestTheMemoryMapsOfAllTopicsAddUp(t *testing.T) {
 	}
 	assert.False(t, warns(1, ""))
 	assert.True(t, warns(2, ""))
+	assert.True(t, warns(2, `"max_map_count":65530,`))
 	assert.False(t, warns(2, `"max_map_count":262144,`))
 }
 

@@ -98,6 +98,20 @@ type Limits struct {
 	MemoryMaps int64 // vm.max_map_count
 }
 
+// usualLimits are what Kafka's documentation recommends for ulimit -n, and the default of Linux. Links have them without anybody's choice.
+var usualLimits = Limits{OpenFiles: 100_000, MemoryMaps: 65_530}
+
+// Chosen returns the limits that differ from the usual ones. The others are 0.
+func (l Limits) Chosen() Limits {
+	if l.OpenFiles == usualLimits.OpenFiles {
+		l.OpenFiles = 0
+	}
+	if l.MemoryMaps == usualLimits.MemoryMaps {
+		l.MemoryMaps = 0
+	}
+	return l
+}
+
 // Topic is a topic, or several of the same kind.
 type Topic struct {
 	Name         string

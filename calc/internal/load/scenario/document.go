@@ -253,7 +253,8 @@ func (s *Scenario) ForSizing(target string) *Scenario {
 		if len(d.Cluster.Only(link.ClusterSteps, link.ClusterPolicy)) > 0 {
 			in.Warnings = append(slices.Clip(in.Warnings), "only the question whether the disks fit follows the scheduled changes and the log directory strategy")
 		}
-		if len(d.Cluster.Only(link.ClusterFiles, link.ClusterMaps)) > 0 {
+		limits := cluster.Limits{OpenFiles: int64(countOf(d.Cluster.Get(link.ClusterFiles))), MemoryMaps: int64(countOf(d.Cluster.Get(link.ClusterMaps)))}
+		if limits.Chosen() != (cluster.Limits{}) {
 			in.Warnings = append(slices.Clip(in.Warnings), cluster.UncheckedLimits)
 		}
 		d.Cluster = d.Cluster.Without(link.ClusterKeys...).Without("disk")

@@ -16,14 +16,17 @@ import (
 func IsTooManyMaps(e brief.Entry) bool { return e.Rank == brief.Failure }
 
 // withProcessLimits adds the limits that a broker exceeds to the faults of the topics. The counts are maximums, so a limit that the user
-// has specified makes the answer tight. Linux's default is often raised, so it changes no status.
+// has chosen makes the answer tight. Linux's default is often raised, so it changes no status.
 func (c *Cluster) withProcessLimits(faults []brief.Entry, w brief.Words) []brief.Entry {
 	var files, maps int64
 	for _, b := range c.result.Brokers {
 		files, maps = max(files, b.OpenFiles), max(maps, b.MemoryMaps)
 	}
-	limits := c.result.Limits
+	limits := c.result.Limits.Chosen()
 	exceeds := func(clause, says brief.Part) {
+		if c.Fails() { // the headline is about the full disks
+			clause = nil
+		}
 		faults = append(faults, brief.Entry{Rank: brief.Failure, Status: brief.Tight, Clause: clause, Says: says})
 	}
 	isMeasurable := !cluster.UnknownRatesIn(c.result).Any() && c.result.Growing == nil

@@ -72,11 +72,11 @@ func TestAServiceCountsAMeasuredSizeOnce(t *testing.T) {
 func TestAReservationDoesNotBoundCompactedData(t *testing.T) {
 	t.Parallel()
 	for settings, want := range map[string]string{
-		"topic.produce=1MB/s":                  brief.Unknown,
-		"topic.produce=1MB/s record.keys=1000": brief.OK,
-		"topic.produce=1MB/s horizon=1d":       brief.OK,
-		"topic.produce=1MB/s horizon=60d":      brief.Unknown,
-		"":                                     brief.OK,
+		"topic.produce=1MB/s storage=2TB":                  brief.Unknown,
+		"topic.produce=1MB/s storage=2TB record.keys=1000": brief.OK,
+		"topic.produce=1MB/s horizon=1d":                   brief.OK,
+		"topic.produce=1MB/s horizon=60d":                  brief.Unknown,
+		"":                                                 brief.OK,
 	} {
 		r := solutionAt(t, "ibm-event-streams", Disk, "cleanup.policy=compact partitions=6 "+settings)
 		assert.Equal(t, want, r.Draft().Brief().Status, settings)
