@@ -101,8 +101,8 @@ type Limits struct {
 // usualLimits are what Kafka's documentation recommends for ulimit -n, and the default of Linux. Links have them without anybody's choice.
 var usualLimits = Limits{OpenFiles: 100_000, MemoryMaps: 65_530}
 
-// Chosen returns the limits that differ from the usual ones. The others are 0.
-func (l Limits) Chosen() Limits {
+// ChosenLimits returns the limits that differ from the usual ones. The others are 0.
+func ChosenLimits(l Limits) Limits {
 	if l.OpenFiles == usualLimits.OpenFiles {
 		l.OpenFiles = 0
 	}

@@ -199,7 +199,7 @@ func OnlyForCluster(d *Description) (warnings []string) {
 	if MovesReplicas(d) {
 		warnings = append(warnings, `steps that change brokers or replicas are not used; "partsize cluster" simulates them`)
 	}
-	if d.Limits.Chosen() != (Limits{}) {
+	if ChosenLimits(d.Limits) != (Limits{}) {
 		warnings = append(warnings, UncheckedLimits)
 	}
 	return warnings

@@ -254,7 +254,7 @@ func (s *Scenario) ForSizing(target string) *Scenario {
 			in.Warnings = append(slices.Clip(in.Warnings), "only the question whether the disks fit follows the scheduled changes and the log directory strategy")
 		}
 		limits := cluster.Limits{OpenFiles: int64(countOf(d.Cluster.Get(link.ClusterFiles))), MemoryMaps: int64(countOf(d.Cluster.Get(link.ClusterMaps)))}
-		if limits.Chosen() != (cluster.Limits{}) {
+		if cluster.ChosenLimits(limits) != (cluster.Limits{}) {
 			in.Warnings = append(slices.Clip(in.Warnings), cluster.UncheckedLimits)
 		}
 		d.Cluster = d.Cluster.Without(link.ClusterKeys...).Without("disk")

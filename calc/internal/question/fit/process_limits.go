@@ -22,7 +22,7 @@ func (c *Cluster) withProcessLimits(faults []brief.Entry, w brief.Words) []brief
 	for _, b := range c.result.Brokers {
 		files, maps = max(files, b.OpenFiles), max(maps, b.MemoryMaps)
 	}
-	limits := c.result.Limits.Chosen()
+	limits := cluster.ChosenLimits(c.result.Limits)
 	exceeds := func(clause, says brief.Part) {
 		if c.Fails() { // the headline is about the full disks
 			clause = nil
