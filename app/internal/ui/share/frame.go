@@ -1,6 +1,7 @@
 package share
 
 import (
+	"cmp"
 	"fmt"
 	"html"
 
@@ -13,13 +14,14 @@ import (
 // Heights of the live calculator. A plan's is for a column of 640 pixels, and a partition's also fits a phone.
 const (
 	planHeight      = 1440
-	topicHeight     = 150
+	topicHeight     = 110
+	fixHeight       = 80
 	partitionHeight = 760
 	fieldHeight     = 60
 	figureHeight    = 40
 	tryHeight       = 210
 
-	usualFields, usualFigures = 5, 3
+	usualFields, usualFigures, usualFixes = 5, 3, 2
 )
 
 // Frame returns the address and the HTML of an iframe with the page's answer and its form. site has a trailing slash.
@@ -35,6 +37,8 @@ func Frame(p *ui.Page, site, theme string) (url, element string) {
 		if len(view.Tried(state.Options)) > 0 {
 			height += tryHeight
 		}
+	} else if plan := cmp.Or(store.Shown(p.Store, view.PlanFixesPanel).Data, store.Shown(p.Store, view.PlanPanel).Data); plan != nil {
+		height += fixHeight * max(len(plan.Fixes)-usualFixes, 0)
 	}
 	url = site + "embed/#" + fragment + "&" + link.View + "=" + parts
 	if theme != "" { // text must stay readable on any host
