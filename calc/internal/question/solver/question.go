@@ -231,7 +231,7 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 	d := s.topics
 	s.skipsSteps = cluster.MovesReplicas(d)
 	for _, warning := range cluster.OnlyForCluster(d) {
-		s.warn(warning)
+		s.warn("%s", warning)
 	}
 	steps, skipsChanges := s.changesBesideSolved(cluster.TopicSteps(d))
 	if s.dropSolvedSteps() || skipsChanges {
