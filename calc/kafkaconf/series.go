@@ -176,6 +176,8 @@ func (s *seriesReader) take(line numberedLine) error {
 	timeCell := l.timeCell(cells)
 	at, isTime := l.clock.read(timeCell)
 	switch {
+	case l.clock.err != nil:
+		return seriesError(s.line, l.clock.err)
 	case !isTime && (isPrompt(line.text) || isLogLine(line.text)):
 		return nil
 	case len(cells) <= l.valueColumn:

@@ -10,14 +10,19 @@ import (
 
 var errNotANumber = errors.New("not a number")
 
-// inferDecimalMark sets the decimal separator of the value column, if any of its numbers proves one.
-func (l *layout) inferDecimalMark(cells []string) {
+// provenMark returns the decimal separator that the first unambiguous number of a column has, or 0.
+func provenMark(cells []string) byte {
 	for _, cell := range cells {
 		number, _ := figure.CutDigits(figure.TrimEstimate(cell))
-		if l.mark, _ = figure.DecimalMark(number); l.mark != 0 {
-			return
+		if mark, _ := figure.DecimalMark(number); mark != 0 {
+			return mark
 		}
 	}
+	return 0
+}
+
+func ambiguousNumber(number string) error {
+	return fmt.Errorf("%s is ambiguous: it may have a thousands separator or a decimal separator; format the numbers without thousands separators, and not with exactly three decimals", quoted(number))
 }
 
 // number reads the number in a cell, and returns the text after it.
@@ -46,7 +51,7 @@ func (l *layout) decideMark(number, rest string, line int64) (byte, error) {
 		return mark, nil
 	case !ambiguous:
 	case l.Delimiter == ';', comma && l.Delimiter != ',':
-		return 0, fmt.Errorf("%s is ambiguous: it may have a thousands separator or a decimal separator; format the numbers without thousands separators, and not with exactly three decimals", quoted(number))
+		return 0, ambiguousNumber(number)
 	case comma:
 		l.noteOnce(line, noteSeparator, "the comma in %s is read as a thousands separator", quoted(number))
 	case rest == "" && (l.unit.factor == 1 || l.Delimiter != ','):

@@ -3,6 +3,7 @@ package kafkaconf
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -30,6 +31,7 @@ const (
 	undecided dateOrder = iota // read month first, until a second date decides
 	monthFirst
 	dayFirst
+	yearFirst // with two digits; such dates are recognized only to refuse them
 )
 
 // clock reads the times of one file. All rows use the same kind of time, so that a number keeps its meaning.
@@ -38,6 +40,8 @@ type clock struct {
 	name    string
 	unit    calc.Millis // of plain numbers; 0 if the header names none
 	numbers bool        // a plain number was read as a relative time
+	mark    byte        // the decimal separator that the column proves, or 0
+	err     error       // the dates are ambiguous
 
 	order     dateOrder
 	guessed   bool // the first date is valid in both orders
@@ -76,19 +80,18 @@ func isTimeName(name string) bool {
 }
 
 // infer decides the kind of time from the column's name and its first cells.
-func (c *clock) infer(name string, cells []string) error {
+func (c *clock) infer(name string, cells []string, delimiter byte) error {
 	c.name = name
 	words := splitWords(name)
-	for _, word := range words {
-		c.unit = cmp.Or(c.unit, timeUnit(word))
-	}
+	c.unit = unitOfTimes(name)
 	i := slices.IndexFunc(cells, looksLikeTime)
 	if i < 0 {
 		c.kind = timeDate
 		return nil
 	}
 	first := cells[i]
-	number, isNumber := parseTimeNumber(first)
+	c.mark = provenMark(cells[i:])
+	number, isNumber := parseTimeNumber(first, c.mark)
 	whole, _ := number.Times(1, 1)
 	_, isCompact := parseCompactDate(first)
 	switch {
@@ -96,28 +99,53 @@ func (c *clock) infer(name string, cells []string) error {
 		c.kind = timeDate
 		c.inferOrder(cells[i:])
 	case !isNumber:
+	case delimiter != ',' && !slices.ContainsFunc(cells[i:], hasOneReading):
+		return ambiguousNumber(first)
 	case isCompact && !words.has("epoch", "unix") && !slices.ContainsFunc(cells, isOtherNumber):
 		c.kind = timeCompact
-	case whole >= 1e8:
+	case whole >= 1e11, whole >= 1e8 && c.unit != 1: // 1973 or later, in milliseconds or in seconds
 		c.kind = timeUnix
 	case words.has("month", "year"):
 		return fmt.Errorf("the unit of column %s has no fixed length; use dates, or days since the start", quoted(name))
 	case whole > 36_500 && whole < 73_000 && (words.has("date", "datetime", "datum") || c.unit == 0 && hasSerialStep(cells[i:])):
 		c.kind = timeSerial
 	}
-	return nil
+	return c.err
+}
+
+var bracketedWord = regexp.MustCompile(`[(\[] *(\w+) *[)\]]`)
+
+// unitOfTimes returns the unit in the name of a column of times, or 0. One in brackets comes first, and "time of day" has none.
+func unitOfTimes(name string) (unit calc.Millis) {
+	if m := bracketedWord.FindStringSubmatch(name); m != nil {
+		unit = timeUnit(splitWords(m[1]).at(0))
+	}
+	words := splitWords(name)
+	for i, word := range words {
+		if words.at(i-1) != "of" || word != "day" && word != "week" {
+			unit = cmp.Or(unit, timeUnit(word))
+		}
+	}
+	return unit
+}
+
+// hasOneReading is false for a number such as 1,125, whose comma may be a decimal or a thousands separator.
+func hasOneReading(cell string) bool {
+	number, _ := figure.CutDigits(cell)
+	_, ambiguous := figure.DecimalMark(number)
+	return !ambiguous || !strings.Contains(number, ",")
 }
 
 func isOtherNumber(cell string) bool {
-	_, isNumber := parseTimeNumber(cell)
+	_, isNumber := parseTimeNumber(cell, 0)
 	_, isCompact := parseCompactDate(cell)
 	return isNumber && !isCompact
 }
 
 // hasSerialStep reports whether the first two numbers are at most 1 apart, as a spreadsheet's dates are.
 func hasSerialStep(cells []string) bool {
-	a, _ := parseTimeNumber(cells[0])
-	b, _ := parseTimeNumber(tabular.CellAt(cells, 1))
+	a, _ := parseTimeNumber(cells[0], 0)
+	b, _ := parseTimeNumber(tabular.CellAt(cells, 1), 0)
 	first, _ := a.Times(1000, 1)
 	second, _ := b.Times(1000, 1)
 	return max(first-second, second-first) <= 1000
@@ -125,12 +153,12 @@ func hasSerialStep(cells []string) bool {
 
 // inferOrder chooses the order of day and month in which more dates are valid, or else the series is shorter.
 func (c *clock) inferOrder(cells []string) {
-	var valid [3]int
-	var low, high [3]calc.Millis
+	var valid [yearFirst + 1]int
+	var low, high [yearFirst + 1]calc.Millis
 	for _, cell := range cells {
 		s, _ := splitTimestamp(cell)
 		c.firstDate = cmp.Or(c.firstDate, s.date)
-		for _, order := range []dateOrder{monthFirst, dayFirst} {
+		for _, order := range []dateOrder{monthFirst, dayFirst, yearFirst} {
 			if day, ok := parseDate(s.date, order); ok {
 				if valid[order]++; valid[order] == 1 {
 					low[order], high[order] = day, day
@@ -152,6 +180,10 @@ func (c *clock) inferOrder(cells []string) {
 	default:
 		c.guessed = true
 	}
+	// Read with the year last, the days from 26-04-01 to 26-04-14 would be 14 years.
+	if order := cmp.Or(c.order, monthFirst); valid[yearFirst] >= valid[order] && 2*(high[yearFirst]-low[yearFirst]) < high[order]-low[order] {
+		c.err = fmt.Errorf("dates such as %s may have the year first or last; write it with four digits, as in 2026-04-14", quoted(c.firstDate))
+	}
 }
 
 // read returns the time of a row in milliseconds.
@@ -162,7 +194,7 @@ func (c *clock) read(cell string) (calc.Millis, bool) {
 	case timeCompact:
 		return parseCompactDate(cell)
 	}
-	number, isNumber := parseTimeNumber(cell)
+	number, isNumber := parseTimeNumber(cell, c.mark)
 	if !isNumber {
 		at, ok := parseRelative(cell)
 		if ok = ok && c.kind == timeRelative; ok && strings.Contains(cell, ":") {
@@ -252,7 +284,7 @@ func (c *clock) notices(step calc.Millis) []Notice {
 }
 
 func looksLikeTime(cell string) bool {
-	if _, ok := parseTimeNumber(cell); ok {
+	if _, ok := parseTimeNumber(cell, 0); ok {
 		return true
 	}
 	_, ok := parseRelative(cell)
@@ -272,11 +304,11 @@ func isDate(cell string) bool {
 	return day
 }
 
-// parseTimeNumber reads a plain number. A single comma is a decimal separator, unless three digits follow it.
-func parseTimeNumber(cell string) (figure.Number, bool) {
+// parseTimeNumber reads a plain number. If it does not prove its decimal separator, that is the one of its column, or else a dot.
+func parseTimeNumber(cell string, ofColumn byte) (figure.Number, bool) {
 	number, rest := figure.CutDigits(cell)
 	mark, _ := figure.DecimalMark(number)
-	d, rest, ok := figure.ParseNumber(number, rest, cmp.Or(mark, '.'))
+	d, rest, ok := figure.ParseNumber(number, rest, cmp.Or(mark, ofColumn, '.'))
 	return d, ok && rest == ""
 }
 
@@ -391,6 +423,7 @@ var (
 	unambiguousDates = []string{"2006 1 2", "Jan 2 2006", "2 Jan 2006", "January 2 2006", "2 January 2006", "2 Jan 06", "Mon Jan 2 2006", "Mon 2 Jan 2006"}
 	monthFirstDates  = []string{"1 2 2006", "1 2 06"}
 	dayFirstDates    = []string{"2 1 2006", "2 1 06"}
+	yearFirstDates   = []string{"06 1 2"}
 	dateSeparators   = strings.NewReplacer(", ", " ", ". ", " ", "-", " ", "/", " ", ".", " ")
 )
 
@@ -400,14 +433,16 @@ func hasOrder(date string) bool {
 	return lead != "" && len(lead) <= 2 && strings.Trim(date, "0123456789/-") == ""
 }
 
-// parseDate returns midnight UTC of a date. Numbers separated by dots always have the day first.
+// parseDate returns midnight UTC of a date. Numbers separated by dots never have the month first.
 func parseDate(date string, order dateOrder) (calc.Millis, bool) {
 	text := dateSeparators.Replace(date)
 	if n := strings.Count(text, " "); n < 2 || n > 3 {
 		return 0, false
 	}
 	ordered := monthFirstDates
-	if order == dayFirst || strings.Contains(date, ".") {
+	if order == yearFirst {
+		ordered = yearFirstDates
+	} else if order == dayFirst || strings.Contains(date, ".") {
 		ordered = dayFirstDates
 	}
 	for _, layouts := range [][]string{unambiguousDates, ordered} {
