@@ -103,13 +103,10 @@ func (s Scenario) Remote() (c RemoteConfig, ok bool) {
 	return *s.remote, true
 }
 
-// Outages are the times within the horizon in which the remote store is down, in order.
+// Outages are the times in which the remote store is down, in order. They begin within the horizon, and may end after it.
 func (s Scenario) Outages() []Outage {
 	var all []Outage
 	for _, o := range s.scheduledOutages() {
-		if o.To > s.horizon {
-			o.To = Never // it does not end within the simulation
-		}
 		if o.From <= s.horizon {
 			all = append(all, o)
 		}
