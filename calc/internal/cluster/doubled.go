@@ -20,6 +20,9 @@ var CurveKeys = []string{
 	"burst.rate", "burst.every", "burst.for", "burst.start", "topic.peak", "topic.peak.hours",
 }
 
+// IsAveraged reports whether [BusiestRate] stands for a setting. Producers that stop must not write at that rate forever.
+func IsAveraged(key string) bool { return key != "produce.stop" && slices.Contains(CurveKeys, key) }
+
 // DoublesFromEmpty reports whether a log that settles reaches the same peak after a doubling as with twice the throughput from
 // the start.
 func DoublesFromEmpty(s calc.Scenario) bool {
@@ -40,7 +43,8 @@ func DoublingTime(settled calc.Millis) (at, horizon calc.Millis) {
 // BusiestRate returns the average throughput of a partition in its busiest retention period. settles is when it reaches
 // its steady state.
 func BusiestRate(s calc.Scenario, settles calc.Millis) calc.Rate {
-	window := max(calc.Minute, min(settles, s.Horizon()))
+	stop, _ := calc.ParseMillis(s.Input().Get("produce.stop")) // the scenario is valid
+	window := max(calc.Minute, min(settles, stop, s.Horizon()))
 	if ms, _ := s.Log().LocalRetention(); ms >= 0 {
 		window = max(calc.Minute, min(window, ms))
 	}
@@ -61,8 +65,12 @@ func DoubledInput(s calc.Scenario) (in calc.Input, at calc.Millis, ok bool) {
 		shares, sum, _ := skew.Shares(int(s.Partitions()))
 		average = BusiestRate(s, settles).Scaled(sum, slices.Max(shares)*s.Partitions())
 	}
-	for _, key := range append([]string{"produce", "topic.produce"}, CurveKeys...) {
-		in.Reset(key)
+	in.Reset("produce")
+	in.Reset("topic.produce")
+	for _, key := range CurveKeys {
+		if IsAveraged(key) {
+			in.Reset(key)
+		}
 	}
 	if DoublesFromEmpty(s) {
 		in.Reset("horizon")

@@ -133,7 +133,7 @@ func (s *solver) evaluateOn(p *usage.Placement, d *cluster.Description) (*usage.
 // whose throughput varies gets the average of its busiest retention period. Once alive returns false, the
 // result means nothing.
 func flattened(a *attempt, alive func() bool) *cluster.Description {
-	isCurve := func(p calc.Pair) bool { return slices.Contains(cluster.CurveKeys, p.Key) }
+	isCurve := func(p calc.Pair) bool { return cluster.IsAveraged(p.Key) }
 	d := *a.topics
 	w := a.workload
 	next := 0 // index in w.Topics of the first topic that d.Topics[i] describes
