@@ -1,15 +1,17 @@
 package cluster
 
 import (
+	"math"
 	"slices"
 	"sort"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
-// Projection continues the growth at the end of a simulation in a straight line, until each log settles.
+// Projection continues the growth at the end of a simulation until each log settles. It follows a growing throughput.
 type Projection struct {
 	Full calc.Millis // when Dir is full, which is the first; Never if that is after [usage.LongestFill]
 	Dir  *Dir
@@ -19,7 +21,7 @@ type Projection struct {
 func Project(r *Result, roomOf func(size calc.Bytes) calc.Bytes) Projection {
 	p := Projection{Full: calc.Never}
 	last := &r.layout.snapshot[len(r.layout.snapshot)-1]
-	daily := convert(r.layout.classes, func(c class) calc.Bytes { return r.layout.finalGrowth(&c) })
+	trends := convert(r.layout.classes, func(c class) trend { return r.layout.trendOf(&c) })
 	days := int(max(usage.LongestFill-r.Horizon, 0) / calc.Day)
 	for i := range r.Dirs {
 		dir := &r.Dirs[i]
@@ -30,14 +32,9 @@ func Project(r *Result, roomOf func(size calc.Bytes) calc.Bytes) Projection {
 		day := sort.Search(days, func(day int) bool {
 			var gained int64
 			for _, replica := range last.of(i) {
-				if replica.class == internalClass {
-					continue
+				if replica.class != internalClass {
+					gained = intmath.Add(gained, int64(trends[replica.class].gainAfter(day+1)))
 				}
-				lasts := calc.Millis(day+1) * calc.Day
-				if settles := r.layout.classes[replica.class].settles; settles > r.Horizon {
-					lasts = min(lasts, settles-r.Horizon)
-				}
-				gained = intmath.Add(gained, intmath.MulDiv(int64(daily[replica.class]), int64(lasts), int64(calc.Day)))
 			}
 			return gained > max(free, 0)
 		})
@@ -48,15 +45,52 @@ func Project(r *Result, roomOf func(size calc.Bytes) calc.Bytes) Projection {
 	return p
 }
 
-// finalGrowth returns the bytes per day that a replica has gained in the last quarter of the simulation, or 0 if it has settled.
-func (r *runner) finalGrowth(c *class) calc.Bytes {
-	if c.unknown || !c.growing && c.settles <= r.horizon && GrowthOf(c.input) <= 0 {
-		return 0
+// trend is how a replica grows after the simulation. The zero trend is that of a log that has settled.
+type trend struct {
+	usage.Outlook
+	horizon calc.Millis
+	peak    calc.Bytes
+	gained  calc.Bytes         // in the last quarter of the simulation
+	gains   map[int]calc.Bytes // by day, because many replicas ask for the same days
+}
+
+func (r *runner) trendOf(c *class) trend {
+	growth := max(GrowthOf(c.input), 0)
+	if c.unknown || !c.growing && c.settles <= r.horizon && growth == 0 {
+		return trend{}
 	}
 	high := c.high.Expanded(r.axis().Len())
-	quarter := max(3*len(high)/4, 1)
-	gained := slices.Max(high) - slices.Max(high[:quarter])
-	return calc.Bytes(intmath.MulDiv(int64(gained), int64(4*calc.Day), int64(r.horizon)))
+	t := trend{horizon: r.horizon, peak: slices.Max(high), gains: map[int]calc.Bytes{}}
+	t.gained = t.peak - slices.Max(high[:max(3*len(high)/4, 1)])
+	t.Outlook = usage.Outlook{Growth: growth, Retention: c.settles, Limit: math.MaxInt64}
+	switch {
+	case c.settles > r.horizon:
+	case growth == 0: // it has outgrown its retention
+		t.Retention = calc.Never
+	default: // a settled log follows the throughput whatever its retention, and a short one would magnify rounding
+		t.Retention = max(c.settles, r.horizon/2)
+	}
+	if size, limited := limit.OfReplica(c.scenario.Log()); limited && growth > 0 && c.settles != calc.Never {
+		t.Limit = usage.OverheadOf(c.input.Given).On(size)
+	}
+	return t
+}
+
+// gainAfter returns what the replica has gained some days after the simulation. Its size follows the writes that it retains.
+func (t trend) gainAfter(days int) calc.Bytes {
+	if gain, known := t.gains[days]; known || t.gained == 0 {
+		return gain
+	}
+	retained := func(at calc.Millis) int64 { return t.Growth.Written(at) - t.Growth.Written(max(at-t.Retention, 0)) }
+	atEnd := retained(t.horizon)
+	inLastQuarter := max(atEnd-retained(t.horizon/4*3), 1)
+	at := t.horizon + calc.Millis(days)*calc.Day
+	later := max(retained(at)-atEnd, 0)
+	if t.Growth.Written(at) > 1<<60 { // the totals stop near there, so their difference says nothing
+		later = math.MaxInt64
+	}
+	t.gains[days] = min(calc.Bytes(intmath.MulDiv(int64(t.gained), later, inLastQuarter)), max(t.Limit-t.peak, 0))
+	return t.gains[days]
 }
 
 // EndsEarly reports whether a disk can fill up after an assumed horizon, and until when that still decides the answer.

@@ -83,7 +83,7 @@ func (d *Description) assumeHorizon(horizon calc.Millis) {
 	d.wantedHorizon = horizon
 	for horizon > minHorizon && !d.canSimulate(horizon) {
 		horizon = max(minHorizon, horizon/2/calc.Day*calc.Day)
-		why = "A longer time has too many events to simulate, so later growth is projected in a straight line."
+		why = "A longer time has too many events to simulate, so later growth is projected."
 	}
 	if horizon == minHorizon && !d.scanned { // the simulation may find a shorter one, and asks for the time to plan for
 		return

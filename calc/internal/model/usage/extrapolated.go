@@ -43,16 +43,16 @@ func (r *Report) continued(o Outlook, axis Axis) *Evaluation {
 	// The pace counts from the first rise, so that neither the data at the start nor a late start of the producers distorts it.
 	total := own.Total()
 	from := min(FirstAt(total, total[0]+1, own.Span), own.Horizon)
-	simulated := o.Growth.written(own.Horizon)
-	paced := max(simulated-o.Growth.written(from), 1)
+	simulated := o.Growth.Written(own.Horizon)
+	paced := max(simulated-o.Growth.Written(from), 1)
 	later, retained := make([]int64, axis.Len()), make([]int64, axis.Len())
 	for i := range later {
 		end := max(units.Millis(i+1)*axis.Span, own.Horizon)
-		written := o.Growth.written(end)
+		written := o.Growth.Written(end)
 		later[i] = written - simulated
 		retained[i] = maxSum
 		if o.Retention != units.Never && written < maxSum {
-			retained[i] = written - o.Growth.written(end-min(o.Retention, maxSum))
+			retained[i] = written - o.Growth.Written(end-min(o.Retention, maxSum))
 		}
 	}
 	for _, p := range own.Profiles {
@@ -72,9 +72,9 @@ func (r *Report) continued(o Outlook, axis Axis) *Evaluation {
 	return Evaluate(w, e.Placement)
 }
 
-// written returns the time in which the initial throughput writes as much as the growing one has written at t. Before the start,
+// Written returns the time in which the initial throughput writes as much as the growing one has written at t. Before the start,
 // the throughput is constant.
-func (g Growth) written(t units.Millis) (total int64) {
+func (g Growth) Written(t units.Millis) (total int64) {
 	if g == 0 || t <= 0 {
 		return int64(t)
 	}
