@@ -214,7 +214,8 @@ func (u UnknownRates) AtAnyThroughput() *Description {
 	return WithThroughput(u.d, slices.DeleteFunc(u.Scalable(), func(t *Topic) bool { return !u.settles(t) }), 0)
 }
 
-// WithThroughput returns a copy of a description in which some topics each have a throughput, and start empty.
+// WithThroughput returns a copy of a description in which some topics each have a throughput. They start with their
+// [Description.lastingData].
 func WithThroughput(d *Description, topics []*Topic, rate measured.PerDay) *Description {
 	with, chosen := *d, map[string]bool{}
 	for _, t := range topics {
@@ -223,13 +224,16 @@ func WithThroughput(d *Description, topics []*Topic, rate measured.PerDay) *Desc
 	with.Topics = slices.Clone(d.Topics)
 	for i := range with.Topics {
 		if t := &with.Topics[i]; chosen[t.Name] {
-			t.Produce, t.unset.produce, t.Present = rate.Rate(), false, nil
+			t.Present = d.lastingData(t)
+			t.Produce = rate.Rate()
+			t.unset.produce = false
 		}
 	}
 	return &with
 }
 
-// WithFactor returns a copy of a description in which every throughput is multiplied by num/den. The topics start empty.
+// WithFactor returns a copy of a description in which every throughput is multiplied by num/den. The topics start with their
+// [Description.lastingData].
 func WithFactor(d *Description, num, den int64) *Description {
 	scaled := func(pairs []calc.Pair) []calc.Pair {
 		return convert(pairs, func(p calc.Pair) calc.Pair {
@@ -247,10 +251,24 @@ func WithFactor(d *Description, num, den int64) *Description {
 		if t := &with.Topics[i]; t.HasThroughput() || d.isWritten(t) {
 			rate := measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per())
 			t.Produce = measured.PerDay(intmath.MulDiv(int64(rate), num, den)).Rate().Counting(t.Produce.Records())
-			t.Settings, t.Present = scaled(t.Settings), nil
+			t.Present = d.lastingData(&d.Topics[i])
+			t.Settings = scaled(t.Settings)
 		}
 	}
 	return &with
+}
+
+// lastingData returns the measured sizes of a topic if that data is still there at the horizon. Otherwise new records replace it, so
+// the throughput alone decides the size, and the result is nil.
+func (d *Description) lastingData(t *Topic) []calc.Bytes {
+	if t.Present == nil || NeverDeleted(d, t) {
+		return t.Present
+	}
+	log := LogOf(d, t)
+	if retention, _ := log.LocalRetention(); d.Horizon > 0 && !log.Compact && retention > d.Horizon {
+		return t.Present
+	}
+	return nil
 }
 
 // highestThroughput returns the throughput per topic at which the first log directory is full, if no topic has one. The disks
