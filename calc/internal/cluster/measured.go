@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -50,9 +51,7 @@ func Unknown(d *Description, t *Topic) bool {
 	if t.HasThroughput() || t.isStray() || t.isOfPlatform() || d.isWritten(t) {
 		return false
 	}
-	text := cmp.Or(valueOf(t.Settings, "backlog"), valueOf(d.Settings, "backlog"), "0")
-	backlog, err := calc.ParseBytes(text)
-	return err == nil && backlog == 0
+	return backlogOf(d, t) == 0
 }
 
 // isOfPlatform reports whether a topic is one of Kafka's own, or a small one of a service or an operator, such as
@@ -135,6 +134,7 @@ func (l *loader) addMeasured(settings []calc.Pair) {
 		for _, p := range sizeProblems(l.Description, &l.Topics[i]) {
 			l.reject(l.Topics[i].Name, p)
 		}
+		l.omitBacklog(&l.Topics[i])
 	}
 	text, given := lastValue(settings, TotalKey)
 	if !given {
@@ -152,6 +152,23 @@ func (l *loader) addMeasured(settings []calc.Pair) {
 		l.warn(inventory.Place{}, "%s is not used: it is shared among topics with a measured size and no throughput; "+
 			"add the output of kafka-log-dirs.sh, or use NAME:topic.produce", TotalKey)
 	}
+}
+
+// omitBacklog records a gap if a topic has a backlog beside the sizes from a file. Both are its data at the start, and the sizes win.
+func (l *loader) omitBacklog(t *Topic) {
+	if backlogOf(l.Description, t) > 0 && total(t.Present) > 0 {
+		l.omit("the effect of backlog on topics that already have data",
+			gap.Do("replace backlog with burst.rate and burst.for, which add to the measured size"), 0)
+	}
+}
+
+// backlogOf returns a topic's backlog, or -1 if it is invalid.
+func backlogOf(d *Description, t *Topic) calc.Bytes {
+	backlog, err := calc.ParseBytes(cmp.Or(valueOf(t.Settings, "backlog"), valueOf(d.Settings, "backlog"), "0"))
+	if err != nil {
+		return -1
+	}
+	return backlog
 }
 
 // ParseTotal parses the value of [TotalKey]. The error is a [*calc.FieldError].
