@@ -120,9 +120,15 @@ func (s Scenario) segmentTime() Millis {
 func (s Scenario) MeanRate() ByteRate { return ByteRate(s.MeanBytes(Second)) }
 
 // MeanBytes returns the average bytes written in a span while there is traffic, rounded down. A backlog is written only once, so
-// it counts only if no other traffic follows it within the horizon.
+// it counts only if no other traffic follows it within the horizon. A series that repeats counts with its cycle, if the
+// horizon reaches that.
 func (s Scenario) MeanBytes(span Millis) Bytes {
 	w := s.work
+	if w.cycle.repeats() && s.horizon >= w.cycle.to {
+		if rate := w.finalByteRate(); !rate.Zero() {
+			return Bytes(intmath.MulDiv(rate.Amount(), int64(span), int64(rate.Per())))
+		}
+	}
 	written, from, to := s.MostBytes(s.horizon), max(w.start, w.backlog.end), min(w.stop, s.horizon)
 	if b := w.backlog; b.calls > 0 && from < to && !w.peak().Zero() {
 		written = max(written-bytesTimes(b.bytes*Bytes(w.perCall), b.calls), 0)

@@ -130,6 +130,9 @@ func (in Input) Doubled() Input {
 		produce = "topic.produce" // the two cannot be combined
 	}
 	for _, key := range [...]string{produce, "topic.peak", "burst.rate"} {
+		if key == produce && in.IsSet("produce.series") {
+			continue // the series replaces it, and its default
+		}
 		if r, err := parseRate(in.Get(key)); err == nil && !r.Zero() {
 			_ = in.Set(key, r.Scaled(2, 1).Text()) // NewScenario reports a rate above the limit
 		}
@@ -141,7 +144,11 @@ func (in Input) Doubled() Input {
 			if i > 0 {
 				series = append(series, ',')
 			}
-			series = append(series, p.at.Text()+":"+p.rate.Scaled(2, 1).Text()...)
+			value := p.rate.Scaled(2, 1).Text()
+			if p.repeat > 0 {
+				value = repeatWord + " " + p.repeat.Text()
+			}
+			series = append(series, p.at.Text()+":"+value...)
 		}
 		_ = in.Set("produce.series", string(series))
 	}

@@ -205,7 +205,8 @@ func (s *Scenario) settlingTime(cycle func(*LogConfig, Rate) Millis) Millis {
 	if !w.burst.Zero() && w.every != Never {
 		from = max(from, w.first)
 	}
-	for i := 1; i < len(w.series); i++ {
+	from = max(from, w.cycle.from)
+	for i := 1; i < len(w.series) && !w.cycle.repeats(); i++ { // the period below covers the rises within a cycle
 		if w.series[i].rate.Above(w.series[i-1].rate) {
 			from = max(from, w.series[i].at)
 		}
@@ -289,7 +290,9 @@ func (w *workload) finalByteRate() Rate {
 		return Rate{} // produce.stop ends all traffic
 	}
 	rate := w.mean()
-	if n := len(w.series); n > 0 {
+	if w.cycle.repeats() {
+		rate = w.cycle.average
+	} else if n := len(w.series); n > 0 {
 		rate = w.series[n-1].rate
 	}
 	rate = rate.Plus(w.burstAverage())
@@ -305,6 +308,8 @@ func (w *workload) finalByteRate() Rate {
 func (w *workload) period() Millis {
 	var period Millis
 	switch {
+	case w.cycle.repeats():
+		period = w.cycle.length()
 	case uneven(w.weekly):
 		period = 7 * Day
 	case uneven(w.daily):

@@ -77,7 +77,7 @@ var settings = []Setting{
 	{Key: "produce.stop", Label: "Producers stop at", Group: Traffic, Kind: KindDuration, Default: "never", Max: maxLong, Names: []Named{{"never", maxLong}}, Own: true, Followed: true,
 		Doc: "No records are produced after this time.", Source: "model"},
 	{Key: "produce.series", Label: "Measured throughput (per partition)", Group: Traffic, Kind: KindSeries, Own: true, Followed: true,
-		Doc: "Times and the throughput from each time on, such as 0:1MiB/s,1h:2MiB/s. Replaces produce and its patterns.", Source: "model"},
+		Doc: "Times and the throughput from each time on, such as 0:1MiB/s,1h:2MiB/s. A last entry such as 14d:repeat 7d repeats the end. Replaces produce and its patterns.", Source: "model"},
 	{Key: "burst.rate", Label: "Burst throughput (per partition)", Group: Traffic, Kind: KindRate, Default: "0/s", Max: 1 << 40, Own: true, Followed: true,
 		Doc: "Throughput that is added to produce during a burst.", Source: "model"},
 	{Key: "burst.every", Label: "Burst interval", Group: Traffic, Kind: KindDuration, Default: "1d", Min: 1, Max: maxLong, Names: []Named{{"never", maxLong}}, Own: true, Followed: true,

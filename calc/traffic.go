@@ -21,6 +21,8 @@ const (
 type ratePoint struct {
 	at   Millis
 	rate Rate
+	// repeat, if it is not 0, is the time before this entry that repeats from then on. The entry then has no rate.
+	repeat Millis
 }
 
 // parseWeights parses comma-separated percentages for the parts of a day or the seven days of a week. It returns
@@ -93,11 +95,15 @@ func parseRatePoints(text string) ([]ratePoint, *FieldError) {
 
 // validateAfter returns an error if p cannot follow points, whose first non-zero rate is kind.
 func (p ratePoint) validateAfter(points []ratePoint, kind Rate, part string) *FieldError {
-	if len(points) == 0 {
+	if len(points) == 0 && p.repeat > 0 {
+		return bad(part, "has nothing to repeat").WithHint("put times and rates before it")
+	} else if len(points) == 0 {
 		return nil
 	}
 	last := points[len(points)-1]
 	switch {
+	case last.repeat > 0:
+		return bad(part, "follows an entry that repeats forever").WithHint("remove one of them")
 	case p.at <= last.at:
 		return bad(part, fmt.Sprintf("is not later than the previous entry at %s", last.at.Text())).WithHint("sort the entries by time and remove duplicates")
 	case !p.rate.Zero() && !kind.Zero() && p.rate.Records() != kind.Records(): // a rate of zero fits either unit
@@ -125,11 +131,14 @@ func parseRatePoint(part string) (ratePoint, *FieldError) {
 	if err != nil {
 		return ratePoint{}, err
 	}
+	if p, isRepeat, err := parseRepeat(Millis(at), after); isRepeat {
+		return p, err
+	}
 	rate, err := parseRate(after)
 	if err != nil {
 		return ratePoint{}, err
 	}
-	return ratePoint{Millis(at), rate}, nil
+	return ratePoint{at: Millis(at), rate: rate}, nil
 }
 
 // parseHeaders parses the lengths of record headers as comma-separated KEY:VALUE pairs. NxKEY:VALUE is N equal headers.

@@ -12,7 +12,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
-	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
@@ -83,7 +82,7 @@ func (j *job) weighReadings(q Question, a *Answer) {
 		return
 	}
 	entries := sync.OnceValue(func() (all []brief.Entry) {
-		readings := slices.Concat(afterSeries(s), separateDisksOf(s, a), atSpecifiedTotal(s), withScheduledChanges(s, q))
+		readings := slices.Concat(separateDisksOf(s, a), atSpecifiedTotal(s), withScheduledChanges(s, q))
 		for _, r := range readings {
 			all = append(all, j.weigh(r, q, a, draft()))
 		}
@@ -91,7 +90,7 @@ func (j *job) weighReadings(q Question, a *Answer) {
 		if len(readings) > 1 && !slices.ContainsFunc(all, func(e brief.Entry) bool { return e.Despite != nil }) {
 			all = append(all, j.weigh(together(readings), q, a, draft()))
 		}
-		return all
+		return append(all, aboutSeries(s)...)
 	})
 	a.draft = func() brief.Draft {
 		d := draft()
@@ -200,31 +199,6 @@ func withScheduledChanges(s *scenario.Scenario, q Question) []reading {
 		ifSo:  w.Say("after the scheduled changes"),
 		guess: []brief.Part{w.Say("the solution is for the topics before the scheduled changes")},
 	}}
-}
-
-// afterSeries returns the reading in which the throughput continues after the end of a traffic series.
-func afterSeries(s *scenario.Scenario) []reading {
-	end := s.EndOfSeries()
-	if end.At == 0 {
-		return nil
-	}
-	var w brief.Words
-	r := reading{
-		apply: func(s *scenario.Scenario) *scenario.Scenario {
-			return s.WithRules(func(r *cluster.Rules) { r.ContinuesSeries = true })
-		},
-		gap:   fit.HorizonGap,
-		ifSo:  w.Say("if the throughput of the series continues"),
-		guess: []brief.Part{w.Say("the series ends after %s, and the figures cover only that time", end.At)},
-	}
-	if end.EndsLow {
-		r.gap = gap.Gap{Missing: "the throughput after the series", Next: gap.Do("replace the series with its average throughput, or with a longer one"), About: gap.Usage}
-	}
-	if !end.IsHorizon {
-		r.ifSo = w.Say("at the average throughput of the series")
-		r.guess = []brief.Part{w.Say("the series ends after %s, and the figures continue at its last throughput, which is lower", end.At)}
-	}
-	return []reading{r}
 }
 
 // atSpecifiedTotal returns the reading in which the measured topics receive cluster.produce, or all topics if none was measured. That

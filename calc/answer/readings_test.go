@@ -55,24 +55,6 @@ func TestAnUntypedHorizonIsOKOnlyIfAYearIs(t *testing.T) {
 	})
 }
 
-func TestTheEndOfASeriesDecidesNothing(t *testing.T) {
-	t.Parallel()
-	const plan = "replicas=3 brokers=3 partitions=6 disk=2TB "
-	for _, q := range questionsAboutDisks {
-		b := ask(t, withSeries(plan+"retention=7d", 10, 10, 10, 10), q).Brief()
-		assert.Equal(t, answer.StatusUnknown, b.Status, "%T", q)
-		assert.Contains(t, allText(b), "The series ends after")
-		assert.Equal(t, answer.StatusOK, ask(t, withSeries(plan+"retention=1d", 10, 10, 10, 10), q).Brief().Status, "%T", q)
-		for _, horizon := range []string{"", " horizon=30d"} { // it ends at night
-			assert.Equal(t, answer.StatusUnknown, ask(t, withSeries(plan+"retention=7d"+horizon, 10, 20, 10, 0), q).Brief().Status, "%T%s", q, horizon)
-		}
-		assert.Equal(t, answer.StatusOK, ask(t, withSeries(plan+"retention=7d horizon=1d", 10, 10, 10, 10), q).Brief().Status, "%T", q)
-	}
-	solved := ask(t, withSeries("replicas=3 brokers=3 retention=7d", 10, 10, 10, 10), answer.Size{}).Brief()
-	assert.Equal(t, answer.StatusUnknown, solved.Status)
-	assert.Regexp(t, `continues, each broker needs 7\.5\d TB`, allText(solved))
-}
-
 func TestASeriesOfATopicIsSpreadLikeItsThroughput(t *testing.T) {
 	t.Parallel()
 	for _, plan := range []string{"retention=6h replicas=3 brokers=6", "retention=6h replicas=2 brokers=5 log.dirs=2"} {
@@ -214,13 +196,6 @@ func TestSeparateDisksNameAnAssumedPartitionCount(t *testing.T) {
 	assert.NotContains(t, allText(ask(t, load(plan+" partitions=1"), answer.Cluster{AnswerOnly: true}).Brief()), "assumed number")
 }
 
-func TestASeriesThatEndsLowDoesNotAskForAHorizon(t *testing.T) {
-	t.Parallel()
-	b := ask(t, withSeries("replicas=3 brokers=3 partitions=6 disk=2TB retention=7d", 10, 20, 10, 0), answer.Cluster{AnswerOnly: true}).Brief()
-	assert.Contains(t, fmt.Sprint(b.Gaps), "its average throughput")
-	assert.NotContains(t, fmt.Sprint(b.Gaps), "horizon")
-}
-
 func TestAnExportDividesASolvedDiskAmongTheVolumes(t *testing.T) {
 	t.Parallel()
 	const file = `{"format": "partsize-cluster/1", "brokers": [{"id": 1, "count": 3, "log.dirs": "/a,/b"}], "settings": {"retention.ms": "2d"}, "topics": [
@@ -243,9 +218,13 @@ func TestAServiceAsksOnlyForTheThroughputThatIsMissing(t *testing.T) {
 
 func TestTwoGuessesAreTriedTogether(t *testing.T) {
 	t.Parallel()
-	for disk, want := range map[string]string{"4x300GB": answer.StatusUnknown, "4x1TB": answer.StatusOK, "1200GB": answer.StatusOK} {
-		s := withSeries("partitions=1 replicas=1 brokers=1 retention=7d disk="+disk, 1, 1, 1, 1)
-		assert.Equal(t, want, ask(t, s, answer.Cluster{AnswerOnly: true}).Brief().Status, disk)
+	// The topic needs 60 GB, or 605 GB at the specified total. Only that does not fit on one of four separate disks.
+	const plan = "partitions=1 replicas=1 brokers=1 retention=7d throughput=100kB/s "
+	for settings, want := range map[string]string{
+		"disk=4x300GB cluster.produce=1MB/s": answer.StatusUnknown, "disk=4x300GB": answer.StatusOK,
+		"disk=4x1TB cluster.produce=1MB/s": answer.StatusOK, "disk=1200GB cluster.produce=1MB/s": answer.StatusOK,
+	} {
+		assert.Equal(t, want, ask(t, load(plan+settings), answer.Cluster{AnswerOnly: true}).Brief().Status, settings)
 	}
 }
 

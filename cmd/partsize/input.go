@@ -108,6 +108,7 @@ func (t *terminal) input(f *inputFlags, args []string) answer.Input {
 		var err error
 		if f.measured, err = t.series(series); err != nil {
 			in.Problems = append(in.Problems, unreadableArgument("--series", series, err))
+			in.SeriesScope = "" // otherwise a second error would say that there is no series
 			return in
 		}
 	}

@@ -16,10 +16,11 @@ func TestAPastedSeriesContinuesAfterItsEnd(t *testing.T) {
 	for _, series := range []string{
 		"time,MB/s\n2026-04-14 00:00:00,10\n2026-04-14 12:00:00,10\n",
 		"time,MB/s\n2026-04-14 00:00:00,20\n2026-04-14 12:00:00,0\n", // it ends at night
+		"time,MB/s\n2026-04-14 00:00:00,0\n2026-04-14 12:00:00,20\n", // it ends at the peak
 	} {
 		for retention, want := range map[string]string{"7d": answer.StatusFails, "1d": answer.StatusOK} {
 			p := open(t, plan+retention)
-			assert.Contains(t, p.paste(series).Warnings[0], "The series ends after 1d")
+			assert.Contains(t, p.paste(series).Warnings[0], "its last day repeats")
 			assert.Equal(t, want, get(open(t, p.Link()), view.BriefPanel).Status, p.Link())
 
 			p = open(t, "view=cluster&c-source=scenario&"+plan+retention)
@@ -28,6 +29,17 @@ func TestAPastedSeriesContinuesAfterItsEnd(t *testing.T) {
 			require.Contains(t, p.Link(), "produce.series")
 			assert.Equal(t, want, p.plan().Status, p.Link())
 		}
+	}
+}
+
+func TestAPastedSeriesRepeatsForAnyLaterRetention(t *testing.T) {
+	t.Parallel()
+	// 100 days at the average are 86 TB, and twice that at the last rate.
+	for disk, want := range map[string]string{"80TB": answer.StatusFails, "120TB": answer.StatusOK} {
+		p := open(t, "partitions=1&replication.factor=3&brokers=3&retention.ms=1d&disk="+disk)
+		p.paste("time,MB/s\n2026-04-14 00:00:00,0\n2026-04-14 12:00:00,20\n")
+		p.Enter("retention.ms", "100d")
+		assert.Equal(t, want, get(open(t, p.Link()), view.BriefPanel).Status, p.Link())
 	}
 }
 

@@ -378,7 +378,7 @@ func (c *class) finalRate() calc.ByteRate {
 	}
 	series, _ := c.input.Given("produce.series")
 	last, err := calc.ParseRate(strings.Trim(series[strings.LastIndexByte(series, ':')+1:], " ,;\n"))
-	if err != nil {
+	if err != nil { // the series repeats, and counts with its average
 		return c.rateAt(calc.Never)
 	}
 	return intmath.Add(c.bytesPerSecond(last), c.burstRate())

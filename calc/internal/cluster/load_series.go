@@ -8,8 +8,10 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/calc/kafkaconf"
 )
+
+// SeriesScopeFlag is the key of problems and assumptions about what a series measures.
+const SeriesScopeFlag = "--series-scope"
 
 // addSeries applies a traffic series to the selected topic, or else to the only topic without a throughput.
 func (l *loader) addSeries() {
@@ -17,7 +19,7 @@ func (l *loader) addSeries() {
 	if l.Series != nil {
 		all = append(slices.Clone(all), *l.Series)
 	}
-	scope := calc.FieldError{Key: "--series-scope", Value: l.SeriesScope}
+	scope := calc.FieldError{Key: SeriesScopeFlag, Value: l.SeriesScope}
 	t := l.seriesTopic()
 	switch {
 	case l.SeriesScope != "" && l.SeriesScope != "partition" && l.SeriesScope != "topic":
@@ -41,7 +43,8 @@ func (l *loader) addSeries() {
 		if _, measured := t.origins["produce"]; measured && !hasKey(l.Use.Overrides, "topic.produce") && !hasKey(l.Use.Overrides, "produce") {
 			t.Produce, t.unset.produce = calc.Rate{}, true
 		}
-		t.Settings = append(slices.Clip(t.Settings), calc.Pair{Key: "produce.series", Value: l.endSeries(all[0].Series)})
+		l.series = continuationOf(all[0].Series)
+		t.Settings = append(slices.Clip(t.Settings), calc.Pair{Key: "produce.series", Value: continued(all[0].Series, l.series)})
 	}
 	series, given := lastValue(t.Settings, "produce.series")
 	switch {
@@ -53,7 +56,7 @@ func (l *loader) addSeries() {
 		t.wholeSeries = series
 		t.shareSeries()
 	case l.SeriesScope == "" && fromFile && t.Partitions > 1:
-		l.assume("--series-scope", "partition", fmt.Sprintf("The series was read as the throughput of one partition. If it measures the whole topic, "+
+		l.assume(SeriesScopeFlag, "partition", fmt.Sprintf("The series was read as the throughput of one partition. If it measures the whole topic, "+
 			"as BytesInPerSec does, the throughput is %d times too high. Use --series-scope topic.", t.Partitions))
 	}
 }
@@ -95,36 +98,6 @@ func (l *loader) seriesTopic() *Topic {
 		return open[0]
 	}
 	return nil
-}
-
-// SeriesEnd says what a merge has guessed about the time after a traffic series. The zero value is no guess.
-type SeriesEnd struct {
-	At calc.Millis
-	// IsHorizon reports that the simulation ends there. Otherwise it continues at the last throughput, which is below the average.
-	IsHorizon bool
-	// EndsLow reports such a last throughput. A longer horizon alone then settles nothing.
-	EndsLow bool
-}
-
-// EndOfSeries returns that guess. [Rules.ContinuesSeries] avoids it.
-func EndOfSeries(d *Description) SeriesEnd { return d.series }
-
-// endSeries decides what follows a series, and returns the value of produce.series.
-func (l *loader) endSeries(s *kafkaconf.Series) string {
-	length, last := s.Length(), s.Pieces[len(s.Pieces)-1]
-	average := calc.RateOf(calc.Bytes(s.Total()), length)
-	endsLow := average.Above(calc.RateOf(calc.Bytes(last.Amount), last.Length))
-	switch {
-	case l.ContinuesSeries && endsLow:
-		return s.Text() + "," + length.Text() + ":" + strings.ReplaceAll(average.Counting(s.Unit == kafkaconf.RecordsPerSecond).Text(), " ", "")
-	case l.ContinuesSeries:
-	case l.Horizon == 0:
-		l.Horizon, l.series = length, SeriesEnd{At: length, IsHorizon: true, EndsLow: endsLow}
-		l.assume("horizon", length.Text(), "The series ends there. Set horizon to continue at its last throughput.")
-	case l.Horizon > length && endsLow:
-		l.series = SeriesEnd{At: length, EndsLow: true}
-	}
-	return s.Text()
 }
 
 // shareSeries divides a series of the whole topic among its partitions.

@@ -20,8 +20,6 @@ type Rules struct {
 	Sorted bool
 	// FollowsGrowth simulates a growing throughput for at least a year.
 	FollowsGrowth bool
-	// ContinuesSeries does not end with a traffic series. Its last throughput continues, or its average if that is higher.
-	ContinuesSeries bool
 	// SeparatesDisks reads a size such as 4x1TB in a description as four log directories.
 	SeparatesDisks bool
 	Survive        usage.Failure

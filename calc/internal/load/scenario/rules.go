@@ -81,7 +81,7 @@ func (s *Scenario) addRules(o *cluster.Options) {
 	if like.Partitions != nil {
 		o.Like = like
 	} else if o.Select != nil { // a question about one topic
-		o.NeedsDisk = s.Document == nil && s.link == nil
+		o.NeedsDisk = s.Document == nil && s.link == nil && o.Like.Partitions == nil // a comparison has made its choices
 		o.AsEntered = o.AsEntered || s.KafkaDefaults
 	}
 	o.Shown = func(topic string) (calc.Input, bool) {
@@ -114,13 +114,15 @@ func (t *Topic) InputToday() calc.Input {
 	return cluster.InputToday(t.merged.Description, &t.merged.Topics[t.merged.Selected])
 }
 
-// EndOfSeries is [cluster.EndOfSeries] for the scenario.
-func (s *Scenario) EndOfSeries() cluster.SeriesEnd {
+// WithSeries returns a description in which a topic has the series from a file, or nil if there is none.
+func (s *Scenario) WithSeries() *cluster.Description {
 	if s.Series == nil && len(s.Inventory.Series) == 0 {
-		return cluster.SeriesEnd{}
+		return nil
 	}
-	if end := cluster.EndOfSeries(s.mergeAll(false).Description); end.At > 0 {
-		return end
+	for _, selects := range []bool{false, true} { // only the selection may say whose series it is
+		if d := s.mergeAll(selects).Description; cluster.EndOfSeries(d).At > 0 {
+			return d
+		}
 	}
-	return cluster.EndOfSeries(s.mergeAll(true).Description) // only the selection says whose series it is
+	return nil
 }

@@ -27,11 +27,6 @@ type Link struct {
 // as in [Scenario.Cluster].
 func (s *Scenario) Link() (l Link, warnings []string, err error) {
 	var declared, selected int
-	// A link cannot say that its horizon is only the end of a series, and would take it as the user's choice.
-	end := s.EndOfSeries()
-	if end.At > 0 {
-		s = s.WithRules(func(r *cluster.Rules) { r.ContinuesSeries = true })
-	}
 	c, err := s.cluster(!s.KafkaDefaults, nil, cluster.Options{
 		AsEntered: true,
 		OfTopic:   func(key string) bool { return s.Selected != "" && link.IsTopicSetting(key) },
@@ -58,8 +53,8 @@ func (s *Scenario) Link() (l Link, warnings []string, err error) {
 	if p, isOne := s.OneVolume(); isOne && p.Volumes == p.Count && s.Volumes() == 1 { // its total would say that it is one volume
 		l.Shared = l.Shared.With("disk", p.Text())
 	}
-	if end.At > 0 {
-		c.Warnings = append(c.Warnings, fmt.Sprintf("the series ends after %s; it continues at its last throughput, or at its average if that is higher", end.At.Text()))
+	if end := cluster.EndOfSeries(c.Description); end.At > 0 {
+		c.Warnings = append(c.Warnings, end.Text())
 	}
 	l.addOrigins(s, c.Topics[selected].Name)
 	return l, c.Warnings, err
