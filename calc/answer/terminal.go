@@ -7,7 +7,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
-// Terminal writes answers for a terminal of 80 columns. The zero Terminal writes the first screen, which has at most 24 lines.
+// Terminal writes answers for a terminal of 80 columns. The zero Terminal writes the first screen: the verdict, its cause and the fixes.
 type Terminal struct {
 	Details bool // all figures, findings and assumptions follow the first screen
 	Color   bool

@@ -31,7 +31,6 @@ func screenOf(t *testing.T, command string) (string, answer.Brief) {
 	text, code := runCommand(t, strings.Fields(command+" --strict"))
 	b := briefOf(t, command)
 	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
-	assert.LessOrEqual(t, len(lines), 24, command)
 	for _, line := range lines {
 		assert.LessOrEqual(t, utf8.RuneCountInString(line), 80, "%s\n%s", command, line)
 	}

@@ -21,6 +21,9 @@ const PlannedTime = 365 * calc.Day
 // HorizonAssumed reports whether the merge has chosen the horizon, because nobody specified one.
 func HorizonAssumed(d *Description) bool { return d.horizonAssumed }
 
+// HorizonChosen reports whether the user has specified the horizon. Otherwise the merge has assumed it, or the simulation finds it.
+func HorizonChosen(d *Description) bool { return d.Horizon != 0 && !d.horizonAssumed }
+
 // future is what the settings of a topic say about its size over time.
 type future struct {
 	*Topic

@@ -82,12 +82,15 @@ func (c *Cluster) Draft() brief.Draft {
 	d.Next = []brief.Step{{Type: "--details", For: "thresholds, replica moves, open files"}}
 	if cluster.MovesReplicas(c.input.Description) {
 		d.Question += stepsText(r.Changes)
+		d.Price = c.priceAfterSteps()
 	}
 	if fulls, _, _ := cluster.Fulls(r.Draws); r.Full() && 0 < fulls && fulls < len(r.Draws) {
 		d.Question += "; " + fmt.Sprintf("a disk fills up in %d of %d placements", fulls, len(r.Draws))
 	}
 	if c.limit().Status(c.Worst.Peak, c.Worst.Size) != brief.OK { // otherwise the headline names the failure
 		c.addSamePeak(&d)
+	} else if c.placed != nil && c.Worst.Failure == usage.NoFailure {
+		d.Add(brief.Entry{Rank: brief.Note, Says: NothingMoves(c.placed, c.Goals.OfDisks().Survive)})
 	}
 	if c.placed == nil {
 		d.Unused = append(d.Unused, c.Given("survive")...)

@@ -60,6 +60,17 @@ func (d Disks) Price() brief.Part {
 	return storage.Price(d.Goals.Price)
 }
 
+// priceAfterSteps is [Disks.Price] for the log directories that are online at the end.
+func (c *Cluster) priceAfterSteps() brief.Part {
+	storage := c.remote
+	for _, dir := range c.result.Dirs {
+		if !dir.Offline {
+			storage.Disks = intmath.Add(storage.Disks, dir.Size)
+		}
+	}
+	return storage.Price(c.Goals.Price)
+}
+
 // storage returns what a topic alone stores.
 func (t *Topic) storage() Storage {
 	if !t.input.HasThroughput() {

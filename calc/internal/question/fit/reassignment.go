@@ -3,6 +3,7 @@ package fit
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -18,7 +19,7 @@ func OnlyLostReplicas(generated, disk calc.Bytes, units format.Units) brief.Entr
 	}
 	text := fmt.Sprintf("After a lost broker, move only the lost replicas. kafka-reassign-partitions.sh --generate moves all, which would overfill a disk of %s (%s).",
 		format.Disk(units, disk), format.Share(generated, disk))
-	return brief.Entry{Rank: brief.Risk, Says: brief.Text(text)}
+	return brief.Entry{Rank: brief.Detail, Says: brief.Text(text)}
 }
 
 // ReturnDecides names the case behind a figure for which [usage.Fullest.Returned] is true.
@@ -47,9 +48,18 @@ func AddReplacement(d *brief.Draft, e *usage.Evaluation, fullest usage.Fullest) 
 	}
 	dir, err := e.AfterReturn()
 	if size := cmp.Or(dir.Size, fullest.Size); err == nil && dir.Peak >= size {
-		d.Say(brief.Warning, fmt.Sprintf("If a broker returns with empty disks, one log directory can need %s. "+
+		d.Say(brief.Detail, fmt.Sprintf("If a broker returns with empty disks, one log directory can need %s. "+
 			"Move replicas between its disks while it catches up.", format.Share(dir.Peak, size)))
 	}
+}
+
+// NothingMoves explains why a failure needs no room if every broker has every partition. Otherwise it returns nil.
+func NothingMoves(e *usage.Evaluation, survive usage.Failure) brief.Part {
+	lacksABroker := func(t usage.Topic) bool { return t.Replication < len(e.Brokers) }
+	if survive == usage.NoFailure || len(e.Brokers) < 2 || slices.ContainsFunc(e.Topics, lacksABroker) {
+		return nil
+	}
+	return brief.OnEveryBroker(survive)
 }
 
 // OddsText says which random placements a figure is for.

@@ -82,6 +82,9 @@ func (c *Cluster) addUnknownKeys(own *brief.Entry, mayExcuse bool) {
 	_, isUsage := holds.Fact.(brief.Usage)
 	if isUsage && cluster.UnknownRatesIn(c.result).Open == nil { // otherwise it stays a lower bound
 		holds.Fact = c.Usage(c.Worst, brief.Needed)
+		if full, fills := own.Headline.Fact.(brief.FillsUp); fills && !cluster.HorizonChosen(c.input.Description) {
+			holds.Fact = full // the peak is only that of a time which nobody has chosen
+		}
 	}
 	if all := c.input.Description; isUsage || slices.ContainsFunc(all.Topics, func(t cluster.Topic) bool { return cluster.LogOf(all, &t).Compact && !cluster.Unknown(all, &t) }) {
 		holds.Fact = brief.IfKeysUnique{Fact: holds.Fact}
@@ -104,7 +107,7 @@ func (c *Cluster) addUnknownKeys(own *brief.Entry, mayExcuse bool) {
 func (c *Cluster) mostOfNewKeys() (most calc.Bytes) {
 	all, observed := c.input.Description, cluster.Observed(c.Inventory)
 	var later calc.Millis
-	if all.Horizon == 0 || cluster.HorizonAssumed(all) {
+	if !cluster.HorizonChosen(all) {
 		later = 365 * calc.Day
 	}
 	for i := range all.Topics {

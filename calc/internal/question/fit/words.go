@@ -121,6 +121,9 @@ func allTopics(units format.Units, topics []calc.Input) explain.Topics {
 
 func oneTopic(in calc.Input) explain.Topic {
 	t := explain.Topic{Varying: in.IsSet("produce.series"), Partitions: numberIn(in, "partitions"), Replicas: numberIn(in, "replication.factor")}
+	if !in.IsSet("partitions") && t.Replicas > 1 { // Kafka's default of one would read as a proposal
+		t.Partitions = 0
+	}
 	t.Compacted, t.Settings = retentionOf(in)
 	t.Age, _ = calc.ParseMillis(in.Get("oldest.record")) // 0 if it is not set
 	size, given := in.Given("topic.size")

@@ -14,7 +14,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
-	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -97,8 +96,7 @@ func TestGuardsTheFirstScreenNamesBothCausesOfADisk(t *testing.T) {
 			assert.Regexp(t, says, oneLine(screen), what)
 		}
 		assert.NotContains(t, oneLine(lead...), "after they were consumed", what)
-		if r.Failure == nil { // recovery steps are never cut
-			assert.LessOrEqual(t, strings.Count(screen, "\n"), brief.Lines, what)
+		if r.Failure == nil {
 			assert.NotContains(t, oneLine(lead...), "healthy", what)
 		}
 	}

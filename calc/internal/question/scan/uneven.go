@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/balance"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -175,6 +176,14 @@ func (m *model) balancedCluster(volumes []*volume, disks []balance.Disk) balance
 	return c
 }
 
+// gainsLittle reports whether the fullest volume is within the limit today, and another would be about as full after balancing.
+// That happens if the plan has ignored other data on the volumes.
+func (s *spread) gainsLittle(limit brief.Limit) bool {
+	before := format.Permille(s.fullest.used(), s.fullest.total)
+	isWithinLimit := s.fullest.total > 0 && limit.Status(s.fullest.used(), s.fullest.total) == brief.OK
+	return isWithinLimit && format.Permille(s.balanced.Bytes, s.balanced.Size) > before-before/20
+}
+
 // withUneven adds the finding for uneven disks, unless an empty broker explains them. It is minor if all disks stay within the limit.
 func (r *Result) withUneven() *Result {
 	s := r.model.findSpread()
@@ -193,7 +202,7 @@ func (r *Result) withUneven() *Result {
 		Next:     "Plan a reassignment with placement=balanced, and export its moves.",
 		Commands: []string{}, Undo: []string{},
 		// A verdict of Fits implies that the capacity is known.
-		Minor: !slices.ContainsFunc(r.LogDirs, func(d LogDir) bool {
+		Minor: s.gainsLittle(limit) || !slices.ContainsFunc(r.LogDirs, func(d LogDir) bool {
 			return d.Verdict != Fits || limit.Status(valueOf(d.VolumePeak), *d.Capacity) != brief.OK
 		}),
 	}

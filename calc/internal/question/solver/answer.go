@@ -364,6 +364,8 @@ func (s *solver) addCost(r *Solution, a *attempt) {
 		storage.Disks = *r.StorageBytes
 	} else if s.target == Disk { // the placement has no disk sizes, because they are solved for
 		storage.Disks = a.placement.WithDisk(a.disk).Capacity()
+	} else if s.finalDirs != nil { // steps add or remove disks
+		storage.Disks = s.disksOf(a).capacity
 	}
 	if s.price == 0 || storage.Disks == 0 { // no disk.price, or no disk size
 		return

@@ -254,6 +254,11 @@ type topicSum struct {
 	product calc.Bytes
 }
 
+// differs reports whether two topics have different formulas.
+func (t topicSum) differs(other topicSum) bool {
+	return t.product != other.product || t.Replication != other.Replication || !slices.Equal(t.Profiles, other.Profiles)
+}
+
 // clusterSum is the peaks of all replicas, as products and additions.
 type clusterSum struct {
 	loads     []replicaLoad // by profile
@@ -318,7 +323,12 @@ func (c *clusterSum) rates(t topicSum) (rates, peaks calc.Rate) {
 }
 
 // topicLines returns a line for each topic, up to most lines. If there are more topics, the last line has all the smaller ones.
+// Many equal topics share one line.
 func (s *solver) topicLines(c *clusterSum, sum *format.Sum, most int) (lines []Line) {
+	if t := c.topics; len(t) > most && !slices.ContainsFunc(t, t[0].differs) {
+		note := fmt.Sprintf("each %s", s.topicFormula(c, t[0], s.units.UnitFor(t[0].product)))
+		return []Line{{"topic", "", fmt.Sprintf("%d topics", len(t)), note, sum.AddResult(c.product, c.product), c.product}}
+	}
 	for i, t := range c.topics {
 		if rest := len(c.topics) - i; i == most-1 && rest > 1 { // a single remaining topic keeps its name
 			line := Line{Kind: "topic", Label: fmt.Sprintf("%d more topics", rest), Bytes: c.product - sum.Bytes}

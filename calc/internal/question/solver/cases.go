@@ -194,6 +194,9 @@ func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) 
 	default:
 		c.Sentence += " " + fmt.Sprintf("With a plan that moves only the lost replicas, one broker grows from %d to %d replicas.", own, own+broker.Received)
 	}
+	if o.Moved && a.dirsOf(o.Broker) > 1 {
+		c.Sentence += " Kafka chooses the log directory of each moved replica, unless the plan sets log_dirs."
+	}
 	if !c.Moves { // the usual label speaks of moved replicas
 		c.Label = map[Kind]string{BrokerLost: "Broker lost", RackLost: "Rack lost"}[kind]
 	}

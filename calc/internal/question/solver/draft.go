@@ -56,9 +56,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		d.Say(brief.Detail, brief.OnlyDiskSized)
 	}
 	d.Say(brief.Warning, r.findings...)
-	if r.segments.Causes != nil { // the solved size limit is below segment.bytes
-		d.Add(r.segments)
-	}
+	d.Add(brief.Entry{Rank: brief.Warning, Fixes: r.segments})
 
 	// More partitions are an alternative to balancing, so a user who has chosen to balance needs them only if nothing fits.
 	choseBalanced := s.template.Balanced && !s.leadsUnchosen // with leadsUnchosen, the solver has switched to balancing by itself
@@ -208,6 +206,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if !r.noDisks { // these describe the disk of a broker, which some services do not sell
 		s.addBars(&d, r, a)
 		s.addTodaysDisks(&d, a)
+		s.addWithoutLocalRetention(&d, r, a)
 		s.addLostBroker(&d, &own, r, leading)
 		s.addPlacementNotes(&d, r, a)
 	}
@@ -247,6 +246,22 @@ func (s *solver) addTodaysDisks(d *brief.Draft, a *attempt) {
 	at, err := usage.Evaluate(w, usage.NewPlacement(s.template, w.Topics)).FullAt()
 	if err == nil && at != calc.Never {
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.TodaysDisksFill(at)})
+	}
+}
+
+// addWithoutLocalRetention says when the disks are full if a solved local retention is not set. Kafka's default keeps all data on
+// the brokers too, so a user who has only enabled tiered storage must not take the answer for a verdict that it fits.
+func (s *solver) addWithoutLocalRetention(d *brief.Draft, r *Solution, a *attempt) {
+	hasOne := func(i int) bool { return s.topics.TopicInput(&s.topics.Topics[i]).IsSet("local.retention.ms") }
+	if r.value.Sought != brief.LocalRetention || slices.ContainsFunc(s.varied, hasOne) {
+		return
+	}
+	w, err := s.simulate(s.topics)
+	if err != nil {
+		return
+	}
+	if at, err := usage.Evaluate(w.sizes, a.placement).FullAt(); err == nil && at != calc.Never {
+		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.FullWithoutIt(at)})
 	}
 }
 
@@ -406,9 +421,7 @@ func (s *solver) addBars(d *brief.Draft, r *Solution, a *attempt) {
 	}
 	for _, c := range r.diskCases {
 		if c.Bytes != nil {
-			bar := c.Bar()
-			bar.Spare = !c.Limiting
-			d.Bars = append(d.Bars, bar)
+			d.Bars = append(d.Bars, c.Bar())
 		}
 	}
 }

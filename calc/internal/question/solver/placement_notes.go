@@ -1,9 +1,9 @@
 package solver
 
 import (
-	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -23,6 +23,9 @@ func (s *solver) addPlacementNotes(d *brief.Draft, r *Solution, a *attempt) {
 		}
 		d.Say(rank, "This also covers a lost rack. A lost broker needs more, because its replicas stay in its own rack.")
 	}
+	if s.survive != Normal && a.limiting.kind == Normal {
+		d.Add(brief.Entry{Rank: brief.Note, Says: fit.NothingMoves(s.evaluate(a), failures[s.survive])})
+	}
 	// The room for a failure assumes that only the lost replicas move. The plan of Kafka's own tool moves all of them.
 	if plan := r.GeneratedPlan; plan != nil && s.survive != Normal {
 		size := r.deciding().Fullest.Size
@@ -34,6 +37,9 @@ func (s *solver) addPlacementNotes(d *brief.Draft, r *Solution, a *attempt) {
 	if !s.question.AnswerOnly { // the warning about a replaced broker needs another evaluation
 		fit.AddReplacement(d, s.evaluate(a), r.deciding().Fullest)
 	}
+	if r.racks != "" {
+		d.Say(brief.Detail, format.Sentence(r.racks))
+	}
 	lost := slices.IndexFunc(r.diskCases, func(c DiskCase) bool { return c.Kind == BrokerLost })
 	if plan := r.GeneratedPlan; plan != nil && s.survive == Normal {
 		// The answer has no such room. The tool's plan is mentioned only if it fills a disk that the lost replicas alone do not.
@@ -42,28 +48,7 @@ func (s *solver) addPlacementNotes(d *brief.Draft, r *Solution, a *attempt) {
 			fullest.Size = s.units.Up(max(fullest.Size, s.smallestDisk(a, fullest.Scaled)/a.dirsOf(fullest.Broker)))
 		}
 		if fullest.Peak < fullest.Size && plan.DirBytes >= fullest.Size {
-			d.Add(brief.Entry{Rank: brief.Detail, Says: fit.OnlyLostReplicas(plan.DirBytes, fullest.Size, s.units).Says})
+			d.Add(fit.OnlyLostReplicas(plan.DirBytes, fullest.Size, s.units))
 		}
 	}
-	rank := brief.Detail
-	if r.diskCases[lost].Limiting {
-		rank = brief.Note // it then explains the answer
-	}
-	d.Say(rank, unevenTakeover(r.diskCases[lost]))
-}
-
-// unevenTakeover explains a log directory that the moved replicas make much fuller than its broker, or returns "".
-func unevenTakeover(c DiskCase) string {
-	dir := c.Fullest
-	if c.Bytes == nil || (!c.Full && !c.Limiting) {
-		return "" // the case does not apply, or decides nothing
-	}
-	// Scaled is the usage of a whole broker that is as full as this log directory, and Bytes that of the fullest broker. A single received
-	// replica cannot be spread over log directories. The factor of 1.5 only limits the sentence to cases in which spreading gains much.
-	if dir.Received < 2 || dir.Scaled < *c.Bytes+*c.Bytes/2 {
-		return ""
-	}
-	return fmt.Sprintf("Kafka can put many of a lost broker's replicas into one log directory, which grows from %d to %d replicas. "+
-		"To avoid that, set log_dirs in the reassignment.",
-		len(dir.Partitions), len(dir.Partitions)+dir.Received)
 }

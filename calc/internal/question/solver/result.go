@@ -116,10 +116,11 @@ type Solution struct {
 	blamed  []string     // the assumed settings that are the only reason for it
 	fixes   []testedFix  // Fixes, and those with several settings
 	growing string       // the warning about topics that are still growing, or ""
+	racks   string       // the warning about the disks that racks would need, or ""
 
 	hasNoFigure bool         // nothing fits, so there is no value for a sum to explain
 	limits      *givenLimits // nil unless they are the verdict
-	segments    brief.Entry  // about a solved size limit that is below segment.bytes
+	segments    []brief.Fix  // the fix for a solved size limit that is below segment.bytes
 
 	both *placements // nil if only one was solved
 	odds usage.Odds
@@ -242,9 +243,9 @@ type Problem struct {
 	Text  string `json:"problem"`
 }
 
-// OtherWarnings returns the warnings that the headline does not repeat.
+// OtherWarnings returns the warnings that the headline and the findings do not repeat.
 func (r *Solution) OtherWarnings() []string {
-	return slices.DeleteFunc(slices.Clone(r.Warnings), func(w string) bool { return r.Fits && w == r.growing })
+	return slices.DeleteFunc(slices.Clone(r.Warnings), func(w string) bool { return r.Fits && (w == r.growing || w == r.racks) })
 }
 
 // Fix is a change with which the question has an answer. Each has been simulated.

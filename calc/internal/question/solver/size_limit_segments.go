@@ -36,12 +36,11 @@ func (s *solver) segmentFor(a *attempt, limit calc.Bytes) calc.Bytes {
 	return max(calc.Bytes(1)<<(bits.Len64(uint64(limit/4)|1)-1), least, calc.MiB)
 }
 
-// addSegmentFix says that a size limit does not hold for some topics, and adds the segment sizes with which it does.
+// addSegmentFix adds the segment sizes with which the size limit of some topics holds.
 func (s *solver) addSegmentFix(r *Solution, a *attempt, topics []*cluster.Topic) {
-	r.segments = brief.Entry{Rank: brief.Warning, Causes: []brief.Part{brief.BelowSegment(a.largestOf(topics))}}
 	settings := s.segmentsForLimits(a, topics)
 	o, err := s.with(settings...)
-	if settings == nil || err != nil { // the warning then has no fix
+	if settings == nil || err != nil {
 		return
 	}
 	smaller, ok := o.usefulAnswer()
@@ -56,7 +55,7 @@ func (s *solver) addSegmentFix(r *Solution, a *attempt, topics []*cluster.Topic)
 	for _, p := range settings {
 		r.Alternatives = append(r.Alternatives, Fix{p.Key, p.Value, fmt.Sprintf("With %s=%s, %s.", p.Key, p.Value, fix.Effect)})
 	}
-	r.segments.Fixes = []brief.Fix{fix}
+	r.segments = []brief.Fix{fix}
 }
 
 // segmentsForLimits returns the segment sizes for those of some topics whose size limit is below segment.bytes.

@@ -143,16 +143,20 @@ func (s *solver) warnOfRacks(r *Solution, a *attempt) {
 	racked := *s
 	racked.racks = usualRacks
 	if other, err := racked.try(a.topics, a.workload, racked.place(a.workload, a.brokers), false); err == nil && other.limiting.Scaled > s.limit(a) {
-		r.Warnings = append(r.Warnings, fmt.Sprintf("the answer is for brokers without racks; in 3 racks or zones each broker would need a disk of %s, so set racks if you use broker.rack", s.sizeUp(s.smallestDisk(other, other.limiting.Scaled))))
+		needed := s.sizeUp(s.smallestDisk(other, other.limiting.Scaled))
+		r.racks = fmt.Sprintf("the answer is for brokers without racks; in 3 racks or zones each broker would need a disk of %s, so set racks if you use broker.rack", needed)
+		r.Warnings = append(r.Warnings, r.racks)
 	}
 }
 
 // remoteGrows reports whether remote storage has not reached a steady state at the horizon.
 func remoteGrows(w *workload) bool {
-	return slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool {
-		needed, _ := p.Scenario.SteadyHorizon()
-		return p.Remote > 0 && needed > w.Horizon
-	})
+	return slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return growsRemotely(&p, w.Horizon) })
+}
+
+func growsRemotely(p *cluster.Profile, horizon calc.Millis) bool {
+	needed, _ := p.Scenario.SteadyHorizon()
+	return p.Remote > 0 && needed > horizon
 }
 
 // summarizeRetention sets the solved retention time as the value of the headline, and adds the notes on how to apply it.

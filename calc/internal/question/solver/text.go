@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 )
 
@@ -40,10 +39,8 @@ func (r *Solution) WriteDetails(l layout.Writer) {
 	}
 	if r.solved() { // otherwise the cases describe only the closest attempt
 		if !r.noDisks { // a service without disks per broker has no fullest broker
-			l.Table(r.caseTable())
-			for _, c := range r.cases() {
-				l.List("", []string{c.Title + ": " + c.Sentence})
-			}
+			l.Heading(r.casesTitle())
+			l.List("", r.caseSentences())
 		}
 		l.Table(r.topicTable())
 	}
@@ -52,6 +49,7 @@ func (r *Solution) WriteDetails(l layout.Writer) {
 	if r.Cost != nil {
 		l.List("", []string{r.Cost.Sentence})
 	}
+	l.List("", r.placementNote())
 	if r.detailNotes != nil { // they replace the notes where the details show another figure; see [solver.addWrites]
 		l.List("", r.detailNotes)
 	} else {
@@ -68,52 +66,34 @@ func (r *Result) solved() bool {
 
 func (r *Result) cases() []Case { return append([]Case{r.Normal}, r.Failures...) }
 
-// caseTable returns a row for each case that was calculated, with the peak and the usage of its fullest broker.
-func (r *Solution) caseTable() layout.Table {
-	t := layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"Case", "peak", "used", ""}}} //text:yes
-	t.Title = fmt.Sprintf("Fullest of %s with %s each", textfmt.Count(*r.Brokers, "broker", "brokers"), r.Size(r.units().Up(*r.DiskBytes)))
-	// With a verdict on the size limits, the bars above the table are at those limits, and the table is at the solved throughput. If
-	// nothing fits, there is no solved value to name.
-	if r.limits != nil && r.Fits {
-		t.Title += ", " + fmt.Sprintf("at the solved %s", r.value.Value)
+func (r *Solution) casesTitle() string {
+	if r.limits != nil && r.Fits { // the bars are at the given size limits
+		return fmt.Sprintf("Cases, at the solved %s", r.value.Value)
 	}
-	// With several random placements, the title says which of them the figures are for: a percentile (odds.Most), or the worst.
-	if r.Seeds > 1 && r.odds.Most {
-		t.Title += " " + fmt.Sprintf("(for 95 of 100 placements; %d were drawn)", r.Seeds)
-	} else if r.Seeds > 1 {
-		t.Title += " " + fmt.Sprintf("(worst of %d random placements)", r.Seeds)
-	}
-	// With several log directories, the share is that of one of them, which gets a column. [Result.Text] has no diskCases to fill it from.
-	perDir := r.LogDirs > 1 && r.diskCases != nil
-	if perDir {
-		t.Rows[0] = []string{"Case", "broker", "directory", "used", ""} //text:yes
-	}
-	for i, c := range r.cases() {
-		if c.Bytes != nil { // nil if the case does not apply
-			used := format.Percent(c.UsagePermille) // a Result alone has no exact figure
-			if r.diskCases != nil {
-				used = r.diskCases[i].Bar().Share()
-			}
-			row := []string{c.Title, r.Size(*c.Bytes)}
-			if perDir {
-				row = append(row, r.Size(r.diskCases[i].Fullest.Peak))
-			}
-			t.Rows = append(t.Rows, append(row, used, c.status()))
-		}
-	}
-	return t
+	return "Cases" //text:yes
 }
 
-func (c Case) status() string {
-	switch {
-	case c.Full:
-		return "disk full"
-	case !c.WithinLimit:
-		return "exceeds the maximum usage"
-	case c.Limiting:
-		return "limiting case"
+// caseSentences describes normal operation and each failure. A [Result] alone has no bars, so its sentences also have the peaks.
+func (r *Solution) caseSentences() (all []string) {
+	for _, c := range r.cases() {
+		title := c.Title
+		if r.diskCases == nil && c.Bytes != nil {
+			title = fmt.Sprintf("%s (%s, %s)", c.Title, r.Size(*c.Bytes), format.Percent(c.UsagePermille))
+		}
+		all = append(all, title+": "+c.Sentence)
 	}
-	return ""
+	return all
+}
+
+// placementNote says which of several random placements the figures are for, or returns nil.
+func (r *Solution) placementNote() []string {
+	switch {
+	case r.Seeds <= 1 || r.noDisks || !r.solved():
+		return nil
+	case r.odds.Most:
+		return []string{fmt.Sprintf("The figures hold for 95 of 100 placements; %d were drawn.", r.Seeds)}
+	}
+	return []string{fmt.Sprintf("The figures are for the worst of %d random placements.", r.Seeds)}
 }
 
 func (r *Result) topicTable() (t layout.Table) {

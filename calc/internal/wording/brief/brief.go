@@ -75,7 +75,6 @@ type Bar struct {
 	Note       string     // such as "full in 22 h"
 	Aside      bool       // it is shown for comparison, and does not decide the status
 	OfDisk     bool       // it is one of a bar per disk
-	Spare      bool       // a screen may leave it out, to make room for the sum
 	Status     string     // set by [Draft.Brief], unless the question has set a worse one
 }
 

@@ -72,6 +72,14 @@ func (p SamePeak) Phrase(w Words) Phrase {
 	return w.Say("%s does not raise the peak, because its replicas cannot move", p.Lost)
 }
 
+// OnEveryBroker is a failure after which no replica can move.
+type OnEveryBroker Lost
+
+// Phrase returns the sentence.
+func (lost OnEveryBroker) Phrase(w Words) Phrase {
+	return w.Say("%s needs no extra room: every broker already has every partition, so its replicas cannot move", Lost(lost))
+}
+
 // Fullest is the disk that decides.
 type Fullest uint8
 

@@ -44,7 +44,7 @@ type Draft struct {
 	Asked    string       // the answer to a further question; it precedes the screen, or follows one with Recovery
 	Figures  layout.Table // below the bars, without a header
 	Sum      Sum          // may be nil
-	Extra    string       // lines that are shown if there is room, such as a chart
+	Extra    string       // lines below the findings, such as a chart
 	Footnote string       // lines between the sum and the steps
 	Assumed  []calc.Assumption
 	Source   string // of the rule that decides
@@ -96,6 +96,8 @@ type Entry struct {
 	// Caveat ends the cause, and says that missing input leaves the verdict open.
 	Caveat Part
 	Says   Part // one of the findings below the cause
+	// IsListed reports that Says only repeats what the answer's own list of findings has in full.
+	IsListed bool
 	// Hypotheses are possible causes, each with the commands that test it. A screen never leaves them out.
 	Hypotheses []Item
 	Fixes      []Fix  // the least harmful first

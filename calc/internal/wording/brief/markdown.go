@@ -15,7 +15,7 @@ func (b *Brief) Markdown(m *layout.Markdown) {
 	fmt.Fprintf(m, "\n**%s**\n", quote.Markdown(b.Headline))
 	m.Paragraph(b.Question)
 	if len(b.Bars) > 0 {
-		shown := layout.FirstRows(b.Bars, rooms[0].bars)
+		shown := layout.FirstRows(b.Bars, mostBars)
 		t := layout.Table{Rows: [][]string{{b.BarsTitle, "", "", "", ""}}}
 		for _, bar := range shown {
 			filled, free := glyphs(bar)

@@ -1,7 +1,5 @@
 package brief
 
-import "github.com/partsize/partsize/calc"
-
 // This file has the parts of an answer of "size" about retention.bytes.
 
 // LimitsFit is the verdict on size limits, for topics without a throughput.
@@ -39,12 +37,4 @@ func (c CanReach) Phrase(w Words) Phrase {
 		return w.Say("%s can reach %s after %s", c.Disk, c.Amount, c.Lost)
 	}
 	return w.Say("%s can reach %s", c.Disk, c.Amount)
-}
-
-// BelowSegment is the peak of a partition whose size limit is less than one segment.
-type BelowSegment calc.Bytes
-
-// Phrase says why the limit does not hold.
-func (peak BelowSegment) Phrase(w Words) Phrase {
-	return w.Say("the limit is below segment.bytes, and Kafka deletes only whole segments, so a partition can reach %s", calc.Bytes(peak))
 }

@@ -194,6 +194,23 @@ func (rate WhileWritesBelow) Phrase(w Words) Phrase {
 	return w.Say("but a disk fills up if it receives %s", w.Units.Rate(calc.ByteRate(w.Units.Down(calc.Bytes(rate)))))
 }
 
+// InRecords is a solved throughput in records per day.
+type InRecords int64
+
+// Phrase returns words such as "or about 5,200 records/s".
+func (perDay InRecords) Phrase(w Words) Phrase {
+	count, period := format.PerPeriod(int64(perDay))
+	return w.Say("or about %s records%s", count, period)
+}
+
+// FullWithoutIt is when a disk is full if the solved setting is not made.
+type FullWithoutIt calc.Millis
+
+// Phrase returns the clause.
+func (at FullWithoutIt) Phrase(w Words) Phrase {
+	return w.Say("without this setting, a disk is %s", FullAt{At: calc.Millis(at)})
+}
+
 // IfDefaultRetention is the condition of a throughput that was inferred from an assumed retention.
 type IfDefaultRetention struct{}
 

@@ -30,13 +30,17 @@ type Topic struct {
 	PeakTime            calc.Millis
 	Average             bool // Throughput includes the peak
 
-	Keys, Partitions, Replicas int64
+	Keys, Replicas int64
+	Partitions     int64 // 0 leaves them out
 }
 
 // Phrase returns words such as "50 MB/s, retention.ms=3d, 24 partitions × 3 replicas".
 func (t Topic) Phrase(w brief.Words) brief.Phrase {
 	settings := w.Say("%s", strings.Join(t.Settings, ", "))
 	copies := w.Say("%s × %s", textfmt.Count(t.Partitions, "partition", "partitions"), textfmt.Count(t.Replicas, "replica", "replicas"))
+	if t.Partitions == 0 {
+		copies = w.Say("%s", textfmt.Count(t.Replicas, "replica", "replicas"))
+	}
 	if t.Retention > 0 {
 		settings = w.Say("%s of retention", t.Retention)
 	}
@@ -87,7 +91,7 @@ func (t Topic) throughput(w brief.Words) brief.Phrase {
 
 func (t Topic) measured(w brief.Words) brief.Phrase {
 	size := w.Say("%s", t.Size)
-	if t.OfReplica && t.Partitions*t.Replicas > 1 {
+	if t.OfReplica && (t.Partitions > 1 || t.Replicas > 1) {
 		size = w.Say("%s per replica", t.Size)
 	}
 	switch {
