@@ -125,6 +125,7 @@ type Answer struct {
 	paused          []string    // topics that must not get their solved retention yet
 
 	topic      *fit.Topic      // of a [Partition]
+	judged     *fit.Topic      // the same, or the new side of a [Compare]
 	disks      *fit.Cluster    // of a [Cluster]
 	service    *render.Service // of a [Service]
 	balanced   bool            // a [Size] or a [Cluster] is for balanced replicas

@@ -16,7 +16,7 @@ func addCompressed(d *brief.Draft, j *job, q Question, all *cluster.Description)
 		return
 	}
 	text := fmt.Sprintf("If %s is the throughput before compression, set %s=%s.", written, setting.Key, setting.Value)
-	if len(all.Topics) == 1 && j.link == nil &&
+	if len(all.Topics) == 1 && j.link == nil && !j.in.IsRetry &&
 		j.in.Given("topic.peak") == nil && !cluster.LogOf(all, &all.Topics[0]).Compact {
 		topic := all.Topics[0].Name + ":" // it overrides every other value
 		onDisk := calc.Pair{Key: topic + setting.Key, Value: setting.Value}
@@ -31,15 +31,12 @@ func addCompressed(d *brief.Draft, j *job, q Question, all *cluster.Description)
 
 // resultWith returns the main fact of a question about the disks with other settings, or nil.
 func (j *job) resultWith(q Question, settings ...calc.Pair) brief.Part {
-	switch asked := q.(type) {
-	case Size:
-		asked.AnswerOnly = true
-		q = asked
-	case Cluster:
+	switch q.(type) {
+	case Size, Cluster:
 	default:
 		return nil
 	}
-	a, err := q.ask(&job{j.ctx, j.With(nil, settings...)})
+	a, err := j.again(q, changing(settings...)).ask()
 	if err != nil {
 		return nil
 	}

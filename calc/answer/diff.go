@@ -38,7 +38,7 @@ func (q Diff) ask(j *job) (*Answer, error) {
 	}
 	a := &Answer{
 		Summary: r.Summary(), Assumed: r.Assumed, Warnings: r.Warnings,
-		draft: func() brief.Draft { return r.Draft(j.in) }, details: r.WriteDetails,
+		draft: func() brief.Draft { return r.Draft(j.in, j.disksAgain(q)) }, details: r.WriteDetails,
 	}
 	if r.Disk != nil {
 		a.Fullest = &LogDir{r.Disk.Fullest.Peak, r.Disk.Fullest.Size}

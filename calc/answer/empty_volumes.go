@@ -26,15 +26,13 @@ func (s *Scenario) separateDisks() (guess brief.SharedVolume, disk calc.Pair, ok
 
 // doubtSharedVolume leaves the verdict open if separate disks would have a better one. A solved value only gets a note.
 func (j *job) doubtSharedVolume(q Question, a *Answer) {
-	s := j.Scenario
-	switch asked := q.(type) {
-	case Partition, Cluster, Service, Size:
-	case Compare:
-		s, q = asked.With, Partition{}
+	switch q.(type) {
+	case Partition, Cluster, Service, Size, Compare:
 	default:
 		return
 	}
-	guess, disk, guessed := s.separateDisks()
+	j, q = j.afterChange(q)
+	guess, disk, guessed := j.separateDisks()
 	if !guessed {
 		return
 	}
@@ -42,9 +40,10 @@ func (j *job) doubtSharedVolume(q Question, a *Answer) {
 	if _, solves := q.(Size); solves {
 		entry = brief.Entry{Rank: brief.Risk, Says: guess, Wants: []brief.Step{{Type: disk.Key + "=" + disk.Value, For: "if they are separate disks"}}}
 	}
-	limit := brief.Limit(s.in.Goals.UsageLimit())
+	limit := brief.Limit(j.in.Goals.UsageLimit())
 	if shared := a.diskStatus(limit); shared != brief.OK {
-		apart, err := (&job{j.ctx, s.With(nil, disk)}).askWithRange(q)
+		separate := j.again(q, changing(disk))
+		apart, err := separate.job.askWithRange(separate.question)
 		if err == nil && apart.Fullest != nil && brief.Worst(shared, apart.diskStatus(limit)) != apart.diskStatus(limit) {
 			a.Status = InputNeeded
 			a.sharedVolume = sharedVolumeWarning(guess, disk)

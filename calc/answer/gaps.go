@@ -19,6 +19,9 @@ import (
 
 // planned returns the answer to a planning question, whose brief has the gaps of the input. A scan and a diff find their own.
 func (j *job) planned(q Question, a *Answer) *Answer {
+	if a.judged = cmp.Or(a.judged, a.topic); a.judged != nil {
+		a.judged.Again = j.disksAgain(q)
+	}
 	draft := a.draft
 	a.draft = func() brief.Draft {
 		d := draft()
@@ -124,16 +127,13 @@ func (j *job) fillsIfReplicated(q Question, d *cluster.Description) bool {
 			settings = append(settings, calc.Pair{Key: d.Topics[i].Name + ":replication.factor", Value: strconv.Itoa(min(3, len(d.Brokers)))})
 		}
 	}
-	s := j.Scenario
-	if compare, ok := q.(Compare); ok {
-		s, q = compare.With, Partition{}
-	}
-	if len(settings) == 0 {
+	if len(settings) == 0 || j.in.IsRetry {
 		return false
 	} else if len(settings) == len(d.Topics) {
 		settings = []calc.Pair{{Key: "replication.factor", Value: settings[0].Value}}
 	}
-	a, err := q.ask(&job{j.ctx, s.edited(func(in *scenario.Input) { in.Settings = slices.Concat(in.Settings, settings) })})
+	after, q := j.afterChange(q)
+	a, err := after.again(q, supposing(settings...)).ask()
 	return err == nil && a.Status == Fails
 }
 

@@ -17,58 +17,38 @@ import (
 // doubtEvenSpread asks a question again with the hot partitions that the measured sizes show, if its figures lack them. That
 // happens with another partition count, or with a specified throughput. A [Diff] does this itself.
 func (j *job) doubtEvenSpread(q Question, a *Answer) {
-	s, plan := j.Scenario, scenario.Plan{}
-	switch asked := q.(type) {
-	case Partition:
-		plan.OneTopic = true
-	case Compare:
-		s = asked.With
-		q = Partition{}
-		plan.OneTopic = true
-	case Cluster:
-		asked.AnswerOnly = true
-		q = asked
-	case Size:
-		asked.AnswerOnly = true
-		q = asked
-	case Service:
+	switch q.(type) {
+	case Partition, Cluster, Service, Size, Compare:
 	default:
 		return
 	}
-	if len(s.in.Files) == 0 || a.Status == Fails || a.Fullest == nil || a.Fullest.Size == 0 {
+	j, q = j.afterChange(q)
+	if len(j.in.Files) == 0 || a.Status == Fails || a.Fullest == nil || a.Fullest.Size == 0 {
 		return
 	}
 	draft := a.draft
 	a.draft = func() brief.Draft {
 		d := draft()
-		topics, skews := todaysSkews(s.in, plan)
+		_, ofOneTopic := q.(Partition)
+		topics, skews := todaysSkews(j.in, scenario.Plan{OneTopic: ofOneTopic})
 		if topics == nil || a.overQuota {
 			return d
 		}
-		s, q := s, q
-		size, solved := q.(Size)
-		if r, ok := a.Detail.(*sizing.Result); ok && r.SolvedFor != sizing.Disk && a.Plan() != nil {
-			// Another solution would only have more brokers or less data, and fit again.
-			if r.SolvedFor == sizing.Brokers {
-				s, q = j.onSolvedBrokers(size, a)
-			} else {
-				s = s.With(nil, a.Plan().Solved...)
-				q = Cluster{AnswerOnly: true}
-			}
-		}
-		skewedJob := &job{j.ctx, s.edited(func(in *scenario.Input) { in.Settings = slices.Concat(in.Settings, skews) })}
-		hot, err := q.ask(skewedJob)
+		_, solved := q.(Size)
+		onSolution, q := j.trySolved(q, a)
+		again := onSolution.again(q, supposing(skews...))
+		hot, err := again.ask()
 		if err != nil || hot.Fullest == nil {
 			return d
 		}
-		if skewedJob.uploads(q, hot).Fails() && d.Brief().Status != brief.Fails {
+		if again.job.uploads(q, hot).Fails() && d.Brief().Status != brief.Fails {
 			d.Add(hotLeader(topics))
 			return d
 		}
 		even, skewed := a.tightest(&d), *hot.Fullest
 		if _, solvedAgain := q.(Size); solvedAgain {
 			skewed.Size = even.Size // it is that of the solution which must hold them
-		} else if s.in.Goals.Survive != "" {
+		} else if j.in.Goals.Survive != "" {
 			skewed = hot.tightest(new(hot.draft()))
 		}
 		fit.AddHotPartitions(&d, topics, brief.Amount{Bytes: even.Peak, Size: even.Size}, brief.Amount{Bytes: skewed.Peak, Size: skewed.Size}, solved)
@@ -76,20 +56,33 @@ func (j *job) doubtEvenSpread(q Question, a *Answer) {
 	}
 }
 
+// trySolved returns the question that tries the solution of a [Size], and any other question as it is. To solve again would only give
+// more brokers or less data, which fit again.
+func (j *job) trySolved(q Question, a *Answer) (*job, Question) {
+	r, solved := a.Detail.(*sizing.Result)
+	switch {
+	case !solved || r.SolvedFor == sizing.Disk || a.Plan() == nil:
+		return j, q
+	case r.SolvedFor == sizing.Brokers:
+		return j.onSolvedBrokers(q.(Size), a)
+	}
+	return &job{j.ctx, j.With(nil, a.Plan().Solved...)}, Cluster{}
+}
+
 // onSolvedBrokers returns the question how large the disks must be for the number of brokers that the headline of a starts with.
 // Unlike [Cluster], it places the replicas as that solution does.
-func (j *job) onSolvedBrokers(q Size, a *Answer) (*Scenario, Size) {
+func (j *job) onSolvedBrokers(q Size, a *Answer) (*job, Size) {
 	solved := a.Plan().Solved
 	if !q.Leading && !a.balanced {
 		q.Leading = true
-		if leading, err := q.ask(j); err == nil && leading.Plan() != nil {
+		if leading, err := j.again(q, unchanged).ask(); err == nil && leading.Plan() != nil {
 			solved = leading.Plan().Solved
 		}
 	}
 	s := j.With(nil, slices.Concat(solved, j.in.PathsWithoutSizes())...).edited(func(in *scenario.Input) {
 		in.Settings = link.Pairs(in.Settings).Without("disk")
 	})
-	return s, Size{For: sizing.Disk, Seeds: q.Seeds, AnswerOnly: true}
+	return &job{j.ctx, s}, Size{For: sizing.Disk, Seeds: q.Seeds}
 }
 
 // hotLeader returns the entry for hot partitions that exceed the upload quota of their leader.

@@ -26,7 +26,7 @@ func (j *job) withFormerBrokers(q Cluster, d brief.Draft) brief.Draft {
 	if status != brief.Fails && status != brief.Tight {
 		return d // more brokers do not make it worse
 	}
-	former, err := q.ask(&job{j.ctx, j.With(nil, calc.Pair{Key: "brokers", Value: strconv.Itoa(formerBrokers)})})
+	former, err := j.again(q, changing(calc.Pair{Key: "brokers", Value: strconv.Itoa(formerBrokers)})).ask()
 	if err != nil || former.Fullest == nil {
 		return d
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/scan"
-	"github.com/partsize/partsize/calc/internal/question/solver"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -64,11 +63,8 @@ func (j *job) askWithRange(q Question) (*Answer, error) {
 		free = c.LeastUsable()
 	}
 	if hasRange(c) && a.Status != Fails && a.Fullest != nil && a.Fullest.Size > 0 {
-		if compare, ok := q.(Compare); ok {
-			q = Compare{compare.With.atUpperEnd()}
-		}
 		var upper *Answer
-		upper, free = (&job{j.ctx, j.atUpperEnd()}).askIfFull(q, *a.Fullest)
+		upper, free = j.askIfFull(q, *a.Fullest)
 		isUpper = upper != nil
 		if isUpper {
 			a = upper
@@ -106,24 +102,24 @@ func hasRange(c *estimate.Cluster) bool {
 	return c != nil && slices.ContainsFunc(c.Estimates, func(e estimate.Topic) bool { return e.Throughput.Known() })
 }
 
-// askIfFull returns the answer of a job at the upper end of the traffic, if it fails or fills the disk of the answer at the mean.
-// Otherwise it returns nil, and the room that is left on that disk.
+// askIfFull returns the answer at the upper end of the traffic, if it fails or fills the disk of the answer at the mean. Otherwise it
+// returns nil, and the room that is left on that disk.
 func (j *job) askIfFull(q Question, mean LogDir) (upper *Answer, free calc.Bytes) {
-	if size, ok := q.(Size); ok && j.in.Document == nil {
-		question := solver.Question{For: size.For, Topic: size.Topic, Seeds: size.Seeds}
-		peak, fits, err := solver.Peak(j.in, question, func(percent int) bool { return j.step(percent, 100) })
-		if err == nil && fits && peak < mean.Size {
-			return nil, mean.Size - max(peak, mean.Peak)
-		}
-	}
-	upper, err := q.ask(j)
+	upper, err := j.again(q, (*Scenario).atUpperEnd).ask()
 	switch {
 	case err != nil || upper.Fullest == nil:
 		return nil, mean.Size - mean.Peak
-	case upper.Status == Fails || upper.Fullest.Peak >= mean.Size:
-		return upper, 0
+	case upper.Status != Fails && upper.Fullest.Peak < mean.Size:
+		return nil, mean.Size - max(upper.Fullest.Peak, mean.Peak)
 	}
-	return nil, mean.Size - max(upper.Fullest.Peak, mean.Peak)
+	// This answer replaces the one at the mean, so it needs the fixes and alternatives that a retry leaves out.
+	if compare, ok := q.(Compare); ok {
+		q = Compare{compare.With.atUpperEnd()}
+	}
+	if whole, err := q.ask(&job{j.ctx, j.atUpperEnd()}); err == nil {
+		return whole, 0
+	}
+	return upper, 0
 }
 
 // fullVolume returns the first volume that was measured as full, or nil. It is also nil unless the question is whether today's

@@ -23,6 +23,14 @@ func (s *Scenario) withRules(edit func(*cluster.Rules)) *Scenario {
 	return &Scenario{s.in.WithRules(edit), s.link, s.progress}
 }
 
+// withEveryTopicSpread also spreads the topics of manifests and of Kafka's own files.
+func withEveryTopicSpread(s *Scenario) *Scenario {
+	return s.withRules(func(r *cluster.Rules) {
+		r.Partitions = cmp.Or(r.Partitions, cluster.OnePerDir)
+		r.AnyTopic = true
+	})
+}
+
 var partitionsGap = gap.Gap{Missing: "the number of partitions", Next: gap.Set("", "partitions=N"), About: gap.Usage, MayExcuse: true}
 
 // doubtOnePartition leaves the verdict open if a disk fails only because a topic has Kafka's default of one partition.
@@ -30,21 +38,16 @@ func (j *job) doubtOnePartition(q Question, a *Answer) {
 	if a.Status != Fails || a.Fullest == nil || a.Fullest.Size == 0 || j.observed(q) != nil {
 		return
 	}
-	s := j.Scenario
-	switch asked := q.(type) {
-	case Partition, Cluster, Service:
-	case Compare:
-		s, q = asked.With, Partition{}
+	switch q.(type) {
+	case Partition, Cluster, Service, Compare:
 	default:
 		return
 	}
-	if c, err := s.in.Cluster(); err == nil && !cluster.HasDefaultCount(c.Description) {
+	j, q = j.afterChange(q)
+	if c, err := j.in.Cluster(); err == nil && !cluster.HasDefaultCount(c.Description) {
 		return
 	}
-	spread, err := q.ask(&job{j.ctx, s.withRules(func(r *cluster.Rules) {
-		r.Partitions = cmp.Or(r.Partitions, cluster.OnePerDir)
-		r.AnyTopic = true
-	})})
+	spread, err := j.again(q, withEveryTopicSpread).ask()
 	if err != nil || spread.Status == Fails || spread.Fullest == nil {
 		return
 	}

@@ -130,6 +130,28 @@ func TestPrintedFixesKeepTheirPromise(t *testing.T) {
 	}
 }
 
+// A fix for a pull request is about the topics in its files, and not about a topic with the settings of the command line.
+func TestFixesOfAPullRequestKeepTheirPromise(t *testing.T) {
+	t.Parallel()
+	const manifest = "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\nmetadata:\n  name: orders\n" +
+		"spec:\n  partitions: 12\n  replicas: 3\n  config:\n    retention.ms: %d\n"
+	const table = "topic,replicas,retention.ms\norders,3,%d\n" // its partition count follows the brokers
+	for name, file := range map[string]string{"orders.yaml": manifest, "topics.csv": table} {
+		old, now := fileWith(t, name, fmt.Sprintf(file, 604_800_000)), fileWith(t, name, fmt.Sprintf(file, 2_592_000_000))
+		line := "compare " + now + " --before " + old + " throughput=1MB/s brokers=3 disk=1TB"
+		fixes := briefOfLine(t, line).Fixes
+		require.Len(t, fixes, 2, name)
+		_, comment, _ := runWords(t, line+" --format md")
+		for _, fix := range fixes {
+			checkPromise(t, fix, line+" "+strings.Join(fix.Settings, " "))
+			assert.Contains(t, comment, fix.Settings[0])
+		}
+		if file == manifest {
+			assert.Equal(t, []string{"brokers=12"}, fixes[1].Settings, "some brokers of ten or eleven have four replicas")
+		}
+	}
+}
+
 func checkCuts(t *testing.T, topics []overfullTopic, fix answer.Fix) {
 	for _, setting := range fix.Settings {
 		key, _, _ := strings.Cut(setting, "=")

@@ -115,6 +115,19 @@ func RunWorst(d *Description, n int, progress func(done, all int) bool) (*Result
 	return worst, err
 }
 
+// Evaluate returns what [EvaluationOf] does for [RunWorst], without the cost of a whole result. It does not follow steps that move replicas.
+func Evaluate(d *Description, n int, progress func(done, all int) bool) (*Workload, *usage.Evaluation, error) {
+	w, sizes, err := SimulateSizes(d, progress)
+	if err != nil {
+		return nil, nil, err
+	}
+	brokers := BrokersOf(d)
+	if n != 0 {
+		brokers.Seeds = cmp.Or(brokers.Seeds, min(max(n, 1), MaxDraws))
+	}
+	return w, usage.Evaluate(sizes, usage.NewPlacement(brokers, sizes.Topics)), nil
+}
+
 // oddsText returns a sentence that says which of the random placements a result shows.
 func oddsText(r *Result) string {
 	odds := EvaluationOf(r).Odds()

@@ -90,6 +90,8 @@ type Input struct {
 	AddDir string
 	// KafkaDefaults keeps the service's defaults away from a question about one topic, as an exported change requires.
 	KafkaDefaults bool
+	// IsRetry marks the input of a question that is asked again for another answer. It gets no fixes, and is not asked again itself.
+	IsRetry bool
 }
 
 // Scenario is input whose files have been read.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	output "github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -16,9 +17,9 @@ import (
 )
 
 // Draft returns the verdict. The check is about the change, but the status is that of the disks after it. s is the input of both sides.
-func (r *Result) Draft(s *scenario.Scenario) brief.Draft {
+func (r *Result) Draft(s *scenario.Scenario, again fit.Again) brief.Draft {
 	var q quote = calc.Printable
-	disks := fit.Disks{Scenario: s, Goals: s.Goals, Cluster: r.brokers, Units: r.units()}
+	disks := fit.Disks{Scenario: s, Goals: s.Goals, Cluster: r.brokers, Units: r.units(), Again: again}
 	d := disks.Draft(r.change.After.Unused)
 	d.Gaps = append(d.Gaps, r.inputGaps...)
 	d.Assumed = r.Assumed
@@ -55,7 +56,7 @@ func (r *Result) Draft(s *scenario.Scenario) brief.Draft {
 	if r.Disk != nil && !r.Disk.unknown() {
 		r.addBars(&d, &own, disks)
 	}
-	if r.Disk != nil && r.Disk.Exceeded && r.Disk.Filling == nil && !r.isRefused() {
+	if r.Disk != nil && r.Disk.Exceeded && r.Disk.Filling == nil && !r.isRefused() && !s.IsRetry {
 		own.Fixes = r.fixes(disks)
 	}
 	d.Price = disks.Price()
@@ -121,7 +122,8 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, disks fit.Disks) {
 
 // fixes returns the changes of the hardware that make the disks fit.
 func (r *Result) fixes(disks fit.Disks) []brief.Fix {
-	fixes := slices.DeleteFunc(disks.Hardware(r.placed), func(f brief.Fix) bool { return r.change.Refusal(f.Settings...) != "" })
+	disks.AssumesCounts = cluster.AssumedCounts(r.change.After.Description) > 0
+	fixes := slices.DeleteFunc(disks.Until(r.growsAfter).Hardware(r.placed), func(f brief.Fix) bool { return r.change.Refusal(f.Settings...) != "" })
 	for i := range fixes {
 		fixes[i] = fixes[i].OnlyUntil(r.growsAfter)
 		f := &fixes[i]

@@ -34,6 +34,7 @@ type Cluster struct {
 // OfCluster finds the worst of the cases that a simulated cluster must survive.
 func OfCluster(s *scenario.Scenario, input *scenario.Cluster, r *cluster.Result) *Cluster {
 	c := &Cluster{Disks: Disks{Scenario: s, Goals: s.Goals, Cluster: cluster.BrokersOf(input.Description), Units: cluster.UnitsOf(r)}, input: input, result: r}
+	c.AssumesCounts = cluster.AssumedCounts(input.Description) > 0
 	c.jbod = len(r.Dirs) > len(r.Brokers)
 	if s.Goals.Price > 0 {
 		c.remote = StorageOf(0, cluster.WorkloadOf(r))
@@ -122,7 +123,7 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	placed := cluster.OtherPlacementText(r)
 	afterFailure := c.Worst.Failure != usage.NoFailure // the figure for the other placement is that of normal operation
-	if afterFailure || slices.ContainsFunc(own.Fixes, func(f brief.Fix) bool { return f.Settings[0] == "placement=balanced" }) {
+	if afterFailure || slices.ContainsFunc(own.Fixes, func(f brief.Fix) bool { return f.Settings[0] == balancedSetting }) {
 		placed = ""
 	}
 	limits := unknown.LimitText()

@@ -50,7 +50,7 @@ func (c *Cluster) advise(e *brief.Entry, t *cluster.Topic, share calc.Bytes) {
 	case c.placed == nil || c.AnswerOnly:
 	case hottest == nil:
 		if largest, growsAfter := c.atLargest(c.placed, c.result.Growing != nil); largest != nil {
-			for _, fix := range c.Hardware(largest) {
+			for _, fix := range c.Until(growsAfter).Hardware(largest) {
 				e.Fixes = append(e.Fixes, fix.OnlyUntil(growsAfter))
 			}
 		}
@@ -72,7 +72,7 @@ func (c *Cluster) advise(e *brief.Entry, t *cluster.Topic, share calc.Bytes) {
 	switch _, peak := cluster.FullestDir(c.result); {
 	case c.Worst.Failure != usage.NoFailure && !c.result.Full():
 		cause = lostCause(c.Worst)
-	case e.Fixes != nil && e.Fixes[0].Settings[0] == "placement=balanced" && c.Worst.Failure == usage.NoFailure:
+	case e.Fixes != nil && e.Fixes[0].Settings[0] == balancedSetting && c.Worst.Failure == usage.NoFailure:
 		cause = brief.UnevenDisks{}
 	case share < peak/10:
 		cause = brief.NoSingleTopic{Name: textfmt.Shown(t.Name), Bytes: share, Peak: peak}
@@ -161,6 +161,7 @@ func (c *Cluster) isBlocked(t *cluster.Topic) bool {
 func (c *Cluster) searchFor(t *cluster.Topic, prefix string, hottest *why.Topic) *remedy.Search {
 	s := c.search(trialOf(hottest), t.Name, c.input.TopicInput(t))
 	s.Largest, s.GrowsAfter = c.atLargest(c.placed, c.result.Growing != nil)
+	s.Hardware = c.Until(s.GrowsAfter).hardware
 	s.Topics = int64(len(c.input.Topics))
 	s.Placed = c.placed
 	s.Today = cluster.InputToday(c.input.Description, t)
@@ -184,7 +185,7 @@ func (c *Cluster) searchFor(t *cluster.Topic, prefix string, hottest *why.Topic)
 		s.Room = c.replicaRoom(worst, dir, hottest.Simulated)
 	}
 	s.Try = func(changed calc.Scenario, change []calc.Pair) *remedy.Trial {
-		return c.try(changed, ofTopic(prefix, change))
+		return c.try(changed, c.typed(prefix, change))
 	}
 	return s
 }
@@ -192,28 +193,19 @@ func (c *Cluster) searchFor(t *cluster.Topic, prefix string, hottest *why.Topic)
 // try simulates the cluster with changed settings. s is the hottest partition with them.
 func (c *Cluster) try(s calc.Scenario, change []calc.Pair) *remedy.Trial {
 	hottest := c.partition(s, runWhile(c.alive))
-	changed, err := c.With(nil, change).Cluster()
-	if hottest == nil || err != nil {
+	if hottest == nil {
 		return nil
 	}
-	w, sizes, err := cluster.SimulateSizes(changed.Description, func(int, int) bool { return c.alive() })
-	if err != nil {
+	retry, trial := c.Again(change), trialOf(hottest)
+	worst, found := c.worstOf(retry)
+	if !found {
 		return nil
 	}
-	brokers := c.placed.Cluster
-	if disk, larger := s.Disk(); larger {
-		brokers = brokers.WithDisk(disk)
-	}
-	e := usage.Evaluate(sizes, usage.NewPlacement(brokers, sizes.Topics))
-	e.Alive = c.Alive
-	trial := trialOf(hottest)
-	if trial.Worst, err = e.Worst(usage.LogDir, c.Goals.OfDisks().Survive); err != nil {
-		return nil
-	}
-	trial.Largest, trial.GrowsAfter = c.atLargest(e, slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return p.Growing }))
+	trial.Worst = worst
+	trial.Largest, trial.GrowsAfter = c.atLargest(retry.Placed, retry.Growing)
 	trial.TooFull = trial.Largest == nil || c.limit().Status(trial.Worst.Peak, trial.Worst.Size) != brief.OK
 	if trial.TooFull && trial.Largest != nil && c.KeepsReplicas() && trial.Worst.Peak < trial.Worst.Size {
-		trial.TooFull = !c.recovers(sizes, e.Placement)
+		trial.TooFull = !c.recovers(retry.Placed.Workload, retry.Placed.Placement)
 	}
 	return trial
 }

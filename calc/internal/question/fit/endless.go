@@ -11,7 +11,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -124,20 +123,17 @@ func firstFull(r *cluster.Result) calc.Millis {
 	return full
 }
 
+// hardwareFor returns the hardware that lasts for a value of the setting horizon.
 func (c *Cluster) hardwareFor(horizon string) (fixes []brief.Fix) {
-	disks := c.Disks
-	disks.Scenario = c.With(nil, []calc.Pair{{Key: "horizon", Value: horizon}})
-	planned, err := disks.Scenario.Cluster()
-	if err != nil {
+	until, _ := calc.ParseMillis(horizon) // the caller has written it
+	disks := c.Until(until)
+	later := disks.Again(nil)
+	if later == nil {
 		return nil
 	}
-	_, sizes, err := cluster.SimulateSizes(planned.Description, func(int, int) bool { return c.alive() })
-	if err != nil {
-		return nil
-	}
-	for _, fix := range disks.Hardware(usage.Evaluate(sizes, usage.NewPlacement(c.placed.Cluster, sizes.Topics))) {
+	for _, fix := range disks.Hardware(later.Placed) {
 		fix.Settings = append(fix.Settings, "horizon="+horizon)
-		fixes = append(fixes, fix.OnlyUntil(sizes.Horizon))
+		fixes = append(fixes, fix.OnlyUntil(later.Placed.Horizon))
 	}
 	return fixes
 }

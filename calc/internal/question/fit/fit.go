@@ -24,6 +24,10 @@ type Disks struct {
 	Units   format.Units
 	// Alive may be nil. It is called while a fix is simulated, and cancels that by returning false.
 	Alive func() bool
+	// Again gives the fixes their figures. It is nil for a simulation that has no question around it.
+	Again Again
+	// AssumesCounts reports that some partition count follows the number of brokers, because nobody specified it.
+	AssumesCounts bool
 	// SameBrokers leaves out the fix with more brokers.
 	SameBrokers bool
 

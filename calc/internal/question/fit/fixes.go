@@ -11,21 +11,9 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
-
-// verify returns a fix with its effect, if the disks of an evaluation are then within max.disk.usage.
-func (d Disks) verify(e *usage.Evaluation, settings ...string) []brief.Fix {
-	e.GiveUpAbove = d.limit().Of(e.Disk())
-	e.Alive = d.Alive
-	worst, err := e.Worst(usage.LogDir, d.Goals.OfDisks().Survive)
-	if err != nil || worst.Scaled > e.GiveUpAbove {
-		return nil
-	}
-	return []brief.Fix{{Settings: settings, Effect: d.peaksAt(worst)}}
-}
 
 func (d Disks) peaksAt(c usage.Case) string {
 	if d.limited {
@@ -79,11 +67,22 @@ func (d Disks) balanced(e *usage.Evaluation) []brief.Fix {
 	if e.Balanced {
 		return nil
 	}
-	fixes := d.verify(e.Under(true), "placement=balanced")
-	for i := range fixes {
-		fixes[i].Effect = fmt.Sprintf("%s after a reassignment", fixes[i].Effect)
+	level := e.Under(true)
+	if _, ok := d.fits(&Retry{Placed: level}); !ok {
+		return nil
 	}
-	return fixes
+	return d.reassignment(d.with(func() *usage.Evaluation { return level }, balancedSetting))
+}
+
+const balancedSetting = "placement=balanced"
+
+// reassignment returns the fix that balances the replicas, if the disks then fit.
+func (d Disks) reassignment(balanced *Retry) []brief.Fix {
+	worst, ok := d.fits(balanced)
+	if !ok {
+		return nil
+	}
+	return []brief.Fix{{Settings: []string{balancedSetting}, Effect: fmt.Sprintf("%s after a reassignment", d.peaksAt(worst))}}
 }
 
 // largerDisk proposes the smallest disk of a whole broker for the worst case.
@@ -92,8 +91,9 @@ func (d Disks) largerDisk(e *usage.Evaluation, worst usage.Case) []brief.Fix {
 	for _, b := range e.Brokers {
 		dirs = max(dirs, int64(len(b.Dirs)))
 	}
+	needed := calc.Bytes(intmath.Mul(int64(d.limit().Disk(worst.Peak)), dirs))
 	for range 3 { // if the disks differ today, another log directory may be the fullest afterwards
-		value, disk := d.DiskSetting(calc.Bytes(intmath.MulDiv(int64(d.limit().Disk(worst.Peak)), dirs, 1)), d.Units)
+		value, disk := d.DiskSetting(needed, d.Units)
 		if disk == 0 {
 			break
 		}
@@ -103,13 +103,19 @@ func (d Disks) largerDisk(e *usage.Evaluation, worst usage.Case) []brief.Fix {
 		larger := func() *usage.Evaluation {
 			return usage.Evaluate(e.Workload, usage.NewPlacement(e.WithDisk(disk), e.Topics))
 		}
-		if fixes := d.verify(larger(), "disk="+value); fixes != nil {
-			if dirs > 1 {
-				fixes[0].Effect = fmt.Sprintf("%s, with %d disks of %s per broker", fixes[0].Effect, dirs, d.Units.Size(d.Units.Up(disk/calc.Bytes(dirs))))
-			}
-			return fixes
+		after, found := d.worstOf(d.with(larger, "disk="+value))
+		if !found {
+			break
 		}
-		worst, _ = larger().Worst(usage.LogDir, d.Goals.OfDisks().Survive) // the replicas have been placed
+		if d.limit().Status(after.Peak, after.Size) != brief.OK {
+			needed = calc.Bytes(intmath.MulDivUp(int64(disk), int64(d.limit().Disk(after.Peak)), int64(after.Size)))
+			continue
+		}
+		fix := brief.Fix{Settings: []string{"disk=" + value}, Effect: d.peaksAt(after)}
+		if dirs > 1 {
+			fix.Effect = fmt.Sprintf("%s, with %d disks of %s per broker", fix.Effect, dirs, d.Units.Size(d.Units.Up(disk/calc.Bytes(dirs))))
+		}
+		return []brief.Fix{fix}
 	}
 	return nil
 }
@@ -121,57 +127,60 @@ func (d Disks) moreBrokers(e *usage.Evaluation) []brief.Fix {
 		return nil
 	}
 	most := usage.ReasonableBrokers(len(e.Brokers))
-	count, effect := d.fewestBrokers(e, most)
+	var placement []string
+	var onMore brief.OnMoreBrokers
+	count := d.fewestBrokers(e, most)
 	if count > 0 {
 		most = usage.ClearlyFewer(count)
 	}
-	var placement []string
 	if !e.Balanced {
-		if fewer, balanced := d.fewestBrokers(e.Under(true), most); 0 < fewer && fewer <= most {
-			balanced.Unbalanced = count
-			count, effect = fewer, balanced
-			placement = []string{"placement=balanced"}
+		level := e.Under(true)
+		if fewer := d.fewestBrokers(level, most, balancedSetting); 0 < fewer && fewer <= most {
+			onMore.Unbalanced = count
+			e, count, placement = level, fewer, []string{balancedSetting}
 		}
 	}
 	if count == 0 {
 		return nil
 	}
-	return []brief.Fix{{Settings: append([]string{"brokers=" + strconv.Itoa(count)}, placement...), Effect: effect.Phrase(brief.Words{Units: d.Units}).String()}}
+	settings := append([]string{"brokers=" + strconv.Itoa(count)}, placement...)
+	retry := d.with(func() *usage.Evaluation { return onBrokers(e, count) }, settings...)
+	worst, ok := d.fits(retry)
+	if !ok {
+		return nil
+	}
+	onMore.Effect = d.peaksAt(worst)
+	if i := slices.IndexFunc(retry.Assumed, cluster.IsCountAssumption); i >= 0 && d.AssumesCounts && retry.Assumed[i].Value != "1" {
+		onMore.Effect = fmt.Sprintf("%s with %s partitions", onMore.Effect, retry.Assumed[i].Value)
+	}
+	return []brief.Fix{{Settings: settings, Effect: onMore.Phrase(brief.Words{Units: d.Units}).String()}}
 }
 
-// fewestBrokers returns the smallest larger cluster that fits with the placement of an evaluation, or 0.
-func (d Disks) fewestBrokers(e *usage.Evaluation, most int) (count int, effect brief.OnMoreBrokers) {
+// fewestBrokers returns the smallest larger cluster that fits with the placement of an evaluation, or 0. placement has the setting that
+// selects it, unless the input does.
+func (d Disks) fewestBrokers(e *usage.Evaluation, most int, placement ...string) (count int) {
 	search := usage.BrokerSearch{
 		Workload: e.Workload, Limit: d.limit().Of(e.Disk()), Survive: d.Goals.OfDisks().Survive, Racks: len(e.Racks()), Dirs: e.FewestDirs(),
-		Least: len(e.Brokers) + 1, Most: most,
+		Least: len(e.Brokers) + 1, Most: most, Spread: d.AssumesCounts,
 		WholeRacks: d.Scenario != nil && cmp.Or(d.ServiceID, d.Inventory.Service) != "",
 	}
-	var planned *cluster.Description
-	if d.Scenario != nil {
-		planned = d.Omissions(scenario.Plan{OneTopic: d.Selected != ""}).Description
-		search.Spread = cluster.AssumedCounts(planned) > 0
+	if !d.AssumesCounts { // the same logs only need another placement
+		d = d.estimating()
 	}
 	_, _ = search.Fewest(func(n int) (fits bool, err error) { // after an error, there is no fix
 		if !d.alive() {
 			return false, usage.ErrStopped
 		}
-		w, brokers := e.Workload, e.Resized(n)
-		var assumed []calc.Assumption
-		if search.Spread {
-			topics := cluster.OnBrokers(planned, brokers)
-			assumed = cluster.CountAssumptions(topics)
-			if _, w, err = cluster.SimulateSizes(topics, nil); err != nil {
-				return false, err
-			}
+		settings := append([]string{"brokers=" + strconv.Itoa(n)}, placement...)
+		if _, fits = d.fits(d.with(func() *usage.Evaluation { return onBrokers(e, n) }, settings...)); fits {
+			count = n
 		}
-		verified := d.verify(usage.Evaluate(w, usage.NewPlacement(brokers, w.Topics)))
-		if verified != nil && assumed != nil {
-			verified[0].Effect = fmt.Sprintf("%s with %s partitions", verified[0].Effect, assumed[0].Value)
-		}
-		if verified != nil {
-			count, effect = n, brief.OnMoreBrokers{Effect: verified[0].Effect}
-		}
-		return verified != nil, nil
+		return fits, nil
 	})
-	return count, effect
+	return count
+}
+
+// onBrokers places the logs of an evaluation on another number of brokers.
+func onBrokers(e *usage.Evaluation, count int) *usage.Evaluation {
+	return usage.Evaluate(e.Workload, usage.NewPlacement(e.Resized(count), e.Topics))
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -24,18 +25,21 @@ import (
 func (d Disks) search(today *remedy.Trial, name string, in calc.Input) *remedy.Search {
 	goals := d.Goals.OfDisks()
 	return &remedy.Search{
-		Trial: today, Units: d.Units, Goals: goals, Topics: 1, Hardware: d.hardware,
+		Trial: today, Units: d.Units, Goals: goals, Topics: 1,
 		KeepsRetention: !effect.MayCut(name, today.Simulated.Scenario.Input()),
 		Paused:         slices.Contains(cluster.PausedTopics(d.Inventory), name),
 		Refuses:        func(change []calc.Pair) bool { return d.ServiceRefuses(in, change) || d.slowsUploads(name, in, change) },
-		LargerDisk: func(e *usage.Evaluation) []brief.Fix {
-			worst, err := e.Worst(usage.LogDir, goals.Survive)
-			if err != nil {
-				return nil
-			}
-			return d.largerDisk(e, worst)
-		},
+		LargerDisk:     d.estimating().onlyLargerDisk, // the search tries it together with the settings that need it
 	}
+}
+
+// onlyLargerDisk is [Disks.hardware] without the fixes that need a reassignment.
+func (d Disks) onlyLargerDisk(e *usage.Evaluation) []brief.Fix {
+	worst, err := e.Worst(usage.LogDir, d.Goals.OfDisks().Survive)
+	if err != nil {
+		return nil
+	}
+	return d.largerDisk(e, worst)
 }
 
 // replicaRoom returns what the hottest replica of a topic may use. dir is the fullest log directory in normal operation.
@@ -103,22 +107,56 @@ func (t *Topic) Search() *remedy.Search {
 	if s.TooFull {
 		s.GrowsAfter = max(s.GrowsAfter, t.neighbours().growAfter)
 	}
-	if _, given := t.answer.Scenario.Brokers(); !given && t.placed.DirsInUse <= 1 { // there is only a disk
-		s.Hardware = s.LargerDisk
-	}
+	s.Hardware = func(largest *usage.Evaluation) []brief.Fix { return t.hardwareAt(largest, s.GrowsAfter > 0) }
 	s.Placed = t.placed.Evaluation
 	s.Own = []int{t.placed.OwnIndex()}
 	s.Room = t.replicaRoom(t.placed.Worst, t.placed.Dir, t.answer)
 	return s
 }
 
+// hardwareAt returns the hardware for the logs at their largest, which may be after the simulated time.
+func (t *Topic) hardwareAt(largest *usage.Evaluation, growing bool) []brief.Fix {
+	disks := t.Disks
+	if growing || largest.Horizon != t.placed.Evaluation.Horizon {
+		disks = disks.Until(largest.Horizon)
+	}
+	if _, given := t.answer.Scenario.Brokers(); !given && t.placed.DirsInUse <= 1 { // there is only a disk
+		return disks.onlyLargerDisk(largest)
+	}
+	disks.AssumesCounts = cluster.AssumedCounts(t.Omissions(scenario.Plan{OneTopic: t.Selected != ""}).Description) > 0
+	return disks.hardware(largest)
+}
+
+// confirm gives a fix the peak that the question has with its settings. The search has changed only the simulated topic, and kept
+// all that was assumed for it. confirm reports false if the disks then have a worse status than in the search.
+func (t *Topic) confirm(found *remedy.Fix) bool {
+	if t.Again == nil || found.After == nil || found.After.Worst.Size == 0 || found.OnlyHorizon() {
+		return true // it promises no peak, or it is hardware, which has its figure already
+	}
+	disks, after := t.Disks, *found.After
+	if found.Until > 0 {
+		disks = disks.Until(after.Simulated.Scenario.Horizon())
+	}
+	worst, ok := t.worstOf(disks.Again(t.typed(t.prefix(), found.Settings)))
+	expected := t.limit().Status(after.Worst.Peak, after.Worst.Size)
+	after.Worst = worst
+	found.After = &after
+	return ok && brief.Worst(expected, t.limit().Status(worst.Peak, worst.Size)) == expected
+}
+
 // addFixes adds the fixes of a finding to its entry. Settings alone name no problem, so their fix is only something to compare.
 func (t *Topic) addFixes(e *brief.Entry, f *why.Finding) {
+	if t.IsRetry {
+		return
+	}
 	s := t.Search()
 	fixes, _ := s.Fixes(f.Problem(), f.Fixes)
 	for _, found := range fixes {
 		if f.Problem().Kind.IsOfDisk() {
 			found.Until = cmp.Or(found.Until, t.input.OthersGrowUntil)
+		}
+		if !t.confirm(&found) {
+			continue
 		}
 		fix := t.describe(s.Trial, found, t.prefix())
 		switch {
@@ -158,11 +196,7 @@ func (d Disks) hasOwnSettings(topic string) bool {
 // describe returns a fix for a first screen. prefix names the topic among several.
 func (d Disks) describe(before *remedy.Trial, found remedy.Fix, prefix string) brief.Fix {
 	w := brief.Words{Units: d.Units}
-	fix := brief.Fix{Change: found.Change}
-	for _, p := range ofTopic(prefix, found.Settings) {
-		fix.Settings = append(fix.Settings, p.Key+"="+p.Value)
-	}
-	fix.Settings = d.asTyped(fix.Settings)
+	fix := brief.Fix{Settings: written(d.typed(prefix, found.Settings)), Change: found.Change}
 	result := found.Effect
 	var age, moved brief.Part
 	if after := found.After; after != nil {
@@ -191,6 +225,11 @@ func (d Disks) describe(before *remedy.Trial, found remedy.Fix, prefix string) b
 	}
 	fix.Effect = w.Join("; ", result, age, moved).String()
 	return fix.OnlyUntil(found.Until)
+}
+
+// typed returns the settings of a search as the user would type them. prefix names the topic among several.
+func (d Disks) typed(prefix string, settings []calc.Pair) []calc.Pair {
+	return pairsOf(d.asTyped(written(ofTopic(prefix, settings))))
 }
 
 // ofTopic puts a prefix before the topic configs among some settings.

@@ -1,0 +1,120 @@
+package answer
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// This file is the one way to ask again: the same question, about the same files, with a change of the other input. Fixes get their
+// figures from it, and so does every doubt about the input.
+
+// variation is a change of the input.
+type variation func(*Scenario) *Scenario
+
+func unchanged(s *Scenario) *Scenario { return s }
+
+// changing adds settings as a fix does. Sizes were measured before them, so an inferred throughput stays as it is.
+func changing(settings ...calc.Pair) variation {
+	return func(s *Scenario) *Scenario { return s.With(nil, settings...) }
+}
+
+// supposing adds settings that have been true all along, so they also explain the measured sizes.
+func supposing(settings ...calc.Pair) variation {
+	return func(s *Scenario) *Scenario {
+		return s.edited(func(in *scenario.Input) { in.Settings = slices.Concat(in.Settings, settings) })
+	}
+}
+
+// retry is a question that is asked again. Its answer has no fixes, and asks nothing again for its brief.
+type retry struct {
+	job      *job
+	question Question
+}
+
+// again returns a question about varied input. Both sides of a [Compare] are varied.
+func (j *job) again(q Question, vary variation) retry {
+	switch asked := q.(type) {
+	case Compare:
+		q = Compare{vary(asked.With).forRetry()}
+	case Cluster:
+		asked.AnswerOnly = true
+		q = asked
+	case Size:
+		asked.AnswerOnly = true
+		q = asked
+	case Scan:
+		q = Scan{SkipUnreadable: asked.SkipUnreadable, Now: asked.Now}
+	}
+	return retry{&job{j.ctx, vary(j.Scenario).forRetry()}, q}
+}
+
+// forRetry returns a copy of the scenario for a [retry]. It loads nothing.
+func (s *Scenario) forRetry() *Scenario {
+	in := *s.in
+	in.IsRetry = true
+	return &Scenario{&in, s.link, s.progress}
+}
+
+// afterChange returns the question about the new side of a [Compare]. It returns any other question as it is.
+func (j *job) afterChange(q Question) (*job, Question) {
+	if compare, ok := q.(Compare); ok {
+		return &job{j.ctx, compare.With}, Partition{}
+	}
+	return j, q
+}
+
+// ask returns the answer for the simulated time, at the mean traffic.
+func (r retry) ask() (*Answer, error) { return r.question.ask(r.job) }
+
+// disksAgain returns the function that gives the fixes of a question their figures. A fix for a [Compare] changes only its new side.
+func (j *job) disksAgain(q Question) fit.Again {
+	return func(settings []calc.Pair) *fit.Retry {
+		if compare, ok := q.(Compare); ok {
+			return j.again(Compare{compare.With.With(nil, settings...)}, unchanged).disks()
+		}
+		return j.again(q, changing(settings...)).disks()
+	}
+}
+
+// disks returns what the answer says about the disks. It is nil if the input is invalid, or if the question was canceled.
+func (r retry) disks() *fit.Retry {
+	if q, ok := r.question.(Cluster); ok && q.Policy == placement.FewestLogs {
+		c, err := r.job.cluster()
+		if err != nil {
+			return nil
+		}
+		// Most of a large cluster's time goes into the course of every log directory, which only a step that moves replicas needs.
+		if !cluster.MovesReplicas(c.Description) {
+			return r.job.placeAgain(q, c.Description)
+		}
+	}
+	a, err := r.ask()
+	if err != nil || a.Fullest == nil {
+		return nil
+	}
+	retried := &fit.Retry{Assumed: a.Assumed}
+	switch {
+	case a.disks != nil && a.Detail != nil: // a Diff has no Detail, and its disks are only for a projection
+		retried.Worst, retried.Description = a.disks.Worst, a.disks.Description()
+	case a.judged != nil:
+		retried.Worst = a.judged.Worst
+	default:
+		retried.Worst = usage.Case{Fullest: usage.Fullest{Peak: a.Fullest.Peak, Size: a.Fullest.Size}}
+	}
+	return retried
+}
+
+func (j *job) placeAgain(q Cluster, d *cluster.Description) *fit.Retry {
+	w, placed, err := cluster.Evaluate(d, q.Seeds, func(int, int) bool { return j.advance(1, 1) })
+	if err != nil {
+		return nil
+	}
+	growing := slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return p.Growing })
+	return &fit.Retry{Placed: placed, Growing: growing, Description: d, Assumed: cluster.CountAssumptions(d)}
+}

@@ -1,0 +1,94 @@
+package fit
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file gives a fix its figure. A search may estimate, but what is printed is the answer to the same question with the fix.
+
+// Again asks the same question, about the same files, with further settings as a user would type them. It returns nil if they are
+// invalid, or if the question is canceled.
+type Again func(settings []calc.Pair) *Retry
+
+// Retry is the disks in the answer of [Again].
+type Retry struct {
+	// Placed is not nil for a cluster whose replicas stay where they are created. Worst is then left to the caller, who may give up
+	// early, and Growing reports whether some log still grows at the end.
+	Placed  *usage.Evaluation
+	Growing bool
+	Worst   usage.Case
+
+	Description *cluster.Description // nil unless the question is about a cluster
+	Assumed     []calc.Assumption    // at least the partition counts
+}
+
+// Until returns the disks for fixes that hold only for some time. Their figures are for that time too, although the question
+// would follow larger disks for longer. 0 changes nothing.
+func (d Disks) Until(horizon calc.Millis) Disks {
+	if again := d.Again; again != nil && horizon > 0 {
+		d.Again = func(settings []calc.Pair) *Retry {
+			return again(append(slices.Clip(settings), calc.Pair{Key: "horizon", Value: horizon.Text()}))
+		}
+	}
+	return d
+}
+
+// estimating returns the disks for a step of a search, whose result is tested later.
+func (d Disks) estimating() Disks {
+	d.Again = nil
+	return d
+}
+
+// with returns the disks after some settings, which are as in [Disks.asTyped]. The estimate is only for a simulation that has no
+// question around it.
+func (d Disks) with(estimate func() *usage.Evaluation, settings ...string) *Retry {
+	if d.Again == nil {
+		return &Retry{Placed: estimate()}
+	}
+	return d.Again(pairsOf(d.asTyped(settings)))
+}
+
+// worstOf returns the worst case of a retry, which may be nil. found is false if it has no disks.
+func (d Disks) worstOf(r *Retry) (worst usage.Case, found bool) {
+	switch {
+	case r == nil:
+		return worst, false
+	case r.Placed == nil:
+		return r.Worst, r.Worst.Size > 0
+	}
+	r.Placed.Alive = d.Alive
+	worst, err := r.Placed.Worst(usage.LogDir, d.Goals.OfDisks().Survive)
+	return worst, err == nil && r.Placed.Disk() > 0
+}
+
+// fits reports whether the disks of a retry, which may be nil, are within max.disk.usage. Only then is worst their worst case.
+func (d Disks) fits(r *Retry) (worst usage.Case, ok bool) {
+	if r != nil && r.Placed != nil {
+		r.Placed.GiveUpAbove = d.limit().Of(r.Placed.Disk())
+	}
+	worst, found := d.worstOf(r)
+	return worst, found && d.limit().Status(worst.Peak, worst.Size) == brief.OK
+}
+
+// pairsOf splits settings that are written as key=value.
+func pairsOf(settings []string) (pairs []calc.Pair) {
+	for _, setting := range settings {
+		key, value, _ := strings.Cut(setting, "=")
+		pairs = append(pairs, calc.Pair{Key: key, Value: value})
+	}
+	return pairs
+}
+
+// written is the reverse of [pairsOf].
+func written(pairs []calc.Pair) (settings []string) {
+	for _, p := range pairs {
+		settings = append(settings, p.Key+"="+p.Value)
+	}
+	return settings
+}
