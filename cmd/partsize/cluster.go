@@ -26,7 +26,8 @@ Topics with the same name are merged. Settings override the files:
   log.dirs=PATH,…       the log directories of each broker; they share the disk
   add_dir=PATH[:SIZE]   add an empty log directory to each broker; a topic that
                         only NAME:partitions=N names is created after that
-  placement=balanced    level the bytes with a reassignment first
+  placement=balanced    level the bytes with a reassignment first, also onto
+                        the log directory of add_dir
   survive=FAILURE       broker or rack: judge the disks after that loss
   max.disk.usage=80%    the usage above which a disk is too full
   seed=N                show only this placement

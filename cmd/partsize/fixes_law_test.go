@@ -119,6 +119,9 @@ func TestPrintedFixesKeepTheirPromise(t *testing.T) {
 				require.NotEmpty(t, before.Fixes, before.Headline)
 			}
 			for _, fix := range before.Fixes {
+				if len(fix.Settings) == 0 { // no setting says how topics are created
+					continue
+				}
 				checkCuts(t, topics, fix)
 				checkPromise(t, fix, line+" "+strings.Join(fix.Settings, " "))
 				if last := len(fix.Settings) - 1; last > 0 && strings.Contains(fix.Settings[0], ":retention.ms=") {

@@ -38,7 +38,8 @@ func (l *loader) addNewTopics(settings []calc.Pair) {
 	}
 }
 
-// scheduleAddedDir starts the steps with [Edits.AddDir], and the creation of the new topics.
+// scheduleAddedDir starts the steps with [Edits.AddDir], and the creation of the new topics. With placement=balanced, the brokers have
+// that log directory from the start, because nobody balances before adding it.
 func (l *loader) scheduleAddedDir() {
 	if l.Edits.AddDir == "" || l.incomplete {
 		return
@@ -61,7 +62,22 @@ func (l *loader) scheduleAddedDir() {
 		l.reject("", err.At(AddDirKey, l.Edits.AddDir))
 		return
 	}
-	l.createAfter(steps)
+	if !l.balanced {
+		l.createAfter(steps)
+		return
+	}
+	l.Brokers = slices.Clone(l.Brokers)
+	for _, step := range steps {
+		add := step.Do.(placement.AddDir)
+		b := &l.Brokers[slices.IndexFunc(l.Brokers, func(b placement.BrokerSpec) bool { return b.ID == add.Broker })]
+		b.Dirs = append(slices.Clip(b.Dirs), add.Dir)
+	}
+}
+
+// AddedPath returns the path in a valid value of [AddDirKey].
+func AddedPath(value string) string {
+	dir, _ := parseAddedDir(value)
+	return dir.Path
 }
 
 // sizeAddedDirs makes the log directories that steps add without a size as large as the smallest. They would otherwise never fill up.
@@ -97,6 +113,22 @@ func (l *loader) scheduleLater() {
 		l.countsCreated = true
 		l.createAfter(nil)
 	}
+}
+
+// CreatedOnly returns a description with the topics of [Edits.Later] in place of the steps that create them. It is nil if other topics
+// exist before, or if there are no such steps.
+func CreatedOnly(d *Description) *Description {
+	if !d.countsCreated || len(d.Topics) > 0 {
+		return nil
+	}
+	created := *d
+	created.Topics, created.Changes = nil, nil
+	for _, c := range d.Changes {
+		if do, creates := c.Do.(Create); creates {
+			created.Topics = append(created.Topics, do.Topic)
+		}
+	}
+	return &created
 }
 
 // createAfter starts the steps with some others, and then with the creation of the new topics.

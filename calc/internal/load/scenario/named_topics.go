@@ -144,8 +144,16 @@ func (in *Input) TypedTopics() []string {
 }
 
 // WithNewTopics returns the scenario in which the named topics are created after the unnamed one, if the input has nothing but their
-// partitions to ask about: "partitions=5 log.dirs=/a,/b new:partitions=1" asks which log directory gets the new one.
+// partitions to ask about: "partitions=5 log.dirs=/a,/b new:partitions=1" asks which log directory gets the new one. Without
+// such a pair of topics, all are new if there is not even a size or a retention to ask about.
 func (s *Scenario) WithNewTopics() *Scenario {
+	if !s.typedTopics.hasUnnamed && s.hasOnlyCounts() {
+		names := s.Topics
+		if names == nil {
+			names = []string{cluster.DefaultTopic}
+		}
+		return s.Edited(func(in *Input) { in.createdLater = names })
+	}
 	hasData := s.Series != nil || slices.ContainsFunc(s.Settings, func(p calc.Pair) bool {
 		return notation.IsLoad(p) || strings.HasSuffix(p.Key, "retention.bytes")
 	})
@@ -153,6 +161,14 @@ func (s *Scenario) WithNewTopics() *Scenario {
 		return s
 	}
 	return s.Edited(func(in *Input) { in.createdLater = in.typedTopics.names })
+}
+
+// hasOnlyCounts reports whether the whole input is partitions, replicas, brokers, and log directories without a size.
+func (s *Scenario) hasOnlyCounts() bool {
+	counts := []string{"partitions", "replication.factor", "brokers", "racks", "log.dirs", "volumes"}
+	isOther := func(p calc.Pair) bool { return !slices.Contains(counts, withoutTopic(p.Key)) }
+	isTyped := len(s.Files) == 0 && s.Series == nil && s.Document == nil && s.link == nil && s.AddDir == ""
+	return isTyped && s.Given("partitions") != nil && !slices.ContainsFunc(s.Settings, isOther) && s.PathsWithoutSizes() == nil
 }
 
 // InferredFrom returns the settings that no named topic uses, if a topic without a name exists only for them.

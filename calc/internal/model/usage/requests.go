@@ -50,6 +50,19 @@ func ArrivalText(seed int64) string {
 	return ""
 }
 
+// InOneRequest reports whether the placement of a seed creates all topics in one request.
+func InOneRequest(seed int64) bool {
+	_, arrives := splitSeed(seed)
+	return arrives == inOneRequest
+}
+
+// OneTopicAtATime returns the evaluation for the placements that create each topic in its own request, in any order.
+func (e *Evaluation) OneTopicAtATime() *Evaluation {
+	p := NewPlacement(e.Cluster, e.Topics)
+	p.mixes = false
+	return Evaluate(e.Workload, p)
+}
+
 // MixesTopics reports whether the arrival matters, for a number of topics whose log directories are not known.
 func (c Cluster) MixesTopics(unlocated int) bool {
 	return unlocated > 1 && c.DirCount() > len(c.Brokers)

@@ -17,6 +17,7 @@ import (
 )
 
 // Draft returns the verdict. The check is about the change, but the status is that of the disks after it. s is the input of both sides.
+// again may be nil.
 func (r *Result) Draft(s *scenario.Scenario, again fit.Again) brief.Draft {
 	var q quote = calc.Printable
 	disks := fit.Disks{Scenario: s, Goals: s.Goals, Cluster: r.brokers, Units: r.units(), Again: again}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -34,6 +36,49 @@ func (c *Cluster) addNewReplicas(d *brief.Draft) {
 		e.Next = []brief.Step{{Type: "NAME:partitions=N", For: "create a topic after the log directory is added"}}
 	}
 	d.Add(e)
+}
+
+// fixAddedDir adds the fixes for a cluster that gets a log directory from the setting add_dir.
+func (c *Cluster) fixAddedDir(all *diskFixes) {
+	until, bounded := c.plannedTime(c.result.Growing != nil)
+	if !bounded {
+		return
+	}
+	disks := c.Until(until)
+	fixes := disks.reassignment(disks.Again(pairsOf([]string{balancedSetting})))
+	if larger := c.largerDirs(); larger != nil {
+		if worst, ok := c.fits(disks.Again(pairsOf(larger))); ok {
+			fixes = append(fixes, brief.Fix{Settings: larger, Effect: c.peaksAt(worst)})
+		}
+	}
+	for _, fix := range fixes {
+		all.others = append(all.others, fix.OnlyUntil(until))
+	}
+	c.addSmallerSegments(all)
+}
+
+// largerDirs returns the settings that enlarge the added log directory, the others, or both, whichever are too full.
+func (c *Cluster) largerDirs() (settings []string) {
+	path := cluster.AddedPath(c.AddDir)
+	var added, others calc.Bytes // the sizes that they need, or 0
+	for i := range c.result.Dirs {
+		dir := &c.result.Dirs[i]
+		switch _, peak := dir.Peak(); {
+		case c.limit().Status(peak, dir.Size) == brief.OK:
+		case dir.Path == path:
+			added = max(added, c.limit().Disk(peak))
+		default:
+			others = max(others, c.limit().Disk(peak))
+		}
+	}
+	if added > 0 {
+		settings = append(settings, cluster.AddDirKey+"="+path+":"+c.Units.SettingUp(added))
+	}
+	if others > 0 {
+		value, _ := c.DiskSetting(calc.Bytes(intmath.Mul(int64(others), int64(c.Cluster.FewestDirs()))), c.Units)
+		settings = slices.Concat(settings, []string{"disk=" + value}, written(c.PathsWithoutSizes()))
+	}
+	return settings
 }
 
 // stepsText describes the scheduled changes, for the end of the question.

@@ -22,6 +22,8 @@ type Cluster struct {
 	Disks
 	Worst usage.Case
 	Sum   brief.Sum // of the worst case; may be nil
+	// Segments returns a setting that rolls the segments of all topics sooner, and whether it could free much space. Only fixes need it.
+	Segments func() (calc.Pair, bool)
 	// AnswerOnly leaves out the fixes, and the figures of reassignments that decide nothing.
 	AnswerOnly bool
 
@@ -81,7 +83,9 @@ func (c *Cluster) Draft() brief.Draft {
 		return a.Key == "topic.produce" || a.Key == "disk" && a.Value == "unlimited"
 	})
 	d.Next = []brief.Step{{Type: "--details", For: "thresholds, replica moves, open files"}}
-	if cluster.MovesReplicas(c.input.Description) {
+	if created := cluster.CreatedOnly(c.input.Description); created != nil {
+		d.Question = Topics(c.Units, c.TypedTopics(), Inputs(created)...) + Brokers(c.Cluster, c.Units)
+	} else if cluster.MovesReplicas(c.input.Description) {
 		d.Question += stepsText(r.Changes)
 		d.Price = c.priceAfterSteps()
 	}
@@ -104,15 +108,21 @@ func (c *Cluster) Draft() brief.Draft {
 	d.Unused = append(d.Unused, c.Given("role", "fetch.batches")...)
 	largest, share := c.largest()
 	c.addPremise(&d, c.Worst.Size > 0 && !c.fullNow, c.Worst.Peak < c.Worst.Size, len(topics))
-	if largest != nil && unknown.Open == nil && !answered && (c.Fails() || c.limit().Status(c.Worst.Peak, c.Worst.Size) != brief.OK) {
-		c.advise(&own, largest, share)
+	var fixes diskFixes
+	needsFix := unknown.Open == nil && !answered && (c.Fails() || c.limit().Status(c.Worst.Peak, c.Worst.Size) != brief.OK)
+	if needsFix && c.AddDir != "" && c.placed == nil && !c.AnswerOnly {
+		c.fixAddedDir(&fixes)
 	}
-	c.addEndless(&d, &own)
+	if needsFix && largest != nil {
+		c.advise(&own, &fixes, largest, share)
+		c.addCreation(&own, &fixes)
+	}
+	c.addEndless(&d, &own, &fixes)
 	c.addRelief(&d)
 	if c.Cluster.Balanced && !c.Fails() && !isLevel {
 		own.Next = append(own.Next, c.exportStep())
 	}
-	brief.LosslessFirst(own.Fixes)
+	own.Fixes = fixes.inOrder()
 	d.Add(own)
 	c.addNewReplicas(&d)
 	if c.AnswerOnly {
@@ -123,7 +133,7 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	placed := cluster.OtherPlacementText(r)
 	afterFailure := c.Worst.Failure != usage.NoFailure // the figure for the other placement is that of normal operation
-	if afterFailure || slices.ContainsFunc(own.Fixes, func(f brief.Fix) bool { return f.Settings[0] == balancedSetting }) {
+	if afterFailure || slices.ContainsFunc(own.Fixes, onlyBalances) {
 		placed = ""
 	}
 	limits := unknown.LimitText()
@@ -322,6 +332,8 @@ func (c *Cluster) addBars(d *brief.Draft) (verdict brief.Finding) {
 			at = calc.Never // only a size limit lets it fill up
 		} else if cluster.UnknownRatesIn(r).Any() {
 			at = dir.Surely[full]
+		} else if at < calc.Day { // later, an interval is only a small part of the time
+			at += timeInInterval(dir, at, r.Span)
 		}
 		bar := c.Bar(usage.Case{Fullest: usage.Fullest{Peak: peak, Size: dir.Size}}, at)
 		bar.Label = fmt.Sprintf("Broker %d", dir.Broker)
@@ -361,4 +373,18 @@ func (c *Cluster) addBars(d *brief.Draft) (verdict brief.Finding) {
 		d.BarsTitle = "Broker, log directory"
 	}
 	return verdict
+}
+
+// timeInInterval returns how long a log directory lasts after the start of the interval in which it fills up. That is 0 unless it grows
+// as fast as in the interval before, because a burst may come at any time.
+func timeInInterval(dir *cluster.Dir, start, span calc.Millis) calc.Millis {
+	i := int(start / span)
+	if i < 2 {
+		return 0
+	}
+	rise, before := dir.High[i]-dir.High[i-1], dir.High[i-1]-dir.High[i-2]
+	if usage.Differ(rise, before) {
+		return 0
+	}
+	return calc.Millis(intmath.MulDiv(int64(span), int64(dir.Size-dir.High[i-1]), int64(max(rise, before))))
 }

@@ -39,7 +39,7 @@ func (c *Cluster) largest() (largest *cluster.Topic, share calc.Bytes) {
 }
 
 // advise adds the cause and the fixes for disks that are too full.
-func (c *Cluster) advise(e *brief.Entry, t *cluster.Topic, share calc.Bytes) {
+func (c *Cluster) advise(e *brief.Entry, all *diskFixes, t *cluster.Topic, share calc.Bytes) {
 	var name, prefix string
 	if len(c.input.Topics) > 1 || c.hasOwnSettings(t.Name) || len(c.Files) > 0 && !cluster.Unnamed(t) {
 		name = t.Name
@@ -51,28 +51,32 @@ func (c *Cluster) advise(e *brief.Entry, t *cluster.Topic, share calc.Bytes) {
 	case hottest == nil:
 		if largest, growsAfter := c.atLargest(c.placed, c.result.Growing != nil); largest != nil {
 			for _, fix := range c.Until(growsAfter).Hardware(largest) {
-				e.Fixes = append(e.Fixes, fix.OnlyUntil(growsAfter))
+				all.others = append(all.others, fix.OnlyUntil(growsAfter))
 			}
 		}
 	default:
 		s, full := c.searchFor(t, prefix, hottest), why.FullDisk()
 		fixes, _ := s.Fixes(full.Problem(), full.Fixes)
 		if c.isBlocked(t) && cluster.HorizonAssumed(c.input.Description) {
-			e.Fixes = append(e.Fixes, c.hardwareToBuyTime()...)
+			all.others = append(all.others, c.hardwareToBuyTime()...)
 		}
 		for _, found := range fixes {
-			e.Fixes = append(e.Fixes, c.describe(s.Trial, found, prefix))
+			all.add(c.describe(s.Trial, found, prefix), c.Worst, found.WorstAfter())
 			if found.ChangesKafka() {
 				e.ToTryFixes = keepThroughput(prefix, cluster.SizeOf(t), c.Units)
 			}
 		}
 	}
 
+	if c.placed != nil && !c.AnswerOnly && len(c.placed.Topics) > 1 && all.ofCause == nil {
+		c.addSmallerSegments(all)
+	}
+
 	var cause brief.Part
 	switch _, peak := cluster.FullestDir(c.result); {
 	case c.Worst.Failure != usage.NoFailure && !c.result.Full():
 		cause = lostCause(c.Worst)
-	case e.Fixes != nil && e.Fixes[0].Settings[0] == balancedSetting && c.Worst.Failure == usage.NoFailure:
+	case all.ofCause == nil && all.others != nil && onlyBalances(all.others[0]) && c.placed != nil && c.Worst.Failure == usage.NoFailure:
 		cause = brief.UnevenDisks{}
 	case share < peak/10:
 		cause = brief.NoSingleTopic{Name: textfmt.Shown(t.Name), Bytes: share, Peak: peak}
@@ -133,13 +137,22 @@ func (c *Cluster) partition(s calc.Scenario, run outcome.Runner) *why.Topic {
 // atLargest returns an evaluation, or nil if its logs keep growing and no time to plan for is given.
 // growsAfter is that time, if they keep growing.
 func (c *Cluster) atLargest(e *usage.Evaluation, growing bool) (largest *usage.Evaluation, growsAfter calc.Millis) {
-	switch {
-	case growing && c.input.Horizon == 0:
+	switch until, bounded := c.plannedTime(growing); {
+	case !bounded:
 		return nil, 0
-	case growing || slices.ContainsFunc(c.input.Topics, c.throughputGrows):
+	case until > 0:
 		return e, e.Horizon
 	}
 	return e, 0
+}
+
+// plannedTime returns the time for which a fix holds, or 0 if the logs reach a steady state. growing reports that some do not. bounded is
+// false if no time to plan for is given then.
+func (c *Cluster) plannedTime(growing bool) (until calc.Millis, bounded bool) {
+	if growing || slices.ContainsFunc(c.input.Topics, c.throughputGrows) {
+		return c.result.Horizon, !growing || c.input.Horizon > 0
+	}
+	return 0, true
 }
 
 func (c *Cluster) throughputGrows(t cluster.Topic) bool {

@@ -70,7 +70,7 @@ func keepsForever(log calc.LogConfig) bool {
 
 // addEndless says that the data grows without limit. If the disks are too small and nobody has chosen a time to plan for, it asks
 // for one, and proposes hardware for whole years.
-func (c *Cluster) addEndless(d *brief.Draft, own *brief.Entry) {
+func (c *Cluster) addEndless(d *brief.Draft, own *brief.Entry, fixes *diskFixes) {
 	endless, found := EndlessOf(cluster.WorkloadOf(c.result))
 	if !found || c.KeepsReplicas() { // a running cluster has its own projection
 		return
@@ -95,7 +95,7 @@ func (c *Cluster) addEndless(d *brief.Draft, own *brief.Entry) {
 	d.Gaps = append(d.Gaps, HorizonGap)
 	own.Wants = append(own.Wants, brief.Step{Type: HorizonGap.Next.Text, For: "such as 3y, for the disk size until then"})
 	if c.placed != nil && !c.AnswerOnly {
-		own.Fixes = append(c.hardwareForYears(), own.Fixes...)
+		fixes.others = append(c.hardwareForYears(), fixes.others...)
 	}
 }
 

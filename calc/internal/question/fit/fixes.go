@@ -76,6 +76,8 @@ func (d Disks) balanced(e *usage.Evaluation) []brief.Fix {
 
 const balancedSetting = "placement=balanced"
 
+func onlyBalances(f brief.Fix) bool { return len(f.Settings) > 0 && f.Settings[0] == balancedSetting }
+
 // reassignment returns the fix that balances the replicas, if the disks then fit.
 func (d Disks) reassignment(balanced *Retry) []brief.Fix {
 	worst, ok := d.fits(balanced)

@@ -88,6 +88,9 @@ func (t *Topic) try(changed calc.Scenario, change []calc.Pair) *remedy.Trial {
 	}
 	input := *t.input
 	input.Input = changed.Input()
+	if input.Measured == nil {
+		input.Age = 0 // it was measured before the change
+	}
 	after := OfTopic(t.Scenario, &input, a)
 	after.run = t.run
 	trial := trialOf(after.Why())
@@ -130,7 +133,7 @@ func (t *Topic) hardwareAt(largest *usage.Evaluation, growing bool) []brief.Fix 
 // confirm gives a fix the peak that the question has with its settings. The search has changed only the simulated topic, and kept
 // all that was assumed for it. confirm reports false if the disks then have a worse status than in the search.
 func (t *Topic) confirm(found *remedy.Fix) bool {
-	if t.Again == nil || found.After == nil || found.After.Worst.Size == 0 || found.OnlyHorizon() {
+	if t.Again == nil || found.WorstAfter().Size == 0 || found.OnlyHorizon() {
 		return true // it promises no peak, or it is hardware, which has its figure already
 	}
 	disks, after := t.Disks, *found.After
@@ -151,6 +154,7 @@ func (t *Topic) addFixes(e *brief.Entry, f *why.Finding) {
 	}
 	s := t.Search()
 	fixes, _ := s.Fixes(f.Problem(), f.Fixes)
+	var all diskFixes
 	for _, found := range fixes {
 		if f.Problem().Kind.IsOfDisk() {
 			found.Until = cmp.Or(found.Until, t.input.OthersGrowUntil)
@@ -165,15 +169,17 @@ func (t *Topic) addFixes(e *brief.Entry, f *why.Finding) {
 		case f.IsOfBareSettings():
 			e.Next = append(e.Next, explain.CompareWith(fix.Settings[0], fix.Effect, fix.Change))
 		default:
-			e.Fixes = append(e.Fixes, fix)
+			if f.Problem().Kind.IsOfDisk() {
+				all.add(fix, t.Worst, found.WorstAfter())
+			} else {
+				e.Fixes = append(e.Fixes, fix)
+			}
 			if found.ChangesKafka() && t.baseline == nil && (t.placed.Measured != nil || t.input.Age > 0) {
 				e.ToTryFixes = []brief.Step{explain.TryOnMeasured}
 			}
 		}
 	}
-	if f.Problem().Kind.IsOfDisk() {
-		brief.LosslessFirst(e.Fixes)
-	}
+	e.Fixes = append(e.Fixes, all.inOrder()...)
 }
 
 // prefix returns what a setting needs in front to change this topic, and no other. Among named topics, a setting without a name is

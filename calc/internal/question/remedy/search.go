@@ -107,6 +107,14 @@ type Fix struct {
 	Until    calc.Millis // the time for which its peak holds, if usage keeps rising; otherwise 0
 }
 
+// WorstAfter returns the worst case with a fix of settings. It is empty for the hardware and for a bound.
+func (f *Fix) WorstAfter() usage.Case {
+	if f.After == nil {
+		return usage.Case{}
+	}
+	return f.After.Worst
+}
+
 // OnlyHorizon reports whether the fix changes only the simulated time.
 func (f *Fix) OnlyHorizon() bool { return len(f.Settings) == 1 && f.Settings[0].Key == "horizon" }
 

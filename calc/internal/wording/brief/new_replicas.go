@@ -66,3 +66,9 @@ func (c CountsPartitions) Phrase(w Words) Phrase {
 	}
 	return w.Say("Kafka counts partitions, not bytes: a new one goes to the log directory with the fewest, including those of internal topics")
 }
+
+// CreatedTogether is the condition of a figure for topics that are created in one request.
+type CreatedTogether struct{}
+
+// Phrase returns the condition.
+func (CreatedTogether) Phrase(w Words) Phrase { return w.Say("if the topics are created together") }

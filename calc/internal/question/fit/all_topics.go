@@ -1,0 +1,73 @@
+package fit
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/question/remedy"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file has the fix for space that many topics waste together, so that no change of the largest one is enough.
+
+// addSmallerSegments proposes one segment setting for all topics.
+func (c *Cluster) addSmallerSegments(all *diskFixes) {
+	until, bounded := c.plannedTime(c.result.Growing != nil)
+	if !bounded {
+		return
+	}
+	setting, matter := c.Segments()
+	if !matter {
+		return
+	}
+	change, suitsAll := c.effectOnAll(setting)
+	if !suitsAll {
+		return
+	}
+	retry := c.Until(until).Again([]calc.Pair{setting})
+	worst, ok := c.fits(retry)
+	if !ok || c.harmsBrokers(retry.Description) {
+		return
+	}
+	fix := brief.Fix{Settings: written([]calc.Pair{setting}), Effect: c.peaksAt(worst), Change: change}
+	if len(c.input.Topics) > 1 {
+		fix.Effect = fmt.Sprintf("%s, if set for all topics", fix.Effect)
+	}
+	all.add(fix.OnlyUntil(until), c.Worst, worst)
+}
+
+// effectOnAll returns what segment.ms or segment.bytes does to the topic that loses most. suitsAll is false if it would give some
+// topic larger segments, or ones that are too small for its batches, or if the service does not accept it.
+func (c *Cluster) effectOnAll(setting calc.Pair) (worst effect.Effect, suitsAll bool) {
+	all := c.input.Description
+	for i := range all.Topics {
+		t := &all.Topics[i]
+		in, log := all.TopicInput(t), cluster.LogOf(all, t)
+		if c.ServiceRefuses(in, []calc.Pair{setting}) || !mayRollSooner(log, setting) {
+			return worst, false
+		}
+		worst = worst.Or(effect.OfSettings(cluster.InputToday(all, t), setting))
+		if log.RetentionBytes >= 0 && !log.TieredCopy() { // the size limit may then delete records within the retention time
+			worst.Loss = effect.Retained
+		}
+	}
+	return worst, true
+}
+
+func mayRollSooner(log calc.LogConfig, setting calc.Pair) bool {
+	if setting.Key == "segment.ms" {
+		ms, err := calc.ParseMillis(setting.Value)
+		return err == nil && ms <= log.SegmentMs
+	}
+	size, err := calc.ParseBytes(setting.Value)
+	return err == nil && remedy.LeastSegment(log) <= size && size <= log.SegmentBytes
+}
+
+// harmsBrokers reports whether a broker has too many memory maps for some topics, or falls behind with their uploads.
+func (c *Cluster) harmsBrokers(d *cluster.Description) bool {
+	return cluster.UploadBacklog(d, c.Cluster, c.Goals.OfDisks().Survive) != nil ||
+		slices.ContainsFunc(FaultsWhile(Suspects(d), len(c.Cluster.Brokers), c.Units, c.Alive), IsTooManyMaps)
+}

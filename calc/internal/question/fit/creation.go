@@ -1,0 +1,39 @@
+package fit
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// addCreation says if the verdict needs the topics to be created in one request, and proposes to create them one at a time. A broker then
+// receives the replicas of each topic in a row, and so spreads them evenly over its log directories.
+func (c *Cluster) addCreation(own *brief.Entry, all *diskFixes) {
+	seed := c.result.Seed
+	if c.Worst.Failure != usage.NoFailure {
+		seed = c.Worst.Seed
+	}
+	if c.placed == nil || c.IsRetry || !usage.InOneRequest(seed) {
+		return
+	}
+	status := c.limit().Status(c.Worst.Peak, c.Worst.Size)
+	apart := c.placed.OneTopicAtATime()
+	apart.GiveUpAbove = c.limit().Of(apart.Disk())
+	if status == brief.Fails {
+		apart.GiveUpAbove = apart.Disk()
+	}
+	worst, found := c.worstOf(&Retry{Placed: apart})
+	statusApart := c.limit().Status(worst.Peak, worst.Size)
+	if !found || worst.Scaled > apart.GiveUpAbove || statusApart == status || !usage.Differ(worst.Peak, c.Worst.Peak) {
+		return
+	}
+	own.Headline.Only = append(own.Headline.Only, brief.CreatedTogether{})
+	exist := slices.ContainsFunc(apart.Topics, func(t usage.Topic) bool { return t.Assignment != nil })
+	if until, bounded := c.plannedTime(c.result.Growing != nil); statusApart == brief.OK && bounded && !exist && !c.AnswerOnly {
+		fix := brief.Fix{Settings: []string{}, Short: "one topic at a time"} // no setting does that
+		fix.Effect = fmt.Sprintf("create each topic in its own request; the fullest disk then %s", c.peaksAt(worst))
+		all.ofCause = slices.Insert(all.ofCause, 0, fix.OnlyUntil(until))
+	}
+}
