@@ -28,17 +28,18 @@ func TestAPastedSeriesContinuesAfterItsEnd(t *testing.T) {
 			p.AddTopics(p.PastedTopics(read, nil), p.PastedFields(read))
 			require.Contains(t, p.Link(), "produce.series")
 			assert.Equal(t, want, p.plan().Status, p.Link())
+			assert.Equal(t, want, open(t, p.Link()).plan().Status, p.Link())
 		}
 	}
 }
 
 func TestAPastedSeriesRepeatsForAnyLaterRetention(t *testing.T) {
 	t.Parallel()
-	// 100 days at the average are 86 TB, and twice that at the last rate.
-	for disk, want := range map[string]string{"80TB": answer.StatusFails, "120TB": answer.StatusOK} {
+	// 100 days at the average are 864 GB, and twice that at the last rate.
+	for disk, want := range map[string]string{"800GB": answer.StatusFails, "1200GB": answer.StatusOK} {
 		p := open(t, "partitions=1&replication.factor=3&brokers=3&retention.ms=1d&disk="+disk)
-		p.paste("time,MB/s\n2026-04-14 00:00:00,0\n2026-04-14 12:00:00,20\n")
-		p.Enter("retention.ms", "100d")
+		p.paste("time,kB/s\n2026-04-14 00:00:00,0\n2026-04-14 12:00:00,200\n")
+		p.Set("retention.ms", "100d")
 		assert.Equal(t, want, get(open(t, p.Link()), view.BriefPanel).Status, p.Link())
 	}
 }
