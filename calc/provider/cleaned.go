@@ -36,9 +36,15 @@ func (r *Request) untimed(t *Topic) *calc.FieldError {
 	if shift, _ := units.ParseSignedMillis(t.Config.Get("timestamp.shift")); shift > 0 {
 		return because("timestamp.shift", "the service's cleanup is not simulated for timestamps in the future")
 	}
-	first, _ := r.number(t, "retention.ms")
-	if slices.ContainsFunc(r.stages(t), func(stage *Topic) bool { n, _ := r.number(stage, "retention.ms"); return more(n, first) }) {
-		return because("steps", "the service's cleanup is not simulated for a retention time that rises")
+	if t.Config.IsSet("steps") {
+		return because("steps", "the service's cleanup is not simulated with steps")
+	}
+	// The simulation starts with an empty log. That makes no difference once today's records have expired and the daily cleanup has run.
+	retention, _ := r.number(t, "retention.ms")
+	course := t.Traffic.Course
+	endsBeforeExpiry := len(course) > 0 && course[len(course)-1].At-calc.Day < calc.Millis(retention)
+	if endsBeforeExpiry && t.hasAny("partition.size", "topic.size") {
+		return because("horizon", "the service's cleanup is not simulated for a measured size that has not expired by then")
 	}
 	return nil
 }

@@ -48,7 +48,8 @@ func (r *Request) fixed(rule *Rule, t *Topic) *Verdict {
 	if !was.known || !a.known {
 		return nil // an option without a default, such as disk, is specified on one side only, or on neither
 	}
-	if r.Before.onlyStated && !was.given || f.Key == "partitions" && !a.given {
+	isCount := f.Key == "partitions" || f.Key == "volumes" // its default is only our assumption, and not the service's
+	if !was.given && (r.Before.onlyStated || isCount) || !a.given && isCount {
 		return nil // an assumed value is no evidence of a change
 	}
 	// 1TiB and 1024GiB are the same number. Words are compared only as text, because n is 0 for both delete and compact.

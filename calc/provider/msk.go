@@ -18,6 +18,7 @@ var (
 	mskPractices  = Source{Title: "AWS: best practices for Amazon MSK", URL: "https://docs.aws.amazon.com/msk/latest/developerguide/bestpractices.html", Read: ReadOn, Confidence: ExcerptRead}
 	mskVolume     = Source{Title: "AWS: manage storage throughput for Standard brokers", URL: "https://docs.aws.amazon.com/msk/latest/developerguide/msk-provision-throughput-management.html", Read: "2026-12-27", Confidence: ExcerptRead}
 	mskSizing     = Source{Title: "AWS: size and choose an MSK cluster (agent-toolkit-for-aws)", URL: "https://github.com/aws/agent-toolkit-for-aws", Edition: "managing-amazon-msk/references/size-and-choose-cluster.md", Read: readLater, Confidence: PageRead}
+	mskScript     = Source{Title: "AWS: MSK sizing script (agent-toolkit-for-aws)", URL: "https://github.com/aws/agent-toolkit-for-aws", Edition: "managing-amazon-msk/scripts/msk_sizing.py", Read: "2026-12-31", Confidence: ExcerptRead}
 )
 
 // Defaults: "The default Amazon MSK configuration" gives 3 replicas in three zones and 2 in two. mskStorage gives the
@@ -128,9 +129,9 @@ var amazonMSK = Service{
 		{ID: "writes.small", Says: "The volume of a t3.small broker writes at most 250 MiB/s.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "small"}, Effect: Slowed,
 			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: int64(250 * calc.MiB)}, Source: mskVolume,
 			Pass: "broker.size=small retention.ms=1h horizon=2h produce=1MiB/s", Break: "broker.size=small retention.ms=1h horizon=2h produce=251MiB/s"},
-		{ID: "writes.large", Says: "The volume of a large or xlarge broker writes at most 250 MiB/s.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "large"}, Effect: Slowed,
-			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: int64(250 * calc.MiB)}, Source: mskVolume,
-			Pass: "broker.size=large retention.ms=1h horizon=2h produce=249MiB/s", Break: "broker.size=large retention.ms=1h horizon=2h produce=251MiB/s"},
+		{ID: "writes.large", Says: "An m7g.xlarge broker sustains at most 156.25 MiB/s of writes to its volume, an m5.xlarge 144 MiB/s, an m5.large 81 MiB/s, and an m7g.large 78.75 MiB/s.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "large"}, Effect: Slowed,
+			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: int64(625 * calc.MiB / 4)}, Source: mskScript,
+			Pass: "broker.size=large retention.ms=1h horizon=2h produce=156MiB/s", Break: "broker.size=large retention.ms=1h horizon=2h produce=157MiB/s"},
 		{ID: "writes.2xlarge", Says: "The volume of an m7g.2xlarge broker writes at most 312.5 MiB/s, and that of an m5.2xlarge 250 MiB/s.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "2xlarge"}, Effect: Slowed,
 			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: int64(625 * calc.MiB / 2)}, Source: mskVolume,
 			Pass: "broker.size=2xlarge retention.ms=1h horizon=2h produce=312MiB/s", Break: "broker.size=2xlarge retention.ms=1h horizon=2h produce=313MiB/s"},

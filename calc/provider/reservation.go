@@ -124,10 +124,14 @@ func (r *Request) beyondStorage() *Verdict {
 		} else if isWritten {
 			peak = min(r.occupiedBy(t), int64(a.Topics[i].Total))
 		}
-		possible = intmath.Add(possible, max(measured, peak))
+		most := max(measured, peak)
 		if peak > measured && a.Topics[i].Flat && r.lacksKeys(t) {
 			keyless, peak = t, 0 // that peak assumes unique keys
+			if t.unbounded() {   // with those, the topic grows beyond the simulated time
+				most = int64(afterLongestFill(calc.Bytes(most), t.wholeTopic(t.Traffic.Mean)))
+			}
 		}
+		possible = intmath.Add(possible, most)
 		certain = intmath.Add(certain, max(measured, peak))
 	}
 	switch {

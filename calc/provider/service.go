@@ -92,6 +92,7 @@ var shortNames = map[string]string{
 	"msk": "amazon-msk", "aws-msk": "amazon-msk", "ibm": "ibm-event-streams", "event-streams": "ibm-event-streams",
 	"event-hubs": "azure-event-hubs", "eventhubs": "azure-event-hubs",
 	"aws": "amazon-msk", "gcp": "google-managed-kafka", "oracle": "oci-streaming", "alibaba": "apsaramq", "apsara": "apsaramq",
+	"aliyun": "apsaramq",
 }
 
 func names() iter.Seq[string] {

@@ -117,7 +117,11 @@ func (r *Request) input(t *Topic) calc.Input {
 	in := t.Config
 	// The service's defaults fill in what is not set. The lists only supply the keys. defaultFor selects the value, and has none if the
 	// default is for another kind of topic.
+	_, deletes := r.policy(t)
 	apply := func(key string) {
+		if isRetention(key) && !deletes && !in.IsSet("steps") {
+			return // Kafka ignores it, and it would be reported as the user's mistake; a step may enable deletion
+		}
 		if value, ok := r.defaultFor(t, key); ok && !in.IsSet(key) {
 			_ = in.Set(key, value)
 		}

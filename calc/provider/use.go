@@ -32,6 +32,9 @@ func ReservedUse(r Request) (u Use, ok bool) {
 		if t.Traffic == nil || t.Traffic.Peak == 0 {
 			return u, false // a peak of 0 means unknown, and a sum without this topic would be too low
 		}
+		if a.Topics[i].Flat && r.lacksKeys(t) {
+			return u, false // the peak is that of unique keys, which nobody has specified
+		}
 		if t.Traffic.Worst {
 			subject = "Worst-case usage" // this topic was calculated, not simulated
 		}

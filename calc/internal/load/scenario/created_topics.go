@@ -33,7 +33,7 @@ func editCreated(changes []cluster.Change, edit func(*cluster.Topic)) {
 
 // applyToCreated gives the service's defaults to a topic that a step creates. The limits stay those of the existing topics.
 func (svc *Service) applyToCreated(d *cluster.Description, t *cluster.Topic) {
-	alone, own := *d, Service{Options: svc.Options}
+	alone, own := *d, Service{Options: svc.Options, brokers: svc.brokers}
 	alone.Topics = []cluster.Topic{*t}
 	if own.apply(svc.Offer.ID, &alone) != nil {
 		return // the question reports an invalid option or topic

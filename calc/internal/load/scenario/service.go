@@ -22,6 +22,7 @@ type Service struct {
 	Options []calc.Pair
 	Limits  provider.Limits
 
+	brokers  string            // their specified number, or ""
 	defaults []calc.Pair       // that were applied, as "topic:key"
 	supplied map[string]bool   // the keys of defaults, and of the values that the service overrides
 	assumed  []calc.Assumption // about the options
@@ -39,7 +40,7 @@ func (s *Scenario) serviceDefaults(svc *Service, options []calc.Pair) func(*clus
 	}
 	return func(d *cluster.Description) func(int) (int, calc.Assumption) {
 		cluster.AssumeAtLeast(d, cluster.LeastBrokers(id))
-		svc.Options = options
+		svc.Options, svc.brokers = options, s.brokerCount()
 		if s.Inventory.Service == id {
 			for _, o := range s.Inventory.ServiceOptions {
 				if !replacesOption(options, o.Key) && !cluster.IsBrokerKey(o.Key) {
@@ -59,6 +60,15 @@ func (s *Scenario) serviceDefaults(svc *Service, options []calc.Pair) func(*clus
 		}
 		return svc.Zones
 	}
+}
+
+// brokerCount returns the number of brokers that the user or the files specify, or "".
+func (s *Scenario) brokerCount() string {
+	typed := valueOf(s.Settings, "brokers")
+	if declared := s.Inventory.BrokerCount(); typed == "" && declared > 0 {
+		return strconv.FormatInt(declared, 10)
+	}
+	return typed
 }
 
 // applyServiceDefaults gives topics the defaults of the service that the files name, and returns those as assumptions.
@@ -101,6 +111,9 @@ func (svc *Service) apply(id string, d *cluster.Description) (err error) {
 		return err
 	}
 	svc.Options = req.Given() // as the rules write them
+	if svc.brokers != "" {    // the default replication factor and the minimum disk can depend on their number
+		_ = req.Set("brokers", svc.brokers) // the merge reports an invalid value
+	}
 	svc.supplied = map[string]bool{}
 	for i := range d.Topics {
 		t, own, in := &d.Topics[i], req.Topics[i].Config, req.Input(i)
@@ -136,6 +149,7 @@ func (svc *Service) apply(id string, d *cluster.Description) (err error) {
 	}
 	if svc.Limits.Scope == provider.InstanceStorage {
 		svc.countCopies(d, req)
+		cluster.AssumeAtLeast(d, 1) // the instance has one disk, so an assumed partition count has no brokers to cover
 	}
 	return nil
 }
@@ -224,6 +238,14 @@ func (svc *Service) PerBroker() bool {
 	return svc.Offer == nil || svc.Limits.Scope == provider.BrokerStorage
 }
 
+// RunsKafka reports whether the brokers of a service are Apache Kafka, and not only compatible with its clients. offer may be nil.
+func RunsKafka(offer *provider.Service) bool {
+	return offer == nil || !slices.Contains([]string{"redpanda", "azure-event-hubs", "oci-streaming"}, offer.ID)
+}
+
+// HasSegments reports whether the logs of a service have segments that Kafka's settings control. offer may be nil.
+func HasSegments(offer *provider.Service) bool { return RunsKafka(offer) || offer.ID == "redpanda" }
+
 // isServiceOption reports whether a key is an option of a service, and not one of the brokers.
 func isServiceOption(key string) bool {
 	_, option := provider.OptionOf(key)
@@ -238,7 +260,7 @@ func (svc *Service) Throttles(writes calc.ByteRate) bool {
 	var most int64
 	for _, rule := range svc.Offer.Rules {
 		size := cmp.Or(instancetype.Size(svc.Option(rule.If.Key)), rule.If.Value)
-		if rule.Bound != nil && rule.Bound.Key == "traffic.broker" && strings.EqualFold(size, rule.If.Value) {
+		if rule.Bound != nil && rule.Bound.Key == "traffic.broker" && rule.Effect == provider.Slowed && strings.EqualFold(size, rule.If.Value) {
 			most = max(most, rule.Bound.Most)
 		}
 	}
