@@ -91,10 +91,17 @@ func TestARejectionNamesTheAssumptionThatCausesIt(t *testing.T) {
 		{"msk", "topic.produce=30MB/s partitions=12 disk=10TB", "brokers=3", "brokers=12"},
 	} {
 		a := checkAt(t, c.service, c.settings)
-		assert.True(t, strings.HasPrefix(a.Brief().Headline, "Assuming "+c.assumed+", "), a.Brief().Headline)
+		if c.service == "msk" { // the question is whether the disks fit
+			assert.True(t, strings.HasPrefix(a.Brief().Headline, "Assuming "+c.assumed+", "), a.Brief().Headline)
+		} else {
+			assert.Contains(t, a.Brief().Headline, "the topics need "+c.fix)
+			assert.True(t, strings.HasPrefix(a.Brief().Cause, "Assuming "+c.assumed+", "), a.Brief().Cause)
+		}
+		assert.Equal(t, answer.Fails, a.Status)
 		assert.Equal(t, c.fix, shownFixes(a)[0])
 		assert.False(t, decidingVerdict(checkAt(t, c.service, c.settings+" "+c.fix)).Breach(), c.fix)
-		assert.NotContains(t, checkAt(t, c.service, c.settings+" "+c.assumed).Brief().Headline, "Assuming "+c.assumed)
+		specified := checkAt(t, c.service, c.settings+" "+c.assumed).Brief()
+		assert.NotContains(t, specified.Headline+specified.Cause, "Assuming "+c.assumed)
 	}
 }
 

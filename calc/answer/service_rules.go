@@ -49,6 +49,9 @@ func (a *Answer) addService(d *brief.Draft, j *job, q Question, o scenario.Omiss
 	checked.AddVerdicts(d, name)
 	checked.AddStorage(d)
 	fit.AddCleanup(d, checked, simulated)
+	if !scenario.HasSegments(offer) {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: brief.NotKafka{Service: offer.Name}})
+	}
 	if !checked.Breach() {
 		fit.AddDefaultLimit(d, &checked.Request, name)
 	}

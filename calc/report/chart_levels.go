@@ -8,7 +8,6 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/private"
-	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/provider"
 )
 
@@ -181,13 +180,6 @@ func DiskLevels(d *provider.Disk) LevelPlot {
 	p.Summary = fmt.Sprintf("The instance uses between %s and %s over %s.", p.sizes().Text(p.Low), p.sizes().Text(p.High), Span(w.To))
 	if d.Size > 0 {
 		p.Summary += fmt.Sprintf(" The disk size is %s.", p.sizes().Text(d.Size))
-	}
-	for _, lane := range p.Lanes {
-		name := textfmt.Capital(lane.Name)
-		if lane.Name == dailyCleanup {
-			name = fmt.Sprintf("Cleanup at %s", dailyCleanup)
-		}
-		p.Summary += fmt.Sprintf(" %s: %s.", name, count(lane.Total, "time", "times"))
 	}
 	return p
 }

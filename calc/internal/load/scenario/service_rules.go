@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -90,6 +91,9 @@ func (s *Scenario) ServiceRefuses(in calc.Input, change []calc.Pair) bool {
 	}
 	changed := in
 	for _, p := range change {
+		if strings.HasPrefix(withoutTopic(p.Key), "segment.") && !HasSegments(offer) {
+			return true
+		}
 		_ = changed.Set(withoutTopic(p.Key), p.Value) // the simulation of the change reports an invalid value
 	}
 	before, after := s.requestFor(in), s.requestFor(changed)

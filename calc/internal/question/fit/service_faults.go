@@ -1,6 +1,8 @@
 package fit
 
 import (
+	"slices"
+
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -40,7 +42,7 @@ func suspectsAt(r *provider.Request) (all []Suspect) {
 func addServiceFaults(d *brief.Draft, r *provider.Request, brokers int) {
 	topics := suspectsAt(r)
 	if brokers > 0 || r.Service.Fills {
-		d.Add(Faults(topics, brokers, d.Units)...)
+		d.Add(AtService(r.Service, Faults(topics, brokers, d.Units))...)
 	} else {
 		d.Add(Losses(topics, d.Units)...)
 	}
@@ -50,6 +52,14 @@ func addServiceFaults(d *brief.Draft, r *provider.Request, brokers int) {
 			return
 		}
 	}
+}
+
+// AtService leaves out the faults that only Kafka's brokers have, if a service runs others. offer may be nil.
+func AtService(offer *provider.Service, faults []brief.Entry) []brief.Entry {
+	if scenario.RunsKafka(offer) {
+		return faults
+	}
+	return slices.DeleteFunc(faults, IsTooManyMaps)
 }
 
 // AddDefaultLimit withholds the all-clear if the service's default size limit ends a retention time that the user has specified. topic

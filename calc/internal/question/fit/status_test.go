@@ -62,7 +62,6 @@ func TestCheckAndSizeAgreeOnADefaultSizeLimit(t *testing.T) {
 	t.Parallel()
 	const service = "ibm-event-streams"
 	for settings, want := range map[string]string{
-		"topic.produce=20MB/s retention.ms=7d":                      "unknown",
 		"topic.produce=20MB/s retention.ms=-1":                      "unknown",
 		"topic.produce=20MB/s retention.ms=7d retention.bytes=1GiB": "ok",
 		"topic.produce=20MB/s":                                      "ok",

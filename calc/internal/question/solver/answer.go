@@ -103,6 +103,9 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	s.addOtherPlacement(r, both)
 	if r.Fits {
 		r.fact = s.solvedFact(r, a)
+		if s.ordersNothing() {
+			r.fact = s.stored(r)
+		}
 		r.Headline = format.SpellOut(brief.Words{Units: s.units}.Join("", r.finding()).Capital())
 	}
 	s.addAlternatives(r, a)

@@ -180,9 +180,6 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	}
 
 	// What the headline says beside the value.
-	if r.noDisks && r.StorageBytes == nil {
-		own.Headline.Fact = brief.NoStorageSold{Service: s.service.Offer.Name, Fact: own.Headline.Fact}
-	}
 	if r.Cost != nil && r.showsBoth() { // the cost is that of only one of the two figures
 		d.Say(brief.Note, fmt.Sprintf("With %s, the storage costs %s per month in total.", s.figure(a), format.Money(r.cents)))
 	} else if r.Cost != nil {
@@ -275,7 +272,7 @@ func (s *solver) misfitFixes(r *Solution) (fixes []brief.Fix) {
 
 // orderRepeatsHeadline reports whether the order from a service is only the solved storage, or disk for the given brokers.
 func (s *solver) orderRepeatsHeadline(r *Solution) bool {
-	if r.request == nil || s.target != Disk || !s.service.PerBroker() {
+	if r.request == nil || s.target != Disk {
 		return false
 	}
 	_, needsSize := typedValue(r.request.Given(), "broker.size")
@@ -294,7 +291,7 @@ func (s *solver) decidingAssumptions(r *Solution, c *clusterSum) (settings []str
 		var decides bool
 		switch a.Key {
 		case "replication.factor": // Kafka's default is 1, and the usual 3 needs three times the space
-			decides = a.Value == "1" && !s.limitsByTime()
+			decides = a.Value == "1" && !s.limitsByTime() && !s.ordersNothing()
 		case "brokers": // the limit is a share of all disks together
 			decides = s.target == SizeLimit && !s.limitsByTime() && s.service.PerBroker()
 		case "retention.ms": // only if no topic has a retention setting
@@ -325,7 +322,7 @@ func (s *solver) faults(r *Solution, a *attempt) []brief.Entry {
 	if r.noDisks {
 		return fit.Losses(suspects, s.units)
 	}
-	return fit.FaultsWhile(suspects, a.brokers, s.units, s.progress.alive)
+	return fit.AtService(s.service.Offer, fit.FaultsWhile(suspects, a.brokers, s.units, s.progress.alive))
 }
 
 // finding returns the solved value and its conditions.

@@ -34,7 +34,6 @@ type solver struct {
 	varied       []int  // the topics whose retention is solved for
 	running      []bool // by topic: it may exist already
 	unknownRates cluster.UnknownRates
-	lacksKeys    bool          // see [solver.omitUnreserved]
 	finalDirs    []cluster.Dir // the log directories that a cluster's steps leave; nil if no step changes them
 
 	brokers, racks   int        // 0: not specified
@@ -50,6 +49,7 @@ type solver struct {
 	defaultRetention bool // the answer uses the default retention time, because no topic has a retention setting
 	reassigns        bool // under any placement, the answer needs replicas to be moved
 	skipsSteps       bool // the input has steps that only the cluster simulation follows
+	inventedHorizon  bool // see [solver.omitUnreserved]
 
 	typed    []calc.Pair // the user's settings
 	unused   []string    // keys

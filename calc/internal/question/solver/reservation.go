@@ -24,13 +24,13 @@ func (s *solver) omitUnreserved() {
 	s.topics = cluster.WithThroughput(s.topics, s.unknownRates.Open, 0)
 	s.unknownRates = cluster.UnknownRatesOf(s.topics)
 	// A compacted topic without a number of keys never settles, and the solver would ask for a horizon. Any horizon will do for the
-	// reservation, but whether the data fits a specified storage stays open.
+	// reservation, and the service's rules ask for the keys if the data may not fit.
 	keepsGrowing := func(t cluster.Topic) bool {
 		return s.written(&t) && !cluster.LogOf(s.topics, &t).Delete && !s.topics.TopicInput(&t).IsSet("record.keys")
 	}
 	if s.topics.Horizon == 0 && slices.ContainsFunc(s.topics.Topics, keepsGrowing) {
 		s.topics.Horizon = calc.Day
-		s.lacksKeys = s.service.Option("storage") != ""
+		s.inventedHorizon = true
 	}
 }
 

@@ -66,7 +66,7 @@ type Result struct {
 	Notes    []string          `json:"notes"` // sentences to show with the answer
 	Assumed  []calc.Assumption `json:"assumed"`
 	Problems []Problem         `json:"problems"`
-	Fixes    []Fix             `json:"fixes"` // if nothing fits
+	Fixes    []Fix             `json:"fixes"` // if nothing fits, or the settings that the answer for a service needs
 	Warnings []string          `json:"warnings"`
 }
 

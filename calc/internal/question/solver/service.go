@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
 )
 
@@ -29,6 +30,9 @@ func checkLocalStorage(svc *scenario.Service, d *cluster.Description) error {
 func (s *solver) assumeServiceBrokers() {
 	if !s.service.PerBroker() && s.brokers == 0 && s.target != Brokers {
 		s.brokers = max(3, s.replication())
+		if s.service.Limits.Scope == provider.InstanceStorage && s.racks <= 1 && (s.survive == "" || s.survive == Normal) {
+			s.brokers = max(1, s.replication()) // each then stores every partition, so together they fill as evenly as one disk
+		}
 		s.assume("brokers", strconv.Itoa(s.brokers), "The service does not sell individual brokers.")
 	}
 }
@@ -52,10 +56,23 @@ func (s *solver) checkService() error {
 	case s.target != Disk:
 		s.disk /= calc.Bytes(s.brokers) // the setting is for the whole instance
 		s.template = s.template.WithDisk(s.disk)
-	case scope == provider.NoStorage:
-		s.warn("%s manages storage itself, so there is no disk to buy; the sizes are those that Apache Kafka would need", name)
 	}
 	return nil
+}
+
+// ordersNothing reports whether the question is how much a service stores that has no disk or storage to order.
+func (s *solver) ordersNothing() bool {
+	return s.target == Disk && s.service.Offer != nil && s.service.Limits.Scope == provider.NoStorage
+}
+
+// stored returns the answer to that question.
+func (s *solver) stored(r *Solution) brief.Stores {
+	fact := brief.Stores{Service: s.service.Offer.Name}
+	for _, t := range r.Topics {
+		fact.Data += t.Bytes / calc.Bytes(max(t.Replication, 1))
+		fact.WithReplicas += t.Bytes
+	}
+	return fact
 }
 
 // limit returns the most bytes that a broker of an attempt may store. The headroom grows to hold the internal topics, but to

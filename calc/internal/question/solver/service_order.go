@@ -31,11 +31,8 @@ func (s *solver) request(a *attempt) *provider.Request {
 			config.Reset("topic.size")
 			_ = config.Set("partition.size", max(1, cluster.MeanSize(t)).ShortText()) // it is a valid size
 		}
-		for _, key := range []string{"retention.ms", "retention.bytes"} {
-			// Kafka ignores the service's default on a topic that is only compacted, and a rule would report that.
-			if s.service.IsDefault(t, key) && !cluster.LogOf(a.topics, t).Delete {
-				config.Reset(key)
-			}
+		if s.inventedHorizon { // the rules must know that a topic may keep growing
+			config.Reset("horizon")
 		}
 		if t.Count > 1 {
 			// The request has one topic with the partitions of all Count numbered topics. The throughput and the skew are for one of
@@ -98,13 +95,13 @@ func (s *solver) checkAgainstService(r *Solution, a *attempt) {
 	}
 	r.Service = svc.Offer.ID
 	req := s.request(a)
+	_ = req.Measure() // the same settings have been simulated already
 	// The request gets the solved disk of a broker, or the storage of the whole instance.
 	if svc.PerBroker() {
 		_ = req.Set("disk", a.placement.WithDisk(a.disk).SmallestDir().Text())
 	} else if svc.Limits.Scope != provider.NoStorage {
 		s.buyStorage(r, a, req)
 	}
-	_ = req.Measure() // the same settings have been simulated already
 	verdicts := provider.Check(*req)
 	if s.completeOrder(r, req, verdicts) {
 		verdicts = provider.Check(*req) // the order has changed
@@ -119,7 +116,9 @@ func (s *solver) checkAgainstService(r *Solution, a *attempt) {
 		switch {
 		case v.Breach() && len(v.Fixes) > 0:
 			r.offered = append(r.offered, v.Fixes...)
-			r.problem("service", "%s: %s To fix it, %s.", v.Effect.Label(), v.Sentence, v.Fixes[0].Text)
+			// The question is which storage the topics need, so more storage comes before a change of the topics.
+			first := max(slices.IndexFunc(v.Fixes, func(f provider.Fix) bool { return f.Key == "storage" && s.ordersReservation() }), 0)
+			r.problem("service", "%s: %s To fix it, %s.", v.Effect.Label(), v.Sentence, v.Fixes[first].Text)
 		case v.Breach() && len(svc.Offer.Plans) > 1: // the rule has no fix, but the limits differ by plan
 			r.problem("service", "%s: %s Another plan may accept it.", v.Effect.Label(), v.Sentence)
 		case v.Breach():
@@ -127,7 +126,7 @@ func (s *solver) checkAgainstService(r *Solution, a *attempt) {
 		case svc.PerBroker() && slices.ContainsFunc(svc.Offer.Rules, func(rule provider.Rule) bool { return rule.ID == v.Rule && rule.Ladder != nil }):
 			// A Ladder is the service's usage thresholds. The search has kept each broker below them already, for the real placement. For
 			// a whole instance, the service's own calculation of the usage decides, so its finding stays.
-		case v.Effect == provider.Unknown && s.ordersReservation(): // a reservation does not depend on what is missing, but the stored data may
+		case v.Effect == provider.Unknown && svc.Limits.Scope == provider.ReservedStorage: // a reservation does not depend on what is missing, but the stored data may
 			r.lacksKeys = r.lacksKeys || slices.Contains(v.Missing, "record.keys")
 			r.Notes = append(r.Notes, v.Sentence)
 		case v.Rule != "" || v.Effect == provider.Advised && s.ordersReservation(): // the summary and the limits on stored data have no rule ID
@@ -153,10 +152,12 @@ func (s *solver) buyStorage(r *Solution, a *attempt, req *provider.Request) {
 	} else if reserves { // the service's formula decides the storage, and not the simulated usage
 		storage = account.Needed()
 		key = "storage"
+	} else if used, known := req.DiskUsage(); known && s.target == Disk { // so does the service's cleanup, on one disk for all partitions
+		storage = s.smallestDisk(a, used.Used)
 	}
 	size, sold := svc.Limits.Purchasable(storage)
 	if !sold {
-		r.problem(key, "the topics need %s of storage, and the maximum on %s is %s; lower retention.bytes or the partition count, or use several instances",
+		r.problem(key, "the topics need %s of storage, and the maximum on %s is %s; retain less data, or use several instances",
 			s.storageText(storage), svc.Offer.Name, s.storageText(slices.Max(svc.Limits.Sizes)))
 		return
 	}

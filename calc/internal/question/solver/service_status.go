@@ -23,8 +23,15 @@ func (s *solver) withServiceStatus(d brief.Draft, r *Solution, a *attempt) brief
 		clause := brief.Text(fmt.Sprintf("%s advises against this", s.service.Offer.Name))
 		d.Add(brief.Entry{Rank: brief.Warning, Status: brief.Tight, Clause: clause, Says: brief.Text(advice)})
 	}
-	if s.lacksKeys || r.lacksKeys {
-		d.Gaps = append(d.Gaps, fit.KeysGap(false))
+	if !s.service.PerBroker() { // the customer has no brokers
+		d.Add(brief.Entry{Rank: brief.Detail, Covers: []string{"brokers", "racks", "survive"}})
+	}
+	if s.ordersNothing() {
+		d.Add(brief.Entry{Rank: brief.Detail, Covers: []string{"max.disk.usage"}})
+	}
+	if r.lacksKeys {
+		keys := brief.Open{Gap: fit.KeysGap(false), Tells: "to check whether the data fits"}
+		d.Add(brief.Entry{Rank: brief.Risk, Holds: d.Answer().Holds, Despite: []brief.Open{keys}, Causes: []brief.Part{brief.MayExceedReservation{}}})
 	}
 	for i := range a.topics.Topics {
 		t, name := &a.topics.Topics[i], ""

@@ -23,7 +23,7 @@ func solutionAt(t *testing.T, service string, target Target, settings string) *S
 func TestADefaultSizeLimitThatCutsTheRetentionIsNoAllClear(t *testing.T) {
 	t.Parallel()
 	for settings, want := range map[string]string{
-		"topic.produce=20MB/s retention.ms=7d":                      brief.Unknown,
+		"topic.produce=20MB/s retention.ms=7d":                      brief.Fails, // 12.1 TB exceed the largest storage
 		"topic.produce=20MB/s retention.ms=-1":                      brief.Unknown,
 		"topic.produce=20MB/s retention.ms=7d retention.bytes=1GiB": brief.OK,
 		"topic.produce=20kB/s retention.ms=7d":                      brief.OK,
@@ -47,13 +47,13 @@ func TestTheSearchesStayBelowAServicesLimitOnWrites(t *testing.T) {
 	const plan = "replication.factor=3 disk=10TB broker.size=large "
 	r := solutionAt(t, "amazon-msk", Throughput, plan+"partitions=12 brokers=3 retention.ms=1h")
 	require.True(t, r.Fits)
-	assert.InEpsilon(t, 250<<20, int64(r.BrokerWrites), 0.01)
+	assert.InEpsilon(t, 156.25*(1<<20), int64(r.BrokerWrites), 0.01)
 	assert.Contains(t, r.Headline, "throttles")
 
 	assert.False(t, solutionAt(t, "amazon-msk", "", plan+"partitions=12 brokers=3 retention.bytes=10GB").Fails())
 
-	// With 6 brokers, the average is 250 MB/s, but the busiest has three of the five partitions.
-	r = solutionAt(t, "amazon-msk", Brokers, plan+"partitions=5 topic.produce=500MB/s retention.ms=1h")
+	// With 6 brokers, the average is 150 MB/s, but the busiest has three of the five partitions.
+	r = solutionAt(t, "amazon-msk", Brokers, plan+"partitions=5 topic.produce=300MB/s retention.ms=1h")
 	require.True(t, r.Fits)
 	assert.Greater(t, *r.Brokers, 6)
 }

@@ -38,17 +38,17 @@ func (s *solver) chooseTimed() error {
 	return scenario.InputError(key, "%[1]s is missing; set it, such as %[1]s=2TB, or set topic.produce and retention.ms for the limit that keeps that time", key)
 }
 
-// sizeLimitsForTime sets the size limit of each varied topic to the maximum bytes that one of its partitions receives within the
-// retention time, and then solves for the disk. The sizeLimit of the attempt is the largest of those limits.
-func (s *solver) sizeLimitsForTime() (*attempt, error) {
+// limitsThatKeepTime returns, by the index of each varied topic, the maximum bytes that one of its partitions receives within the
+// retention time. horizon is the time that was simulated.
+func (s *solver) limitsThatKeepTime() (limits map[int]calc.Bytes, horizon calc.Millis, err error) {
 	// The simulation must cover a whole retention time. Today's limits would end it sooner, and today's data would count as written.
 	unlimited := s.withSizeLimit(calc.Unlimited)
 	w, err := s.simulateSettled(unlimited)
 	if err != nil {
-		return nil, err
+		return nil, 0, err
 	}
-	limits := map[int]calc.Bytes{} // by index of the topic
-	next := 0                      // index in the workload, where a topic with a Count has that many entries
+	limits = map[int]calc.Bytes{}
+	next := 0 // index in the workload, where a topic with a Count has that many entries
 	for i, described := range unlimited.Topics {
 		if slices.Contains(s.varied, i) {
 			for _, profile := range w.Topics[next].Profiles {
@@ -61,18 +61,27 @@ func (s *solver) sizeLimitsForTime() (*attempt, error) {
 				limits[i] = max(limits[i], size)
 			}
 			if log := cluster.LogOf(unlimited, &described); log.TieredCopy() && 0 <= log.RetentionBytes && log.RetentionBytes < limits[i] {
-				return nil, scenario.InputError("retention.bytes", "retention.bytes=%s deletes records of topic %q before its local retention time ends; raise it to at least %s",
+				return nil, 0, scenario.InputError("retention.bytes", "retention.bytes=%s deletes records of topic %q before its local retention time ends; raise it to at least %s",
 					log.RetentionBytes.ShortText(), described.Name, s.units.SettingUp(limits[i]))
 			}
 		}
 		next += max(described.Count, 1)
 	}
+	return limits, unlimited.Horizon, nil
+}
 
-	// Size the disk for the topics with those limits.
+// sizeLimitsForTime gives each varied topic the limit that keeps its retention time, and then solves for the disk. The sizeLimit of the
+// attempt is the largest of those limits.
+func (s *solver) sizeLimitsForTime() (*attempt, error) {
+	limits, horizon, err := s.limitsThatKeepTime()
+	if err != nil {
+		return nil, err
+	}
 	limited := *s
 	limited.topics = s.withSizeLimits(func(i int) calc.Bytes { return limits[i] })
-	limited.topics.Horizon = unlimited.Horizon
-	if w, err = limited.simulate(limited.topics); err != nil {
+	limited.topics.Horizon = horizon
+	w, err := limited.simulate(limited.topics)
+	if err != nil {
 		return nil, err
 	}
 	a, err := limited.searchWith(w)

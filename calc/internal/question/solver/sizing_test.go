@@ -174,7 +174,8 @@ func TestService(t *testing.T) {
 
 	ibm := at("ibm-event-streams", Disk, "topic.produce=5MB/s partitions=30 retention.ms=3d retention.bytes=100GiB")
 	assert.EqualValues(t, 4e12, *ibm.StorageBytes, "30 × 101 GiB are reserved")
-	assert.Contains(t, at("ibm-event-streams", Disk, "topic.produce=5MB/s retention.ms=3d").Sentence, "retention.bytes=1GiB")
+	assert.Contains(t, at("ibm-event-streams", Disk, "topic.produce=5MB/s retention.ms=3d").Headline, "retention.bytes=1.30TB")
+	assert.Contains(t, at("ibm-event-streams", Disk, "topic.produce=5MB/s").Sentence, "retention.bytes=1GiB")
 }
 
 func TestNothingFits(t *testing.T) {

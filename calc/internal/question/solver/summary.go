@@ -62,6 +62,10 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	if r.StorageBytes != nil {
 		r.Sentence = "" // an instance has no fullest broker, and the order says what it uses
 	}
+	if s.ordersNothing() {
+		r.Sentence = fmt.Sprintf("%s manages storage itself, so there is no disk to buy", s.service.Offer.Name)
+		r.Notes = append(r.Notes, "The sizes are those that Apache Kafka would need.")
+	}
 	r.Sentence = strings.TrimSpace(r.order+" "+r.Sentence) + cluster.Premise(r.Assumed, len(r.Topics)) + "."
 	r.gist = r.Sentence
 	s.explainQuota(r, a)

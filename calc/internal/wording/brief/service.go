@@ -58,6 +58,43 @@ type OnService struct {
 // Phrase returns the fact after the name of the service.
 func (o OnService) Phrase(w Words) Phrase { return w.Say("on %s, %s", o.Service, o.Fact) }
 
+// Needs is the settings that the topics need at a service, and that nobody has specified.
+type Needs struct {
+	Settings []string // as key=value
+}
+
+// Phrase returns words such as "the topics need units=10".
+func (n Needs) Phrase(w Words) Phrase { return w.Say("the topics need %s", textfmt.And(n.Settings)) }
+
+// NeedsSizeLimit is the size limits that replace a service's default, so that the topics keep their retention time.
+type NeedsSizeLimit struct {
+	Settings []string // as key=value, one per topic
+}
+
+// Phrase returns words such as "the retention time needs retention.bytes=252GB".
+func (n NeedsSizeLimit) Phrase(w Words) Phrase {
+	if len(n.Settings) > 1 {
+		return w.Say("%d topics need a higher retention.bytes", len(n.Settings))
+	}
+	return w.Say("the retention time needs %s", n.Settings[0])
+}
+
+// DecidesLocalData is the fact for a service that tiers every topic by its own rules.
+type DecidesLocalData struct{ Service string }
+
+// Phrase returns the fact.
+func (d DecidesLocalData) Phrase(w Words) Phrase {
+	return w.Say("%s decides how much data stays on local disk, so the retention does not determine the disk size", d.Service)
+}
+
+// NotKafka qualifies the simulation of a log on a service that stores records in another way.
+type NotKafka struct{ Service string }
+
+// Phrase returns the warning.
+func (n NotKafka) Phrase(w Words) Phrase {
+	return w.Say("%s does not run Apache Kafka, so it may delete records at other times than this simulation", n.Service)
+}
+
 // Plans counts the plans of all services by their verdict.
 type Plans struct{ Accept, Reject, NeedInput int }
 

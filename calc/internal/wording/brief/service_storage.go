@@ -109,6 +109,14 @@ func (r Reserves) Phrase(w Words) Phrase {
 	return w.Say("%s, however much is stored", amount)
 }
 
+// MayExceedReservation is the reason why a reservation that fits is no proof that the data does.
+type MayExceedReservation struct{}
+
+// Phrase returns the reason.
+func (MayExceedReservation) Phrase(w Words) Phrase {
+	return w.Say("a compacted topic can store far more than it reserves, depending on its number of keys")
+}
+
 // ReservedTerms is a service's formula for the storage that it reserves for a partition.
 type ReservedTerms struct {
 	Fixed          calc.Bytes // for a compacted topic; the other fields are then 0

@@ -105,15 +105,18 @@ func (r StorageToOrder) Phrase(w Words) Phrase {
 	return w.Say("the topics reserve %s, so the instance needs %s of storage", r.Reserved, r.Storage)
 }
 
-// NoStorageSold is a solution for a service that sells neither disks nor storage.
-type NoStorageSold struct {
-	Service string
-	Fact    Part
+// Stores is the solution for a service that has no disk or storage to order.
+type Stores struct {
+	Service            string
+	Data, WithReplicas calc.Bytes
 }
 
-// Phrase returns what Apache Kafka would need.
-func (n NoStorageSold) Phrase(w Words) Phrase {
-	return w.Say("%s sells no storage; with Apache Kafka, %s", n.Service, n.Fact)
+// Phrase returns words such as "Confluent Cloud stores 3.03 TB, or 9.1 TB with replicas".
+func (s Stores) Phrase(w Words) Phrase {
+	if s.WithReplicas <= s.Data {
+		return w.Say("%s stores %s", s.Service, s.Data)
+	}
+	return w.Say("%s stores %s, or %s with replicas", s.Service, s.Data, s.WithReplicas)
 }
 
 // OnlyWith is a solution that needs another setting.

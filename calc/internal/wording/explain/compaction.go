@@ -4,6 +4,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -19,6 +20,9 @@ type Roll struct {
 }
 
 func (r Roll) rule(w brief.Words) brief.Phrase {
+	if limit.IsForever(r.Time) {
+		return w.Say("the active segment rolls only at %s (segment.bytes)", r.Bytes)
+	}
 	return w.Say("the active segment rolls at %s (segment.bytes), or at the first write after %s (%s)", r.Bytes, r.Time, r.TimeKey)
 }
 

@@ -101,7 +101,11 @@ func (m *Metadata) Draft() brief.Draft {
 	}
 	d.Add(own)
 	for _, trap := range f.TrapGroups() {
-		if trap.Kind != calc.TrapCompacted { // the headline has it
+		switch trap.Kind {
+		case calc.TrapCompacted: // the headline has it
+		case calc.TrapForever: // the row of the minimum safe retention has it
+			d.Say(brief.Detail, trap.Kind.Title())
+		default:
 			d.Say(brief.Warning, trap.Kind.Title())
 		}
 	}
@@ -141,9 +145,12 @@ func (m *Metadata) finding() brief.Finding {
 }
 
 // assuming returns the retention values that a safe result assumes, as its condition. It names only the first, because a
-// headline leaves out a condition that is too long.
+// headline leaves out a condition that is too long. Hardly anyone limits the size of the metadata, so the list of assumptions is enough
+// for that default.
 func assuming(assumed []calc.Assumption) []brief.Part {
-	retention := assumedRetention(assumed)
+	retention := slices.DeleteFunc(assumedRetention(assumed), func(a calc.Assumption) bool {
+		return a.Key == calc.MetadataTopicName+":retention.bytes" && a.Value == "-1"
+	})
 	if len(retention) == 0 {
 		return nil
 	}

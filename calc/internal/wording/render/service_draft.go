@@ -29,6 +29,12 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 	if d.Assumed = c.Assumed; c.Rows != nil {
 		return c.draftOfAll(d, own)
 	}
+	var removals []brief.Fix
+	if c.Decides.Effect == provider.Ignored { // it is a finding below the answer, and keeps its status
+		own.Status = brief.Tight
+		removals = c.fixes(&d)
+		c = c.despiteIgnored()
+	}
 	decides := c.Decides
 	d.Next = append(d.Next, brief.Step{Type: "--details", For: "all findings, with links to the sources"})
 	c.addBars(&d)
@@ -47,6 +53,7 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 			// Of all rules that lack input, Decide has selected one that matters.
 			if g := c.missing(v.Missing[0]); decides.Effect == provider.Unknown && provider.Decide([]provider.Verdict{{Effect: provider.Accepted}, v}).Effect == provider.Unknown {
 				d.Gaps = append(d.Gaps, g)
+				c.answerDespite(&own, g, v)
 			} else {
 				d.Say(brief.Detail, fmt.Sprintf("The limits that depend on %s were not checked. Add %s.", g.Missing, g.Next))
 				if !c.Breach() {
@@ -61,15 +68,41 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 		d.Gaps = []gap.Gap{{Missing: "more input", Next: gap.Pass("--details")}}
 	}
 	own.Fixes = c.fixes(&d)
-	c.blameAssumption(&own)
+	if decides.Effect != provider.Unknown { // missing input comes first
+		own.Fixes = append(own.Fixes, removals...)
+	}
+	c.leadWithNeed(&own)
 	d.Add(own)
-	if cleanup, cleans := CleanupOf(&c.Request); cleans {
-		if decides.Breach() && c.aboutInstance(decides) { // the headline has the threshold
-			cleanup.Early = 0
-		}
+	if cleanup, cleans := CleanupOf(&c.Request); cleans && decides.Breach() { // the usual cleanup does not explain a violation
+		d.Add(brief.Entry{Rank: brief.Detail, Says: cleanup})
+	} else if cleans {
 		d.Add(brief.Entry{Rank: brief.Warning, Says: cleanup})
 	}
 	return d
+}
+
+// despiteIgnored returns the check as the other rules decide it, because a setting without effect does not say whether the topics fit.
+func (c *Service) despiteIgnored() *Service {
+	others := slices.DeleteFunc(slices.Clone(c.Verdicts), func(v provider.Verdict) bool { return v.Effect == provider.Ignored })
+	rest := *c
+	rest.Decides = provider.Decide(append(others, provider.Verdict{Effect: provider.Accepted}))
+	return &rest
+}
+
+// answerDespite keeps the answer in the headline if it does not depend on the input g, which the verdict v asks for.
+func (c *Service) answerDespite(own *brief.Entry, g gap.Gap, v provider.Verdict) {
+	isCompacted := func(t provider.Topic) bool {
+		return strings.Contains(strings.ToLower(t.Config.Get("cleanup.policy")), "compact")
+	}
+	switch service := c.Request.Service; {
+	case service.AlwaysTiered && !slices.ContainsFunc(c.Request.Topics, isCompacted):
+		own.Holds.Fact = brief.DecidesLocalData{Service: service.Name}
+		own.Despite = append(own.Despite, brief.Open{Gap: g, Tells: "to check the service's minimum disk size"})
+	case c.Reserves() && v.Missing[0] == "record.keys":
+		own.Holds.Fact = brief.Words{Units: c.Units()}.Say("%s, which the service accepts", own.Holds.Fact)
+		own.Despite = append(own.Despite, brief.Open{Gap: g, Tells: "to check whether the data fits"})
+		own.Causes = []brief.Part{brief.MayExceedReservation{}}
+	}
 }
 
 // addHeadline adds the verdict of the deciding rule, with the figure that this rule is about.
