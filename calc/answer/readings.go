@@ -148,7 +148,6 @@ func (j *job) trySolution(r reading, q Size, a *Answer) (other *brief.Brief, fai
 			return other, fails
 		}
 	}
-	q.AnswerOnly = true
 	solved, answer := j.askWithReading(r, q)
 	if plan == nil { // without disks per broker, only the stored bytes can be compared
 		return answer, solved == nil || answer.Limit.Of(solved.Fullest.Peak) > a.Fullest.Peak
@@ -162,16 +161,9 @@ func (j *job) trySolution(r reading, q Size, a *Answer) (other *brief.Brief, fai
 
 // askWithReading returns the answer under a reading, or nil if there is none.
 func (j *job) askWithReading(r reading, q Question) (*Answer, *brief.Brief) {
-	switch asked := q.(type) {
-	case Compare:
-		q = Compare{r.of(asked.With)}
-	case Cluster:
-		asked.AnswerOnly = true
-		q = asked
-	case Scan:
-		q = Scan{SkipUnreadable: asked.SkipUnreadable, Now: asked.Now}
-	}
-	other, a, err := (&job{j.ctx, r.of(j.Scenario)}).project(q)
+	again := j.again(q, r.of)
+	q = again.question
+	other, a, err := again.job.project(q)
 	if err != nil {
 		return nil, nil
 	}
