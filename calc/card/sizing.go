@@ -60,6 +60,9 @@ func (b *builder) drawSolvedInstance(r *sizing.Result) {
 	var solved []calc.Pair
 	if r.SolvedFor == sizing.Disk && r.StorageBytes != nil {
 		solved = append(solved, calc.Pair{Key: r.StorageKey, Value: r.StorageBytes.ShortText()})
+		for _, needed := range r.Fixes { // the storage is for these settings
+			solved = append(solved, calc.Pair{Key: needed.Key, Value: needed.Value})
+		}
 	}
 	for _, t := range r.Topics {
 		for _, key := range slices.Sorted(maps.Keys(t.Config)) {
