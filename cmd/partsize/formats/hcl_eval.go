@@ -220,7 +220,7 @@ func (m *module) resolve(name string) *binding {
 	e := source.caller.prepare(source.expr)
 	b.add(e.dependencies)
 	v := e.value(source.it)
-	if b.argument != nil && v.IsNull() && b.expr != nil && b.hasLiteral("nullable", cty.False) {
+	if v.IsNull() && b.expr != nil && b.hasLiteral("nullable", cty.False) {
 		v = m.prepare(b.expr).value(nil)
 	}
 	b.value = m.typed(b, v)

@@ -66,12 +66,21 @@ func (f *file) heredocNode(heredoc *hclsyntax.TemplateExpr, it iterators) *yaml.
 	var content strings.Builder
 	for _, part := range heredoc.Parts {
 		if n := f.expressionNode(part, it); n.Tag == unresolvedTag {
+			if f.startsLine(part) && content.Len() > 0 && !strings.HasSuffix(content.String(), "\n") {
+				content.WriteByte('\n') // ~ has removed the line break, but the part may have settings of its own
+			}
 			content.WriteString("${" + safe(n.Value) + "}")
 		} else {
 			content.WriteString(text(n))
 		}
 	}
 	return &yaml.Node{Kind: yaml.ScalarNode, Tag: stringTag, Style: yaml.LiteralStyle, Value: content.String(), Line: heredoc.Range().Start.Line}
+}
+
+// startsLine reports whether a part of a template is the first thing on its line of the source.
+func (f *file) startsLine(part hclsyntax.Expression) bool {
+	before := f.textAt(hcl.Range{Filename: part.Range().Filename, End: part.Range().Start})
+	return strings.Trim(before[strings.LastIndexByte(before, '\n')+1:], " \t$%{~") == ""
 }
 
 // valueNode converts a value to a node. Each unknown part becomes a copy of unknown, which also provides the line.
