@@ -113,7 +113,7 @@ func (m *merger) add(file string, d *Document) {
 	}
 }
 
-// addPool adds a pool, or updates the pool of the same name, as a patch or a second file of Helm values does.
+// addPool adds a pool, or updates the pool of the same name, as a patch does.
 func (m *merger) addPool(p Pool) {
 	i, again := m.pools[p.Name]
 	if !again || p.Name == "" {
@@ -122,27 +122,12 @@ func (m *merger) addPool(p Pool) {
 		return
 	}
 	old := &m.inv.Pools[i]
-	if isChartDefault(p.File, old.File) && hasLessSpace(*old, p) { // *.yaml lists values.yaml last, but Helm starts from it
-		*old, p = p, *old
-	}
 	m.disagree(Notice{Place: p.Place, Effect: kafkaconf.Harmless, Kind: kafkaconf.Override, Other: old.Place},
 		"the brokers %q are also declared in %s; they are counted once, with the last values", textfmt.Clip(p.Name, 60), old.File)
 	m.comparePools(*old, p)
 	if old.Brokers = cmp.Or(p.Brokers, old.Brokers); len(p.Volumes) > 0 {
 		old.Volumes = p.Volumes
 	}
-}
-
-// isChartDefault reports whether a file is the values.yaml beside another file.
-func isChartDefault(file, other string) bool {
-	dir, name := path.Split(strings.ReplaceAll(file, `\`, "/"))
-	otherDir, otherName := path.Split(strings.ReplaceAll(other, `\`, "/"))
-	return (name == "values.yaml" || name == "values.yml") && dir == otherDir && name != otherName
-}
-
-// hasLessSpace reports whether a pool specifies fewer brokers or a smaller volume than another.
-func hasLessSpace(p, other Pool) bool {
-	return p.Brokers > 0 && p.Brokers < other.Brokers || len(p.Volumes) > 0 && bySmallestVolume(p, other) < 0
 }
 
 // comparePools warns if a pool replaces one with fewer brokers, or with fewer or smaller volumes.
@@ -225,7 +210,9 @@ func (m *merger) addConfig(file string, d *Document) {
 		settings := m.brokerSettings(file, d)
 		m.brokers.add(file, d, settings)
 		inv.Broker = m.override("", inv.Broker, settings)
-		if len(read.Topics)+len(d.Config.Refused)+len(d.Unresolved) == 0 && !slices.ContainsFunc(slices.Collect(maps.Keys(read.Broker)), applicable) {
+		refersToFile := slices.ContainsFunc(d.Warnings, func(n kafkaconf.Notice) bool { return n.Kind == kafkaconf.UnreadFile })
+		isAll := len(read.Topics)+len(d.Config.Refused)+len(d.Unresolved) == 0 && !refersToFile
+		if isAll && !slices.ContainsFunc(slices.Collect(maps.Keys(read.Broker)), applicable) {
 			m.warn(kafkaconf.Harmless, Place{File: file}, "the broker configuration has no retention, segment or other log settings; the defaults apply")
 		}
 		_, static := read.Broker["log.retention.hours"] // cannot be set dynamically
@@ -512,18 +499,19 @@ func (m *merger) finish() *Inventory {
 	for i := range inv.Topics {
 		inv.Topics[i].Unknown = m.unknownSettings(&inv.Topics[i])
 	}
+	inv.Warnings = slices.DeleteFunc(inv.Warnings, inv.hasMissedFile)
 	for i, n := range inv.Warnings {
-		if inv.supplies(n) {
+		if n.Kind == kafkaconf.PartialBroker && inv.CompleteBroker {
 			inv.Warnings[i].Effect = kafkaconf.Harmless
 		}
 	}
 	return inv
 }
 
-// supplies reports whether another file has what a reader has missed in its own.
-func (inv *Inventory) supplies(n Notice) bool {
+// hasMissedFile reports whether a notice asks for a file that is among the others.
+func (inv *Inventory) hasMissedFile(n Notice) bool {
 	if n.Kind != kafkaconf.UnreadFile {
-		return n.Kind == kafkaconf.PartialBroker && inv.CompleteBroker
+		return false
 	}
 	slashed := func(name string) string { return path.Clean(strings.ReplaceAll(name, `\`, "/")) }
 	wanted := path.Join(path.Dir(slashed(n.File)), n.Subject)

@@ -52,10 +52,10 @@ var (
 		kraft listeners.client provisioning.topics brokerRackAwareness brokerRackAssignment`))
 )
 
-// firstPath returns the first of the dotted paths that any of the values have, or "".
-func firstPath(paths []string, values ...*yaml.Node) string {
+// firstPath returns the first of the dotted paths that the values have, or "".
+func firstPath(paths []string, values *yaml.Node) string {
 	for _, path := range paths {
-		if slices.ContainsFunc(values, func(n *yaml.Node) bool { return child(n, strings.Split(path, ".")...) != nil }) {
+		if child(values, strings.Split(path, ".")...) != nil {
 			return path
 		}
 	}
@@ -68,17 +68,17 @@ func isBitnamiLayout(values *yaml.Node) bool { return firstPath(layoutPaths, val
 // identify determines the image and the version of the chart. A stated version decides first, then the keys that only
 // version 32 has, then the image tag. Keys of older versions come last, because they remain in the values after an upgrade.
 func (c *chart) identify() {
-	has := func(paths []string) string { return firstPath(paths, append(slices.Clip(c.layers), c.values)...) }
-	c.image = cmp.Or(text(c.merged("image")), text(c.merged("image", "repository")))
+	has := func(paths []string) string { return firstPath(paths, c.values) }
+	c.image = cmp.Or(text(c.value("image")), text(c.value("image", "repository")))
 	c.named = c.named || ruleOf(c.image).broker || child(c.values, "provisioning", "topics") != nil
-	tag := cmp.Or(c.merged("image", "tag"), c.merged("imageTag"))
+	tag := cmp.Or(c.value("image", "tag"), c.value("imageTag"))
 	hasChartKeys := cmp.Or(has(groupPaths), has(layoutPaths), has(keys("extraConfig extraConfigYaml"))) != ""
 	if c.image == "" && tag != nil && (c.statedVersion > 0 || hasChartKeys || c.named && strings.Contains(text(tag), "-debian-")) {
 		c.image = "bitnami/kafka"
 	}
 	c.bitnami = c.statedVersion > 0 || ruleOf(c.image).bitnami
-	if own := cmp.Or(child(c.values, "image", "tag"), child(c.values, "imageTag")); own != nil && ruleOf(c.image).broker {
-		c.runs(c.image+":"+text(own), own.Line)
+	if tag != nil && ruleOf(c.image).broker {
+		c.runs(c.image+":"+text(tag), tag.Line)
 	}
 	kafka := 0
 	if c.bitnami || hasChartKeys && strings.Contains(text(tag), "-debian-") {
@@ -120,7 +120,7 @@ func (c *chart) replacement(levels []*yaml.Node) replacement {
 	}
 	for _, level := range slices.Backward(levels) {
 		n := configAt(level, "config")
-		if (hasBrokerKey(text(n)) || hasEntries(n) && c.versions.first >= firstWithGroups) && c.replacedBy(level, "config").file == nil {
+		if hasBrokerKey(text(n)) || hasEntries(n) && c.versions.first >= firstWithGroups {
 			return replacement{node: n}
 		}
 	}
@@ -168,7 +168,7 @@ func isPropertiesText(n *yaml.Node) bool {
 // keys suggest that version, the limit is listed as unknown.
 func (c *chart) defaultRetentionBytes(usesFlatKeys bool) []kafkaconf.Setting {
 	switch {
-	case c.merged("logRetentionBytes") != nil:
+	case c.value("logRetentionBytes") != nil:
 	case c.versions.last < firstWithGroups:
 		c.warn(kafkaconf.Harmless, c.values.Line, "logRetentionBytes is not set, so the chart's default of 1 GiB per partition applies")
 		return []kafkaconf.Setting{{Key: "log.retention.bytes", Value: strconv.FormatInt(int64(calc.GiB), 10), Line: c.values.Line}}
@@ -190,10 +190,10 @@ const (
 // addControllerDefaults completes the pool of controllers with the chart's defaults. Unless controllerOnly is true, they
 // are brokers too, so Kafka places replicas on their small default volumes.
 func (c *chart) addControllerDefaults() {
-	dedicated := c.merged("broker", "replicaCount") != nil && text(c.merged("broker", "replicaCount")) != "0"
-	if len(c.layers) > 0 && c.values != c.lastWithGroups() || !dedicated && c.versions.first < firstWithGroups ||
-		text(c.merged("controller", "controllerOnly")) == "true" || text(c.merged("controller", "replicaCount")) == "0" ||
-		text(c.merged("zookeeper", "enabled")) == "true" || text(c.merged("kraft", "enabled")) == "false" {
+	dedicated := c.value("broker", "replicaCount") != nil && text(c.value("broker", "replicaCount")) != "0"
+	if !dedicated && c.versions.first < firstWithGroups ||
+		text(c.value("controller", "controllerOnly")) == "true" || text(c.value("controller", "replicaCount")) == "0" ||
+		text(c.value("zookeeper", "enabled")) == "true" || text(c.value("kraft", "enabled")) == "false" {
 		return
 	}
 	line := cmp.Or(firstChild(c.values, nodeGroups...), c.values).Line
@@ -202,7 +202,7 @@ func (c *chart) addControllerDefaults() {
 	if i >= 0 {
 		pool = c.doc.Pools[i]
 	}
-	if c.merged("controller", "replicaCount") == nil && (dedicated || i >= 0 || c.bitnami) {
+	if c.value("controller", "replicaCount") == nil && (dedicated || i >= 0 || c.bitnami) {
 		pool.Brokers = defaultControllers
 		c.warn(kafkaconf.Harmless, line, "controller.replicaCount is not set, so the chart's default of 3 controllers applies; they are also brokers "+
 			"unless controller.controllerOnly is true")
@@ -214,7 +214,7 @@ func (c *chart) addControllerDefaults() {
 	}
 }
 
-// addDefaultVolumes gives the chart's default volume to each pool for which no values have a size or a claim.
+// addDefaultVolumes gives the chart's default volume to each pool that has neither a size nor a claim.
 func (c *chart) addDefaultVolumes() {
 	for i := range c.doc.Pools {
 		pool := &c.doc.Pools[i]
@@ -222,11 +222,10 @@ func (c *chart) addDefaultVolumes() {
 		switch {
 		case pool.Name == "kafka" && c.bitnami:
 			path = path[1:]
-		case !slices.Contains(nodeGroups, pool.Name) || !c.bitnami && c.versions.first < firstWithGroups && !isBitnamiLayout(c.values) &&
-			!slices.ContainsFunc(c.layers, isBitnamiLayout):
+		case !slices.Contains(nodeGroups, pool.Name) || !c.bitnami && c.versions.first < firstWithGroups && !isBitnamiLayout(c.values):
 			continue
 		}
-		value := func(key string) *yaml.Node { return c.merged(append(path, key)...) }
+		value := func(key string) *yaml.Node { return c.value(append(path, key)...) }
 		if pool.Volumes == nil && value("size") == nil && text(value("existingClaim")) == "" && text(value("enabled")) != "false" {
 			pool.Volumes = []inventory.Volume{{Bytes: defaultVolume, Place: pool.Place}}
 			c.doc.Unknown = append(c.doc.Unknown, inventory.Unknown{Key: "disk", Why: "The values have no persistence.size, and this is the default of Bitnami's chart."})
@@ -235,25 +234,14 @@ func (c *chart) addDefaultVolumes() {
 	}
 }
 
-// lastWithGroups returns the last values that have a node group, or else the last of all.
-func (c *chart) lastWithGroups() *yaml.Node {
-	for _, layer := range slices.Backward(c.layers) {
-		if firstChild(layer, nodeGroups...) != nil {
-			return layer
-		}
-	}
-	return c.layers[len(c.layers)-1]
-}
-
 // readProvisioning reads the topics that the chart's provisioning job creates.
 func (c *chart) readProvisioning() {
 	provisioning := child(c.values, "provisioning")
 	topics := child(provisioning, "topics")
-	switch enabled := c.merged("provisioning", "enabled"); {
+	switch enabled := c.value("provisioning", "enabled"); {
 	case len(items(topics)) == 0:
 		for _, value := range pairs(provisioning) {
-			// The defaults have no effect without topics, and another file may list the topics.
-			if text(value) == "1" || text(value) != "" && hasEntries(c.merged("provisioning", "topics")) {
+			if text(value) == "1" { // the chart's default
 				c.use(value)
 			}
 		}
@@ -266,9 +254,8 @@ func (c *chart) readProvisioning() {
 		return
 	}
 	count := func(key string) *yaml.Node {
-		c.use(child(provisioning, key))
 		// The chart passes its default of 1 to kafka-topics.sh.
-		return cmp.Or(c.merged("provisioning", key), &yaml.Node{Kind: yaml.ScalarNode, Value: "1"})
+		return cmp.Or(c.use(child(provisioning, key)), &yaml.Node{Kind: yaml.ScalarNode, Value: "1"})
 	}
 	layout := topicLayout{keys("name"), keys("partitions"), keys("replicationFactor"), keys("config"), kafkaSpelling, false}
 	c.topicList(topics, layout, count("numPartitions"), count("replicationFactor"))

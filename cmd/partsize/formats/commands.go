@@ -48,11 +48,15 @@ type declaredTopic struct {
 
 // readCommands reads calls of kafka-topics.sh, kafka-configs.sh and rpk topic in a shell script or a paste.
 func (f *file) readCommands() {
-	s := script{file: f, variables: map[string]string{}, index: map[string]int{}, entities: map[string][]kafkaconf.Setting{}}
 	f.Warnings = nil // they say that the commands were skipped
+	f.readScript(f.Full, 1)
+}
+
+// readScript reads the commands in a text that starts at a line of the file.
+func (f *file) readScript(commands string, line int) {
+	s := script{file: f, variables: map[string]string{}, index: map[string]int{}, entities: map[string][]kafkaconf.Setting{}}
 	var words []keyAt
-	line := 1
-	for rest := f.Full + "\n"; f.err == nil; {
+	for rest := commands + "\n"; f.err == nil; {
 		at := shellToken.FindStringIndex(rest)
 		if at == nil {
 			break

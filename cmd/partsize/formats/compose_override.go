@@ -111,7 +111,7 @@ func asList(n *yaml.Node) []*yaml.Node {
 // copyAt returns a copy of a node without aliases, with everything on one line.
 func copyAt(n *yaml.Node, line int) *yaml.Node {
 	c := *target(n)
-	c.Line, c.Content = line, nil
+	c.Line, c.Style, c.Content = line, 0, nil
 	if c.Tag == "!override" {
 		c.Tag = stringTag
 	}

@@ -227,6 +227,7 @@ func (f *file) containerSettings(c container) (all []kafkaconf.Setting, isBroker
 		last[v.name] = i
 	}
 	if strings.TrimSpace(roles) == "controller" {
+		c.skipAsController()
 		return nil, false
 	}
 	f.runs(c.image, c.line)
@@ -272,6 +273,15 @@ func (f *file) containerSettings(c container) (all []kafkaconf.Setting, isBroker
 		}
 	}
 	return all, true
+}
+
+// skipAsController records that the log settings among the variables of a dedicated controller are no skipped input. It stores no topics.
+func (c container) skipAsController() {
+	for _, v := range c.variables {
+		if key, _ := (imageRule{bitnami: true}).settingOf(v.name); v.file != nil && strings.HasPrefix(key, "log.") {
+			v.file.useText(v.name)
+		}
+	}
 }
 
 // skipForeign warns of the storage variables of a broker that ignores them. Its real settings are not among the files.

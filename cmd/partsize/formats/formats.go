@@ -40,18 +40,14 @@ func (s *fileSet) parse(texts []inventory.Text) []*inventory.Document {
 		f.fail(f.load())
 	}
 	s.clusters.selectCluster()
-	s.helm.findOverlays()
 	s.mergeComposeOverrides()
 	s.findExtendedServices()
 	s.mergeTerraformOverrides()
 	s.linkModules()
-	for _, pass := range []func(*file){(*file).readTerraformClusters, (*file).read, (*file).readUnreferenced} {
-		for _, f := range s.files {
-			if f.err == nil {
-				pass(f)
-			}
-		}
-	}
+	s.each((*file).readTerraformClusters)
+	s.each((*file).read)
+	s.readHelmValues()
+	s.each((*file).readUnreferenced)
 	s.reviewKustomizations()
 	s.requireTopics()
 	s.countRacks()
@@ -64,6 +60,15 @@ func (s *fileSet) parse(texts []inventory.Text) []*inventory.Document {
 	s.describeResources()
 	s.refuseUnrenderedCharts(documents)
 	return documents
+}
+
+// each applies a pass to the files that have no error.
+func (s *fileSet) each(pass func(*file)) {
+	for _, f := range s.files {
+		if f.err == nil {
+			pass(f)
+		}
+	}
 }
 
 func sizeLimit(format kafkaconf.Format) int {

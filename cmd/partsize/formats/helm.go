@@ -26,42 +26,31 @@ var (
 type chart struct {
 	*file
 	values        *yaml.Node
-	layers        []*yaml.Node // the values of this chart in all files
-	later         []layer      // the values at the same path in the files after this one
-	named         bool         // it is known to be a Kafka chart
-	statedVersion int          // the major version of Bitnami's chart, if a file states it
+	named         bool // it is known to be a Kafka chart
+	certain       bool // one of the files that were merged has keys that only a broker has
+	statedVersion int  // the major version of Bitnami's chart, if a file states it
 
 	image    string
 	bitnami  bool
-	compared map[*yaml.Node]bool // the strings and lists that are recorded as alternatives
-	replaced bool                // a later file replaces some of its broker settings
 	versions chartVersions
 	cache    map[*yaml.Node][]kafkaconf.Setting // of the values that the node groups share
 }
 
-// merged returns the value at a path in the last file of values that has one.
-func (c *chart) merged(path ...string) *yaml.Node {
-	for _, layer := range slices.Backward(c.layers) {
-		if n := child(layer, path...); n != nil {
-			return n
-		}
-	}
-	return child(c.values, path...)
-}
+// value returns the value at a path, or nil.
+func (c *chart) value(path ...string) *yaml.Node { return child(c.values, path...) }
 
 func (c *chart) read() {
 	values := c.values
 	c.cache = map[*yaml.Node][]kafkaconf.Setting{}
-	c.compared = map[*yaml.Node]bool{}
 	c.identify()
 	var names []string
 	found := false
 	for _, name := range nodeGroups {
 		group := child(values, name)
-		if !isMap(group) || text(c.merged(name, "replicaCount")) == "0" || text(c.merged(name, "controllerOnly")) == "true" {
+		if !isMap(group) || text(c.value(name, "replicaCount")) == "0" || text(c.value(name, "controllerOnly")) == "true" {
 			continue
 		}
-		if name == "broker" && c.merged(name, "replicaCount") == nil && firstChild(group, configKeys...) != nil {
+		if name == "broker" && c.value(name, "replicaCount") == nil && firstChild(group, configKeys...) != nil {
 			c.warn(kafkaconf.Harmless, group.Line, "broker.replicaCount is not set; with the chart's default of 0, the settings under broker have no effect")
 		}
 		names, found = append(names, name), c.addGroup(name, values, group) || found
@@ -69,32 +58,27 @@ func (c *chart) read() {
 	if names == nil {
 		found = c.addGroup("kafka", values)
 	}
-	if c.named || found || isBitnamiLayout(values) || c.set.helm.overlays[values] {
+	if c.named || c.certain || found || isBitnamiLayout(values) {
 		c.readVersion()
 		c.readRacks()
 		c.readPools(names)
-		if found && names != nil && len(c.layers) <= 1 {
+		if found && names != nil {
 			c.addUnconfiguredGroups()
 		}
 		c.isChart = true
-		if len(c.layers) > 1 {
-			c.supportsOthers()
-		}
 	}
 	c.declaredTopics(values, true)
 	c.readProvisioning()
-	c.skipDisabled(values, nil)
+	c.skipDisabled(values)
 }
 
-// skipDisabled marks the sections below a path as used that all values together switch off. Their keys change nothing.
-func (c *chart) skipDisabled(n *yaml.Node, path []string) {
-	const deepest = 4 // aliases can form a cycle
-	for key, section := range pairs(n) {
-		own := append(slices.Clip(path), key.Value)
-		if isOff(c.merged(append(own, "enabled")...)) {
+// skipDisabled marks the sections that are switched off as used. Their keys change nothing.
+func (c *chart) skipDisabled(n *yaml.Node) {
+	for _, section := range pairs(n) {
+		if isOff(child(section, "enabled")) {
 			c.use(section)
-		} else if len(own) < deepest && section.Kind == yaml.MappingNode {
-			c.skipDisabled(section, own)
+		} else {
+			c.skipDisabled(section)
 		}
 	}
 }
@@ -133,7 +117,7 @@ func (c *chart) addGroup(name string, levels ...*yaml.Node) bool {
 			if !c.isConfig(key, n) {
 				continue
 			}
-			if configured = true; !c.isReplaced(level, key) && c.applies(key, n, replacement) {
+			if configured = true; c.applies(key, n, replacement) {
 				all = append(all, c.once(n, func() []kafkaconf.Setting { return c.configSettings(key, n) })...)
 			}
 		}
@@ -147,7 +131,7 @@ func (c *chart) addGroup(name string, levels ...*yaml.Node) bool {
 			c.chartReferences(level)
 		}
 	}
-	if configured = configured && !replacement.isConfigMap || all != nil || c.replaced; configured {
+	if configured = configured && !replacement.isConfigMap || all != nil; configured {
 		c.addBroker(name, all)
 	}
 	return configured
@@ -229,9 +213,6 @@ func (c *chart) variableSettings(levels []*yaml.Node) []kafkaconf.Setting {
 	for _, values := range levels {
 		for _, key := range variableKeys {
 			variables := c.variablesOf(child(values, key))
-			if (container{variables: variables}).setsStorage() && c.isReplaced(values, key) {
-				continue
-			}
 			if key == "customEnv" || key == "envOverrides" {
 				c.warnOfExponents(child(values, key))
 			}
@@ -375,9 +356,6 @@ func (c *chart) chartPool(name string, values *yaml.Node) {
 		if n := child(values, key); brokers == nil && n != nil && (key != "brokers" || n.Tag == intTag) {
 			brokers = c.number(kafkaconf.NoBrokers, key, n)
 		}
-	}
-	if brokers != nil && *brokers == 0 && slices.Contains(nodeGroups, name) {
-		brokers = nil // the group is only read if a later file gives it brokers, which have these volumes
 	}
 	c.addPods(name, brokers, volumes, values, values.Line)
 }

@@ -24,24 +24,13 @@ func isKafkaChart(name string) bool {
 
 // helmIndex is what the files say about charts, apart from the file that is being read.
 type helmIndex struct {
-	values   []*yaml.Node        // the documents that may be values, in the order in which Helm merges them
-	files    []*file             // of the values
-	versions map[string]int      // the major version of Bitnami's chart by its key in the values, from Chart.yaml
-	overlays map[*yaml.Node]bool // the values that only a number of nodes identifies
+	layers   []layer        // the documents that may be values, in the order in which Helm merges them
+	versions map[string]int // the major version of Bitnami's chart by its key in the values, from Chart.yaml
 }
 
-const maxValuesFiles = 1000
-
-// indexValues registers a document that may be Helm values or a Chart.yaml.
-func (f *file) indexValues(root *yaml.Node) {
+// indexChart registers the versions of the subcharts in a document that may be a Chart.yaml.
+func (f *file) indexChart(root *yaml.Node) {
 	x := &f.set.helm
-	if len(x.values) < maxValuesFiles {
-		i := slices.IndexFunc(x.files, f.hasDefaultsOf)
-		if i < 0 {
-			i = len(x.files)
-		}
-		x.values, x.files = slices.Insert(x.values, i, root), slices.Insert(x.files, i, f)
-	}
 	for _, d := range items(child(root, "dependencies")) {
 		if text(child(d, "name")) == "kafka" && strings.Contains(text(child(d, "repository")), "bitnami") {
 			if x.versions == nil {
@@ -62,9 +51,6 @@ func majorVersion(version string) (major int) {
 	}
 	return major
 }
-
-// helmValues reads the Kafka charts in a file of values.
-func (f *file) helmValues(root *yaml.Node) { f.readCharts(root, chart{}, f.set.helm.values) }
 
 // helmRelease reads the spec of Flux's HelmRelease.
 func (f *file) helmRelease(spec *yaml.Node) {
@@ -88,7 +74,7 @@ func (f *file) helmRelease(spec *yaml.Node) {
 			f.warn(kafkaconf.Incomplete, from.Line, "valuesFrom %s is not applied; move its values to spec.values, or %s", safe(ref.name), renderChart)
 		}
 	}
-	f.readCharts(values, top, []*yaml.Node{values})
+	f.readCharts(values, top)
 }
 
 // candidate is a map in the values that may configure brokers.
@@ -97,13 +83,6 @@ type candidate struct {
 	values   *yaml.Node
 	named    bool // its key is named like Kafka
 	evidence evidence
-	later    []layer // the documents that Helm merges after its own
-}
-
-// isDisabled reports whether the map is switched off, and no later file switches it on.
-func (c candidate) isDisabled() bool {
-	return text(child(c.values, "enabled")) == "false" &&
-		!slices.ContainsFunc(c.later, func(l layer) bool { return text(child(child(l.values, c.path...), "enabled")) == "true" })
 }
 
 // evidence is how clearly a map configures brokers.
@@ -116,13 +95,13 @@ const (
 )
 
 // readCharts reads the top level of the values, and the subcharts below it. Values have no identity, so the structure of
-// a map decides whether it configures brokers. layers are the documents that Helm merges, including root.
-func (f *file) readCharts(root *yaml.Node, top chart, layers []*yaml.Node) {
+// a map decides whether it configures brokers.
+func (f *file) readCharts(root *yaml.Node, top chart) {
 	if root == nil {
 		return
 	}
-	all := []candidate{{values: root, named: top.named, evidence: evidenceOf(root, true), later: f.set.helm.laterLayers(root, nil)}}
-	if top.named || f.set.helm.overlays[root] {
+	all := []candidate{{values: root, named: top.named, evidence: evidenceOf(root, true)}}
+	if top.named || top.certain {
 		all[0].evidence = certainBroker
 	}
 	all = appendSubcharts(all, all[0])
@@ -132,49 +111,13 @@ func (f *file) readCharts(root *yaml.Node, top chart, layers []*yaml.Node) {
 			f.declaredTopics(found.values, false)
 			continue
 		}
-		c := chart{file: f, values: found.values, named: found.named, statedVersion: top.statedVersion}
+		c := chart{file: f, values: found.values, named: found.named, certain: top.certain && found.path == nil, statedVersion: top.statedVersion}
 		if found.path != nil {
 			c.statedVersion = f.set.helm.versions[found.path[len(found.path)-1]]
 		}
-		for _, layer := range layers {
-			if n := child(layer, found.path...); n == found.values || n != nil && (found.path != nil || isOverlay(n) || f.set.helm.overlays[n]) {
-				c.layers = append(c.layers, n)
-			}
-		}
-		c.later = f.set.helm.laterLayers(root, found.path)
 		c.read()
 	}
 }
-
-// isOverlay reports whether the top level of a document is part of the values of a Kafka chart.
-func isOverlay(values *yaml.Node) bool {
-	hasBitnamiTag := strings.Contains(text(child(values, "image", "tag")), "-debian-")
-	return isBrokerChart(values) || !otherImage(values) && (hasBitnamiTag || child(values, "provisioning") != nil)
-}
-
-// findOverlays records the documents that set the number of nodes of the Bitnami chart in another file. Other charts have a
-// broker or a controller too, so one must be beside that chart's values.yaml, or have brokers and no key that the chart lacks.
-func (x *helmIndex) findOverlays() {
-	x.overlays = map[*yaml.Node]bool{}
-	for i, base := range x.values {
-		if firstChild(base, nodeGroups...) == nil && !isBitnamiLayout(base) || !isBrokerChart(base) {
-			continue
-		}
-		for k, values := range x.values {
-			count := firstPath(countPaths, values)
-			if k == i || count == "" || x.overlays[values] || isClient(values) {
-				continue
-			}
-			fits := count == "broker.replicaCount"
-			for key := range pairs(values) {
-				fits = fits && (slices.Contains(nodeGroups, key.Value) || child(base, key.Value) != nil)
-			}
-			x.overlays[values] = fits || x.files[i].hasDefaultsOf(x.files[k])
-		}
-	}
-}
-
-var countPaths = keys("broker.replicaCount controller.replicaCount")
 
 // appendSubcharts appends the maps below a parent that are named like Kafka or that have the structure of a Kafka chart.
 func appendSubcharts(all []candidate, parent candidate) []candidate {
@@ -186,9 +129,9 @@ func appendSubcharts(all []candidate, parent candidate) []candidate {
 			otherComponent.MatchString(name) || strings.Contains(strings.ToLower(name), "controller") {
 			continue
 		}
-		c := candidate{path: append(slices.Clip(parent.path), name), values: value, named: isKafkaChart(name), later: parent.later}
+		c := candidate{path: append(slices.Clip(parent.path), name), values: value, named: isKafkaChart(name)}
 		switch {
-		case c.isDisabled():
+		case text(child(value, "enabled")) == "false":
 			continue
 		case c.named:
 			c.evidence = evidenceOf(value, parent.path == nil && brokerKey.MatchString(name))

@@ -55,7 +55,7 @@ func (f *file) index(root *yaml.Node) {
 	case kind == "KafkaTopic":
 		f.set.clusters.ofTopics[owningCluster(root)] = true
 	case kind == "":
-		f.indexValues(root)
+		f.indexChart(root)
 	}
 }
 
@@ -85,6 +85,8 @@ func (f *file) manifest(root, list *yaml.Node) {
 		f.workload(root, child(spec, "template", "spec"))
 	case "Pod":
 		f.workload(root, spec)
+	case "Job":
+		f.provisioningJob(child(spec, "template", "spec"))
 	case "ConfigMap":
 		f.configMaps = append(f.configMaps, root)
 	case "HelmRelease": // Flux

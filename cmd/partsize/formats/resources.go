@@ -188,7 +188,11 @@ func (d describer) describeChart(values *yaml.Node) {
 		}
 		d.describeQuorum(count, "controller", values.Line)
 	}
-	for _, topic := range items(child(values, "provisioning", "topics")) {
+	topics := child(values, "provisioning", "topics")
+	if d.accounted[topics] { // a later file replaces them
+		return
+	}
+	for _, topic := range items(topics) {
 		name := text(child(topic, "name"))
 		d.addResource(inventory.Resource{
 			Tool: inventory.ToolHelm, Role: inventory.RolePart, Address: "provisioned topic " + name, Topic: name,

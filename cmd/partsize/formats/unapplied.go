@@ -169,7 +169,7 @@ func (f *file) findUnapplied(n *yaml.Node, key string) {
 		}
 	case yaml.ScalarNode:
 		switch value := text(n); {
-		case value == "":
+		case value == "", isControllerProperties(value):
 		case isStorageKey(key):
 			f.unapplied = append(f.unapplied, keyAt{key, n.Line})
 		case (key == "name" || key == "key" || key == "environment" && variableName.MatchString(value)) && isSettingName(value) && isStorageKey(value):

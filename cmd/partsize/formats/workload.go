@@ -28,7 +28,11 @@ func (f *file) workload(root, pod *yaml.Node) {
 			}
 		}
 		c.variables = append(c.variables, f.variablesOf(child(n, "env"))...)
-		if !c.isBroker(true) || c.valueOf("process.roles") == "" && f.mountsControllerConfig(pod) {
+		if !c.isBroker(true) {
+			continue
+		}
+		if c.valueOf("process.roles") == "" && f.mountsControllerConfig(pod) {
+			c.skipAsController()
 			continue
 		}
 		for _, m := range missing {
@@ -83,10 +87,15 @@ func (f *file) mountsControllerConfig(pod *yaml.Node) (found bool) {
 			if isBrokerProperties(key.Value, text(value)) {
 				return false
 			}
-			found = found || strings.HasSuffix(key.Value, ".properties") && slices.ContainsFunc(kafkaconf.Properties(text(value)), isControllerRole)
+			found = found || strings.HasSuffix(key.Value, ".properties") && isControllerProperties(text(value))
 		}
 	}
 	return found
+}
+
+// isControllerProperties reports whether text in .properties format configures a dedicated controller, which stores no topics.
+func isControllerProperties(content string) bool {
+	return strings.Contains(content, "process.roles") && slices.ContainsFunc(kafkaconf.Properties(content), isControllerRole)
 }
 
 func isControllerRole(s kafkaconf.Setting) bool {

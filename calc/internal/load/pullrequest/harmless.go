@@ -33,14 +33,13 @@ func (n names) endsPath(path []string) bool {
 // alterations are the changes of a topic that some tools make in place, and others refuse, skip or make by replacing it.
 type alterations struct{ replication, removedConfig bool }
 
-// listOfTopics stands for the tools that reconcile a list of topics, such as topicctl.
+// listOfTopics stands for the tools that reconcile a list of topics, such as topicctl, which leaves a removed config as it is.
 const listOfTopics = "list" //text:no
 
 // inPlace has what is known, by tool or by Terraform's resource type. All of them set configs and add partitions.
 //
 //text:no
 var inPlace = map[string]alterations{
-	listOfTopics:        {removedConfig: true},
 	"strimzi":           {replication: true, removedConfig: true},
 	"kafka_topic":       {replication: true, removedConfig: true},
 	"aiven_kafka_topic": {replication: true},

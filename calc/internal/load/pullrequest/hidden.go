@@ -200,9 +200,12 @@ func hiddenChanges(all []definition) error {
 
 func sameValue(a, b inventory.Setting) bool { return a.Value == b.Value }
 
-// firstOverridden returns the index of the first value that differs from the last, or −1.
+// firstOverridden returns the index of the first value that differs from the last, or −1. An inherited value, such as that
+// of a chart's values.yaml, is meant to be overridden.
 func firstOverridden(values []inventory.Setting) int {
-	return slices.IndexFunc(values, func(v inventory.Setting) bool { return !sameValue(v, values[len(values)-1]) })
+	return slices.IndexFunc(values, func(v inventory.Setting) bool {
+		return v.Origin != kafkaconf.OriginInherited && !sameValue(v, values[len(values)-1])
+	})
 }
 
 // hiddenChange describes a value that is added, removed or changed without that showing in the value that applies.
@@ -233,19 +236,29 @@ func (d definition) hiddenChange() (changed inventory.Setting, text string) {
 	return changed, ""
 }
 
+// overridingKey returns the key of a setting that replaces the subject's value, or "". A broker's key replaces only a default.
+func (s subject) overridingKey(settings []calc.Pair) string {
+	for _, p := range settings {
+		if s.key != "" && (p.Key == s.key || p.Key == s.topic+":"+s.key || subjectOf("", p.Key) == s) {
+			return p.Key
+		}
+	}
+	return ""
+}
+
 // overrides returns a gap for each changed value that a setting overrides, and one for a value on which the files disagree.
 // stays reports whether both sides declare a topic, or brokers if that is "", so that to add or remove a value is a change too.
 func overrides(all []definition, settings []calc.Pair, stays func(topic string) bool) (gaps, disagreement []gap.Gap) {
 	for _, d := range all {
 		i := firstOverridden(d.now)
 		changes := (d.old != nil && d.now != nil || stays(d.topic)) && d.changes()
-		switch typed := d.key != "" && hasKey(settings, d.key, d.topic+":"+d.key, d.last().Key); {
-		case typed && changes && len(gaps) < maxHidden:
+		switch typed := d.overridingKey(settings); {
+		case typed != "" && changes && len(gaps) < maxHidden:
 			gaps = append(gaps, gap.Gap{
 				Missing: fmt.Sprintf("the effect of changing %s, which your setting overrides", d),
-				Next:    gap.Do(fmt.Sprintf("remove the setting %s, and state both values in the files", d.key)),
+				Next:    gap.Do(fmt.Sprintf("remove the setting %s, and state both values in the files", typed)),
 			})
-		case !typed && i >= 0 && disagreement == nil:
+		case typed == "" && i >= 0 && disagreement == nil:
 			disagreement = []gap.Gap{{
 				Missing: fmt.Sprintf("%s in %s, which %s overrides", d, d.now[i].File, d.last().File),
 				Next:    gap.Do("specify only the files of one environment, or render them first"),

@@ -78,6 +78,9 @@ func (o *Overlay) remove(topic string, keys []string, oldFile, newFile string) {
 		}
 		return slices.Contains(removed, v.Key)
 	})
+	o.Inventory.Warnings = without(o.Inventory.Warnings, func(n inventory.Notice) bool { // they say that the old value is used
+		return n.Kind == kafkaconf.Override && n.Subject == topic && slices.Contains(removed, n.Key)
+	})
 	if removed != nil {
 		o.Removed = append(o.Removed, fmt.Sprintf("%s: topic %s is declared again without %s, so the defaults apply",
 			newFile, calc.Printable(topic), textfmt.And(removed)))
