@@ -150,6 +150,12 @@ func (p Problem) resolvedBy(override calc.Pair) bool {
 	return p.Unresolved && ok && row.Key == key
 }
 
+// internalReplication has the replication factors of Kafka's own topics. Nearly every broker's file sets them, and nobody expects
+// them to change the size of another topic.
+var internalReplication = []string{
+	"offsets.topic.replication.factor", "transaction.state.log.replication.factor", "share.coordinator.state.topic.replication.factor",
+}
+
 // unused returns one warning per file that lists what the caller did not use.
 func (inv *Inventory) unused(use Use) []Notice {
 	items := map[string][]string{}
@@ -163,7 +169,7 @@ func (inv *Inventory) unused(use Use) []Notice {
 	}
 	for _, s := range inv.Broker {
 		switch {
-		case isIdentityKey(s.Key) || use.usesBrokerKey(s.Key):
+		case isIdentityKey(s.Key) || slices.Contains(internalReplication, s.Key) || use.usesBrokerKey(s.Key):
 		case applicable(s.Key):
 			add(BrokerSettings, s.File, s.Key)
 		default:

@@ -6,8 +6,10 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/agext/levenshtein"
 	"github.com/dustin/go-humanize/english"
@@ -21,6 +23,7 @@ import (
 func parseArguments(flags *flag.FlagSet, args []string) (others []string, err error) {
 	flags.SetOutput(io.Discard)
 	flags.Usage = func() {}
+	args = joinRates(args)
 	for len(args) > 0 {
 		if args[0] == "--" {
 			return append(others, args[1:]...), nil
@@ -41,6 +44,26 @@ func parseArguments(flags *flag.FlagSet, args []string) (others []string, err er
 		args = rest
 	}
 	return others, nil
+}
+
+// numberSetting matches a setting whose value is a number without a unit.
+var numberSetting = regexp.MustCompile(`^[^-=][^=]*=[\d.,]+$`)
+
+// joinRates restores the settings that the shell has split before the unit of a rate, as in throughput=10 MB/s.
+func joinRates(args []string) (joined []string) {
+	for i, arg := range args {
+		if i > 0 && numberSetting.MatchString(args[i-1]) && isRateUnit(arg) {
+			joined[len(joined)-1] += arg
+		} else {
+			joined = append(joined, arg)
+		}
+	}
+	return joined
+}
+
+func isRateUnit(word string) bool {
+	_, err := calc.ParseRate("1" + word)
+	return err == nil && strings.IndexFunc(word, unicode.IsLetter) == 0 && !isFile(word) && !isDirectory(word)
 }
 
 // splitArguments separates key=value settings from file names. An argument that contains "=" is a setting, unless a file

@@ -11,9 +11,13 @@ func TestUsualNamesGiveTheAnswerOfTheirKeys(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ command, usual, keys, warning string }{
 		{"size brokers=3", "throughput=~2MB/s retention_days=2 rf=3x headroom=30%",
-			"topic.produce=2MB/s retention.ms=2d replication.factor=3 max.disk.usage=70%", "headroom=30% is read as max.disk.usage=70%"},
+			"topic.produce=2MB/s retention.ms=2d replication.factor=3 max.disk.usage=70%", ""},
+		{"size brokers=3 retention=1d", "throughput=10 MB/s", "topic.produce=10MB/s", ""},
+		{"compare brokers=3 retention=1d throughput=1MB/s --with", "throughput=10 MB/s", "topic.produce=10MB/s", ""},
+		{"size brokers=6 racks=3 throughput=1MB/s", "survive=zone", "survive=rack", ""},
+		{"size brokers=3 disk=1TB throughput=9MB/s remote.storage.enable=true retention=30d --for", "local.retention", "retention", ""},
 		{"size", "daily.volume=9GB keep=72hrs copies=3", "topic.produce=9GB/d retention.ms=72hrs replication.factor=3", ""},
-		{"size logs=1MB/s", "overhead=25% headroom=25%", "overhead=25% max.disk.usage=75%", "headroom=25%"},
+		{"size logs=1MB/s", "overhead=25% headroom=25%", "overhead=25% max.disk.usage=75%", ""},
 		{"size", "peak_throughput=2MB/s", "topic.produce=2MB/s", "whole day"},
 		{"size", "peak=2MB/s throughput=1MB/s", "topic.peak=2MB/s topic.produce=1MB/s", ""},
 		{"check --service amazon-msk", "throughput=2MB/s", "topic.produce=2MB/s", ""},

@@ -72,8 +72,11 @@ Exit codes: 0 an answer, 1 nothing fits or the size limits exceed a disk,
 2 bad input.
 `
 
-// targetNames lets --for name a quantity by its key.
-var targetNames = strings.NewReplacer("retention.ms", "retention", "topic.produce", "throughput") //text:no
+// targetNames lets --for name a quantity by its key. The retention that is solved for is the local one if a topic is tiered.
+//
+//text:no
+var targetNames = strings.NewReplacer(
+	"local.retention.ms", "retention", "local.retention", "retention", "retention.ms", "retention", "topic.produce", "throughput")
 
 func size(t *terminal, args []string) error {
 	flags := flag.NewFlagSet("size", flag.ContinueOnError)
