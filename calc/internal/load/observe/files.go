@@ -40,6 +40,8 @@ type row struct {
 	problem error         // why it cannot be read
 	// isStrict reports that its problem is an error although its file has other outputs.
 	isStrict bool
+	// isCollected reports that the output of collect.sh replaces it.
+	isCollected bool
 
 	// A [reading] sets the rest.
 	isRefused    bool // by a reader of package inventory

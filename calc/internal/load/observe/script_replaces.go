@@ -77,14 +77,13 @@ func (f *Files) replacePastes() {
 			f.replaceRow(i)
 		}
 	}
-	f.inputs = slices.DeleteFunc(f.inputs, func(in input) bool { return f.rows[in.rows[0]].Detail == replacedByScript })
+	f.inputs = slices.DeleteFunc(f.inputs, func(in input) bool { return f.rows[in.rows[0]].isCollected })
 }
-
-const replacedByScript = "the output of collect.sh shows the same"
 
 func (f *Files) replaceRow(i int) {
 	f.rows[i].State = inventory.OutputReplaced
-	f.rows[i].Detail = replacedByScript
+	f.rows[i].Detail = "the output of collect.sh shows the same"
+	f.rows[i].isCollected = true
 	f.rows[i].problem = nil
 }
 
