@@ -126,8 +126,9 @@ func (q Scan) ask(j *job) (*Answer, error) {
 		a.Fullest = &LogDir{peak, size}
 	}
 	var lost *fit.Cluster
+	var unsimulated []gap.Gap
 	if j.in.Goals.OfDisks().Survive != usage.NoFailure && !q.SizesOnly && r.Failure == nil {
-		lost = j.survival(r.Horizon)
+		lost, unsimulated = j.survival(r.Horizon)
 	}
 	if lost != nil && !r.AtRisk { // the summary of a scan is for normal operation
 		a.Summary = lost.Summary()
@@ -135,12 +136,13 @@ func (q Scan) ask(j *job) (*Answer, error) {
 	}
 	if r.AtRisk || lost != nil && lost.Fails() {
 		a.Status = Fails
-	} else if !r.Decided() {
+	} else if !r.Decided() || unsimulated != nil {
 		a.Status = InputNeeded
 	}
 	a.draft = func() brief.Draft {
 		d := scan.Draft(r, j.in.Goals, q.Now)
 		d.Remedy = remedy
+		d.Gaps = append(d.Gaps, unsimulated...)
 		if lost != nil {
 			lost.AddFailure(&d)
 			addLostReplicas(&d, j.in.Goals.OfDisks().Survive, lost.Description())
@@ -155,19 +157,23 @@ func (q Scan) ask(j *job) (*Answer, error) {
 	return a, nil
 }
 
-// survival simulates the scanned cluster for the failure that it must survive. It returns nil if the input does not allow that.
-func (j *job) survival(horizon calc.Millis) *fit.Cluster {
+// survival simulates the scanned cluster for the failure that it must survive. It returns nil if the disks have no known size, and
+// also a gap if the question [Cluster] does not accept the input, such as the move of a replica.
+func (j *job) survival(horizon calc.Millis) (*fit.Cluster, []gap.Gap) {
 	s := j.With(nil, calc.Pair{Key: "horizon", Value: horizon.Text()})
 	a, err := Cluster{}.ask(&job{j.ctx, s})
-	if err != nil || a.disks.Worst.Size == 0 {
-		return nil
+	if err != nil {
+		return nil, []gap.Gap{{Missing: "a simulation of survive", Next: gap.Do("pass survive and a snapshot to partsize cluster")}}
+	}
+	if a.disks.Worst.Size == 0 {
+		return nil, nil
 	}
 	if a.Status != Fails && hasRange(cluster.Observed(s.in.Inventory)) { // as in normal operation, the upper end raises the alarm
 		if upper, err := (Cluster{}).ask(&job{j.ctx, s.atUpperEnd()}); err == nil && upper.Status == Fails {
-			return upper.disks
+			return upper.disks, nil
 		}
 	}
-	return a.disks
+	return a.disks, nil
 }
 
 // balanced plans the balanced placement of the scanned cluster, as the question [Cluster] does. It returns nil if the input does
@@ -193,6 +199,7 @@ func (q Scan) scan(j *job) (*scan.Result, error) {
 		return nil, invalidScan(problems, in.Warnings, in.Reading.Outputs)
 	}
 	in.CommandConfig = q.CommandConfig
+	in.Gaps = append(in.Gaps, scan.UnusedTraffic(in.Settings)...)
 	in.Free = q.Free
 	in.Now = q.Now
 	if q.Memo != nil {

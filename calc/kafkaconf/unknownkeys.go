@@ -89,12 +89,18 @@ func (r *reader) similar(key string, search func(string) string) string {
 	return search(key)
 }
 
+// foreignSwitches turn on the remote storage of other products. While they are off, all data is local, as it is simulated.
+var foreignSwitches = []string{
+	"confluent.tier.feature", "confluent.tier.enable", "redpanda.remote.write", "redpanda.remote.read", "diskless.enable", "inkless.enable",
+}
+
 // warnNotApplied warns once per key about a storage setting that is not simulated. It reports whether the key is one.
 func (r *reader) warnNotApplied(g given) bool {
 	if !IsStorageKey(g.key) || !isKeyLike(dotted(g.key)) {
 		return false
 	}
-	if g.isDefault || r.ignored[g.key] {
+	isOff := slices.Contains(foreignSwitches, dotted(g.key)) && strings.EqualFold(javaTrim(g.value), "false")
+	if g.isDefault || isOff || r.ignored[g.key] {
 		return true
 	}
 	if len(r.ignored) < maxRemembered {

@@ -24,11 +24,21 @@ func (p *partition) lacksRate() bool { return !p.rate.Known() && len(p.Readings)
 // A listing of one broker measures its own partitions, and leaves the others of the same topic to this estimate.
 func (p *partition) assumesSteadyState() bool { return p.estimated && p.topic.steady }
 
-func (p *partition) size() (largest calc.Bytes) {
-	for _, log := range p.Logs {
-		largest = max(largest, log.Bytes)
+// size returns the size of the largest replica. An unassigned copy is not kept up to date, so it counts only if no other was seen.
+func (p *partition) size() calc.Bytes {
+	var assigned, unassigned calc.Bytes
+	hasAssigned := false
+	for i := range p.Logs {
+		if log := &p.Logs[i]; p.disowns(log) {
+			unassigned = max(unassigned, log.Bytes)
+		} else {
+			assigned, hasAssigned = max(assigned, log.Bytes), true
+		}
 	}
-	return largest
+	if hasAssigned {
+		return assigned
+	}
+	return unassigned
 }
 
 // estimateRates infers throughputs from sizes and retention times, as the other questions do, and applies cluster.produce.
@@ -153,6 +163,10 @@ func (m *model) shareTotal() {
 	// key count the user has set (keyBytes) is exempt, and gets its share by size.
 	absorbs := false
 	for _, t := range m.topics {
+		if t.rate.Known() && !t.any(func(p *partition) bool { return p.estimated || p.lacksRate() }) {
+			left -= min(left, t.rate.Mean) // it includes the partitions that were not seen
+			continue
+		}
 		count, seen := t.partitionCount(), t.seenPartitions() // if only 4 of 12 partitions have a size, each counts 3 times
 		for i := range t.partitions {
 			switch p := &t.partitions[i]; {
@@ -163,7 +177,7 @@ func (m *model) shareTotal() {
 				fed = append(fed, p)
 				others = sum(others, scaled(estimate.PerDay(p.size()), count, seen))
 				absorbs = absorbs || t.planned.log.Compact && t.keyBytes == 0
-			default: // a measured or specified throughput, or none
+			default: // a measured throughput, or none
 				left -= min(left, scaled(p.rate.Mean, count, seen))
 			}
 		}

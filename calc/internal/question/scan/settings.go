@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -56,6 +57,21 @@ func Unused(settings []calc.Pair) (keys []string) {
 		}
 	}
 	return keys
+}
+
+// UnusedTraffic returns a gap for the settings of the traffic that a scan ignores, such as a growth. Its forecast may be too low without them.
+func UnusedTraffic(settings []calc.Pair) []gap.Gap {
+	keys := slices.DeleteFunc(Unused(settings), func(key string) bool {
+		row, _, _ := calc.SettingOf(key)
+		return row.Group != calc.Traffic
+	})
+	if len(keys) == 0 {
+		return nil
+	}
+	return []gap.Gap{{
+		Missing: fmt.Sprintf("a simulation of %s", firstOf(keys, 2)),
+		Next:    gap.Do("pass the same settings and a snapshot to partsize cluster"),
+	}}
 }
 
 // readSettings sorts the what-ifs by topic, and returns the problems that do not depend on a topic's config.
