@@ -56,7 +56,7 @@ func (b *builder) addOmissions(inv *inventory.Inventory, outputs []*hostRun, ids
 		}
 	}
 	if !allBrokers && (!described || len(assigned) < len(b.topics)) {
-		b.gap(snapshot.GapBroker, snapshot.NotGiven, "the cluster may have more brokers; "+askForScript)
+		b.gap(snapshot.GapBroker, snapshot.NotGiven, "the cluster may have more brokers; "+b.askForTools())
 	}
 }
 

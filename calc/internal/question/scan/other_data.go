@@ -111,7 +111,12 @@ func (m *model) notInReplicas(v *volume, setAside calc.Bytes) *Finding {
 		f.entries = f.Evidence
 	}
 	if open := m.openFilesOn(v); sizeOf(asEntries(open)) > outside/2 {
-		shown = append(shown, asEntries(open)...)
+		if len(open) == 1 { // the headline and the step have its size
+			named := fmt.Sprintf("The deleted file is %s.", calc.Printable(open[0].Path))
+			f.entries, f.Evidence = sentences(f.entries, named), sentences(f.Evidence, named)
+		} else {
+			shown = append(shown, asEntries(open)...)
+		}
 		f.Cause = "A deleted file uses space until its process closes it."
 		f.short = brief.Words{}.Say(textfmt.Plural(len(open), "a deleted file that is still open uses %s", "deleted files that are still open use %s"),
 			min(sizeOf(asEntries(open)), outside))
