@@ -69,7 +69,7 @@ func (c incidents) firstStep(t *testing.T, cause, kind string, args ...string) *
 }
 
 // readAll returns the records of partition 0.
-func (c incidents) readAll(t *testing.T, topic string) (records []*kgo.Record) {
+func (c scannedCluster) readAll(t *testing.T, topic string) (records []*kgo.Record) {
 	end := c.offsets(t, topic, "latest")[topic+"-0"]
 	client, err := kafkatest.NewClient(c.Address(1, kafkatest.Plaintext),
 		kgo.ConsumePartitions(map[string]map[int32]kgo.Offset{topic: {0: kgo.NewOffset().AtStart()}}))

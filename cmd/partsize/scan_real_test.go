@@ -220,8 +220,23 @@ func (c scannedCluster) testFreeExpired(t *testing.T) {
 		written := time.Now().Add(-10 * time.Hour * time.Duration(len(segments)-1-i) / time.Duration(len(segments)))
 		require.NoError(t, os.Chtimes(segment, written, written))
 	}
-	c.apply(t, c.free(t, "20MB", "audit-0", c.listing(t, 1)), "expired")
-	assert.LessOrEqual(t, c.offsets(t, "audit", "earliest")["audit-0"], int64(2700), "the last hour is kept")
+	r = c.free(t, "20MB", "audit-0", c.listing(t, 1))
+	o := r.Free[slices.IndexFunc(r.Free, func(o answer.ScanOption) bool { return o.Kind != "move" })]
+	require.Equal(t, "expired", o.Kind, o.Title)
+
+	// Before the command runs, a backfill writes the traffic of ten hours again. The topic has one replica, so no copy hides a loss.
+	c.fill(t, "audit", 0, 30, time.Minute)
+	size := func() calc.Bytes { return logBytes(r.Target.Path, o.Topics) }
+	before := size()
+	assert.Contains(t, c.Shell(t, c.asAdmin(o.Commands...)), "low_watermark")
+	assert.Eventually(t, func() bool { return before-size() >= o.Freed }, 3*time.Minute, 100*time.Millisecond)
+	c.Shell(t, c.asAdmin(o.Commands...)) // a second run deletes no more
+
+	const lastHour, backfill = 300, 3000 // records
+	records := c.readAll(t, "audit")
+	unexpired := slices.DeleteFunc(slices.Clone(records), func(r *kgo.Record) bool { return r.Offset < 2+3000-lastHour })
+	assert.Len(t, unexpired, lastHour+backfill)
+	t.Logf("%s: promised %s, and freed %s; %d records remain, of which %d have not expired", o.Title, o.Freed, before-size(), len(records), len(unexpired))
 	c.remove(t, "audit")
 }
 

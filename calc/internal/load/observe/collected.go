@@ -8,6 +8,7 @@ type Collected struct {
 	Host    string       // may be ""
 	Output  int          // its first row in [Reading.Outputs]
 	TakenAt units.Millis // 0 if the file has no date
+	Cluster string       // the cluster.id of its log directories; "" unless they show exactly one
 
 	// HasEnd reports that the file has the script's last line, so it was not cut off.
 	HasEnd bool

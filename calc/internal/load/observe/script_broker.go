@@ -88,6 +88,9 @@ func (r *reading) addScripts(b *builder, m *matcher, inv *inventory.Inventory) e
 			Broker: id, Host: s.Host, Output: s.row, TakenAt: s.TakenAt, HasEnd: s.HasEnd, IsComplete: problem == "", Failures: s.failures,
 			Open: s.openFiles(), NoProcess: s.NoProcess && !r.hasAnswered(id, s.TakenAt, b),
 		}
+		if len(s.ClusterIDs) == 1 {
+			c.Cluster = s.ClusterIDs[0]
+		}
 		if s.MayBeUnused() {
 			c.UnusedFile = s.Properties
 		} else {

@@ -4,7 +4,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -39,11 +38,12 @@ func TestDeletingNeedsTheRequestTheStorageAndTheLoss(t *testing.T) {
 	compacted := Topic{Name: "state", Values: map[string]string{"cleanup.policy": "compact"}}
 	_, ok := Printer{}.Alter(compacted, "old records", calc.Pair{Key: "cleanup.policy", Value: "compact,delete"})
 	assert.False(t, ok)
-	_, ok = Printer{}.RemoveSegments([]Cut{{Topic: orders}}, "old records")
+	known := Broker{ID: new(int32(2))}
+	_, ok = Printer{}.RemoveSegments(known, []Cut{{Topic: orders}}, "old records")
 	assert.False(t, ok)
-	_, ok = asked.RemoveSegments([]Cut{{Topic: orders}, {Topic: unknown}}, "old records")
+	_, ok = asked.RemoveSegments(known, []Cut{{Topic: orders}, {Topic: unknown}}, "old records")
 	assert.False(t, ok)
-	assert.Empty(t, Printer{}.RemoveReplicas([]string{"/data/orders-0"}).Commands)
+	assert.Empty(t, Printer{}.RemoveReplicas(known, []string{"/data/orders-0"}).Commands)
 }
 
 func TestWayBack(t *testing.T) {
@@ -61,43 +61,18 @@ func TestWayBack(t *testing.T) {
 	assert.Contains(t, a.Commands[0], "--describe")
 }
 
-func TestRemoveSegmentsRemovesOnlyThose(t *testing.T) {
-	if _, err := exec.LookPath("awk"); err != nil {
-		t.Skip("needs a shell and awk")
+func TestDeleteRecordsNeedsTheRequestTheStorageAndOffsets(t *testing.T) {
+	asked, unknown, starts := Printer{MayDelete: true}, orders, []LogStart{{"orders", 1, 500}}
+	unknown.Unknown = "tiered storage"
+	commands := func(p Printer, topic Topic, starts []LogStart) []string {
+		a, _ := p.DeleteRecords(topic, starts, "old records")
+		return a.Commands
 	}
-	dir := filepath.Join(t.TempDir(), "a b'; $(id)")
-	require.NoError(t, os.Mkdir(dir, 0o700))
-	kept := []string{"00000000000000000100.index", "00000000000000000100.log", "00000000000000001000.log", "leader-epoch-checkpoint", "partition.metadata"}
-	for _, name := range append([]string{"00000000000000000000.log", "00000000000000000099.log", "00000000000000000099.snapshot"}, kept...) {
-		require.NoError(t, os.WriteFile(filepath.Join(dir, name), nil, 0o600))
-	}
-	a, _ := Printer{MayDelete: true}.RemoveSegments([]Cut{{orders, dir, 100}, {orders, dir + "/missing", 5000}}, "old records")
-	assert.Contains(t, a.Note(), "only while it is stopped")
-	shell := exec.Command("sh", "-c", a.Commands[0]+"\n"+a.Commands[0]+"\n"+a.Commands[1]+"\nls")
-	shell.Dir = dir
-	out, err := shell.Output()
-	require.NoError(t, err)
-	assert.Equal(t, kept, strings.Fields(string(out)))
-}
-
-func TestRemoveDeletedRemovesOnlyThose(t *testing.T) {
-	if _, err := exec.LookPath("find"); err != nil {
-		t.Skip("needs a shell and find")
-	}
-	dir := filepath.Join(t.TempDir(), "a b'; $(id)")
-	kept := []string{"t-0/00000000000000000100.log", "t-0/notes.deleted", "backup/t-0/00000000000000000000.log.deleted"}
-	removed := []string{"t-0/00000000000000000000.log.deleted", "old-0.1f-delete/00000000000000000000.log"}
-	for _, name := range append(removed, kept...) {
-		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(dir, name)), 0o700))
-		require.NoError(t, os.WriteFile(filepath.Join(dir, name), nil, 0o600))
-	}
-	require.NoError(t, exec.Command("sh", "-ec", strings.Join(RemoveDeleted(dir, true, []string{"old-0.1f-delete"}).Commands, "\n")).Run())
-	for _, name := range kept {
-		assert.FileExists(t, filepath.Join(dir, name))
-	}
-	for _, name := range removed {
-		assert.NoFileExists(t, filepath.Join(dir, name))
-	}
+	assert.Equal(t, []string{`printf %s '{"version":1,"partitions":[{"topic":"orders","partition":1,"offset":500}]}' > expired-records.json && ` +
+		"kafka-delete-records.sh --bootstrap-server HOST:PORT --offset-json-file expired-records.json"}, commands(asked, orders, starts))
+	assert.Empty(t, commands(Printer{}, orders, starts))
+	assert.Empty(t, commands(asked, unknown, starts))
+	assert.Empty(t, commands(asked, orders, []LogStart{{"orders", 1, -1}}), "that offset would delete every record")
 }
 
 func TestCheckRoomFailsWithoutRoom(t *testing.T) {

@@ -2,6 +2,7 @@ package advice
 
 import (
 	"fmt"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -11,7 +12,13 @@ import (
 
 // This file has the commands for the files of a stopped broker. A drill on real brokers runs each as it is printed.
 
-const whileStopped = "Run this on the broker, only while it is stopped."
+// whileStopped returns the condition of a command from [Broker.ifStopped], which cannot see every broker that runs.
+func (b Broker) whileStopped() string {
+	if b.ID == nil {
+		return "Run this on the broker, only while it is stopped."
+	}
+	return fmt.Sprintf("Run this on broker %d, only while it is stopped.", *b.ID)
+}
 
 // checkResult prints the result of a check, and keeps its exit code.
 const checkResult = " && echo OK || (echo 'Not enough room'; false)" //text:no
@@ -42,17 +49,28 @@ func CopyLogDir(dir string) string {
 }
 
 // RemoveDeleted removes what Kafka would remove at its next start: the .deleted files of a log directory if files is set,
-// and some of its -delete directories.
-func RemoveDeleted(logDir string, files bool, dirs []string) Advice {
-	a := Advice{Notes: []string{"Nothing is lost.", whileStopped}}
-	if files {
-		find := Command("find", Path(logDir)+"/", "-maxdepth", "2", "-type", "f", "-name", "0*.deleted", "-delete")
-		a.Commands = append(a.Commands, find)
+// and some of its -delete directories. That loses nothing on any broker, so the ID may be unknown.
+func RemoveDeleted(b Broker, logDir string, files bool, dirs []string) Advice {
+	var commands, paths []string
+	if files { // some builds of BusyBox lack -delete
+		find := Command("find", Path(logDir)+"/", "-maxdepth", "2", "-type", "f", "-name", "0*.deleted")
+		commands = append(commands, find+" -exec rm -f '{}' +") //text:no
 	}
 	for _, name := range dirs {
-		a.Commands = append(a.Commands, Command("rm", "-r", Path(path.Join(logDir, name))))
+		paths = append(paths, path.Join(logDir, name))
 	}
-	return a
+	if paths != nil {
+		commands = append(commands, removeDirs(paths))
+	}
+	return Advice{Commands: []string{b.ifStopped([]string{logDir}, commands...)}, Notes: []string{"Nothing is lost.", b.whileStopped()}}
+}
+
+func removeDirs(paths []string) string {
+	args := []string{"-r"}
+	for _, dir := range paths {
+		args = append(args, Path(dir))
+	}
+	return Command("rm", args...)
 }
 
 // MoveReplicas moves the directories of replicas to other log directories of the same broker, as pairs of paths.
@@ -61,36 +79,35 @@ func RemoveDeleted(logDir string, files bool, dirs []string) Advice {
 // was never closed. Its time index then ends in zeros, and retention deletes the active segment.
 //
 // Kafka: LogManager.loadLogs.
-func MoveReplicas(moves [][2]string) Advice {
-	a := Advice{Notes: []string{
-		"Nothing is lost if you run all commands. Without the first, the broker skips the recovery of a moved replica, " +
-			"and retention can delete its newest records.",
-		whileStopped,
+func MoveReplicas(b Broker, moves [][2]string) Advice {
+	var logDirs, commands []string
+	sources := map[string][]string{} // by destination
+	for _, m := range moves {
+		logDirs = append(logDirs, path.Dir(m[0]), m[1])
+		sources[m[1]] = append(sources[m[1]], Path(m[0]))
+	}
+	for _, to := range slices.Sorted(maps.Keys(sources)) {
+		unmark := Command("rm", "-f", Path(path.Join(to, ".kafka_cleanshutdown")))
+		commands = append(commands, unmark, Command("mv", append(sources[to], Path(to)+"/")...))
+	}
+	return Advice{Commands: []string{b.ifStopped(logDirs, commands...)}, Notes: []string{
+		"Nothing is lost. The command removes .kafka_cleanshutdown, or else retention could delete the newest records of a moved replica.",
+		b.whileStopped(),
 	}}
-	for _, m := range moves {
-		unmark := Command("rm", "-f", Path(path.Join(m[1], ".kafka_cleanshutdown")))
-		if !slices.Contains(a.Commands, unmark) {
-			a.Commands = append(a.Commands, unmark)
-		}
-	}
-	if len(a.Commands) > 1 {
-		a.Commands = []string{strings.Join(a.Commands, " && ")}
-	}
-	for _, m := range moves {
-		a.Commands = append(a.Commands, Command("mv", Path(m[0]), Path(m[1])+"/"))
-	}
-	return a
 }
 
-// RemoveReplicas removes the directories that a stopped broker has left behind after a [Printer.Reassign].
-func (p Printer) RemoveReplicas(paths []string) (a Advice) {
-	if !p.MayDelete {
+// RemoveReplicas removes the directories that a stopped broker has left behind after a [Printer.Reassign]. It needs the broker's ID,
+// because the same path on another broker can have the last copy.
+func (p Printer) RemoveReplicas(b Broker, paths []string) (a Advice) {
+	if !p.MayDelete || b.ID == nil {
 		return a
 	}
-	a.Notes = []string{"Wait until the reassignment is complete; then nothing is lost.", whileStopped}
+	var logDirs []string
 	for _, dir := range paths {
-		a.Commands = append(a.Commands, Command("rm", "-r", Path(dir)))
+		logDirs = append(logDirs, path.Dir(dir))
 	}
+	a.Commands = []string{b.ifStopped(logDirs, removeDirs(paths))}
+	a.Notes = []string{"Wait until the reassignment is complete; then nothing is lost.", b.whileStopped()}
 	return a
 }
 
@@ -102,16 +119,19 @@ type Cut struct {
 }
 
 // RemoveSegments removes the oldest segments of replicas, with their indexes. loss names the records in them. ok is false
-// if the rules forbid it.
-func (p Printer) RemoveSegments(cuts []Cut, loss string) (a Advice, ok bool) {
+// if the rules forbid it, or if the broker's ID is unknown.
+func (p Printer) RemoveSegments(b Broker, cuts []Cut, loss string) (a Advice, ok bool) {
+	var logDirs, commands []string
 	for _, c := range cuts {
-		if !p.mayDelete(c.Topic, loss) {
-			return Advice{}, false
+		if !p.mayDelete(c.Topic, loss) || b.ID == nil {
+			return a, false
 		}
-		a.Commands = append(a.Commands, fmt.Sprintf(`(%s && ls | awk '/^[0-9]/ && $0 < "%020d"' | xargs rm -f)`, //text:no
+		logDirs = append(logDirs, path.Dir(c.Path))
+		commands = append(commands, fmt.Sprintf(`(%s && ls | awk '/^[0-9]/ && $0 < "%020d"' | xargs rm -f)`, //text:no
 			Command("cd", Path(c.Path)), c.Before))
 	}
+	a.Commands = []string{b.ifStopped(logDirs, commands...)}
 	a.Loss = Lost(loss)
-	a.Notes = []string{"Other brokers delete their copies too, once this one leads the partition.", whileStopped}
+	a.Notes = []string{"Other brokers delete their copies too, once this one leads the partition.", b.whileStopped()}
 	return a, true
 }

@@ -5,7 +5,6 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/markup/quote"
 )
 
 // Assignment is an entry of the file that kafka-reassign-partitions.sh reads.
@@ -42,8 +41,8 @@ func (p Printer) Reassign(plan, back Plan, units format.Units) (a Advice) {
 
 // execute returns the commands that write a plan to a file and carry it out, and what their steps say.
 func (p Printer) execute(plan Plan, file string) (commands, notes []string) {
-	text, _ := json.Marshal(plan.Partitions)                                                                      // it has only strings and numbers
-	commands = []string{"printf %s " + quote.Shell(`{"version":1,"partitions":`+string(text)+"}") + " > " + file} //text:no
+	text, _ := json.Marshal(plan.Partitions) // it has only strings and numbers
+	commands = []string{writePartitions(text, file)}
 	for _, s := range (reassignment{plan.Moves, file, p.Tool}).steps() {
 		if s.starts {
 			s.text = ""

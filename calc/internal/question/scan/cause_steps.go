@@ -45,7 +45,7 @@ func (a *adviser) awaitMove(c *cause) *FirstStep {
 		"If its copy does not catch up, raise replica.alter.log.dirs.io.max.bytes.per.second on the broker, or cancel the move.")
 }
 
-// deleteExpired offers the change that lets Kafka delete a topic's expired records, if the input shows that no other record is deleted.
+// deleteExpired offers the change that deletes a topic's expired records, if the input shows that no other record is deleted.
 // The cause is either RetentionBlocked or SegmentNotRolled.
 func (a *adviser) deleteExpired(c *cause) *FirstStep {
 	p, t := a.planner, c.topic
@@ -54,23 +54,26 @@ func (a *adviser) deleteExpired(c *cause) *FirstStep {
 	if o, ok := p.expiredOption(t); ok {
 		step := a.fromOption(&o, FirstExpire)
 		step.Loss = format.SpellOut(o.Loss)
-		step.enough = o.Freed >= a.need-(c.peak-c.today) // the change also stops the growth that the need includes
+		step.enough = o.Freed >= a.need-(c.peak-c.today) // the growth that the need includes ends with the cause
 		if c.id == RetentionBlocked && !hasFuture {      // without that proof, the retention may just have been lowered
 			step.Text = sentences(mayBePending, fmt.Sprintf("Otherwise, %s.", brief.Title(step.Text).Phrase(a.w)))
 		}
-		if c.id == RetentionBlocked { // its change is a retention.bytes that just holds the unexpired records
-			step.Note = "Remove the limit afterwards, because rising traffic makes it delete newer records. Check the producers' timestamps too."
+		if c.id == RetentionBlocked {
+			step.Note = "Check the producers' timestamps too, because any future timestamp blocks retention again."
 		}
 		return step
 	}
 	// No change is known to delete only expired records, so the step removes the reason, or looks for it.
 	f := c.finding
 	step := a.removes(c, FirstCheck, f.Next)
+	if c.id == RetentionBlocked && a.mayDelete {
+		step.Note = p.askForOffsets(t)
+	}
 	switch {
 	case c.id == SegmentNotRolled: // the finding's own advice applies, because no timestamp is to blame
 	case hasFuture: // the reason is known, so there is nothing to look for
 		step.Text = fmt.Sprintf("Fix the timestamps of the producers of %s.", t.Name)
-		step.Note = "The blocked segments stay."
+		step.Note = sentences("The blocked segments stay.", step.Note)
 	default: // the reason is unknown; if it is a pending deletion, the space is freed, so the step may be enough
 		step.Text = sentences(mayBePending, "Otherwise, look for future timestamps. The command prints the offset of the largest one.")
 		step.Commands = f.Commands

@@ -388,8 +388,21 @@ func (m *model) bytesExpired(r *replica) calc.Bytes {
 	expired := max(p.expired, r.Bytes-m.unexpired(p, retention))
 	if p.ahead > 0 && p.rate.Known() { // a future timestamp makes the look-ups useless, and the log grows even if nothing has expired yet
 		expired = max(expired, r.Bytes-written(p.rate.Mean, retention), 1)
+	} else if p.ahead > 0 {
+		expired = max(expired, m.mayHaveExpired(p, retention))
 	}
 	return expired
+}
+
+// mayHaveExpired returns the size of the records whose age a future timestamp hides, in a partition of unknown throughput.
+func (m *model) mayHaveExpired(p *partition, retention calc.Millis) calc.Bytes {
+	first := p.firstFuture(m.observedAt(p))
+	isYoung := p.estimate.Oldest != nil && ageOf(p.estimate.Oldest) <= retention
+	isDated := p.oldestSegmentAge() > 0 // by a listing
+	if first == nil || p.last() == nil || isYoung || isDated {
+		return 0
+	}
+	return p.bytesFrom(first.Offset)
 }
 
 // bytesPending returns the expired part of a replica, unless something keeps the next retention check from deleting it.

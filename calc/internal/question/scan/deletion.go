@@ -56,6 +56,9 @@ func (m *model) deletionBy(t *topic, log calc.LogConfig) (d deletion) {
 			c.lost = wholeTopic
 			c.unbounded = true
 		}
+		if bySize && t.isBlocked() { // as in [planner.cut]
+			c.kind = KindRetention
+		}
 		_, records := p.describe(&c)
 		d.records = append(d.records, records)
 		d.groups = append(d.groups, m.groupsBehind(t, func(p *partition) calc.Offset {

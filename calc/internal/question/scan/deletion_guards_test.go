@@ -149,27 +149,6 @@ func TestGuardsOfALowerRetention(t *testing.T) {
 	})
 }
 
-// A first step sets a size limit on a blocked topic only if every partition shows that the limit deletes nothing but expired records.
-func TestGuardsOfDeletingExpiredRecords(t *testing.T) {
-	checkGuards(t, func() *guarded {
-		g := guard(newCluster(1, 1, 110e9).add(topic{name: "orders", partitions: 2, rate: 1e5, age: 6 * day, config: "retention.ms=1d", history: true}))
-		for i := range g.topic.Partitions {
-			g.topic.Partitions[i].Newest = nil // so a future timestamp may block retention
-		}
-		return g
-	}, func(t *testing.T, g *guarded) bool {
-		step := ask(t, answer.Scan{Remedy: true}, []inventory.Source{g.file()}).FirstStep
-		return step != nil && step.Kind == scan.FirstExpire
-	}, againstAnyLoss, obstacles{
-		"only some partitions are listed": func(g *guarded) { g.topic.PartitionCount++ },
-		"unknown partition count":         func(g *guarded) { g.topic.PartitionCount = 0 },
-		"a partition without a size": func(g *guarded) {
-			g.topic.Partitions[1].Logs = nil
-			g.capacity /= 2
-		},
-	})
-}
-
 // A topic is a candidate only if a lower retention would shrink one of its replicas here. The notes name the rejected candidates.
 func TestGuardsOfACandidate(t *testing.T) {
 	checkGuards(t, runningTopic, func(t *testing.T, g *guarded) bool {

@@ -16,6 +16,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
@@ -198,7 +199,11 @@ func TestBoundsHoldWithUnevenTraffic(t *testing.T) {
 		}
 		q := answer.Scan{Free: max(total/100*calc.Bytes(5+random.IntN(60)), 1)}
 		for _, o := range ask(t, q, []inventory.Source{c.file()}, "horizon=1h").Free {
-			seen[fmt.Sprint(o.Kind, " ", strings.Split(addedConfig.FindStringSubmatch(o.Commands[0])[1], "=")[0], " ", o.Bounded)]++
+			key := "offsets"
+			if logStartsOf(t, o.Commands[0]) == nil {
+				key, _, _ = strings.Cut(addedConfig.FindStringSubmatch(o.Commands[0])[1], "=")
+			}
+			seen[fmt.Sprint(o.Kind, " ", key, " ", o.Bounded)]++
 			for _, factor := range []int64{1, 10} {
 				checkBounds(t, fmt.Sprintf("seed %d, traffic × %d: %s. %s", seed, factor, o.Title, o.Loss), c, logs, o, factor)
 			}
@@ -206,15 +211,38 @@ func TestBoundsHoldWithUnevenTraffic(t *testing.T) {
 	}
 	t.Log(seen)
 	for _, kind := range []string{"retention retention.ms true", "retention retention.bytes true", "retention retention.bytes false",
-		"expired retention.bytes true", "expired segment.ms true"} {
+		"expired offsets true", "expired segment.ms true"} {
 		assert.NotZero(t, seen[kind], kind)
 	}
+	assert.Zero(t, seen["expired retention.bytes true"], "a size limit can delete unexpired records")
+}
+
+// checkOffsets checks that a deletion by offset keeps every unexpired record, and returns the size of those that it deletes.
+func checkOffsets(t *testing.T, what string, logs []*unevenLog, starts []advice.LogStart) (size calc.Bytes) {
+	for _, start := range starts {
+		l := logs[start.Partition]
+		require.Less(t, start.Offset, l.end, what)
+		written, _ := l.record(start.Offset - 1)
+		assert.GreaterOrEqual(t, l.plan.Log.RetentionMs, calc.Millis(0), what)
+		assert.Less(t, written, scanAt-l.plan.Log.RetentionMs, what)
+		size += l.bytes(l.start, start.Offset)
+	}
+	return size
 }
 
 func checkBounds(t *testing.T, what string, c *cluster, logs map[string][]*unevenLog, o scan.Option, factor int64) {
 	end := scanAt + o.Within + 1
 	var gross, net calc.Bytes
 	for i, name := range o.Topics {
+		if starts := logStartsOf(t, o.Commands[i]); starts != nil {
+			deleted := checkOffsets(t, what, logs[name], starts)
+			gross, net = gross+deleted, net+deleted
+			for _, l := range logs[name] { // the records that arrive meanwhile
+				_, _, arrived, _ := l.play(t, end, "", factor).Offsets()
+				net -= l.bytes(l.end, arrived)
+			}
+			continue
+		}
 		setting := addedConfig.FindStringSubmatch(o.Commands[i])[1]
 		bySize := strings.HasPrefix(setting, "retention.bytes")
 		stated := regexp.MustCompile(`of ` + name + ` [^;(]*\(at most (\d+) %[^;)]*?(?:last (\d+ \w+))?\)`).FindStringSubmatch(o.Loss)

@@ -31,7 +31,7 @@ const (
 	noBoundedLoss       = 4 * wholeTopic // stands in while no single topic has a bounded loss that frees enough
 )
 
-// change is a config change of one topic, with bounds for its effect.
+// change is a config change of one topic, or a deletion of its records by offset, with bounds for its effect.
 type change struct {
 	topic  *topic
 	kind   string
@@ -45,10 +45,26 @@ type change struct {
 	safe      calc.Millis                // no younger record is deleted
 	unbounded bool                       // nothing shows the age of the deleted records
 	firstKept map[*partition]calc.Offset // no record from there on is deleted
+
+	// A deletion by offset has these instead of a key and a value.
+	starts    []advice.LogStart
+	freedOn   map[*snapshot.Log]calc.Bytes // for each replica in the target directory
+	lastWrite calc.Millis                  // of any deleted record; 0 if it is unknown
 }
+
+func (c *change) isByOffset() bool { return c.starts != nil }
 
 func (c *change) setting() calc.Pair {
 	return calc.Pair{Key: c.key, Value: strconv.FormatInt(c.value, 10)}
+}
+
+// whatIf returns the setting of Partsize that has the effect of a config change.
+func (c *change) whatIf() calc.Pair {
+	key := c.topic.Name + ":" + c.key
+	if strings.HasSuffix(c.key, ".ms") {
+		return calc.Pair{Key: key, Value: calc.Millis(c.value).Text()}
+	}
+	return calc.Pair{Key: key, Value: calc.Bytes(c.value).ShortText()}
 }
 
 func (c *change) lostHistory() calc.Millis { return max(c.history-c.safe, 0) }
@@ -104,16 +120,19 @@ func (p *planner) shrinkable() (topics []*topic) {
 // doubtfulSize returns a reason if the topic may be much larger than its listing, so that a limit would delete much more.
 func (p *planner) doubtfulSize(t *topic) string {
 	v := p.dir.volume
-	// GapSegments marks a listing that may omit segments. df confirms it anyway if the replicas explain over nine tenths of the usage.
-	if confirmed := v.total > 0 && v.used()-v.replicas < v.used()/10; confirmed ||
-		!slices.ContainsFunc(p.Gaps, func(g snapshot.Gap) bool { return g.What == snapshot.GapSegments && slices.Contains(g.Topics, t.Name) }) {
+	// df confirms a listing that may omit segments if the replicas explain over nine tenths of the usage.
+	if confirmed := v.total > 0 && v.used()-v.replicas < v.used()/10; confirmed || !p.mayOmitSegments(t) {
 		return ""
 	}
 	return "a listing that may be shortened"
 }
 
+func (m *model) mayOmitSegments(t *topic) bool {
+	return slices.ContainsFunc(m.Gaps, func(g snapshot.Gap) bool { return g.What == snapshot.GapSegments && slices.Contains(g.Topics, t.Name) })
+}
+
 // retentionObstacle returns why a lower retention is no option for a topic, or "". A size limit needs no throughput, but its effect is then
-// uncertain, so only the blamed topic gets one.
+// uncertain, so only the blamed topic and those with blocked retention get one.
 func (p *planner) retentionObstacle(t *topic) string {
 	switch c := &t.today; {
 	case !c.timeKnown:
@@ -126,7 +145,7 @@ func (p *planner) retentionObstacle(t *topic) string {
 		return slices.ContainsFunc(p.replicas, func(r replica) bool { return r.overLimit > 0 })
 	}):
 		return "a replica that already exceeds its size limit"
-	case t != p.blamed && t.lacksThroughput():
+	case t != p.blamed && !t.isBlocked() && t.lacksThroughput():
 		return "an unknown throughput (set TOPIC:topic.produce)"
 	}
 	return ""
@@ -172,28 +191,42 @@ func (p *planner) retentionChanges() (options []Option) {
 	var plain, dated []*topic    // the candidates that are not tiered, and those of them for which the age of the lost records is known
 	var expired, rolled []change // a faster roll takes a retention time, so it is not combined with other changes
 	// Two searches can end with the same changes, which are then offered once.
-	add := func(changes []change) {
-		if o, ok := p.option(changes); ok && !slices.ContainsFunc(options, func(other Option) bool { return slices.Equal(o.Commands, other.Commands) }) {
+	offer := func(o Option) {
+		options = slices.DeleteFunc(options, func(other Option) bool { return o.ofCause && slices.Equal(o.Commands, other.Commands) })
+		if !slices.ContainsFunc(options, func(other Option) bool { return slices.Equal(o.Commands, other.Commands) }) {
 			options = append(options, o)
+		}
+	}
+	add := func(changes []change) {
+		if o, ok := p.option(changes); ok {
+			offer(o)
 		}
 	}
 	for _, t := range p.candidates() {
 		if t.today.log.TieredCopy() { // localOptions has these, below
 			continue
 		}
-		if c := p.removeExpired(t); c.freed > 0 && c.key == "segment.ms" {
-			rolled = append(rolled, c)
-		} else if c.freed > 0 {
-			expired = append(expired, c)
-		}
-		changes := p.smallestCut([]*topic{t}, nil)
-		// A topic gets no cut of unexpired records if its expired ones free enough.
-		if freedBy(changes) >= p.need && !slices.ContainsFunc(expired, func(c change) bool { return c.topic == t && c.freed >= p.need }) {
-			add(changes)
-		}
 		plain = append(plain, t)
+		if c := p.removeExpired(t); c.freed > 0 && c.isByOffset() {
+			expired = append(expired, c)
+		} else if c.freed > 0 {
+			rolled = append(rolled, c)
+		}
+	}
+	for _, t := range plain {
+		changes := p.smallestCut([]*topic{t}, nil)
 		if len(changes) > 0 && !changes[0].unbounded {
 			dated = append(dated, t)
+		}
+		// A topic is cut only for the space that expired records do not free, unless it is to blame for another reason.
+		if expired != nil && (t != p.blamed || t.isBlocked()) {
+			changes = p.smallestCut([]*topic{t}, expired)
+			if freedBy(expired) >= p.need {
+				continue
+			}
+		}
+		if freedBy(changes) >= p.need {
+			add(changes)
 		}
 	}
 	least := noBoundedLoss // the smallest bounded loss of one topic that is enough
@@ -216,19 +249,24 @@ func (p *planner) retentionChanges() (options []Option) {
 	if freedBy(expired) >= p.need { // no combination needs to lose unexpired records
 		return options
 	}
+	// If nothing shows which records of a blocked topic have expired, it still frees all that it can before another topic adds the rest.
+	first := expired
+	if slices.Contains(plain, p.blamed) && p.blamed.isBlocked() && !slices.ContainsFunc(expired, func(c change) bool { return c.topic == p.blamed }) {
+		first = p.smallestCut([]*topic{p.blamed}, expired)
+	}
 	if i := slices.Index(plain, p.blamed); i >= 0 && !slices.ContainsFunc(options, func(o Option) bool { return o.ofCause && o.Enough }) {
 		// The blamed topic is not enough, so others add the rest. smallestCut leaves out a topic that frees nothing or is not needed, and an
 		// option without the blamed topic must not rank as that of the cause.
 		topics := slices.Insert(slices.Delete(slices.Clone(plain), i, i+1), 0, p.blamed)
-		if o, ok := p.option(p.smallestCut(topics[:min(len(topics), maxCombined)], expired)); ok && slices.Contains(o.Topics, p.blamed.Name) {
+		if o, ok := p.option(p.smallestCut(topics[:min(len(topics), maxCombined)], first)); ok && slices.Contains(o.Topics, p.blamed.Name) {
 			o.ofCause = true
-			options = append(options, o)
+			offer(o)
 		}
 	}
 	// Several topics together lose a smaller share each. Those of unknown age are combined only if nothing else is enough.
 	changes := p.smallestCut(dated[:min(len(dated), maxCombined)], expired)
 	if freedBy(changes) < p.need && !single {
-		changes = p.smallestCut(plain[:min(len(plain), maxCombined)], expired)
+		changes = p.smallestCut(plain[:min(len(plain), maxCombined)], first)
 	}
 	// If one topic is enough, changing several is worth the trouble only if that halves the loss. Otherwise, the combination is offered
 	// whatever it loses, because no single topic can replace it.
@@ -339,6 +377,9 @@ func (p *planner) cut(t *topic, step int64, byTime bool) change {
 	if c.value > 0 { // as for c.safe above
 		p.bound(&c)
 	}
+	if c.kind == KindExpired { // that holds only for today's records, and more can arrive before the limit is set
+		c.kind = KindRetention
+	}
 	return c
 }
 
@@ -376,22 +417,13 @@ func (t *topic) most(size func(*partition) calc.Bytes) (most calc.Bytes) {
 
 func (t *topic) isBlocked() bool { return t.any((*partition).blocked) }
 
-// removeExpired returns the change that lets Kafka delete a topic's expired records. Its freed size is 0 if there is none.
+// removeExpired returns the change that deletes a topic's expired records. Its freed size is 0 if there is none.
 func (p *planner) removeExpired(t *topic) change {
 	c := t.newChange(KindExpired)
 	retention, _ := t.today.localTime()
 	switch {
 	case t.isBlocked():
-		// Retention by time is stuck, as behind a future timestamp. A size limit ignores timestamps, so it is set to hold the unexpired
-		// records of the largest partition, and those that arrive until the check.
-		needed := t.most(func(part *partition) calc.Bytes {
-			return sum(p.unexpired(part, retention), written(part.peakRate(), c.within))
-		})
-		c.key = "retention.bytes"
-		c.value = int64(p.units.Up(sum(needed, needed/5, 1)))                         // with a margin of a fifth
-		if limit := t.today.log.RetentionBytes; limit < 0 || c.value < int64(limit) { // a higher limit frees nothing
-			p.bound(&c)
-		}
+		return p.deleteByOffset(t)
 	case t.rate.Mean > 0 && t.rollsLate() && t.today.log.SegmentMs > retention:
 		// The expired records are in segments that roll late. With a lower segment.ms, the active segment rolls with the next record, so the
 		// topic needs traffic. If segment.ms is already within the retention, the late segment is from an earlier config, and a lower value
@@ -401,9 +433,6 @@ func (p *planner) removeExpired(t *topic) change {
 		c.within = sum(c.within, retention, max(retention/10, 10*calc.Second))
 		c.value = int64(t.fasterRoll())
 		p.bound(&c)
-	}
-	if c.kind != KindExpired { // bound has found that it may delete unexpired records too
-		c.freed = 0
 	}
 	return c
 }
@@ -490,25 +519,26 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 		return o, false
 	}
 	o = Option{Kind: changes[0].kind, Unread: []string{}, Bounded: true, lost: lossOf(changes), ofCause: len(changes) == 1 && changes[0].topic == p.blamed}
-	var titles, losses, notes []string
+	var titles, changed, expired, losses, notes []string // changed and expired are topics
 	for _, c := range changes {
 		t := c.topic
 		title, loss := p.describe(&c)
-		a, allowed := p.alterTopic(p.printer(), p.adviceOn(t.Topic), loss, c.setting())
+		a, allowed := p.commandsFor(&c, loss)
 		if !allowed {
 			return o, false
 		}
-		titles = append(titles, title)
 		losses = append(losses, loss)
 		o.Topics = append(o.Topics, t.Name)
 		o.Within = max(o.Within, c.within)
 		o.Commands = append(o.Commands, a.Commands...)
 		o.Undo = append(o.Undo, a.Undo...)
-		whatIf := calc.Pair{Key: t.Name + ":" + c.key, Value: calc.Bytes(c.value).ShortText()}
-		if strings.HasSuffix(c.key, ".ms") {
-			whatIf.Value = calc.Millis(c.value).Text()
+		if c.isByOffset() {
+			expired = append(expired, t.Name)
+		} else {
+			titles = append(titles, title)
+			changed = append(changed, t.Name)
+			o.Settings = append(o.Settings, c.whatIf())
 		}
-		o.Settings = append(o.Settings, whatIf)
 		if c.kind == KindRetention { // one change that loses unexpired records decides the kind of the whole option
 			o.Kind = KindRetention
 			o.LostHistory = max(o.LostHistory, c.lostHistory())
@@ -531,11 +561,12 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 			notes = appendNew(notes, note)
 		}
 	}
-	o.Title = "Set " + textfmt.And(titles)
+	o.Title = optionTitle(titles, changed, expired)
 	o.Loss = advice.Lost(strings.Join(losses, "; "))
 	o.Note = sentences(notes...)
-	if len(changes) > 2 { // the title would be too long
-		o.Title = "Lower the retention of " + topicList(o.Topics)
+	if expired != nil { // no what-if deletes by offset, and the other settings alone would show too little
+		o.Settings = nil
+		o.Undo = append([]string{}, o.Undo...)
 	}
 	if !o.Bounded {
 		o.Loss += " This may include recent records that have not expired."
@@ -551,16 +582,50 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 	return o, true
 }
 
+// commandsFor returns the commands of a change. ok is false if the rules forbid it.
+func (p *planner) commandsFor(c *change, loss string) (a advice.Advice, ok bool) {
+	t := p.adviceOn(c.topic.Topic)
+	if !c.isByOffset() {
+		return p.alterTopic(p.printer(), t, loss, c.setting())
+	}
+	a, ok = p.printer().DeleteRecords(t, c.starts, loss)
+	a.Notes = append(a.Notes, "Any future timestamp in the newer records still blocks retention.")
+	return a, ok
+}
+
+// optionTitle names the config changes of some topics, and the deletion of the expired records of others.
+func optionTitle(changes, changed, expired []string) string {
+	const mostNamed = 2 // more would make the title too long
+	switch {
+	case expired == nil && len(changes) > mostNamed:
+		return fmt.Sprintf("Lower the retention of %s", topicList(changed))
+	case expired == nil:
+		return fmt.Sprintf("Set %s", textfmt.And(changes))
+	case changes == nil:
+		return fmt.Sprintf("Delete the expired records of %s", firstOf(expired, mostNamed))
+	case len(changes) > 1:
+		return fmt.Sprintf("Delete the expired records of %s, and lower the retention of %s", firstOf(expired, mostNamed), topicList(changed))
+	}
+	return fmt.Sprintf("Delete the expired records of %s, and set %s", firstOf(expired, mostNamed), changes[0])
+}
+
 // usageWith returns the forecast for the target's volume with some changes.
 func (p *planner) usageWith(changes []change) usage {
 	after := slices.Clone(p.dir.volume.usage)
 	for _, c := range changes {
 		t := c.topic
 		changed := t.planned
-		_, _ = changed.log.Set(c.key, c.setting().Value) // a number for a known key
+		if !c.isByOffset() {
+			_, _ = changed.log.Set(c.key, c.setting().Value) // a number for a known key
+		}
 		for r := range t.replicas {
-			if r.dir.volume == p.dir.volume {
-				after.add(p.usageOf(r, &t.planned), 0, -1)
+			if r.dir.volume != p.dir.volume {
+				continue
+			}
+			after.add(p.usageOf(r, &t.planned), 0, -1)
+			if c.isByOffset() {
+				after.add(p.withoutOldest(r, c.freedOn[r.Log]), 0, 1)
+			} else {
 				after.add(p.usageOf(r, &changed), 0, 1)
 			}
 		}
@@ -604,6 +669,8 @@ func (p *planner) describe(c *change) (title, loss string) {
 	share := (c.lost + 9) / 10 // from thousandths to percent, rounded up
 	title = fmt.Sprintf("%s of %s to %s", c.key, name, value)
 	switch {
+	case c.lastWrite > 0: // a date stays true even if the retention was misread
+		return title, fmt.Sprintf("the records of %s that were written before %s", name, p.minuteAfter(c.lastWrite))
 	case c.kind == KindExpired:
 		return title, fmt.Sprintf("the records of %s that are past its retention time", name)
 	case c.key == "retention.ms" && share == 100:

@@ -31,13 +31,17 @@ func (p *planner) deleteSegments(plan *plan) {
 		p.notes = append(p.notes, plan.tooLittle(freed))
 		return
 	}
+	if plan.at.broker.ID < 0 { // the command could not check that it runs on the right broker
+		p.notes = append(p.notes, "No segment is deleted until the broker is known. Add its ID from meta.properties to its file, as a line such as node.id=2.")
+		return
+	}
 	var cuts []advice.Cut
 	var losses, groups []string
 	for _, c := range trims {
 		t := c.partition.topic
 		first := c.Segments[c.count].Base // the first offset that stays
 		cuts = append(cuts, advice.Cut{Topic: advice.Topic{Name: t.Name, Unknown: p.trimObstacle(t)}, Path: c.path(), Before: first})
-		losses = append(losses, fmt.Sprintf("%s before offset %d (%s of its size)", c.name(), first, format.Share(c.Bytes-c.left, c.Bytes)))
+		losses = append(losses, p.lossIn(c))
 		groups = append(groups, p.groupsBehind(t, func(part *partition) calc.Offset {
 			if part == c.partition {
 				return first
@@ -45,7 +49,7 @@ func (p *planner) deleteSegments(plan *plan) {
 			return snapshot.None // the topic's other partitions lose nothing by this cut
 		})...)
 	}
-	a, ok := p.printer().RemoveSegments(cuts, fmt.Sprintf("the records of %s", strings.Join(losses, ", ")))
+	a, ok := p.printer().RemoveSegments(plan.owner(), cuts, fmt.Sprintf("the records of %s", strings.Join(losses, ", ")))
 	if !ok { // package advice refuses a topic with an obstacle too
 		return
 	}
@@ -54,7 +58,19 @@ func (p *planner) deleteSegments(plan *plan) {
 	if p.BootstrapServer != "" && plan.at.broker.State == "" {
 		text = sentences(text, "The configs are those of the earlier snapshot. Do not run this if a topic has been compacted or tiered since.")
 	}
+	if p.BootstrapServer == "" && slices.ContainsFunc(p.dir.replicas, func(r *replica) bool { return r.partition.Replicas == nil }) {
+		text = sentences(text, "If another broker runs, first scan with --bootstrap-server, because giving up a follower loses nothing.")
+	}
 	plan.lastResort = []Step{plan.onFiles(StepDeleteSegments, "As a last resort, delete the oldest segments", text, a)}
+}
+
+// lossIn names the records in the oldest segments of a replica.
+func (p *planner) lossIn(t *trim) string {
+	first, share := t.Segments[t.count].Base, format.Share(t.Bytes-t.left, t.Bytes)
+	if at := t.lastWrite(t.count); at > 0 {
+		return fmt.Sprintf("%s before offset %d (%s of its size, written before %s)", t.name(), first, share, p.minuteAfter(at))
+	}
+	return fmt.Sprintf("%s before offset %d (%s of its size)", t.name(), first, share)
 }
 
 // tooLittle says that the segments which may be deleted do not free what a plan lacks, and what to do instead.
@@ -135,7 +151,7 @@ func (p *planner) trimObstacle(t *topic) string {
 
 // mayTier reports whether a broker's config, its files or the cluster's topics show tiered storage.
 func (m *model) mayTier(b *snapshot.Broker) bool {
-	isEnabled := m.brokerValue(b, "remote.log.storage.system.enable") == "true" || m.Topic(calc.MetadataTopicName) != nil
+	isEnabled := strings.EqualFold(m.brokerValue(b, "remote.log.storage.system.enable"), "true") || m.Topic(calc.MetadataTopicName) != nil
 	return isEnabled || slices.ContainsFunc(b.LogDirs, func(d snapshot.LogDir) bool {
 		return slices.ContainsFunc(d.Other, func(e snapshot.Entry) bool { return e.Name == remoteIndexCache })
 	})

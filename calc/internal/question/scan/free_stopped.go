@@ -1,6 +1,7 @@
 package scan
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"slices"
@@ -93,6 +94,11 @@ func (p *plan) frees(size calc.Bytes) string {
 	return fmt.Sprintf("This frees %s.", p.units.Size(p.units.Down(size)))
 }
 
+// owner returns what a command can check before it changes the broker's files.
+func (p *plan) owner() advice.Broker {
+	return advice.Broker{ID: idOf(p.at.broker), Cluster: cmp.Or(p.ClusterID, valueOf(p.fileOf(p.at.broker)).Cluster)}
+}
+
 // onFiles returns a step whose commands change the broker's files.
 func (p *plan) onFiles(kind StepKind, title, text string, a advice.Advice) Step {
 	return newStep(kind, title, sentences(text, a.Note(), p.caution, p.platform.shell()), a.Commands...)
@@ -124,7 +130,7 @@ func (p *plan) removeDeleted(at place) {
 	if dirs > 0 {
 		text = sentences(text, fmt.Sprintf("The -delete directories use %s.", p.units.Size(dirs)))
 	}
-	p.lossless = append(p.lossless, p.onFiles(StepRemoveDeleted, title, text, advice.RemoveDeleted(at.Path, files > 0, names)))
+	p.lossless = append(p.lossless, p.onFiles(StepRemoveDeleted, title, text, advice.RemoveDeleted(p.owner(), at.Path, files > 0, names)))
 }
 
 // otherFiles returns the listed entries on the volume that the broker does not use, and whether any is a replica.
@@ -280,10 +286,14 @@ func (p *planner) byHand(at place) *plan {
 	}
 	hasMore := p.relocate(plan)
 	plan.lacking = plan.shortfall()
-	if plan.lacking > 0 && hasMore {
+	switch unchecked := p.uncheckedCopies(plan); {
+	case plan.lacking == 0:
+	case hasMore:
 		p.notes = append(p.notes, fmt.Sprintf("Another %s is needed. No segment is deleted, because more replicas can leave than one step lists. "+
 			"Enlarge the volume, or follow the other ways in --details, and then list the files and scan again.", p.units.Size(plan.lacking)))
-	} else if plan.lacking > 0 {
+	case bytesOf(unchecked) >= calc.MiB: // less is not worth a scan
+		p.notes = append(p.notes, p.askForLiveScan(unchecked))
+	default:
 		p.deleteSegments(plan)
 	}
 	return plan
@@ -346,7 +356,7 @@ func (p *planner) relocate(plan *plan) (hasMore bool) {
 		paths = append(paths, r.path())
 	}
 	title := fmt.Sprintf("Then remove the old %s", textfmt.Plural(len(left), "copy", "copies")) //text:yes
-	step := plan.onFiles(StepRemoveReplicas, title, plan.frees(bytesOf(left)), p.printer().RemoveReplicas(paths))
+	step := plan.onFiles(StepRemoveReplicas, title, plan.frees(bytesOf(left)), p.printer().RemoveReplicas(plan.owner(), paths))
 	plan.lossless = append(plan.lossless, step)
 	return hasMore
 }
@@ -359,7 +369,7 @@ func (p *plan) moveLocally(moves []move) {
 		size += m.Bytes
 	}
 	const title = "Move replicas to another log directory"
-	p.lossless = append(p.lossless, p.onFiles(StepMoveReplicas, title, p.frees(size), advice.MoveReplicas(pairs)))
+	p.lossless = append(p.lossless, p.onFiles(StepMoveReplicas, title, p.frees(size), advice.MoveReplicas(p.owner(), pairs)))
 }
 
 func bytesOf(replicas []*replica) (size calc.Bytes) {
@@ -404,6 +414,44 @@ func (m *model) hasOtherCopy(r *replica) bool {
 	// up to about 1 MiB, may never have been committed.
 	active := r.Segments[len(r.Segments)-1]
 	return p.last() == nil || p.last().End > active.Base || p.last().End == active.Base && active.Bytes <= calc.MiB
+}
+
+// uncheckedCopies returns the replicas that a plan keeps, although a broker that may run has a copy. Only that broker's answer to a scan
+// shows whether the copy is complete. Without a controller, no replica can be given up.
+func (p *planner) uncheckedCopies(plan *plan) []*replica {
+	own := plan.at.broker.ID
+	anyUnreachable := slices.ContainsFunc(p.Brokers, func(b snapshot.Broker) bool { return b.State == snapshot.Unreachable })
+	if own < 0 || p.lacksController(anyUnreachable) { // without its ID, any broker of an assignment may be this one
+		return nil
+	}
+	mayRun := func(id int32) bool { return id != own && p.mayRunUnasked(id) }
+	return slices.DeleteFunc(slices.Clone(p.dir.replicas), func(r *replica) bool {
+		part := r.partition
+		if r.orphan || r.Future || valueOf(part.Leader) < 0 || slices.Contains(plan.gone, r) {
+			return true
+		}
+		isListedElsewhere := slices.ContainsFunc(part.Logs, func(log snapshot.Log) bool { return !part.disowns(&log) && mayRun(log.Broker) })
+		return !isListedElsewhere && !slices.ContainsFunc(part.Replicas, mayRun)
+	})
+}
+
+// mayRunUnasked reports whether no scan has reached a broker, and nothing shows that it has stopped.
+func (m *model) mayRunUnasked(id int32) bool {
+	b := m.Broker(id)
+	if b == nil { // only an assignment names it
+		return true
+	}
+	hasNotAnswered := b.State == "" || b.State == snapshot.Unreachable
+	isAllDown := len(b.LogDirs) > 0 && !slices.ContainsFunc(placesOf(b), func(d place) bool { return !m.isDown(d) })
+	return hasNotAnswered && !isAllDown && !valueOf(m.fileOf(b)).NoProcess
+}
+
+// askForLiveScan says why no segment is deleted while some replicas may be given up instead.
+func (p *planner) askForLiveScan(replicas []*replica) string {
+	slices.SortStableFunc(replicas, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
+	return fmt.Sprintf("Giving up followers may free up to %s without a loss, because other brokers have copies of %s. "+
+		"No segment is deleted until a live scan reaches those brokers: run partsize scan --bootstrap-server HOST:PORT with these files. "+
+		"If no broker answers, scan only the files of %s.", p.units.Size(bytesOf(replicas)), replicaList(replicas), brokerName(p.dir.Broker))
 }
 
 // mayDrop reports whether a partition still accepts writes without one of its replicas.

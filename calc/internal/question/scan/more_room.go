@@ -195,6 +195,9 @@ func (a *adviser) fromOption(o *Option, kind string) *FirstStep {
 // doing names an option as the subject of a sentence.
 func (a *adviser) doing(o *Option) brief.Phrase {
 	w := a.w
+	if o.Settings == nil { // it deletes by offset
+		return w.Say("deleting the expired records of %s", o.Topics[0])
+	}
 	// A setting is TOPIC:key=value, or PARTITION@BROKER:move=BROKER:PATH.
 	name, key, _ := strings.Cut(o.Settings[0].Key, ":")
 	value := o.Settings[0].Value

@@ -243,3 +243,69 @@ func TestFreeSaysThatOptionsWithoutALossMayBeEnoughTogether(t *testing.T) {
 		assert.Equal(t, want, strings.Contains(strings.Join(r.Target.Notes, " "), "enough together"), r.Target.Notes)
 	}
 }
+
+// Files show that broker 2 has a copy of orders, but only a live scan shows that the copy is complete.
+func TestALiveScanComesBeforeDeletingSegments(t *testing.T) {
+	t.Parallel()
+	described := func(leader, replicas, isr string) inventory.Source {
+		return pastedText("topics.txt", fmt.Sprintf("Topic: orders\tPartitionCount: 1\tReplicationFactor: %d\tConfigs: cleanup.policy=delete\n"+
+			"\tTopic: orders\tPartition: 0\tLeader: %s\tReplicas: %s\tIsr: %s\n", strings.Count(replicas, ",")+1, leader, replicas, isr))
+	}
+	other := func(capacity calc.Bytes) inventory.Source {
+		return pastedText("broker-2.txt", "node.id=2\n"+listed("/data/a", "orders-0", 9, capacity))
+	}
+	scanned := func(gaps ...snapshot.Gap) inventory.Source {
+		c, _ := failedCluster(2, 1, "")
+		c.Brokers[1].State, c.Brokers[1].LogDirs, c.Topics[0].Partitions[0].Logs = snapshot.Unreachable, nil, nil
+		c.Gaps = gaps
+		return c.file()
+	}
+	_, listing := failedCluster(2, 1, "")
+	for name, test := range map[string]struct {
+		file    inventory.Source
+		deletes bool
+	}{
+		"another broker is assigned":     {described("2", "1,2", "2"), false},
+		"another broker lists a copy":    {other(100e9), false},
+		"the scan has not reached it":    {scanned(), false},
+		"no other broker is assigned":    {described("1", "1", "1"), true},
+		"the partition has no leader":    {described("none", "1,2", ""), true},
+		"the other broker is full too":   {other(9e9), true},
+		"the controller does not answer": {scanned(snapshot.Gap{What: snapshot.GapReassignments, Reason: snapshot.Failed, Detail: "no response in time"}), true},
+	} {
+		r := ask(t, answer.Scan{Free: 1e9, On: "1"}, []inventory.Source{listing, test.file}, "orders:cleanup.policy=delete")
+		assert.Equal(t, test.deletes, strings.Contains(kinds(r), "delete-segments"), "%s: %s", name, r.Target.Notes)
+		assert.Equal(t, !test.deletes, strings.Contains(strings.Join(r.Target.Notes, " "), "--bootstrap-server"), name)
+	}
+}
+
+func TestDeletingSegmentsNeedsTheBrokersID(t *testing.T) {
+	t.Parallel()
+	free := func(heading string) *scan.Result {
+		listing := pastedText("ls.txt", heading+listed("/data/a", "orders-0", 9, 9e9))
+		return ask(t, answer.Scan{Free: 1e9}, []inventory.Source{listing}, "orders:cleanup.policy=delete")
+	}
+	assert.NotContains(t, kinds(free("")), "delete-segments")
+	assert.Contains(t, strings.Join(free("").Target.Notes, " "), "node.id=")
+
+	step := stepOf(t, free("node.id=7\n"), scan.StepDeleteSegments)
+	assert.Contains(t, step.Commands[0], `'(node|broker)\.id=7'`)
+	assert.Contains(t, step.Text, "written before 13 October, 06:11 UTC")
+}
+
+func TestACommandChecksTheClusterOfTheScript(t *testing.T) {
+	t.Parallel()
+	file := stoppedFile("", "")
+	file.Data = []byte(strings.Replace(string(file.Data), "node.id=1\n", "node.id=1\ncluster.id=cGFydHNpemUtdGVzdC0wMQ\n", 1))
+	r := ask(t, answer.Scan{Free: 1e9}, []inventory.Source{file}, "orders:cleanup.policy=delete")
+	assert.Contains(t, stepOf(t, r, scan.StepDeleteSegments).Commands[0], "cluster.id=cGFydHNpemUtdGVzdC0wMQ")
+}
+
+func TestTheScriptOfAStoppedBrokerIsNotAskedForAgain(t *testing.T) {
+	t.Parallel()
+	file := stoppedFile("", "")
+	file.Data = []byte(strings.Replace(string(file.Data), "Filesystem", "# no Kafka process was found with the properties file\nFilesystem", 1))
+	notChecked := strings.Join(ask(t, answer.Scan{}, []inventory.Source{file}).NotChecked, " ")
+	assert.Contains(t, notChecked, "on a running broker")
+	assert.NotContains(t, notChecked, "add the output of collect.sh")
+}

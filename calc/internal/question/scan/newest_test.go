@@ -35,12 +35,17 @@ func serverLog(broker int, at calc.Millis, message string) inventory.Source {
 
 func TestEachStepCoversAllFullBrokers(t *testing.T) {
 	r := ask(t, answer.Scan{Free: 100 * calc.MiB}, append(fullListings(1, 2, 3), scannedAgo(hour)))
-	assert.Equal(t, "stop-restarts enlarge-volume stop-broker copy-log-directory delete-segments check-room start-broker remove-cause", kinds(r))
+	assert.Equal(t, "stop-restarts enlarge-volume stop-broker copy-log-directory "+strings.Repeat("delete-segments ", 3)+
+		"check-room start-broker remove-cause", kinds(r))
 	for _, s := range r.Failure.Steps[:len(r.Failure.Steps)-1] {
-		assert.Contains(t, s.Title+s.Text, "brokers 1, 2 and 3", s.Kind)
+		if !s.Deletes {
+			assert.Contains(t, s.Title+s.Text, "brokers 1, 2 and 3", s.Kind)
+		}
 	}
 	assert.Contains(t, r.Summary, "brokers 1, 2 and 3")
-	assert.Equal(t, 1, strings.Count(string(r.Text()), "xargs"), "the first screen has the last resort, once")
+	for id := 1; id <= 3; id++ {
+		assert.Equal(t, 1, strings.Count(string(r.Text()), fmt.Sprintf("'Not broker %d'", id)), "each broker has its own last resort")
+	}
 
 	r = ask(t, answer.Scan{Free: 100 * calc.MiB, On: "2"}, append(fullListings(1, 2, 3), scannedAgo(hour)))
 	assert.Contains(t, stepOf(t, r, scan.StepDeleteSegments).Title, "on broker 2")

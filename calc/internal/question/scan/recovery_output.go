@@ -11,8 +11,12 @@ import (
 
 // This file writes the recovery steps.
 
-// recoveryLines is the most lines that the steps take on the first screen.
-const recoveryLines = 35
+const (
+	// recoveryLines is the most lines that the steps take on the first screen.
+	recoveryLines = 35
+	// checkLines are added for each command that first checks its broker, so that the check does not push the commands off the screen.
+	checkLines = 9
+)
 
 // subItem marks an action within a recovery step.
 const subItem = "   -"
@@ -56,8 +60,14 @@ func (f *Failure) shortRecovery() string {
 	}
 	text := stagesText(stages)
 	room := slices.IndexFunc(stages, func(s Stage) bool { return s.Stage == stageMakeRoom && len(s.Then) > 0 })
+	lines := recoveryLines
+	for _, s := range f.Steps {
+		if !s.Alternative && slices.Contains([]StepKind{StepRemoveDeleted, StepMoveReplicas, StepRemoveReplicas}, s.Kind) {
+			lines += checkLines
+		}
+	}
 	// Only a stage with several actions can be shortened. A step that deletes records is the last resort.
-	if strings.Count(text, "\n") <= recoveryLines || room < 0 || slices.ContainsFunc(f.Steps, func(s Step) bool { return s.Deletes }) {
+	if strings.Count(text, "\n") <= lines || room < 0 || slices.ContainsFunc(f.Steps, func(s Step) bool { return s.Deletes }) {
 		return text
 	}
 	stages[room].Text = "--details has the commands and their conditions."

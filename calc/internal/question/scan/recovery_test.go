@@ -118,7 +118,7 @@ func TestRecoverySteps(t *testing.T) {
 		"too much":                {2, 1, needsBoth, true, 8e9, byWords, ""},
 		"another broker has room": {3, 1, "", true, GiB, first + "reassign-replicas remove-replicas " + last, "rm -r /data/a/orders-0"},
 		"another directory has room": {2, 2, "", true, GiB, first + "stop-broker move-replicas " + last,
-			"rm -f /data/b/.kafka_cleanshutdown\nmv /data/a/orders-0 /data/b/"},
+			"rm -f /data/b/.kafka_cleanshutdown && mv /data/a/orders-0 /data/b/"},
 	} {
 		c, listing := failedCluster(want.brokers, want.dirs, want.config)
 		files := []inventory.Source{c.file()}
@@ -135,7 +135,9 @@ func TestRecoverySteps(t *testing.T) {
 		assert.Contains(t, string(r.Text()), "1. Stop automatic restarts", name)
 		assert.Equal(t, want.listing, strings.Contains(r.Failure.Steps[0].Title, "pause the producers"), name)
 		assert.Equal(t, []string{"1.", "2.", "3.", "4."}, regexp.MustCompile(`(?m)^\d\.`).FindAllString(string(r.Text()), -1), name)
-		assert.LessOrEqual(t, strings.Count(string(r.Text()), "\n"), 35, name)
+		checks := strings.Count(commandsOf(r), "(refuse()")
+		assert.Equal(t, checks, strings.Count(string(r.Text()), "(refuse()"), "%s: the first screen has the commands", name)
+		assert.LessOrEqual(t, strings.Count(string(r.Text()), "\n"), 35+9*checks, name)
 		assert.NotContains(t, string(r.Text()), "cp -a", "%s: only the details have the alternatives", name)
 		assert.NotContains(t, string(r.Text()), "No findings", name)
 	}
@@ -151,7 +153,7 @@ func TestDeletedSegmentsAreStated(t *testing.T) {
 	assert.Contains(t, stepOf(t, r, scan.StepEnlarge).Text, "about 1 GB that the broker has missed")
 	text := stepOf(t, r, scan.StepDeleteSegments).Text
 	assert.Contains(t, text, "This frees 3 GB. Permanently lost: the records of orders-0 "+
-		"before offset 4000000 (33 % of its size). Not yet read by group slow, and possibly by others.")
+		"before offset 4000000 (33 % of its size, written before 13 October, 08:11 UTC). Not yet read by group slow, and possibly by others.")
 	assert.Contains(t, text, "only while it is stopped")
 }
 

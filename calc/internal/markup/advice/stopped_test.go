@@ -1,0 +1,257 @@
+//go:build linux
+
+package advice
+
+import (
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc/internal/markup/layout"
+)
+
+var second = Broker{ID: new(int32(2)), Cluster: "prod"}
+
+const ofSecond = "#\nnode.id=2\nversion=1\ncluster.id=prod\n"
+
+// host has two log directories of broker 2, which has crashed.
+type host struct {
+	*testing.T
+	shell      []string
+	path       string // PATH
+	root, a, b string
+}
+
+// inEveryShell runs a test with bash and dash, and with BusyBox as the shell and as all programs.
+func inEveryShell(t *testing.T, test func(newHost func() *host)) {
+	t.Parallel()
+	for _, name := range []string{"bash", "dash", "busybox"} {
+		t.Run(name, func(t *testing.T) {
+			program, err := exec.LookPath(name)
+			if err != nil && os.Getenv("CI") == "" {
+				t.Skip("NOTICE: " + name + " is not installed")
+			}
+			require.NoError(t, err)
+			shell, path := []string{program}, os.Getenv("PATH")
+			if name == "busybox" {
+				shell, path = []string{program, "sh"}, t.TempDir()
+				require.NoError(t, exec.Command(program, "--install", "-s", path).Run())
+			}
+			test(func() *host { return newHost(t, shell, path) })
+		})
+	}
+}
+
+func newHost(t *testing.T, shell []string, path string) *host {
+	root := filepath.Join(t.TempDir(), "a b'; $(id)")
+	h := &host{T: t, shell: shell, path: path, root: root, a: root + "/a", b: root + "/b"}
+	for _, name := range []string{
+		"a/.lock", "b/.lock", "b/.kafka_cleanshutdown", "a/old-0.1f-delete/00000000000000000000.log",
+		"a/t-0/00000000000000000000.log.deleted", "a/t-0/00000000000000000050.log", "a/t-0/00000000000000000100.log",
+	} {
+		h.write(root+"/"+name, "")
+	}
+	h.write(h.a+"/meta.properties", ofSecond+"directory.id=a\n")
+	h.write(h.b+"/meta.properties", "directory.id=b\ncluster.id=prod\nnode.id=2\n")
+	return h
+}
+
+func (h *host) write(path, text string) {
+	require.NoError(h, os.MkdirAll(filepath.Dir(path), 0o700))
+	require.NoError(h, os.WriteFile(path, []byte(text), 0o600))
+}
+
+// lock takes the kind of lock that Java takes.
+func (h *host) lock(dir string) {
+	file, err := os.OpenFile(dir+"/.lock", os.O_RDWR, 0)
+	require.NoError(h, err)
+	h.Cleanup(func() { file.Close() })
+	require.NoError(h, syscall.FcntlFlock(file.Fd(), syscall.F_SETLK, &syscall.Flock_t{Type: syscall.F_WRLCK}))
+}
+
+func (h *host) files() (names []string) {
+	require.NoError(h, filepath.WalkDir(h.root, func(path string, d fs.DirEntry, err error) error {
+		if err == nil && !d.IsDir() {
+			names = append(names, strings.TrimPrefix(path, h.root+"/"))
+		}
+		return err
+	}))
+	return names
+}
+
+// run pastes a command as a terminal shows it. It returns the output, which ends with the command's exit code if the shell is still open.
+func (h *host) run(command string) string {
+	shell := exec.Command(h.shell[0], h.shell[1:]...)
+	shell.Env = []string{"PATH=" + h.path, "first=inherited"}
+	shell.Stdin = strings.NewReader(layout.Command(command, "    ") + "echo status $?\n")
+	out, err := shell.CombinedOutput()
+	require.NoError(h, err, "%s", out)
+	return string(out)
+}
+
+func (h *host) assertChanges(command string) {
+	before := h.files()
+	assert.Equal(h, "status 0\n", h.run(command), command)
+	assert.NotEqual(h, before, h.files(), command)
+}
+
+func (h *host) assertRefuses(command, reason string) {
+	before := h.files()
+	assert.Contains(h, h.run(command), reason+"\nstatus 1\n", command)
+	assert.Equal(h, before, h.files(), command)
+}
+
+func (h *host) move(b Broker) string {
+	return MoveReplicas(b, [][2]string{{h.a + "/t-0", h.b}}).Commands[0]
+}
+
+// fileCommands are all commands that change a broker's files.
+var fileCommands = []func(*host) string{
+	func(h *host) string { return h.move(second) },
+	func(h *host) string { return RemoveDeleted(second, h.a, true, []string{"old-0.1f-delete"}).Commands[0] },
+	func(h *host) string {
+		return Printer{MayDelete: true}.RemoveReplicas(second, []string{h.a + "/t-0"}).Commands[0]
+	},
+	func(h *host) string {
+		a, _ := Printer{MayDelete: true}.RemoveSegments(second, []Cut{{orders, h.a + "/t-0", 100}}, "old records")
+		return a.Commands[0]
+	},
+}
+
+func TestOnlyTheRightStoppedBrokerChanges(t *testing.T) {
+	inEveryShell(t, func(newHost func() *host) {
+		for _, command := range fileCommands {
+			h := newHost()
+			for meta, reason := range map[string]string{
+				"node.id=1\ncluster.id=prod\n": "Not broker 2", "node.id=21\n": "Not broker 2", "": "Not broker 2",
+				"node.id=2\ncluster.id=production\n": "Another cluster",
+			} {
+				h.write(h.a+"/meta.properties", meta)
+				h.assertRefuses(command(h), reason)
+			}
+			require.NoError(h, os.Remove(h.a+"/meta.properties"))
+			h.assertRefuses(command(h), "Not broker 2")
+
+			h.write(h.a+"/meta.properties", ofSecond)
+			h.lock(h.a)
+			h.assertRefuses(command(h), "The broker is running")
+
+			h = newHost()
+			h.assertChanges(command(h))
+		}
+	})
+}
+
+func TestABrokerWithZooKeeperChangesAfterACleanShutdown(t *testing.T) {
+	inEveryShell(t, func(newHost func() *host) {
+		h := newHost()
+		for _, dir := range []string{h.a, h.b} {
+			h.write(dir+"/meta.properties", "version=0\nbroker.id=2\n")
+			require.NoError(h, os.Remove(dir+"/.lock"))
+		}
+		h.assertChanges(h.move(second))
+	})
+}
+
+func TestAMoveChecksItsDestination(t *testing.T) {
+	inEveryShell(t, func(newHost func() *host) {
+		const differ = "Not the log directories of one broker"
+		h := newHost()
+		h.write(h.b+"/meta.properties", "node.id=1\ncluster.id=prod\n")
+		h.assertRefuses(h.move(second), "Not broker 2")
+		h.assertRefuses(h.move(Broker{}), differ)
+
+		h.write(h.b+"/meta.properties", "node.id=2\ncluster.id=test\n")
+		h.assertRefuses(h.move(Broker{ID: second.ID}), differ)
+
+		h.write(h.a+"/meta.properties", "")
+		h.write(h.b+"/meta.properties", "")
+		h.assertRefuses(h.move(Broker{}), differ)
+
+		h = newHost()
+		h.lock(h.b)
+		h.assertRefuses(h.move(Broker{}), "The broker is running")
+
+		h = newHost()
+		h.assertChanges(h.move(Broker{}))
+		assert.FileExists(h, h.b+"/t-0/00000000000000000100.log")
+		assert.NoFileExists(h, h.b+"/.kafka_cleanshutdown")
+	})
+}
+
+func TestOnlyDeletedFilesAreRemovedWithoutAnID(t *testing.T) {
+	asked := Printer{MayDelete: true}
+	assert.Empty(t, asked.RemoveReplicas(Broker{}, []string{"/data/orders-0"}).Commands)
+	_, ok := asked.RemoveSegments(Broker{}, []Cut{{orders, "/data/orders-0", 100}}, "old records")
+	assert.False(t, ok)
+
+	inEveryShell(t, func(newHost func() *host) {
+		h := newHost()
+		h.assertChanges(RemoveDeleted(Broker{}, h.a, true, nil).Commands[0])
+		h.lock(h.a)
+		h.assertRefuses(RemoveDeleted(Broker{}, h.a, false, []string{"old-0.1f-delete"}).Commands[0], "The broker is running")
+	})
+}
+
+func TestTheListOfLocksMustBeReadableButMayBeEmpty(t *testing.T) {
+	inEveryShell(t, func(newHost func() *host) {
+		h, locks := newHost(), filepath.Join(t.TempDir(), "locks")
+		command := strings.ReplaceAll(h.move(second), "/proc/locks", locks)
+		h.assertRefuses(command, "Cannot check for a running broker")
+		h.write(locks, "") // as in a temporary pod
+		h.assertChanges(command)
+	})
+}
+
+func TestALockOnAnotherVolumeIsNotTheBrokers(t *testing.T) {
+	inEveryShell(t, func(newHost func() *host) {
+		h, locks := newHost(), filepath.Join(t.TempDir(), "locks")
+		for _, test := range []struct {
+			stat, listed string
+			isSame       bool
+		}{
+			{"810:131", "08:10:131", true}, {"810:131", "08:20:131", false}, {"810:131", "08:10:1310", false}, {"800:13", "08:00:13", true},
+			{"10301:13", "103:01:13", true}, {"10fd2c:13", "fd:12c:13", true}, {"10fd2c:13", "fd:12d:13", false},
+			{"2d:257", "00:1f:257", true}, {"10002d:257", "00:1f:257", true}, {"2d:257", "00:2d:1257", false}, // Btrfs
+		} {
+			h.write(locks, "1: POSIX  ADVISORY  WRITE 77 "+test.listed+" 0 EOF\n")
+			command := "stat() { echo " + test.stat + "; }; " + strings.ReplaceAll(second.ifStopped([]string{h.a}, "true"), "/proc/locks", locks)
+			assert.Equal(h, test.isSame, strings.Contains(h.run(command), "The broker is running"), test)
+		}
+	})
+}
+
+func TestRemoveSegmentsRemovesOnlyThose(t *testing.T) {
+	inEveryShell(t, func(newHost func() *host) {
+		h := newHost()
+		dir := h.a + "/orders-0"
+		kept := []string{"00000000000000000100.index", "00000000000000000100.log", "00000000000000001000.log", "leader-epoch-checkpoint", "partition.metadata"}
+		for _, name := range append([]string{"00000000000000000000.log", "00000000000000000099.log", "00000000000000000099.snapshot"}, kept...) {
+			h.write(dir+"/"+name, "")
+		}
+		a, _ := Printer{MayDelete: true}.RemoveSegments(second, []Cut{{orders, dir, 100}, {orders, h.a + "/missing-0", 5000}}, "old records")
+		assert.Contains(h, a.Note(), "only while it is stopped")
+		for range 2 {
+			assert.NotContains(h, h.run(Command("cd", dir)+"; "+a.Commands[0]), "status 0")
+			assert.Equal(h, append(kept, "status", "0"), strings.Fields(h.run(Command("ls", dir))))
+		}
+	})
+}
+
+func TestRemoveDeletedRemovesOnlyThose(t *testing.T) {
+	inEveryShell(t, func(newHost func() *host) {
+		h := newHost()
+		h.write(h.a+"/t-0/notes.deleted", "")
+		h.write(h.a+"/backup/t-0/00000000000000000000.log.deleted", "")
+		before := h.files()
+		h.assertChanges(RemoveDeleted(second, h.a, true, []string{"old-0.1f-delete"}).Commands[0])
+		assert.ElementsMatch(h, before, append(h.files(), "a/t-0/00000000000000000000.log.deleted", "a/old-0.1f-delete/00000000000000000000.log"))
+	})
+}
