@@ -110,13 +110,10 @@ func (m *model) notInReplicas(v *volume, setAside calc.Bytes) *Finding {
 		f.Evidence = fmt.Sprintf("df shows %s in use, but du finds only %s.", m.units.Size(*d.Used), m.units.Size(*d.Used-hidden))
 		f.entries = f.Evidence
 	}
-	if open := m.openFilesOn(v); sizeOf(asEntries(open)) > outside/2 {
-		if len(open) == 1 { // the headline and the step have its size
-			named := fmt.Sprintf("The deleted file is %s.", calc.Printable(open[0].Path))
-			f.entries, f.Evidence = sentences(f.entries, named), sentences(f.Evidence, named)
-		} else {
-			shown = append(shown, asEntries(open)...)
-		}
+	open := m.openFilesOn(v)
+	isMostlyOpen := sizeOf(asEntries(open)) > outside/2
+	if isMostlyOpen {
+		shown = append(shown, asEntries(open)...)
 		f.Cause = "A deleted file uses space until its process closes it."
 		f.short = brief.Words{}.Say(textfmt.Plural(len(open), "a deleted file that is still open uses %s", "deleted files that are still open use %s"),
 			min(sizeOf(asEntries(open)), outside))
@@ -124,6 +121,9 @@ func (m *model) notInReplicas(v *volume, setAside calc.Bytes) *Finding {
 	largest := m.describeEntries(shown)
 	f.entries = sentences(f.entries, largest)
 	f.Evidence = sentences(f.Evidence, largest)
+	if isMostlyOpen && len(open) == 1 { // the headline and the step have its size
+		f.entries = fmt.Sprintf("The deleted file is %s.", calc.Printable(open[0].Path))
+	}
 	if step := m.otherDataStep(v, outside); step != nil { // nil unless the input shows most of these files
 		f.Next = sentences(step.Text, step.Note)
 		f.Commands = step.Commands
