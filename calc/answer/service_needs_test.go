@@ -163,3 +163,12 @@ func TestAStepThatBlocksDeletionFillsAnInstance(t *testing.T) {
 	assert.Equal(t, answer.Fails, ask(t, answer.Load(answer.Input{Settings: blocked}), answer.Service{ID: "apsaramq"}).Status)
 	assert.Equal(t, answer.OK, checkAt(t, "apsaramq", topic).Status)
 }
+
+func TestALogThatNeverRollsByTimeShowsNoRawDuration(t *testing.T) {
+	t.Parallel()
+	var screen strings.Builder
+	a := askOnService(t, "apsaramq", "retention.ms=7d partition.size=0.5GB", answer.Partition{})
+	require.NoError(t, answer.Terminal{}.Write(&screen, a))
+	assert.Contains(t, screen.String(), "rolls only")
+	assert.NotRegexp(t, `\d{6,} ?d`, screen.String())
+}

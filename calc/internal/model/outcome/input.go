@@ -3,6 +3,7 @@ package outcome
 import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 )
 
@@ -32,7 +33,11 @@ func Assumptions(a *calc.Answer) []calc.Assumption {
 // measuredAssumptions returns the assumption behind an inferred throughput.
 func measuredAssumptions(a *calc.Answer) []calc.Assumption {
 	if s := Placed(a).Measured; s.Applies() && s.Source == measured.FromSize && s.Bytes > 0 {
-		return []calc.Assumption{{Key: "oldest.record", Value: s.SteadyAge().Text(), Why: measured.SteadyState}}
+		assumed := calc.Assumption{Key: "oldest.record", Why: measured.SteadyState}
+		if age := s.SteadyAge(); !limit.IsForever(age) { // without a roll time, a log below one segment can have any age
+			assumed.Value = age.Text()
+		}
+		return []calc.Assumption{assumed}
 	}
 	return nil
 }

@@ -73,10 +73,15 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 	}
 	c.leadWithNeed(&own)
 	d.Add(own)
-	if cleanup, cleans := CleanupOf(&c.Request); cleans && decides.Breach() { // the usual cleanup does not explain a violation
-		d.Add(brief.Entry{Rank: brief.Detail, Says: cleanup})
-	} else if cleans {
-		d.Add(brief.Entry{Rank: brief.Warning, Says: cleanup})
+	if cleanup, cleans := CleanupOf(&c.Request); cleans {
+		rank := brief.Warning
+		switch decides.Effect {
+		case provider.Refused, provider.Lost: // the usual cleanup explains neither
+			rank = brief.Detail
+		case provider.Blocked: // only active segments are left, which the service cannot delete early
+			cleanup.Early = 0
+		}
+		d.Add(brief.Entry{Rank: rank, Says: cleanup})
 	}
 	return d
 }
