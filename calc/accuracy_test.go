@@ -62,18 +62,18 @@ func TestAccuracyOfReportedWorkloads(t *testing.T) {
 		config         calc.LogConfig
 		log, allocated calc.Bytes
 	}{
-		{"R07", 1_000, 10_000, 21 * calc.Day, defaults(func(c *calc.LogConfig) { c.RetentionMs = calc.Hour }),
+		{"low-rate-hour-of-retention", 1_000, 10_000, 21 * calc.Day, defaults(func(c *calc.LogConfig) { c.RetentionMs = calc.Hour }),
 			608_430_000, 609_734_656},
-		{"R09", 3_000, 30_000, 28 * calc.Day, defaults(func(*calc.LogConfig) {}), 2_889_000_000, 2_891_141_120},
-		{"R23", 100_000, 100_000, 2 * calc.Day,
+		{"ibm-example", 3_000, 30_000, 28 * calc.Day, defaults(func(*calc.LogConfig) {}), 2_889_000_000, 2_891_141_120},
+		{"limit-below-segment", 100_000, 100_000, 2 * calc.Day,
 			defaults(func(c *calc.LogConfig) { c.RetentionMs, c.RetentionBytes = calc.Hour, 50_000_000 }),
 			1_152_300_000, 1_158_557_696},
-		{"R25", 50_000_000, 500_000, 20 * calc.Minute,
+		{"high-throughput", 50_000_000, 500_000, 20 * calc.Minute,
 			defaults(func(c *calc.LogConfig) { c.RetentionBytes = 8 * calc.GiB }), 23_985_500_000, 26_986_856_448},
-		{"R44", 1_000_000, 1_000_000, 3 * calc.Day,
+		{"twelve-hours-of-seven-days", 1_000_000, 1_000_000, 3 * calc.Day,
 			defaults(func(c *calc.LogConfig) { c.RemoteStorage, c.LocalRetentionMs = true, 12*calc.Hour }),
 			44_572_000_000, 44_633_391_104},
-		{"R55", 160_000, 320_000, 30 * calc.Day, defaults(func(*calc.LogConfig) {}), 97_888_000_000, 97_904_574_464},
+		{"month-with-defaults", 160_000, 320_000, 30 * calc.Day, defaults(func(*calc.LogConfig) {}), 97_888_000_000, 97_904_574_464},
 	} {
 		run := calc.Append{Count: 1 << 40, IntervalNum: int64(c.batch) * 1000, IntervalDen: c.rate, Batch: c.batch, Records: 1,
 			Batches: 1, Offset: -1, Producer: -1, Producers: 1}

@@ -17,17 +17,18 @@ import (
 //
 // NOT EXPRESSED, and why:
 //
-//   - R37 whole: a purge that a managed service starts when its disk is 83 % full. The model has no disk that fills.
-//   - R09 ibm_formula_bytes: a vendor's formula, not a simulation; the model has no such rule.
-//   - R32, R38: Redpanda's and ApsaraMQ's own engines. What the report says of Kafka's rule is played, R38 by a check a day.
-//   - R17: a broker's check interval changes with a restart there; here it is the new one from the start.
-//   - R57: a limit of 128 MiB for 1000 partitions of a 128 GB disk, which is no more than a division.
-//   - R30 with compact,delete: Kafka's cleaner applies retention there, and is not played. The model deletes nothing, and says so.
-//   - R65 whole: a fault of a broker, without a number.
+//   - apsara-purge whole: a purge that a managed service starts when its disk is 83 % full. The model has no disk that fills.
+//   - ibm-example ibm_formula_bytes: a vendor's formula, not a simulation; the model has no such rule.
+//   - redpanda-segment-granularity, apsara-no-time-roll: Redpanda's and ApsaraMQ's own engines. What the reports say of Kafka's rule is
+//     simulated, the second with one check per day.
+//   - sentry-recreated-container: a broker's check interval changes with a restart there; here it is the new one from the start.
+//   - half-hour-segments: a limit of 128 MiB for 1000 partitions of a 128 GB disk, which is no more than a division.
+//   - compacted-with-size-limit with compact,delete: Kafka's cleaner applies retention there, and is not simulated.
+//     The model deletes nothing, and says so.
 var notExpressed = map[string][]string{
-	"R37": {"after_purge_GB_range"},
-	"R30": {"if_compact_delete_max_per_partition"},
-	"R09": {"ibm_formula_bytes"},
+	"apsara-purge":              {"after_purge_GB_range"},
+	"compacted-with-size-limit": {"if_compact_delete_max_per_partition"},
+	"ibm-example":               {"ibm_formula_bytes"},
 }
 
 // report is a case.
@@ -120,15 +121,38 @@ func within[T ~int64](t *testing.T, low, x, high T, what string) {
 }
 
 var cases = map[string]func(t *testing.T, r *report){
-	"R01": strimziCanary, "R03": strimziCanaryAges, "R06": newestRecordCounts, "R07": lowRateHour, "R08": bookExample,
-	"R09": ibmExample, "R17": sentryRecreated, "R18": sentryPartition, "R20": bitnamiEqual, "R21": equalDeletesOne,
-	"R23": defaultSegment, "R24": hoursMinusOne, "R26": elevenDays, "R27": devCluster, "R32": twelveGigabytes,
-	"R33": secondsAsMillis, "R37": func(*testing.T, *report) {}, "R38": noTimeRoll, "R51": emptyPartitions,
-	"R54": naiveProduct, "R57": halfHourSegments, "R59": repartition, "R62": manyTopics, "R63": segmentBytesChanged,
-	"R66": brokerLog,
+	"canary-small-segments":           strimziCanary,
+	"canary-record-ages":              strimziCanaryAges,
+	"newest-record-counts":            newestRecordCounts,
+	"low-rate-hour-of-retention":      lowRateHour,
+	"book-example":                    bookExample,
+	"ibm-example":                     ibmExample,
+	"sentry-recreated-container":      sentryRecreated,
+	"sentry-limit-per-partition":      sentryPartition,
+	"bitnami-limit-equals-segment":    bitnamiEqual,
+	"equal-limit-deletes-one-segment": equalDeletesOne,
+	"limit-below-segment":             defaultSegment,
+	"retention-hours-minus-one":       hoursMinusOne,
+	"eleven-days-on-disk":             elevenDays,
+	"small-volume-without-limit":      devCluster,
+	"redpanda-segment-granularity":    twelveGigabytes,
+	"seconds-as-milliseconds":         secondsAsMillis,
+	"apsara-purge":                    func(*testing.T, *report) {},
+	"apsara-no-time-roll":             noTimeRoll,
+	"preallocated-indexes":            emptyPartitions,
+	"throughput-times-retention":      naiveProduct,
+	"half-hour-segments":              halfHourSegments,
+	"repartition-topic":               repartition,
+	"many-small-topics":               manyTopics,
+	"segment-size-changed":            segmentBytesChanged,
+	"deletion-in-broker-log":          brokerLog,
 	// Of other classes, with numbers that one log tells.
-	"R28": activeOffsets, "R30": compactedWithALimit, "R35": segmentBounds, "R53": largestSegments, "R56": threeDays,
-	"R60": intendedSettings,
+	"active-offsets-segments":   activeOffsets,
+	"compacted-with-size-limit": compactedWithALimit,
+	"segment-bounds":            segmentBounds,
+	"largest-segments":          largestSegments,
+	"three-days-per-node":       threeDays,
+	"ignored-variables":         intendedSettings,
 }
 
 func TestCases(t *testing.T) {

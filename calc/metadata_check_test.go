@@ -82,8 +82,9 @@ func TestE38ShortMetadataRetention(t *testing.T) {
 	assert.Positive(t, f.Restart.Cost)
 }
 
-// Reference: case R49. A is the default, B a week of metadata for six months of data, and C six months and 5.19 days.
-func TestR49MetadataMustOutliveEveryTopic(t *testing.T) {
+// Reference: testdata/cases/metadata-outlives-topics.json.
+// A is the default, B a week of metadata for six months of data, and C six months and 5.19 days.
+func TestMetadataMustOutliveEveryTopic(t *testing.T) {
 	pairs := []string{"retention.ms", "15552000000", "produce", "20KiB/s", "partitions", "10"}
 	a := runCheck(t, nil, pairs...)
 	assert.Equal(t, VerdictUnbounded, a.Verdict)

@@ -10,7 +10,7 @@ import (
 )
 
 // The public reports of testdata/cases whose class is tiered, each with the right value, from the report's "asserts". The
-// one of class metadata, R49, is with the check of the metadata topic.
+// one of class metadata, metadata-outlives-topics, is with the check of the metadata topic.
 
 // tieredRun plays a tiered scenario.
 func tieredRun(t *testing.T, pairs ...string) *Timeline {
@@ -20,9 +20,9 @@ func tieredRun(t *testing.T, pairs ...string) *Timeline {
 	return line
 }
 
-// R39: a local limit is a cap of 4 to 5 GiB for each of 24 replicas, reached when so much was written; not a reservation.
-func TestR39LocalLimitIsACap(t *testing.T) {
-	r := openReport(t, "R39")
+// A local limit is a cap of 4 to 5 GiB for each of 24 replicas, reached when so much was written; not a reservation.
+func TestReportedLocalLimitIsACap(t *testing.T) {
+	r := openReport(t, "local-limit-is-a-cap")
 	line := tieredRun(t, "local.retention.bytes", "4GiB", "produce", "2MiB/s", "horizon", "2d")
 	band, ok := line.Band()
 	require.True(t, ok)
@@ -32,9 +32,9 @@ func TestR39LocalLimitIsACap(t *testing.T) {
 	assert.Less(t, 24*line.At(20*Minute).Usage().Log, r.bytes("cap_min"), "not there before it is written")
 }
 
-// R41: at 4.2 to 5 MB/s, 36 min of local retention are 9 to 11 segments, and 3 h are 45 to 54 GB in the remote store.
-func TestR41SegmentsOfThirtySixMinutes(t *testing.T) {
-	r := openReport(t, "R41")
+// At 4.2 to 5 MB/s, 36 min of local retention are 9 to 11 segments, and 3 h are 45 to 54 GB in the remote store.
+func TestReportedSegmentsOfThirtySixMinutes(t *testing.T) {
+	r := openReport(t, "local-retention-of-36-minutes")
 	low, high := r.between("rate_Bps_range")
 	for _, rate := range []float64{low, high} {
 		line := tieredRun(t, "retention.ms", "10800000", "local.retention.ms", "2160000", "produce", Bytes(rate).Text()+"B/s", "horizon", "12h")
@@ -46,10 +46,10 @@ func TestR41SegmentsOfThirtySixMinutes(t *testing.T) {
 	}
 }
 
-// R42: 100 MiB locally with segments of 1 GiB: a healthy partition has at most both, and what comes until the next check;
+// 100 MiB locally with segments of 1 GiB: a healthy partition has at most both, and what comes until the next check;
 // 12 GB are copies that do not finish.
-func TestR42HealthyPeak(t *testing.T) {
-	r := openReport(t, "R42")
+func TestReportedHealthyPeak(t *testing.T) {
+	r := openReport(t, "tiered-healthy-peak")
 	line := tieredRun(t, "local.retention.bytes", "104857600", "produce", "500KiB/s", "horizon", "3d", "kafka.version", "3.6")
 	peak := line.Peak().Log.Bytes
 	inflow := (5*60 + 60) * 500 * KiB
@@ -58,9 +58,9 @@ func TestR42HealthyPeak(t *testing.T) {
 	assert.Greater(t, stuck.Peak().Log.Bytes, 12*GiB)
 }
 
-// R44: 12 h locally and 7 d in all at 1 MB/s, 100 partitions, three replicas; at 1 kB/s nothing is tiered for 7 d.
-func TestR44TwelveHoursOfSevenDays(t *testing.T) {
-	r := openReport(t, "R44")
+// 12 h locally and 7 d in all at 1 MB/s, 100 partitions, three replicas; at 1 kB/s nothing is tiered for 7 d.
+func TestReportedTwelveHoursOfSevenDays(t *testing.T) {
+	r := openReport(t, "twelve-hours-of-seven-days")
 	line := tieredRun(t, "retention.ms", "604800000", "local.retention.ms", "43200000", "produce", "1MB/s", "horizon", "12d")
 	low, high := r.between("local_total_TB")
 	const tb = 1e12
@@ -73,9 +73,9 @@ func TestR44TwelveHoursOfSevenDays(t *testing.T) {
 	assert.Zero(t, slow.Counts().Copied)
 }
 
-// R45: the remote store has all closed segments, not only what left the local disk: 40 TB, not 30.
-func TestR45RemoteHoldsAllClosedSegments(t *testing.T) {
-	r := openReport(t, "R45")
+// The remote store has all closed segments, not only what left the local disk: 40 TB, not 30.
+func TestReportedRemoteHoldsAllClosedSegments(t *testing.T) {
+	r := openReport(t, "remote-has-all-closed-segments")
 	const tb, gb = 1e12, 1e9
 	line := tieredRun(t, "retention.ms", "-1", "retention.bytes", "40000000000000", "local.retention.bytes", "10000000000000",
 		"produce", "500MB/s", "horizon", "2d", "remote.upload.rate", "2GB/s", "batch.records", "1000")
@@ -89,9 +89,9 @@ func TestR45RemoteHoldsAllClosedSegments(t *testing.T) {
 	within(t, Bytes(r.number("B_local_per_replica_GB")*gb)-GiB, u.Log, Bytes(r.number("B_local_per_replica_GB")*gb)+2*GiB+inflow, "local of B")
 }
 
-// R47: with local.retention.bytes=1 only the active segment is left once all is quiet.
-func TestR47OneByteLocally(t *testing.T) {
-	r := openReport(t, "R47")
+// With local.retention.bytes=1 only the active segment is left once all is quiet.
+func TestReportedOneByteLocally(t *testing.T) {
+	r := openReport(t, "one-byte-locally")
 	line := tieredRun(t, "retention.ms", "-1", "segment.bytes", "1048576", "local.retention.bytes", "1", "retention.bytes", "10000000000000",
 		"log.retention.check.interval.ms", "10s", "produce", "1MiB/s", "produce.stop", "100s", "horizon", "10min")
 	u := line.At(10 * Minute).Usage()
@@ -111,5 +111,8 @@ func TestEveryTieredCase(t *testing.T) {
 			found = append(found, id)
 		}
 	}
-	assert.Equal(t, []string{"R39", "R41", "R42", "R44", "R45", "R47", "R49"}, found)
+	assert.Equal(t, []string{
+		"local-limit-is-a-cap", "local-retention-of-36-minutes", "metadata-outlives-topics", "one-byte-locally",
+		"remote-has-all-closed-segments", "tiered-healthy-peak", "twelve-hours-of-seven-days",
+	}, found)
 }

@@ -38,7 +38,7 @@ func apsara(t *testing.T, options string, topics ...Topic) Request {
 
 func days(m calc.Millis) float64 { return float64(m) / float64(calc.Day) }
 
-// Case R37: from 83 % on one purge takes up to 10 % of each partition, in whole segments: 756 GB become 680.4 to 684 GB.
+// From 83 % on one purge takes up to 10 % of each partition, in whole segments: 756 GB become 680.4 to 684 GB.
 func TestLocalStoragePurges(t *testing.T) {
 	t.Parallel()
 	r := apsara(t, "plan=local-storage disk=900GB stored=31500MB", even("t", 24, 0, "segment.bytes", "1GB", "retention.ms", "168h"))
@@ -64,7 +64,7 @@ func TestLocalStoragePurges(t *testing.T) {
 	assert.Empty(t, d.Marks, "84 % is below 85, and nothing has expired")
 }
 
-// Case R38: with 1 kB/s a segment of 1 GB takes 11.6 days to fill, so the oldest record gets fill + 72 h + the wait for
+// With 1 kB/s a segment of 1 GB takes 11.6 days to fill, so the oldest record gets fill + 72 h + the wait for
 // 04:00. Kafka itself would expire the idle segment by time.
 func TestLowRateKeepsExpired(t *testing.T) {
 	t.Parallel()

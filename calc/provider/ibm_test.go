@@ -33,7 +33,7 @@ func gib(b calc.Bytes) string {
 // The worked examples of the page, both ways: what its formula gives, and what it says, with the reason why that differs.
 // Sizes there are powers of two: Kafka's own defaults of 512 MB and 10 MB are.
 //
-// Reference: IBM Cloud, Understanding reserved disk usage; cases R11, R13.
+// Reference: IBM Cloud, Understanding reserved disk usage.
 func TestIBMExamples(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
@@ -80,7 +80,7 @@ func TestIBMDailyVolume(t *testing.T) {
 	assert.Equal(t, 1596*calc.MiB, a.Topics[0].Each, "what is given goes before")
 }
 
-// Case R14: compact is flat, compact,delete is not; order and blanks do not matter.
+// Compact is flat, compact,delete is not; order and blanks do not matter.
 func TestIBMCompact(t *testing.T) {
 	t.Parallel()
 	a := ibmAccount(t, "cleanup.policy=compact retention.bytes=50GiB partitions=3 replication.factor=3")
@@ -103,7 +103,7 @@ func TestIBMCompact(t *testing.T) {
 	}
 }
 
-// Case R16: two topics with four partitions of the default size; replicas are not counted.
+// Two topics with four partitions of the default size; replicas are not counted.
 func TestIBMTopics(t *testing.T) {
 	t.Parallel()
 	r := Request{Service: &ibmEventStreams}

@@ -18,7 +18,7 @@ func tieredUse(t *testing.T, s *Service, text string) TieredUse {
 	return u
 }
 
-// Case R44: 7 days in all, 12 hours locally, 100 partitions of 1 MB/s with 3 replicas: 12.96 to 13.4 TB on disks, and one
+// 7 days in all, 12 hours locally, 100 partitions of 1 MB/s with 3 replicas: 12.96 to 13.4 TB on disks, and one
 // copy of 60.48 TB remotely.
 func TestMSKTiered(t *testing.T) {
 	t.Parallel()
@@ -35,7 +35,7 @@ func TestMSKTiered(t *testing.T) {
 	assert.Contains(t, v.Sentence, "stays on the disk longer than local.retention.ms")
 }
 
-// Case R45: the remote store holds all closed segments, not only what left the disk.
+// The remote store holds all closed segments, not only what left the disk.
 func TestAivenTiered(t *testing.T) {
 	t.Parallel()
 	u := tieredUse(t, &aiven, "remote.storage.enable=true retention.ms=-1 retention.bytes=40TB local.retention.bytes=10TB segment.bytes=1GiB")
@@ -47,7 +47,7 @@ func TestAivenTiered(t *testing.T) {
 	assert.Equal(t, calc.Bytes(1_000_000_000_000), u.Remote.High)
 }
 
-// Case R47: local.retention.bytes=1 leaves the open segment, and retention.bytes needs more than 32 bits.
+// A local.retention.bytes=1 leaves the open segment, and retention.bytes needs more than 32 bits.
 func TestLocalOfOneByte(t *testing.T) {
 	t.Parallel()
 	u := tieredUse(t, nil, "remote.storage.enable=true segment.bytes=1048576 local.retention.bytes=1 retention.bytes=10000000000000")
