@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"flag"
 	"io"
 	"os"
@@ -12,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/cmd/partsize/internal/declaration"
 )
 
@@ -62,6 +64,8 @@ Flags:
   --json            Same as --format json
   --with key=value  Start of the changes
   --topic NAME      Name of the topic; selects it if the files contain several
+  --service NAME    Managed service of the topics (default: the one that the
+                    files name)
   --from-defaults   Compare with Kafka's defaults, and not with the files
   --site URL        Site that the report links to
   --series FILE     Measured throughput of one partition, for the report
@@ -75,7 +79,7 @@ simulated result, and 2 for invalid input.
 
 func exportCommand(t *terminal, args []string) error {
 	flags := flag.NewFlagSet("export", flag.ContinueOnError)
-	source := topicFlags(flags)
+	source := topicFlags(flags).withService()
 	output := formatFlag(flags, "kafka-configs", "kafka-topics", "properties", "strimzi", "terraform", "json", "md", "cluster-md", "reassignment", "text")
 	fromDefaults := flags.Bool("from-defaults", false, "")
 	siteFlag := flags.String("site", "", "")
@@ -91,6 +95,10 @@ func exportCommand(t *terminal, args []string) error {
 	}
 	format, err := output.value()
 	if err != nil {
+		return err
+	}
+	baseArgs = source.takeService(baseArgs)
+	if err := t.noteService(source.service, format); err != nil {
 		return err
 	}
 	site, err := parseSite(cmp.Or(*siteFlag, os.Getenv("PARTSIZE_SITE"), defaultSite))
@@ -117,6 +125,21 @@ func exportCommand(t *terminal, args []string) error {
 		return t.exportChange(source, baseArgs, changes, *fromDefaults, export.Format(format))
 	}
 	return t.exportReport(source, baseArgs, changes, *fromDefaults, site)
+}
+
+// noteService rejects an unknown service. Only the reports apply the rules of a known one.
+func (t *terminal) noteService(id, format string) error {
+	if id == "" {
+		return nil
+	}
+	offer, err := provider.ServiceOf(id)
+	if err != nil {
+		return bad("", "--service: %v", err)
+	}
+	if format != "md" && format != "cluster-md" {
+		t.report(`warning: The export is not checked against the rules of %s. Run "partsize check" with the same settings.`, offer.Name)
+	}
+	return nil
 }
 
 // exportTopics writes the commands or the resources that carry out a plan.
@@ -156,7 +179,11 @@ func (t *terminal) exportChange(source *inputFlags, baseArgs, changes []string, 
 	change := answer.Change{Before: before, After: after, Restated: restated, FromDefaults: fromDefaults, Write: write}
 	o, err := answer.Export(context.Background(), change, format)
 	t.endProgress()
+	invalid, _ := errors.AsType[*answer.Invalid](err)
 	switch {
+	case invalid != nil && invalid.NeedsTopic && len(changes) == 0 && createsTopics(after, "", files):
+		return bad("use --format kafka-topics, strimzi or terraform to create them, or select one with --topic NAME to change it",
+			"export: the input has several topics, and --format %s changes only one", format)
 	case err != nil:
 		return t.refuse(err, string(format))
 	case o.Text != "" || o.Incomplete:

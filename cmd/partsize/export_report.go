@@ -110,7 +110,7 @@ func (t *terminal) exportCluster(source *inputFlags, args []string, hasChanges b
 		misplaced = append(misplaced, bad("specify the settings without --with", "--with does not apply to --format %s", format))
 	}
 	source.flags.Visit(func(f *flag.Flag) {
-		if !slices.Contains([]string{"format", "config", "horizon", "series", "series-scope"}, f.Name) {
+		if !slices.Contains([]string{"format", "config", "horizon", "series", "series-scope", "service"}, f.Name) {
 			misplaced = append(misplaced, bad("remove the flag", "--%s does not apply to --format %s", f.Name, format))
 		}
 	})
