@@ -128,7 +128,24 @@ func (t *Topic) youngRecord() *Finding {
 	if size := t.Log.RetentionBytes; size > 0 && !limit.IsUnlimited(size) {
 		fact.Limited = measured.Over(size, t.Age)
 	}
+	if overridden, found := t.overriddenRetention(); found && fact.Limited == 0 {
+		return headlineOnly(Age, explain.Overrides{Age: t.Age, Retention: ages.Retention, Overridden: overridden})
+	}
 	return headlineOnly(Loss, fact)
+}
+
+// overriddenRetention returns a broker config under which the oldest record would have expired. Somebody who specifies one asks why
+// records stay, and not why they are missing.
+func (t *Topic) overriddenRetention() (_ calc.Pair, found bool) {
+	row, _, _ := calc.SettingOf("retention.ms")
+	for _, synonym := range row.Inherits {
+		text, given := t.scenario().Input().Given(synonym.Key)
+		value, setting, isValid := effect.Inherited(row.Key, func(key string) (string, bool) { return text, given && key == synonym.Key })
+		if kept, err := calc.ParseMillis(value); isValid && err == nil && 0 <= kept && kept < t.Age {
+			return setting, true
+		}
+	}
+	return calc.Pair{}, false
 }
 
 // CutShort returns the fact that retention.bytes deletes records before a specified retention time ends, or nil. It uses the

@@ -23,6 +23,8 @@ type Topic struct {
 	Name  string                // "" if it has none
 	Age   calc.Millis           // of its oldest record, as specified; 0 if it is not
 	Typed func(key string) bool // whether a setting is specified for this topic, and not only as the brokers' default in a file
+	// Entered is the method of the scenario, which says how a setting was typed. It may be nil.
+	Entered func(key string) (replaced string, isTyped bool)
 	// Described reports that the files with the topic's size also show its own settings.
 	Described bool
 	Listed    []snapshot.Log // the replicas in a listing, if the settings are those that they had; may be nil

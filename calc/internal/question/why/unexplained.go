@@ -29,7 +29,11 @@ func (t *Topic) unexplainedSize() *Finding {
 	if t.mostSize() == 0 {
 		return nil
 	}
-	f := t.unexplained(explain.Unexplained{Size: t.measuredSize(), MostSize: t.asMeasured(t.mostSize()), Hypotheses: t.causesOfSize()})
+	most := t.mostSize()
+	if l, limited := t.sizeLimits(); limited && t.size().Limit == most && t.size().Age == 0 { // as in the other answers, without sparse files
+		most = min(most, outcome.Times(l.Replica, t.scenario().Partitions()))
+	}
+	f := t.unexplained(explain.Unexplained{Size: t.measuredSize(), MostSize: t.asMeasured(most), Hypotheses: t.causesOfSize()})
 	if t.mostAge() > 0 { // the age says more about the cause
 		return warning(f.Fault).withoutNote()
 	}
@@ -38,6 +42,7 @@ func (t *Topic) unexplainedSize() *Finding {
 
 func (t *Topic) unexplained(fact explain.Unexplained) *Finding {
 	fact.Hypotheses = append(slices.DeleteFunc(fact.Hypotheses, t.rulesOut), explain.Hypothesis{Suspect: explain.Stalled})
+	fact.Hypotheses = t.withLowered(fact)
 	fact.Topic = t.shellName()
 	f := warning(fact.Bound()).leadsIf(true, Doubt)
 	f.Headline.Fact = fact
@@ -67,6 +72,9 @@ func (t *Topic) shellName() string {
 
 // TooOld reports whether an age without a size is beyond its bound.
 func (t *Topic) TooOld() bool { return t.size() == nil && t.mostAge() > 0 }
+
+// IsUnexplained reports whether the measured age or size is above what the settings explain.
+func (t *Topic) IsUnexplained() bool { return t.mostAge() > 0 || t.mostSize() > 0 }
 
 func (t *Topic) observedAge() calc.Millis {
 	if s := t.size(); s != nil {

@@ -232,6 +232,25 @@ func (y YoungRecord) Explain(w brief.Words) Explanation {
 	return Explanation{Hypotheses: items(w, all, y.Topic)}
 }
 
+// Overrides is the age of an oldest record that has not expired, although it is above a retention time of the brokers.
+type Overrides struct {
+	Age, Retention calc.Millis
+	Overridden     calc.Pair
+}
+
+// Phrase returns words such as "5-day-old records are normal: the retention of 7 d overrides log.retention.hours=24".
+func (o Overrides) Phrase(w brief.Words) brief.Phrase {
+	return w.Say("%s: the retention of %s overrides %s", brief.NormalAge(o.Age), o.Retention, o.Overridden.Key+"="+o.Overridden.Value)
+}
+
+// Explain names the order of precedence.
+func (o Overrides) Explain(w brief.Words) Explanation {
+	return Explanation{Tells: "or topic.size=SIZE, for the disk usage", Causes: []brief.Part{
+		w.Say("Kafka uses the topic's retention.ms, or else the first of log.retention.ms, log.retention.minutes and log.retention.hours"),
+		w.Say("these settings delete nothing younger than %s", o.Retention),
+	}}
+}
+
 // Outlives is a simulated age that is far above the retention time.
 type Outlives struct {
 	Age, Retention   calc.Millis
@@ -289,7 +308,7 @@ func (d DeletedEarly) Phrase(w brief.Words) brief.Phrase {
 
 // Explain says what the whole retention time needs.
 func (d DeletedEarly) Explain(w brief.Words) Explanation {
-	return Explanation{Causes: []brief.Part{w.Say("to keep %s, raise retention.bytes above %s, or set it to -1. The topic then needs about %s", d.Retention, w.Units.Up(d.Replica), w.Units.Up(d.Topic))}}
+	return Explanation{Causes: []brief.Part{w.Say("to keep %s, raise retention.bytes above %s. The topic then needs about %s", d.Retention, w.Units.Up(d.Replica), w.Units.Up(d.Topic))}}
 }
 
 // Describe implements [Fault].

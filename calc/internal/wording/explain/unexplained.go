@@ -33,6 +33,7 @@ const (
 	OpenTransaction
 	UploadsBehind
 	IncludesRemote
+	Lowered // Setting, after the measurement
 
 	// These explain records that are gone early.
 	SizeLimit
@@ -46,6 +47,7 @@ type Hypothesis struct {
 	Suspect Suspect
 	Count   int64
 	Rate    measured.PerDay
+	Setting calc.Pair
 }
 
 // Phrase returns the cause in a few words.
@@ -79,6 +81,8 @@ func (h Hypothesis) Phrase(w brief.Words) brief.Phrase {
 		return w.Say("uploads fall behind")
 	case IncludesRemote:
 		return w.Say("the size includes remote storage")
+	case Lowered:
+		return w.Say("%s was higher earlier", h.Setting.Key)
 	}
 	return w.Say("retention has stalled")
 }
@@ -111,9 +115,9 @@ func (h Hypothesis) item(w brief.Words, topic string) brief.Item {
 	case Burst:
 		return item(scan, w.Say("about %s was written since the last retention check", rate(h.Rate)))
 	case Override:
-		return item(configs, w.Say("the topic has a higher retention.ms or retention.bytes"))
+		return item(configs, w.Say("the topic has or had a higher retention.ms or retention.bytes"))
 	case OverrideOrCompaction:
-		return item(configs, w.Say("the topic has a higher retention, or cleanup.policy=compact"))
+		return item(configs, w.Say("the topic has or had a higher retention, or cleanup.policy=compact"))
 	case FutureRecord:
 		return item(scan, w.Say("a future timestamp keeps its segment and all later ones"))
 	case OldTimestamp:
@@ -128,6 +132,9 @@ func (h Hypothesis) item(w brief.Words, topic string) brief.Item {
 		return item(scan, w.Say("uploads fall behind, and Kafka deletes only uploaded segments"))
 	case IncludesRemote:
 		return item("kafka-log-dirs.sh"+server+" --describe", w.Say("the size includes remote storage"))
+	case Lowered:
+		command := "partsize compare … --with " + h.Setting.Key + "=" + h.Setting.Value //text:no
+		return item(command, w.Say("the segments were written before %s was lowered, and stay until retention deletes them. To see the result, move the setting after --with", h.Setting.Key))
 	case SizeLimit:
 		return item(reasons, w.Say("the size limit deletes them first. Raise retention.bytes to keep more"))
 	case LowerRetention:
