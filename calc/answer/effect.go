@@ -17,3 +17,13 @@ func EffectOf(before, after *calc.Answer) Effect {
 	e := effect.OfRuns(before, after)
 	return Effect{Caution: advice.Caution(e), LosesData: e.Loss == effect.Retained}
 }
+
+// Effect returns the effect of the change of a [Compare], as its brief judges it. Unlike [EffectOf], it knows that a size limit which
+// the throughput never reaches, and a safe retention of the remote log metadata, lose no data. It is empty for other questions.
+func (a *Answer) Effect() Effect {
+	if a.judged == nil {
+		return Effect{}
+	}
+	change := a.judged.Change()
+	return Effect{Caution: change.Caution(), LosesData: change.Loss == effect.Retained}
+}

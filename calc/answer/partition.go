@@ -64,7 +64,7 @@ func (j *job) partitionAnswer(judged *fit.Topic, simulated *calc.Answer, t *scen
 	judged.Alive = func() bool { return j.advance(1, 1) }
 	a := &Answer{
 		Assumed:  append(report.Assumptions(simulated), t.Assumed...),
-		Warnings: t.Warnings, Detail: simulated, draft: judged.Draft, othersGrowUntil: t.OthersGrowUntil,
+		Warnings: t.Warnings, Detail: simulated, judged: judged, draft: judged.Draft, othersGrowUntil: t.OthersGrowUntil,
 	}
 	if judged.Normal.Series != nil {
 		a.Fullest = &LogDir{judged.Normal.Peak, judged.Normal.Size}
@@ -91,10 +91,9 @@ func (q Compare) ask(j *job) (*Answer, error) {
 		selects := func(in *scenario.Input) { in.Selected, in.SharesSettings = name, true }
 		return Compare{q.With.edited(selects)}.ask(&job{j.ctx, j.edited(selects)})
 	}
-	if old, now := scenario.Aligned(j.in, q.With.in); old != j.in {
-		j = &job{j.ctx, &Scenario{old, j.link, j.progress}}
-		q.With = &Scenario{now, q.With.link, q.With.progress}
-		before = old.Topic(j.step)
+	if old, now := compared(j.Scenario, q.With, true); old.in != j.in {
+		j, q.With = &job{j.ctx, old}, now
+		before = j.in.Topic(j.step)
 	}
 	overlay := q.With.in.Overlay(j.in, before.Read)
 	after, both := overlay.Topic(j.step), before.Review

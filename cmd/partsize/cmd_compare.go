@@ -1,6 +1,8 @@
 package main
 
 import (
+	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"slices"
@@ -14,14 +16,17 @@ const compareHelp = `usage: partsize compare [FILE …] [key=value …] --with k
        partsize compare NEW … --before OLD … [SNAPSHOT] [key=value …] [FLAGS]
        partsize compare TERRAFORM_PLAN [SNAPSHOT] [key=value …] [FLAGS]
 
-With --with: simulates one topic in a baseline and in a changed scenario. Prints
+With --with: simulates a baseline and a changed scenario. For one topic, prints
 the changed settings, the difference in every figure, and the findings that
-appear or disappear. The arguments before --with are the baseline, as in
-"partsize simulate". The settings and files after it are applied on top.
+appear or disappear. For several topics without --topic, compares the fullest
+disk of their cluster. The arguments before --with are the baseline, and the
+settings and files after it are applied on top. Both sides have the same
+assumptions, which are those of "partsize size".
 
   partsize compare throughput=5MB/s retention.ms=7d --with retention.ms=3d
   partsize compare topics.txt --topic orders throughput=1MB/s \
       --with segment.bytes=128MiB segment.ms=1h
+  partsize compare topics.csv brokers=6 --with brokers=9
 
   --with key=value  Start of the changes
   --topic NAME      Topic to simulate, if the files contain several
@@ -54,6 +59,7 @@ Flags of both:
   --config FILE     A file for both scenarios
 ` + screenHelp + `
 JSON of --with: ` + manualSite + `json/simulate.html
+For several topics, it is that of "partsize cluster" for the changed scenario.
 JSON of --before: ` + manualSite + `json/diff.html
 The exit code is 2 for invalid input. With --before, it is 1 if the change
 exceeds max.disk.usage (default 80%) or --max-increase. Otherwise it is 0.
@@ -105,8 +111,13 @@ func compareScenarios(t *terminal, args []string) error {
 			Hint: "add the settings to change, such as --with retention.ms=3d, or the old files with --before"})
 	}
 	baseline, changed := t.changed(source, in, second)
-	a, err := t.ask(baseline, answer.Compare{With: changed}, format)
-	if err != nil {
+	a, err := answer.Ask(context.Background(), baseline, answer.Compare{With: changed})
+	// An added file may be a new version of the topics, which only --before can compare.
+	_, addedFiles := splitArguments(second)
+	if invalid, ok := errors.AsType[*answer.Invalid](err); ok && invalid.NeedsTopic && len(addedFiles) == 0 {
+		a, err = answer.CompareClusters(context.Background(), baseline, changed)
+	}
+	if a, err = t.answered(a, err, format); err != nil {
 		return err
 	}
 	return t.write(a, format, false)

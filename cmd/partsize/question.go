@@ -44,6 +44,11 @@ func (t *terminal) askOr(s *answer.Scenario, q answer.Question, format string, o
 			a, err = instead, otherErr
 		}
 	}
+	return t.answered(a, err, format)
+}
+
+// answered reports the warnings of an answer, or the problems of its input.
+func (t *terminal) answered(a *answer.Answer, err error, format string) (*answer.Answer, error) {
 	if t.endProgress(); err != nil {
 		return nil, t.refuse(err, format)
 	}

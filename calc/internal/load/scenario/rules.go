@@ -2,7 +2,6 @@ package scenario
 
 import (
 	"cmp"
-	"maps"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -88,17 +87,6 @@ func (s *Scenario) addRules(o *cluster.Options) {
 		today := s.Today(topic)
 		return today.Input(), today.Complete
 	}
-}
-
-// Aligned returns both sides of a comparison of one topic, with the choices of [cluster.Align].
-func Aligned(before, after *Scenario) (_, _ *Scenario) {
-	old, now := cluster.ChoicesOf(before.mergeAll(true).Description), cluster.ChoicesOf(after.mergeAll(true).Description)
-	if old.Horizon == now.Horizon && maps.Equal(old.Partitions, now.Partitions) {
-		return before, after
-	}
-	now.Horizon = max(now.Horizon, old.Horizon)
-	like := func(r *cluster.Rules) { r.Like = now }
-	return before.WithRules(like), after.WithRules(like)
 }
 
 // WhatIfHorizon returns the time for which a scan follows changed settings, or 0 if they are invalid.

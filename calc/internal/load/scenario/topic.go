@@ -80,6 +80,9 @@ func (s *Scenario) Topic(progress func(done, all int) bool) *Topic {
 	}
 	t.Assumed = slices.DeleteFunc(slices.Clone(cluster.Assumed(m.Description)), func(a calc.Assumption) bool { return a.Key == "brokers" })
 	t.Assumed = append(t.Assumed, svc.AssumptionsOf(own.Name)...)
+	if slices.Contains(s.Assumed, SharedEdition) {
+		t.Assumed = append(t.Assumed, SharedEdition)
+	}
 	t.place(s, progress)
 	standIn := cluster.StandIn(m.Description, own)
 	cluster.SetStandIn(&t.Input, standIn)
@@ -159,7 +162,7 @@ func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
 		t.badArgument("--config", file, "contains no broker or topic settings", fmt.Sprintf(`add a file with settings; "partsize read %s" shows what this one contains`, file))
 	case err == nil:
 	case name == "" && hasSettings && !declared(&d.Topics[indexes[0]]): // a new topic among measured ones
-	case s.typedTopics.names != nil:
+	case s.typedTopics.names != nil, len(s.Files) == 0 && s.words.equalTopics > 0:
 		t.NoSelection = name == ""
 		t.badArgument("--topic", name, fmt.Sprintf("the settings describe %s", cluster.TopicList(s.Topics)), "select a topic with --topic NAME")
 	case len(s.Files) == 0 && s.Document != nil:

@@ -34,7 +34,7 @@ func Cautions(e effect.Effect) (sentences []string) {
 	case effect.Retained:
 		sentences = append(sentences, "This deletes records that are retained today.")
 	case effect.Expired:
-		sentences = append(sentences, "This deletes records sooner, once they are beyond the retention time or size, or superseded.")
+		sentences = append(sentences, fmt.Sprintf("This deletes records sooner, once %s.", expiry(e.Policy)))
 	}
 	if e.Restart {
 		sentences = append(sentences, "This needs a broker restart.")
@@ -45,18 +45,29 @@ func Cautions(e effect.Effect) (sentences []string) {
 	return sentences
 }
 
+// expiry says when a record may be deleted under a policy.
+func expiry(p effect.Policy) string {
+	switch p {
+	case effect.OnlyDelete:
+		return "they are beyond the retention time or size"
+	case effect.OnlyCompact:
+		return "they are superseded"
+	}
+	return "they are beyond the retention time or size, or superseded"
+}
+
 // Consequences returns what a change deletes, and its side effects. It is for a change that the user has specified.
 func Consequences(e effect.Effect) (sentences []string) {
 	for _, c := range e.Changes {
 		if c.Loss != effect.NoLoss {
-			sentences = append(sentences, deletion(c))
+			sentences = append(sentences, deletion(c, e.Policy))
 		}
 	}
 	return append(sentences, SideEffects(e)...)
 }
 
 // deletion says which records a change deletes.
-func deletion(c effect.Change) string {
+func deletion(c effect.Change, policy effect.Policy) string {
 	switch c.Key {
 	case "retention.ms", "retention.bytes":
 		if c.Before == effect.Unknown {
@@ -81,7 +92,7 @@ func deletion(c effect.Change) string {
 	case "log.cleaner.enable":
 		return "The log cleaner then deletes the superseded records of compacted topics."
 	}
-	return fmt.Sprintf("With a lower %s, Kafka deletes records sooner, once they are beyond the retention time or size, or superseded.", c.Key)
+	return fmt.Sprintf("With a lower %s, Kafka deletes records sooner, once %s.", c.Key, expiry(policy))
 }
 
 //text:no
@@ -116,6 +127,14 @@ func LossClause(e effect.Effect) string {
 	return fmt.Sprintf("%s %s → %s", c.Key, valueText(c.Key, c.Before), valueText(c.Key, c.After))
 }
 
+// LossSentence is [LossClause] as a sentence, for a text that has already said that records are deleted and which settings change.
+func LossSentence(e effect.Effect) string {
+	if e.Loss == effect.Retained && e.Changes[0].Key != "retention.bytes" {
+		return deletion(e.Changes[0], e.Policy)
+	}
+	return format.Sentence(LossClause(e))
+}
+
 func valueText(key, value string) string {
 	row, _, _ := calc.SettingOf(key)
 	n, err := strconv.ParseInt(value, 10, 64)
@@ -127,7 +146,10 @@ func valueText(key, value string) string {
 	case row.Kind == calc.KindDuration:
 		return format.Duration(calc.Millis(n))
 	case row.Kind == calc.KindSize:
-		return calc.Bytes(n).ShortText()
+		if short := calc.Bytes(n).ShortText(); short != value {
+			return short
+		}
+		return calc.Bytes(n).String()
 	}
 	return value
 }

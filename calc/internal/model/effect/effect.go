@@ -26,6 +26,16 @@ const (
 	Retained      // records that the old settings keep are deleted
 )
 
+// Policy is the cleanup policy after a change, which decides which records count as [Expired].
+type Policy uint8
+
+// The policies.
+const (
+	AnyPolicy Policy = iota // both, or an unknown one
+	OnlyDelete
+	OnlyCompact
+)
+
 // Scope says where a setting is changed.
 type Scope uint8
 
@@ -74,6 +84,7 @@ type Effect struct {
 	// AtCreation reports that a changed property does nothing on a running cluster; see [TopicCreation].
 	AtCreation bool
 	Changes    []Change // those with a loss or a side effect, the worst loss first
+	Policy     Policy
 	// Retention is the new retention.ms. It is negative if that is unlimited or unknown.
 	Retention calc.Millis
 	// OldLife and NewLife are how long records stay readable. They are 0 unless a simulation shows a shorter time.
@@ -83,6 +94,24 @@ type Effect struct {
 // Deletes reports whether any record is deleted sooner than before.
 func (e Effect) Deletes() bool { return e.Loss != NoLoss }
 
+// LosesBy reports whether the change of a setting deletes records that the old settings keep.
+func (e Effect) LosesBy(key string) bool {
+	return slices.ContainsFunc(e.Changes, func(c Change) bool { return c.Key == key && c.Loss == Retained })
+}
+
+// Without returns the effect of the changes of all other settings.
+func (e Effect) Without(key string) Effect {
+	e.Changes = slices.DeleteFunc(slices.Clone(e.Changes), func(c Change) bool { return c.Key == key })
+	e.Loss = NoLoss
+	if e.NewLife > 0 {
+		e.Loss = Expired
+	}
+	for _, c := range e.Changes {
+		e.Loss = max(e.Loss, c.Loss)
+	}
+	return e
+}
+
 // Of returns what it does to replace one configuration with another. Only the keys of after can change. If a value is
 // unknown, the answer is for the worse case.
 func Of(before, after Config) (e Effect) {
@@ -90,6 +119,11 @@ func Of(before, after Config) (e Effect) {
 	e.Retention = calc.Unlimited
 	if ms, known := limitOf(result.value("retention.ms")); known && ms.whole != noLimit {
 		e.Retention = calc.Millis(ms.whole)
+	}
+	if !result.mayHave("compact") {
+		e.Policy = OnlyDelete
+	} else if !result.mayHave("delete") {
+		e.Policy = OnlyCompact
 	}
 	for key, to := range after {
 		from := before.value(key)

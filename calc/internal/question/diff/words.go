@@ -278,6 +278,8 @@ func readable(key, value string) string {
 	switch n, err := strconv.ParseInt(value, 10, 64); {
 	case value == "" || value == "-2" && strings.HasPrefix(key, "local."):
 		return "not set"
+	case err == nil && n == int64(calc.Never):
+		return "unlimited" //text:yes
 	case err == nil && n > 0 && row.Kind == calc.KindSize:
 		return calc.Bytes(n).String()
 	case err == nil && n > 0 && row.Kind == calc.KindDuration:

@@ -2,6 +2,7 @@ package fit
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,13 +11,11 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
-	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
-	"github.com/partsize/partsize/calc/internal/wording/changes"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -29,7 +28,7 @@ func Compare(before, after *Topic) brief.Draft {
 	for _, s := range outcome.ChangedSettings(before.answer, after.answer) {
 		question.Settings = append(question.Settings, [3]string{s.Key, withUnit(s.Key, s.Before), withUnit(s.Key, s.After)})
 	}
-	for _, key := range [...]string{"log.dirs", "racks", "placement", "survive", "max.disk.usage"} { // no topic has these
+	for _, key := range [...]string{"log.dirs", "racks", "placement", "survive", "max.disk.usage", metadataTopicRetention} { // the topic does not have these
 		old := link.Pairs(before.Settings).Get(key)
 		now := link.Pairs(after.Settings).Get(key)
 		if old != now {
@@ -45,7 +44,8 @@ func Compare(before, after *Topic) brief.Draft {
 	case !had && !has:
 		d.Figures = layout.Table{Indented: true, Rows: explain.BoundsTable(d.Words(), before.Why().Bounds(), after.Why().Bounds())}
 	}
-	addLoss(&d, effect.OfRuns(before.answer, after.answer))
+	after.changeFrom(before).addTo(&d)
+	addSharedEdition(&d, after.Scenario)
 	if after.reassigns(before) {
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.NeedsReassignment{}})
 	}
@@ -78,10 +78,14 @@ func (t *Topic) addUnexplainedBaseline(d *brief.Draft, before *Topic) {
 	}
 }
 
-// withUnit adds a unit to a time that is written in milliseconds, as in Kafka's files.
+// withUnit makes a time readable that is written as in Kafka's files.
 func withUnit(key, value string) string {
-	if ms, err := strconv.ParseInt(value, 10, 64); err == nil && ms > 0 && strings.HasSuffix(key, ".ms") {
-		return calc.Millis(ms).Text()
+	n, err := strconv.ParseInt(value, 10, 64)
+	switch {
+	case err == nil && n == math.MaxInt64:
+		return "unlimited" //text:yes
+	case err == nil && n > 0 && strings.HasSuffix(key, ".ms"):
+		return calc.Millis(n).Text()
 	}
 	return value
 }
@@ -96,11 +100,16 @@ func (t *Topic) reassigns(before *Topic) bool {
 	case before.answer.Scenario.ReplicationFactor() != t.answer.Scenario.ReplicationFactor():
 		return true
 	}
-	resized := len(old.Brokers) != len(now.Brokers) || old.DirCount() != now.DirCount() || len(old.Racks()) != len(now.Racks())
 	placedAnew := func(t usage.Topic) bool {
 		return t.Assignment == nil || t.Dirs == nil && now.DirCount() > len(now.Brokers)
 	}
-	return resized && old.Brokers != nil && now.Brokers != nil && slices.ContainsFunc(t.placed.Evaluation.Topics, placedAnew)
+	return isResized(old, now) && slices.ContainsFunc(t.placed.Evaluation.Topics, placedAnew)
+}
+
+// isResized reports whether both sides have brokers, and the number of brokers, log directories or racks differs.
+func isResized(old, now usage.Cluster) bool {
+	differs := len(old.Brokers) != len(now.Brokers) || old.DirCount() != now.DirCount() || len(old.Racks()) != len(now.Racks())
+	return differs && old.Brokers != nil && now.Brokers != nil
 }
 
 // changedFigures returns the figures of two simulations that a first screen compares.
@@ -115,39 +124,23 @@ func changedFigures(w brief.Words, before, after *calc.Answer) layout.Table {
 	return layout.Table{Indented: true, Rows: explain.SimulatedTable(w, figures(before), figures(after))}
 }
 
-// addLoss adds what a change does to a running cluster.
-func addLoss(d *brief.Draft, e effect.Effect) {
-	d.Say(brief.Risk, advice.Cautions(effect.Effect{Restart: e.Restart, AtCreation: e.AtCreation})...)
-	if e.Loss == effect.NoLoss {
-		return
+// addSharedEdition explains an edition that one side would not assume by itself.
+func addSharedEdition(d *brief.Draft, s *scenario.Scenario) {
+	if slices.Contains(s.Assumed, scenario.SharedEdition) {
+		d.Say(brief.Doubt, scenario.SharedEdition.Why)
 	}
-	if e.Loss == effect.Expired && e.NewLife == 0 { // no simulation shows it
-		d.Say(brief.Note, advice.Cautions(effect.Effect{Loss: effect.Expired})...)
-		return
-	}
-	loss := explain.Loss{Expired: e.Loss == effect.Expired, Clause: advice.LossClause(e)}
-	entry := brief.Entry{Rank: brief.Loss}
-	switch {
-	case len(e.Changes) == 1 && e.Changes[0].Key == "retention.ms" && e.Retention >= 0:
-		entry.Alerts = []brief.Part{explain.DeletesOlder(e.Retention)}
-	case len(e.Changes) == 1 && e.Changes[0].Key == "remote.storage.enable":
-		entry.Alerts = []brief.Part{changes.DeletesRemote{}}
-	case len(e.Changes) > 0 && e.Changes[0].Key == "cleanup.policy": // the warning alone would not say what the change does
-		entry.Alerts = []brief.Part{brief.Finding{Verdict: explain.Deletes, Fact: brief.Text(loss.Clause)}}
-	default:
-		entry.Alerts = []brief.Part{loss}
-		entry.Causes = loss.Explain(d.Words()).Causes
-	}
-	d.Add(entry)
 }
 
 // compareBars replaces the bars with the worst case before and after the change.
 func compareBars(d *brief.Draft, before, after *Topic) {
-	old := before.Bar(before.Worst, calc.Never)
 	changed := after.Bar(after.Worst, calc.Never)
 	if len(d.Bars) == 1 && after.input.HasThroughput() {
 		changed = d.Bars[0] // it says when the disk is full
 	}
+	setBars(d, before.Bar(before.Worst, calc.Never), changed)
+}
+
+func setBars(d *brief.Draft, old, changed brief.Bar) {
 	d.BarsTitle = changed.Label
 	old.Label = "Before"
 	old.Aside = true

@@ -41,7 +41,8 @@ func (t *Topic) figures(answer *why.Answer) layout.Table {
 	} else if isSaid && said.Broker == 0 || t.Worst.Size > 0 && t.Normal.Peak == replica {
 		table.Rows = nil
 	}
-	if a.Scenario.Partitions()*a.Scenario.ReplicationFactor() > 1 && !isSaid {
+	_, isBounded := answer.Headline.Fact.(explain.WithinLimits) // the headline has the most at any throughput
+	if a.Scenario.Partitions()*a.Scenario.ReplicationFactor() > 1 && !isSaid && !isBounded {
 		table.Rows = append(table.Rows, []string{"Whole topic", size(outcome.TopicPeak(a)), "with all replicas"})
 	}
 	if peak.Remote.Bytes > 0 {

@@ -33,6 +33,7 @@ type Topic struct {
 	placed     *usage.Report
 	run        outcome.Runner
 	baseline   *scenario.Topic // of a comparison, or nil
+	change     *Change         // see [Topic.changeFrom]
 	neighbours func() neighbours
 	why        *why.Topic               // see [Topic.Why]
 	trials     map[string]*remedy.Trial // by their change; see [Topic.try]
@@ -96,7 +97,7 @@ func (t *Topic) Draft() brief.Draft { return t.draft(nil, true) }
 func (t *Topic) Provisional(before *Topic) *brief.Brief {
 	d := t.draft(before, false)
 	if before != nil {
-		addLoss(&d, effect.OfRuns(before.answer, t.answer))
+		t.changeFrom(before).addTo(&d)
 	}
 	return d.Provisional()
 }
@@ -116,7 +117,12 @@ func (t *Topic) draft(before *Topic, whole bool) brief.Draft {
 	given.Topic.Verdict = t.judge(&d, given.Topic)
 	if before != nil {
 		given.Before = before.Why()
-		given.Topic.Verdict.Only = append(given.Topic.Verdict.Only, formerly(before, given.Topic.Verdict)...)
+		if before.input.Age == t.input.Age && t.input.Measured == nil && !given.Before.TooOld() {
+			given.Topic.Age = 0 // it was measured with the settings of the baseline, which explain it
+		}
+		if t.changeFrom(before).Loss != effect.Retained { // the loss needs the room, and the bars have both figures
+			given.Topic.Verdict.Only = append(given.Topic.Verdict.Only, formerly(before, given.Topic.Verdict)...)
+		}
 	}
 	answer := cmp.Or(why.Ask(given), &why.Answer{Finding: &why.Finding{}})
 	own, tells := answer.Lead(&d)
@@ -197,6 +203,7 @@ func (t *Topic) Why() *why.Topic {
 		Outcome: outcome.Of(t.answer, t.run), Age: t.input.Age, Typed: t.input.Specifies, Described: t.input.Described(), Listed: t.input.Listed, Disks: t.forWhy(t.Worst),
 		Fails: t.Fails() || t.limit().Status(t.Worst.Peak, t.Worst.Size) == brief.Fails, OthersGrowUntil: t.input.OthersGrowUntil,
 	}
+	t.why.Entered = t.Entered
 	t.why.Disks.Overhead = usage.OverheadOf(t.answer.Scenario.Input().Given)
 	t.why.Name, _ = t.input.Input.Given("topic.name")
 	if t.input.Read != nil {
@@ -288,6 +295,9 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 		if f.IsAboveLimit() && t.hasVolume() { // the table has the figure
 			entry.Rank = brief.Detail
 		}
+		if _, isLarge := f.Fault.(explain.SegmentAboveLimit); isLarge && slices.ContainsFunc(causes, blamesSegments) {
+			entry.Rank = brief.Detail
+		}
 		if f == toFix {
 			t.addFixes(&entry, f)
 		}
@@ -297,6 +307,11 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 		d.Add(brief.Entry{Rank: brief.Risk, Says: t.neighbours().endless})
 		d.Say(t.rankOfPlacement(t.Worst), cluster.AlternativeText(t.placed.Alternative, t.placed.Balanced, t.placed.DirsInUse, t.Units))
 	}
+}
+
+func blamesSegments(cause brief.Part) bool {
+	main, isMain := cause.(explain.MainCause)
+	return isMain && main.Kind == outcome.WholeSegments
 }
 
 // hasVolume reports whether the topic has a disk or a service's storage, so that nobody is about to size one by its limit.
@@ -322,7 +337,7 @@ func (t *Topic) addGaps(d *brief.Draft, own *brief.Entry, given *why.Topic, answ
 	} else if !t.input.HasThroughput() {
 		d.Add(brief.Entry{Rank: brief.Risk, Wants: []brief.Step{{Type: "topic.produce=RATE", For: tells}}})
 	}
-	if given.TooOld() && t.Cluster.Disk() > 0 {
+	if given.TooOld() && t.Cluster.Disk() > 0 || given.IsUnexplained() && t.input.HasThroughput() && t.Cluster.Disk() == 0 {
 		open = append(open, brief.Open{Gap: UnexplainedGap(t.input.Name), Tells: explain.TellsCause})
 	}
 	longEnough := t.answer.Scenario.HorizonGiven() || given.Endless() && t.answer.Timeline.Until() >= usage.LongestFill

@@ -92,16 +92,22 @@ type Topic struct {
 
 // Phrase returns words such as "topic invoices grows 7 times (retention.ms 1 d → 7 d)".
 func (t Topic) Phrase(w brief.Words) brief.Phrase {
+	topic := w.Say("topic %s", t.Name)
+	if t.Name == "topic" { // the name of a topic that has none
+		topic = w.Say("the topic")
+	} else if t.Trend == KeepsLonger {
+		topic = w.Say("%s", t.Name)
+	}
 	p := w.Say([...]string{
-		Differs:     "topic %[1]s changes",
-		Added:       "topic %[1]s is added",
-		Grows:       "topic %s grows%s",
-		Shrinks:     "topic %s shrinks%s",
-		KeepsSize:   "topic %[1]s needs the same disk space",
+		Differs:     "%[1]s changes",
+		Added:       "%[1]s is added",
+		Grows:       "%s grows%s",
+		Shrinks:     "%s shrinks%s",
+		KeepsSize:   "%[1]s needs the same disk space",
 		KeepsLonger: "the retention time of %s grows%s, within its size limit",
-		LosesLimit:  "topic %[1]s loses its limit",
-		GetsLimit:   "topic %[1]s gets a limit",
-	}[t.Trend], t.Name, byHowMuch(t.Ratio))
+		LosesLimit:  "%[1]s loses its limit",
+		GetsLimit:   "%[1]s gets a limit",
+	}[t.Trend], topic, byHowMuch(t.Ratio))
 	if t.Figure != "" {
 		return w.Say("%s (%s)", p, t.Figure)
 	}

@@ -20,6 +20,7 @@ const (
 	TopicPeak Figure = iota
 	PartitionPeak
 	BrokerPeak
+	LogDirPeak
 	RemotePeak
 	TopicLimit
 	BrokerLimit
@@ -49,24 +50,29 @@ func (c SizeChange) Phrase(w brief.Words) brief.Phrase {
 		TopicPeak:     {"the topic stays at %s", "the topic grows by %s", "the topic shrinks by %s"},
 		PartitionPeak: {"peak disk usage stays at %s per partition", "peak disk usage rises by %s per partition", "peak disk usage falls by %s per partition"},
 		BrokerPeak:    {"the fullest broker stays at %s", "the fullest broker needs %s more", "the fullest broker needs %s less"},
+		LogDirPeak:    {"the fullest log directory stays at %s", "the fullest log directory needs %s more", "the fullest log directory needs %s less"},
 		RemotePeak:    {"remote storage stays at %s", "remote storage grows by %s", "remote storage shrinks by %s"},
 		TopicLimit:    {"the topic can still reach %s", "the topic can grow by %s", "the size limits allow the topic %s less"},
 		BrokerLimit:   {"a broker can still reach %s", "a broker can grow by %s", "the size limits allow a broker %s less"},
 		WholeSegments: {"whole segments still add up to %s", "whole segments can add %s more", "whole segments can add %s less"},
 	}[c.Figure]
+	difference, sign := w.Say(messages.up, c.To-c.From), "+"
+	if c.To < c.From {
+		difference, sign = w.Say(messages.down, c.From-c.To), "−"
+	}
+	amount := max(c.From, c.To) - min(c.From, c.To)
 	switch {
 	case w.Units.Size(c.From) == w.Units.Size(c.To):
 		return w.Say(messages.same, c.To)
-	case c.short && c.To < c.From:
-		return w.Say("%s (−%s)", w.Say(messages.down, c.From-c.To), format.Share(c.From-c.To, c.From))
-	case c.short && c.From > 0:
-		return w.Say("%s (+%s)", w.Say(messages.up, c.To-c.From), format.Share(c.To-c.From, c.From))
-	case c.To < c.From:
-		return w.Say("%s, from %s to %s (−%s)", w.Say(messages.down, c.From-c.To), c.From, c.To, format.Share(c.From-c.To, c.From))
 	case c.From == 0:
-		return w.Say(messages.up, c.To)
+		return difference
+	case !c.short:
+		difference = w.Say("%s, from %s to %s", difference, c.From, c.To)
 	}
-	return w.Say("%s, from %s to %s (+%s)", w.Say(messages.up, c.To-c.From), c.From, c.To, format.Share(c.To-c.From, c.From))
+	if amount <= c.From/100 {
+		return difference
+	}
+	return w.Say("%s (%s)", difference, sign+format.Share(amount, c.From))
 }
 
 // AgeChange is the highest age of a record before and after a change.
@@ -156,8 +162,7 @@ const Deletes brief.Verdict = "the change deletes records:"
 
 // Loss is any other change that deletes records.
 type Loss struct {
-	Expired bool   // they are past their retention or superseded
-	Clause  string // which records, from package advice
+	Expired bool // they are past their retention or superseded
 }
 
 // Phrase returns the warning.
@@ -168,10 +173,13 @@ func (l Loss) Phrase(w brief.Words) brief.Phrase {
 	return brief.DeletesRecords{}.Phrase(w)
 }
 
-// Explain says which records.
-func (l Loss) Explain(w brief.Words) Explanation {
-	return Explanation{Causes: []brief.Part{w.Say("the change deletes records: %s", l.Clause)}}
-}
+// The words for changes that could delete records, and do not.
+const (
+	LimitNotReached    brief.Verdict = "this throughput never reaches the size limit"
+	LimitCutsLater     brief.Text    = "At a higher throughput, the size limit shortens the retention."
+	RemoteDataSafe     brief.Verdict = "the remote data stays safe"
+	LongerTieredTopics brief.Text    = "The metadata is shared by all tiered topics, so check the one with the longest retention."
+)
 
 // Bounds are the figures of a topic that need no throughput. A figure that does not apply is 0.
 type Bounds struct {
@@ -198,8 +206,12 @@ func BoundsTable(w brief.Words, before, after Bounds) (rows [][]string) {
 	}
 	add("Size limit of the topic", func(b Bounds) string { return size(b.Limit) })
 	add("Disk usage per 1 MB/s", func(b Bounds) string { return size(b.PerRate) })
-	if before.Segments > 0 && after.Segments > 0 && (before.PerRate != after.PerRate || before.Segments != after.Segments) {
+	switch {
+	case before.Segments == 0 || after.Segments == 0:
+	case before.PerRate != after.PerRate:
 		rows = append(rows, []string{"plus whole segments, up to", cell(w, before.Segments), "→", cell(w, after.Segments)})
+	case before.Limit == 0 || after.Limit == 0: // a size limit includes them
+		add("Whole segments add up to", func(b Bounds) string { return size(b.Segments) })
 	}
 	add("Records stay for", func(b Bounds) string {
 		switch {

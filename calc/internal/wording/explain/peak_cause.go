@@ -2,6 +2,7 @@ package explain
 
 import (
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -75,7 +76,7 @@ func (p MostlyRetained) Phrase(w brief.Words) brief.Phrase {
 	case p.WouldFit:
 		return w.Say("the data that %s retains would fit, but Kafka stores more than that", p.Key)
 	}
-	return w.Say("%s alone retains %s for %s on one disk", p.Key, p.Bytes, replicas(p.Replicas))
+	return w.Say("%s alone retains %s for %s on one disk", p.Key, p.Bytes, textfmt.Count(p.Replicas, "partition", "partitions"))
 }
 
 // CompactedPeak is the parts of a compacted partition at its peak.

@@ -1,0 +1,42 @@
+package answer
+
+import (
+	"context"
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// CompareClusters is [Compare] for all topics. The answer is that of [Cluster] for the changed scenario, and its brief has the
+// difference from the baseline. The errors are those of [Ask].
+func CompareClusters(ctx context.Context, baseline, changed *Scenario) (*Answer, error) {
+	baseline, changed = compared(baseline, changed, false)
+	before, err := Ask(ctx, baseline, Cluster{AnswerOnly: true})
+	if err != nil {
+		return nil, err
+	}
+	a, err := Ask(ctx, changed, Cluster{})
+	if err != nil {
+		return nil, err
+	}
+	for _, warning := range before.Warnings {
+		if !slices.Contains(a.Warnings, warning) {
+			a.Warnings = append(slices.Clip(a.Warnings), warning)
+		}
+	}
+	draft := a.draft
+	a.draft = func() brief.Draft {
+		d := draft()
+		a.disks.AddBaseline(&d, before.disks, len(a.shortened) > 0)
+		return d
+	}
+	return a, nil
+}
+
+// compared is [scenario.Compared].
+func compared(baseline, changed *Scenario, oneTopic bool) (_, _ *Scenario) {
+	before, after := *baseline, *changed
+	before.in, after.in = scenario.Compared(baseline.in, changed.in, oneTopic)
+	return &before, &after
+}

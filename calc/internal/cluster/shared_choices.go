@@ -1,0 +1,29 @@
+package cluster
+
+import "github.com/partsize/partsize/calc/internal/base/intmath"
+
+// SharedCounts returns the assumed partition counts for both sides of a change, by topic. A count that uses the log directories of its
+// side evenly still does so: it is 18 for 6 and 9 brokers. Otherwise the difference would be that of an uneven placement.
+func SharedCounts(before, after *Description) map[string]int {
+	counts := map[string]int{}
+	divisors := map[string]int{}
+	for _, d := range []*Description{before, after} {
+		dirs := max(BrokersOf(d).DirCount(), 1)
+		for name, count := range ChoicesOf(d).Partitions {
+			counts[name] = max(counts[name], count)
+			divisors[name] = max(divisors[name], 1)
+			if count%dirs == 0 {
+				divisors[name] *= dirs / int(intmath.GCD(int64(divisors[name]), int64(dirs)))
+			}
+		}
+	}
+	for name, divisor := range divisors {
+		if even := (counts[name] + divisor - 1) / divisor * divisor; even <= mostSharedCount {
+			counts[name] = even
+		}
+	}
+	return counts
+}
+
+// mostSharedCount keeps a topic on hundreds of disks from getting more partitions than anybody would create.
+const mostSharedCount = 10_000

@@ -1,0 +1,176 @@
+package fit
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/changes"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file says which records a comparison loses. Two changes that can delete records may be shown to delete none: a size limit that
+// the throughput never reaches, and a safe retention of the remote log metadata. A printed command keeps its caution for both.
+
+// metadataTopicRetention is how [effect.MetadataRetention] is changed on a running cluster.
+const metadataTopicRetention = calc.MetadataTopicName + ":retention.ms"
+
+// Change is the effect of the change in a comparison, without the losses that are ruled out.
+type Change struct {
+	effect.Effect
+	UnreachedLimit, SafeMetadata bool
+}
+
+// changedSide is a topic on one side of a comparison.
+type changedSide struct {
+	input        calc.Input
+	countAssumed bool
+	size         *measured.Size // may be nil
+	age          calc.Millis    // of the oldest record, or 0
+}
+
+// Change returns the effect of the change, if the topic has been compared with a baseline. Otherwise it is empty.
+func (t *Topic) Change() Change {
+	if t.change == nil {
+		return Change{}
+	}
+	return *t.change
+}
+
+// changeFrom returns the effect of the change from a baseline. A topic has only one.
+func (t *Topic) changeFrom(before *Topic) Change {
+	side := func(t *Topic) changedSide {
+		return changedSide{t.answer.Scenario.Input(), slices.ContainsFunc(t.input.Assumed, cluster.IsCountAssumption), t.input.Measured, t.input.Age}
+	}
+	if t.change == nil {
+		t.change = new(changeOf(effect.OfRuns(before.answer, t.answer), side(before), side(t), t.hasSafeMetadata))
+		if link.Pairs(before.Settings).Get(metadataTopicRetention) != link.Pairs(t.Settings).Get(metadataTopicRetention) {
+			t.change.SafeMetadata = t.hasSafeMetadata()
+		}
+	}
+	return *t.change
+}
+
+func changeOf(e effect.Effect, before, after changedSide, hasSafeMetadata func() bool) Change {
+	c := Change{Effect: e}
+	if before.input.IsSet("steps") || after.input.IsSet("steps") { // the effect may be that of a step
+		return c
+	}
+	if c.LosesBy("retention.bytes") {
+		size, err := calc.ParseBytes(after.input.Get("retention.bytes"))
+		c.UnreachedLimit = err == nil && before.staysBelow(size) && after.staysBelow(size)
+	}
+	c.SafeMetadata = c.LosesBy(effect.MetadataRetention) && hasSafeMetadata()
+	if c.UnreachedLimit {
+		c.Effect = c.Without("retention.bytes")
+	}
+	if c.SafeMetadata {
+		c.Effect = c.Without(effect.MetadataRetention)
+	}
+	return c
+}
+
+// hasSafeMetadata reports whether the metadata outlasts the remote segments of all tiered topics that the input shows.
+func (d Disks) hasSafeMetadata() bool {
+	r := d.MetadataRisk(d.alive)
+	return r != nil && r.HasTopics && !r.Orphans && !r.SizeLimited
+}
+
+// staysBelow reports whether no partition ever reaches a size at the specified throughput. No simulation shows that, because its
+// horizon may be shorter than the retention time.
+func (t changedSide) staysBelow(size calc.Bytes) bool {
+	in := t.input
+	in.Reset("horizon")
+	s, err := calc.NewScenario(in)
+	if err != nil || !in.HasThroughput() || in.IsUnknown("retention.ms") || in.IsSet("backlog") {
+		return false
+	}
+	if t.size != nil && (!t.size.Specified || t.size.Agreement == measured.Larger || t.size.MaxAge > 0) {
+		return false
+	}
+	log := s.Log()
+	log.LocalRetentionMs, log.LocalRetentionBytes = -2, -2 // retention.bytes also counts the remote segments
+	ages, expires := limit.AgesOf(s, log)
+	from, period, repeats := s.Steady()
+	if !expires || ages.Merged || !repeats || intmath.Add(from, period) > s.Horizon() {
+		return false
+	}
+	written := func(time calc.Millis) calc.Bytes {
+		week := min(7*calc.Day, s.Horizon())
+		return intmath.Add(outcome.Times(s.MostBytes(week), int64(time/week)), s.MostBytes(time%week))
+	}
+	retained := written(max(ages.Most-ages.Segment, t.age))
+	most := intmath.Add(retained, min(log.SegmentBytes, written(ages.Segment)))
+	if t.countAssumed { // the real topic may have only one partition
+		most = outcome.Times(most, s.Partitions())
+	}
+	if t.size != nil && len(t.size.Sizes) > 0 {
+		most = max(most, slices.Max(t.size.Sizes))
+	}
+	return most < size
+}
+
+// Caution is [advice.Caution], with the conditions under which a loss that is ruled out would occur.
+func (c Change) Caution() string {
+	switch caution := advice.Caution(c.Effect); {
+	case caution != "":
+		return caution
+	case c.UnreachedLimit:
+		return "deletes records at a higher throughput"
+	case c.SafeMetadata:
+		return "deletes old metadata"
+	}
+	return ""
+}
+
+// addTo adds what the change does to a running cluster.
+func (c Change) addTo(d *brief.Draft) {
+	c.addCautions(d)
+	if c.Loss == effect.Retained || c.NewLife > 0 {
+		d.Add(c.loss())
+	}
+}
+
+// addCautions adds all but a loss that leads.
+func (c Change) addCautions(d *brief.Draft) {
+	if c.SafeMetadata {
+		entry := brief.Entry{Rank: brief.Risk, Says: explain.LongerTieredTopics}
+		if c.Loss == effect.NoLoss && d.Answer().Status != brief.Fails {
+			entry.Alerts = []brief.Part{explain.RemoteDataSafe}
+		}
+		d.Add(entry)
+	}
+	if c.UnreachedLimit && c.Loss != effect.Retained {
+		d.Add(brief.Entry{Rank: brief.Risk, Clause: explain.LimitNotReached, Says: explain.LimitCutsLater})
+	}
+	d.Say(brief.Risk, advice.Cautions(effect.Effect{Restart: c.Restart, AtCreation: c.AtCreation})...)
+	if c.Loss == effect.Expired && c.NewLife == 0 { // no simulation shows it
+		d.Say(brief.Note, advice.Cautions(effect.Effect{Loss: effect.Expired, Policy: c.Policy})...)
+	}
+}
+
+func (c Change) loss() brief.Entry {
+	entry := brief.Entry{Rank: brief.Loss}
+	clause := advice.LossClause(c.Effect)
+	isOnly := func(key string) bool { return c.LosesBy(key) && c.Without(key).Loss != effect.Retained }
+	switch {
+	case isOnly("retention.ms") && c.Retention >= 0:
+		entry.Alerts = []brief.Part{explain.DeletesOlder(c.Retention)}
+	case isOnly("remote.storage.enable"):
+		entry.Alerts = []brief.Part{changes.DeletesRemote{}}
+	case len(c.Changes) > 0 && c.Changes[0].Key == "cleanup.policy": // the warning alone would not say what the change does
+		entry.Alerts = []brief.Part{brief.Finding{Verdict: explain.Deletes, Fact: brief.Text(clause)}}
+	default:
+		entry.Alerts = []brief.Part{explain.Loss{Expired: c.Loss == effect.Expired}}
+		entry.Causes = []brief.Part{brief.Text(advice.LossSentence(c.Effect))}
+	}
+	return entry
+}

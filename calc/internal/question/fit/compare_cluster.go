@@ -1,0 +1,151 @@
+package fit
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/changes"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// AddBaseline turns the draft of a changed cluster into a comparison. hasLoss reports that the draft already says that records are
+// deleted.
+func (c *Cluster) AddBaseline(d *brief.Draft, before *Cluster, hasLoss bool) {
+	baseline := Topics(c.Units, TypedNames(before.Scenario, before.input.Description), Inputs(before.input.Description)...) + Brokers(before.Cluster, c.Units)
+	d.Question = explain.Changed{Settings: c.changedSettings(before), Baseline: d.Words().Say("%s", baseline)}.Phrase(d.Words()).Capital()
+	d.Sum = nil
+	if len(d.Bars) > 0 && !cluster.UnknownRatesIn(before.result).NothingKnown() {
+		c.compareFullest(d, before)
+	}
+	c.addLosses(d, before, hasLoss)
+	if c.reassigns(before) {
+		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.NeedsReassignment{}})
+	}
+	addSharedEdition(d, c.Scenario)
+}
+
+// compareFullest replaces the bars with the fullest disk of each side. With a disk size, the verdict on the changed cluster still leads.
+func (c *Cluster) compareFullest(d *brief.Draft, before *Cluster) {
+	changed := c.Bar(c.Worst, calc.Never)
+	for _, bar := range d.Bars { // the most urgent is first, and says when its disk is full
+		if !bar.Aside && brief.Worst(changed.Status, bar.Status) != brief.Worst(changed.Status) {
+			changed.Status, changed.Note = bar.Status, bar.Note
+		}
+	}
+	setBars(d, before.Bar(before.Worst, calc.Never), changed)
+	size := explain.SizeChange{Figure: explain.BrokerPeak, From: before.Worst.Peak, To: c.Worst.Peak}
+	if c.Fullest() == brief.FullestLogDir || before.Fullest() == brief.FullestLogDir {
+		size.Figure = explain.LogDirPeak
+	}
+	hasFigures := !cluster.UnknownRatesIn(c.result).Any() && !cluster.UnknownRatesIn(before.result).Any() && !cluster.KeysAssumed(c.result)
+	if c.Worst.Size > 0 || !hasFigures {
+		return
+	}
+	entry := brief.Entry{Rank: brief.Risk, Headline: brief.Finding{Fact: size}}
+	if c.result.Growing != nil || before.result.Growing != nil {
+		if c.result.Horizon != before.result.Horizon {
+			return
+		}
+		entry.Headline.Only = []brief.Part{explain.AfterTime(c.result.Horizon)}
+	}
+	d.Add(entry)
+}
+
+// changedSettings returns the typed settings that differ from the baseline, each with both values.
+func (c *Cluster) changedSettings(before *Cluster) (all [][3]string) {
+	for _, p := range c.Settings {
+		if !slices.Contains(before.Settings, p) {
+			key := p.Key[strings.LastIndexByte(p.Key, ':')+1:]
+			all = append(all, [3]string{p.Key, withUnit(key, before.valueOf(p.Key)), withUnit(key, p.Value)})
+		}
+	}
+	return all
+}
+
+// valueOf returns the value of a setting for all topics or, with TOPIC:, for one. It is "" if the setting has none.
+func (c *Cluster) valueOf(key string) string {
+	name, setting, isNamed := strings.Cut(key, ":")
+	if !isNamed {
+		setting = key
+	}
+	if key == "brokers" {
+		return strconv.Itoa(len(c.Cluster.Brokers))
+	}
+	if _, _, isOfTopic := calc.SettingOf(setting); !isOfTopic || cluster.IsBrokerKey(setting) {
+		return link.Pairs(c.Settings).Get(key)
+	}
+	var values []string
+	for i := range c.input.Topics {
+		if t := &c.input.Topics[i]; isNamed && t.Name == name || !isNamed && cluster.IsUserTopic(t) {
+			values = append(values, cluster.InputOf(c.input.Description, t).Get(setting))
+		}
+	}
+	if values = slices.Compact(values); len(values) > 1 {
+		return "various" //text:yes
+	}
+	return strings.Join(values, "")
+}
+
+// addLosses names the topics that lose records, and adds the cautions of all.
+func (c *Cluster) addLosses(d *brief.Draft, before *Cluster, hasLoss bool) {
+	old := before.sides()
+	now := c.sides()
+	hasSafeMetadata := sync.OnceValue(c.hasSafeMetadata)
+	var all Change
+	var losers changes.Names
+	for i := range c.input.Topics {
+		name := c.input.Topics[i].Name
+		was, existed := old[name]
+		if !existed {
+			continue
+		}
+		change := changeOf(effect.Of(effect.ConfigOf(was.input), effect.ConfigOf(now[name].input)), was, now[name], hasSafeMetadata)
+		if change.Loss == effect.Retained {
+			losers = append(losers, calc.Printable(name))
+		}
+		if all.Loss == change.Loss && all.Policy != change.Policy {
+			all.Policy = effect.AnyPolicy
+		}
+		all.Effect = all.Or(change.Effect)
+		all.AtCreation = all.AtCreation || change.AtCreation
+		all.UnreachedLimit = all.UnreachedLimit || change.UnreachedLimit
+		all.SafeMetadata = all.SafeMetadata || change.SafeMetadata
+	}
+	all.addCautions(d)
+	switch loss := (changes.Deletes{Partly: losers}); {
+	case losers == nil:
+	case hasLoss:
+		d.Add(brief.Entry{Rank: brief.Loss, Says: loss})
+	default:
+		d.Add(brief.Entry{Rank: brief.Loss, Alerts: []brief.Part{loss}})
+	}
+}
+
+// sides returns the topics by name.
+func (c *Cluster) sides() map[string]changedSide {
+	all := map[string]changedSide{}
+	for i := range c.input.Topics {
+		t := &c.input.Topics[i]
+		all[t.Name] = changedSide{input: cluster.InputOf(c.input.Description, t), countAssumed: cluster.CountAssumed(t), size: cluster.SizeOf(t)}
+	}
+	return all
+}
+
+// reassigns is [Topic.reassigns] for a cluster.
+func (c *Cluster) reassigns(before *Cluster) bool {
+	replication := map[string]int{}
+	for i := range before.input.Topics {
+		replication[before.input.Topics[i].Name] = before.input.Topics[i].Replication
+	}
+	return !c.Cluster.Balanced && slices.ContainsFunc(c.input.Topics, func(t cluster.Topic) bool {
+		was, existed := replication[t.Name]
+		return existed && (was != t.Replication || t.Assignment == nil && isResized(before.Cluster, c.Cluster))
+	})
+}
