@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/placement"
 )
 
@@ -117,4 +118,22 @@ func (j *job) placeAgain(q Cluster, d *cluster.Description) *fit.Retry {
 	}
 	growing := slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return p.Growing })
 	return &fit.Retry{Placed: placed, Growing: growing, Description: d, Assumed: cluster.CountAssumptions(d)}
+}
+
+// resultWith returns the main fact of a question about the disks with other settings, or nil.
+func (j *job) resultWith(q Question, settings ...calc.Pair) brief.Part {
+	switch q.(type) {
+	case Size, Cluster, Partition:
+	default:
+		return nil
+	}
+	if j.link != nil || j.in.IsRetry {
+		return nil
+	}
+	a, err := j.again(q, changing(settings...)).ask()
+	if err != nil {
+		return nil
+	}
+	own := a.draft()
+	return own.Answer().Headline.Fact
 }

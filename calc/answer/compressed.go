@@ -2,6 +2,7 @@ package answer
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -9,37 +10,42 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
-// addCompressed gives the other meaning of a throughput in bytes beside a compression ratio, and for one topic its result.
+// addCompressed adds the other meaning of a throughput in bytes beside a compression ratio. Such a throughput counts after
+// compression, but most people who add a ratio mean the one before it. So the headline has both results.
 func addCompressed(d *brief.Draft, j *job, q Question, all *cluster.Description) {
-	written, setting := fit.Compressed(all)
-	if written == "" {
+	topics := fit.Compressed(all)
+	if topics == nil {
 		return
 	}
-	text := fmt.Sprintf("If %s is the throughput before compression, set %s=%s.", written, setting.Key, setting.Value)
-	if len(all.Topics) == 1 && j.link == nil && !j.in.IsRetry &&
-		j.in.Given("topic.peak") == nil && !cluster.LogOf(all, &all.Topics[0]).Compact {
-		topic := all.Topics[0].Name + ":" // it overrides every other value
-		onDisk := calc.Pair{Key: topic + setting.Key, Value: setting.Value}
-		plain := calc.Pair{Key: topic + "compression.ratio", Value: "1"}
-		if result := j.resultWith(q, onDisk, plain); result != nil {
-			words := brief.Words{Units: d.Units}
-			text += " " + words.Sentences(words.Say("then %s", result))
-		}
+	first, subject := topics[0], "the throughput" //text:yes
+	var settings []calc.Pair
+	for _, t := range topics {
+		settings = append(settings, t.OnDisk(t.Name+":")...) // the name overrides every other value
 	}
-	d.Add(brief.Entry{Rank: brief.Doubt, Says: brief.Text(text), Covers: []string{"compression.ratio"}})
+	prefix := first.Name + ":"
+	if len(all.Topics) == 1 {
+		prefix, subject = "", first.Written
+	}
+	// Without the ratio, the answer does not propose to divide the throughput once more.
+	step := append(first.OnDisk(prefix), calc.Pair{Key: prefix + "compression.ratio", Value: "1"})
+	entry := brief.Entry{Rank: brief.Doubt, Covers: []string{"compression.ratio"}}
+	if result := j.resultWith(q, settings...); result != nil {
+		entry.Clause = d.Words().Say("if %s is before compression, %s", subject, result)
+	} else if first.SizesRecords {
+		entry.Says = brief.Text(fmt.Sprintf("If %s is the throughput before compression, set %s.", first.Written, arguments(first.OnDisk(prefix))))
+	} else {
+		entry.Says = brief.Text(fmt.Sprintf("If %s is the throughput before compression, set %s.", first.Written, arguments(step)))
+	}
+	if entry.Clause != nil && len(topics) == 1 && !first.SizesRecords {
+		entry.Next = []brief.Step{{Type: arguments(step), For: "the same data after compression"}}
+	}
+	d.Add(entry)
 }
 
-// resultWith returns the main fact of a question about the disks with other settings, or nil.
-func (j *job) resultWith(q Question, settings ...calc.Pair) brief.Part {
-	switch q.(type) {
-	case Size, Cluster:
-	default:
-		return nil
+func arguments(settings []calc.Pair) string {
+	var all []string
+	for _, p := range settings {
+		all = append(all, p.Key+"="+p.Value)
 	}
-	a, err := j.again(q, changing(settings...)).ask()
-	if err != nil {
-		return nil
-	}
-	own := a.draft()
-	return own.Answer().Headline.Fact
+	return strings.Join(all, " ")
 }

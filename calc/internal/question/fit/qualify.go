@@ -9,7 +9,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -96,34 +95,6 @@ func addAboveSimulated(d *brief.Draft, s *scenario.Scenario, all *cluster.Descri
 	found.Fact = disks.Usage(usage.Case{Fullest: today}, brief.Measured)
 	bar := brief.Bar{Label: "Measured", Used: today.Peak, Peak: today.Peak, Size: today.Size}
 	d.Add(brief.Entry{Rank: brief.Cause, Status: status, Headline: found, Bars: []brief.Bar{bar}, Refutes: brief.ItsFixes})
-}
-
-// Compressed returns the first throughput in bytes that stands beside a compression ratio, which does not reduce it, and the
-// setting for that throughput after compression. written is "" if there is none.
-func Compressed(all *cluster.Description) (written string, setting calc.Pair) {
-	for i := range all.Topics {
-		t := &all.Topics[i]
-		if !cluster.HasStatedBytes(t) {
-			continue
-		}
-		in := all.TopicInput(t)
-		if !in.IsSet("compression.ratio") {
-			continue
-		}
-		record, key := RecordOf(in), "topic.produce"
-		if record.Compressed >= record.Plain {
-			continue
-		}
-		if len(all.Topics) > 1 {
-			key = t.Name + ":" + key
-		}
-		written = t.Produce.ShortText()
-		size, period, _ := strings.Cut(written, "/")
-		amount, _ := calc.ParseBytes(size) // it has just been formatted
-		onDisk := UnitsOfText(size).SettingUp(calc.Bytes(intmath.MulDivUp(int64(amount), record.Compressed, record.Plain)))
-		return written, calc.Pair{Key: key, Value: onDisk + "/" + period}
-	}
-	return "", setting
 }
 
 // ifPeakExceedsAverage returns sentences for a daily peak that alone writes more than the average that includes it, or "".

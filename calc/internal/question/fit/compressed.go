@@ -1,0 +1,58 @@
+package fit
+
+import (
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/cluster"
+)
+
+// CompressedTopic has a throughput in bytes beside a compression ratio, which does not reduce it.
+type CompressedTopic struct {
+	Name    string
+	Written string // the throughput
+	// SizesRecords reports that the ratio also decides the size of the records that compaction keeps, so it must stay.
+	SizesRecords bool
+
+	compressed []calc.Pair
+}
+
+// OnDisk returns the settings for the topic's throughput and its daily peak after compression. prefix precedes each key.
+func (t CompressedTopic) OnDisk(prefix string) (settings []calc.Pair) {
+	for _, p := range t.compressed {
+		settings = append(settings, calc.Pair{Key: prefix + p.Key, Value: p.Value})
+	}
+	return settings
+}
+
+// Compressed returns the topics whose throughput may have been meant before compression.
+func Compressed(all *cluster.Description) (topics []CompressedTopic) {
+	for i := range all.Topics {
+		t := &all.Topics[i]
+		if !cluster.HasStatedBytes(t) {
+			continue
+		}
+		in := all.TopicInput(t)
+		if !in.IsSet("compression.ratio") {
+			continue
+		}
+		record := RecordOf(in)
+		if record.Compressed >= record.Plain {
+			continue
+		}
+		compress := func(rate calc.Rate) string {
+			size, period, _ := strings.Cut(rate.ShortText(), "/")
+			amount, _ := calc.ParseBytes(size) // it has just been formatted
+			onDisk := calc.Bytes(intmath.MulDivUp(int64(amount), record.Compressed, record.Plain))
+			return UnitsOfText(size).SettingUp(onDisk) + "/" + period
+		}
+		topic := CompressedTopic{Name: t.Name, Written: t.Produce.ShortText(), SizesRecords: cluster.LogOf(all, t).Compact}
+		topic.compressed = []calc.Pair{{Key: "topic.produce", Value: compress(t.Produce)}}
+		if peak, _ := DailyPeakOf(in); !peak.Zero() && !peak.Records() {
+			topic.compressed = append(topic.compressed, calc.Pair{Key: "topic.peak", Value: compress(peak)})
+		}
+		topics = append(topics, topic)
+	}
+	return topics
+}
