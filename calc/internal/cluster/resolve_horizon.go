@@ -39,6 +39,16 @@ func (l *loader) chooseHorizon(followsGrowth bool) {
 	grows := followsGrowth && slices.ContainsFunc(l.Topics, func(t Topic) bool {
 		return hasAnyKey([]string{"produce.growth"}, l.Settings, t.Settings) && GrowthOf(l.TopicInput(&t)) > 0
 	})
+	// Programs rely on an answer for the series of an unlimited topic, so it gets the planned time, and not an error that asks for one.
+	isEndless := func(t Topic) bool {
+		log := LogOf(l.Description, &t)
+		retention, size := log.LocalRetention()
+		return !log.Compact && retention < 0 && size < 0
+	}
+	if l.Solving && l.series.At > 0 && slices.ContainsFunc(l.Topics, isEndless) {
+		l.assumeHorizon(PlannedTime)
+		return
+	}
 	if !grows && !l.scanned && l.Like.Horizon == 0 {
 		return
 	}
