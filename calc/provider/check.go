@@ -147,14 +147,13 @@ func (r *Request) summarize(all []Verdict) []Verdict {
 	if _, known := r.diskSize(); !known && r.service().Fills {
 		summary.explain("Disk usage is not checked without a disk size.")
 	} else if known && r.Limits().Scope == BrokerStorage && !r.service().AlwaysTiered {
-		// The topics fit on the brokers' disks. That may rest on size limits in place of a throughput (limited), and on the placement of
-		// the replicas. The usage below is that of the fullest broker, so it means nothing for storage that is bought per instance.
+		// The topics fit on the brokers' disks. That may rest on size limits in place of a throughput (limited).
+		// The usage below is that of the fullest broker, so it means nothing for storage that is bought per instance.
 		// An AlwaysTiered service decides itself what stays on its disks, so this usage would not be the real one.
 		u := r.usage(&Ladder{Whose: "broker"})
 		if u.known && u.limited {
 			summary.explain(fmt.Sprintf("Without a throughput, disk usage is %s.", u.basis) + u.caveat())
 		}
-		summary.explain(r.otherPlacement(u))
 	}
 	return append([]Verdict{summary}, all...)
 }

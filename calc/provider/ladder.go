@@ -210,7 +210,7 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 	case !hasDisk:
 		return &Verdict{Effect: Unknown, Missing: []string{"disk"}, Fixes: r.largerDisk(target.least(u.bytes)), Sentence: fmt.Sprintf(
 			"%s %s %s, and the disk size (disk) is not specified. This is %s. %s, %s. A disk of %s stays below that.",
-			r.subject(l), u.verb(), r.size(u.bytes), u.basis, textfmt.Capital(r.when(target)), target.Action, r.sizeUp(target.least(u.bytes))) + u.caveat() + r.otherPlacement(u)}
+			r.subject(l), u.verb(), r.size(u.bytes), u.basis, textfmt.Capital(r.when(target)), target.Action, r.sizeUp(target.least(u.bytes))) + u.caveat()}
 	}
 	used := r.afterTrimming(l, u.bytes, disk)
 	top := l.highest(used, disk)
@@ -247,7 +247,7 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 		v.Missing = ask.Missing
 		return v
 	}
-	v.explain(u.caveat() + r.otherPlacement(u) + r.largestShare(l, u))
+	v.explain(u.caveat() + r.largestShare(l, u))
 	v.propose = func() []Fix {
 		room := target.level(disk) - overhead // what the topics may use
 		return slices.Concat(r.largerDisk(target.least(u.bytes)), r.moreBrokers(l, room), r.spread(l, u, room), r.retainLess(l, u, room))

@@ -262,22 +262,6 @@ func (r *Request) fullestDisk(l *Ladder) usage.Fullest {
 	return usage.Fullest{Peak: calc.Bytes(r.bytesOnFullestDisk(l, r.occupiedAt))}
 }
 
-// otherPlacement returns a sentence, with a leading space, about the other value of placement if that matters, or "".
-func (r *Request) otherPlacement(u load) string {
-	// A topic that keeps growing has no peak to compare, and only a peak from a placement has a Series. Received is above 0 for the peak
-	// after a broker failure. That peak cannot be compared with the alternative, which is calculated for normal operation.
-	hasPeak := u.known && u.growing == nil && u.dir.Series != nil
-	if !hasPeak || u.dir.Received > 0 {
-		return ""
-	}
-	e := r.placed()
-	alternative := func() (usage.Fullest, bool) { return e.Alternative(u.dir) }
-	if text := cluster.AlternativeText(alternative, e.Balanced, int(r.volumes(nil)), r.units()); text != "" {
-		return " " + text
-	}
-	return ""
-}
-
 // reassign is the fix that levels the bytes.
 var reassign = Fix{Text: "reassign the replicas to level the bytes (placement=balanced)", Key: "placement", Value: "balanced"}
 

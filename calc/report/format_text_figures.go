@@ -6,8 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 )
@@ -38,9 +36,6 @@ func writePlacement(l layout.Writer, a *calc.Answer) {
 	facts.Add("Peak", sizeText(a, BrokerPeak(a)))
 	if r.Broker.Others > 0 {
 		facts.Add("Of that, other topics", sizeText(a, r.Broker.Others))
-	}
-	if text := cluster.AlternativeText(r.Alternative, r.Balanced, r.DirsInUse, outcome.SizesOf(a).Units); text != "" {
-		facts.Note = textfmt.Sentences(facts.Note, text)
 	}
 	l.Table(facts)
 }

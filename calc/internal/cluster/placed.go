@@ -2,11 +2,9 @@ package cluster
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
@@ -41,33 +39,32 @@ func Balance(d *Description, balanced bool) { d.balanced = balanced }
 // HasRacks reports whether the racks were specified, even as one.
 func HasRacks(d *Description) bool { return d.racked }
 
-// balance reassigns the initial topics for placement=balanced, and notes how the other placement differs.
+// balance reassigns the initial topics for placement=balanced.
 func (r *runner) balance() {
+	if !r.d.balanced {
+		return
+	}
 	w := r.sizes()
 	initial := slices.DeleteFunc(slices.Clone(r.topics), func(t *Topic) bool { return t.internal() || t.born > 0 })
 	if w.Topics = w.Topics[:len(initial)]; len(initial) == 0 {
 		return
 	}
-	e := usage.Evaluate(w, usage.NewPlacement(r.cluster, w.Topics))
-	report, err := e.Report(0, usage.Goals{})
-	if err != nil {
-		return // validation has already reported this error
-	}
-	if len(r.d.Changes) == 0 && r.d.live.down() == nil { // with a lost broker, the other placement is a repair
-		r.alternative = AlternativeText(report.Alternative, r.d.balanced, report.DirsInUse, UnitChoice(r.d).For(r.cluster.Disk(), format.Binary))
-	}
-	if !r.d.balanced {
-		return
+	balanced := balancedTopics(usage.Evaluate(w, usage.NewPlacement(r.cluster, w.Topics)))
+	if balanced == nil {
+		return // validation has already reported the error
 	}
 	r.unbalanced = w.Topics
-	for i, t := range balancedTopics(e) {
+	for i, t := range balanced {
 		initial[i].Assignment, initial[i].Dirs = t.Assignment, t.Dirs
 	}
 }
 
-// balancedTopics returns the topics of an evaluation in the balanced placement. They must be valid.
+// balancedTopics returns the topics of an evaluation in the balanced placement, or nil if they cannot be placed.
 func balancedTopics(e *usage.Evaluation) []usage.Topic {
-	brokers, dirs, _ := e.BalancedAssignment()
+	brokers, dirs, err := e.BalancedAssignment()
+	if err != nil {
+		return nil
+	}
 	topics := slices.Clone(e.Topics)
 	for i := range topics {
 		n := len(topics[i].Profiles)
@@ -76,32 +73,6 @@ func balancedTopics(e *usage.Evaluation) []usage.Topic {
 	}
 	return topics
 }
-
-// AlternativeText returns a sentence about the other value of placement, or "" if it makes little difference. alternative
-// is as in [usage.Report], and may be nil. dirs is the number of log directories per broker.
-func AlternativeText(alternative func() (usage.Fullest, bool), balanced bool, dirs int, units format.Units) string {
-	if alternative == nil {
-		return ""
-	}
-	other, differs := alternative()
-	if !differs {
-		return ""
-	}
-	subject, size := "broker", units.Size(other.Peak) //text:yes
-	if dirs > 1 {
-		subject = "log directory"
-	}
-	if other.Size > 0 {
-		size += " (" + format.Share(other.Peak, other.Size) + ")"
-	}
-	if balanced {
-		return fmt.Sprintf("This needs a reassignment. Without one (placement=kafka), the fullest %s needs %s.", subject, size)
-	}
-	return fmt.Sprintf("After a reassignment that levels the bytes (placement=balanced), the fullest %s needs %s.", subject, size)
-}
-
-// OtherPlacementText returns the [AlternativeText] of a result.
-func OtherPlacementText(r *Result) string { return r.layout.alternative }
 
 // WorstDrawText returns a sentence if a result shows the worst of several random placements that differ, or "".
 func WorstDrawText(r *Result) string {

@@ -28,7 +28,6 @@ type runner struct {
 	grouped      bool            // throughputs and initial sizes are rounded by [usage.Group]
 	cluster      usage.Cluster   // before the internal topics are added
 	noBrokers    bool            // only the topics are simulated
-	alternative  string          // see [AlternativeText]
 	unbalanced   []usage.Topic   // the initial topics before placement=balanced has placed them; nil without it
 	unstaggered  []usage.Profile // of the classes, before [runner.stagger]
 	unknownRates UnknownRates

@@ -2,7 +2,6 @@ package usage
 
 import (
 	"slices"
-	"sync"
 	"sync/atomic"
 
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -82,10 +81,7 @@ type Report struct {
 	Unknown     []string     // topics that are not counted, because their size is unknown
 	SkipsSteps  bool         // as in [Site]
 	Balanced    bool
-	Staggered   bool // the replicas do not reach their peaks together; see [Workload.Staggered]
-	// Alternative returns the fullest log directory under the other value of placement. ok is false unless it differs
-	// by more than 10 %.
-	Alternative func() (dir Fullest, ok bool)
+	Staggered   bool           // the replicas do not reach their peaks together; see [Workload.Staggered]
 	Measured    *measured.Size // of the topic; may be nil
 
 	own     int // the topic's number
@@ -143,7 +139,6 @@ func (e *Evaluation) Report(own int, goals Goals) (*Report, error) {
 		}
 	}
 	r.DirsInUse = len(e.Brokers[slices.IndexFunc(e.Brokers, func(b placement.BrokerSpec) bool { return b.ID == r.Dir.Broker })].Dirs)
-	r.Alternative = sync.OnceValues(func() (Fullest, bool) { return e.Alternative(r.Dir.Fullest) })
 	r.FullAt, err = e.FullAt()
 	return r, err
 }

@@ -87,7 +87,6 @@ func (c *Cluster) Draft() brief.Draft {
 		d.Question = Topics(c.Units, c.TypedTopics(), Inputs(created)...) + Brokers(c.Cluster, c.Units)
 	} else if cluster.MovesReplicas(c.input.Description) {
 		d.Question += stepsText(r.Changes)
-		d.Price = c.priceAfterSteps()
 	}
 	if fulls, _, _ := cluster.Fulls(r.Draws); r.Full() && 0 < fulls && fulls < len(r.Draws) {
 		d.Question += "; " + fmt.Sprintf("a disk fills up in %d of %d placements", fulls, len(r.Draws))
@@ -108,6 +107,9 @@ func (c *Cluster) Draft() brief.Draft {
 	d.Unused = append(d.Unused, c.Given("role", "fetch.batches")...)
 	largest, share := c.largest()
 	c.addPremise(&d, c.Worst.Size > 0 && !c.fullNow, c.Worst.Peak < c.Worst.Size, len(topics))
+	if cluster.MovesReplicas(c.input.Description) {
+		d.Price = c.priceAfterSteps()
+	}
 	var fixes diskFixes
 	needsFix := unknown.Open == nil && !answered && (c.Fails() || c.limit().Status(c.Worst.Peak, c.Worst.Size) != brief.OK)
 	if needsFix && c.AddDir != "" && c.placed == nil && !c.AnswerOnly {
@@ -131,11 +133,6 @@ func (c *Cluster) Draft() brief.Draft {
 		AddReassignment(&d, c.placed, c.Worst)
 		AddReplacement(&d, c.placed, c.Worst.Fullest)
 	}
-	placed := cluster.OtherPlacementText(r)
-	afterFailure := c.Worst.Failure != usage.NoFailure // the figure for the other placement is that of normal operation
-	if afterFailure || slices.ContainsFunc(own.Fixes, onlyBalances) {
-		placed = ""
-	}
 	limits := unknown.LimitText()
 	if answered && !unknown.Others {
 		limits = "" // the cause says it
@@ -150,7 +147,6 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	d.Add(c.withProcessLimits(Faults(suspects, len(c.Cluster.Brokers), c.Units), d.Words())...)
 	d.Say(brief.Note, limits)
-	d.Say(c.rankOfPlacement(c.Worst), placed)
 	return d
 }
 

@@ -78,6 +78,7 @@ func (c *Cluster) advise(e *brief.Entry, all *diskFixes, t *cluster.Topic, share
 		cause = lostCause(c.Worst)
 	case all.ofCause == nil && all.others != nil && onlyBalances(all.others[0]) && c.placed != nil && c.Worst.Failure == usage.NoFailure:
 		cause = brief.UnevenDisks{}
+	case cluster.KeysAssumed(c.result) && cluster.LogOf(c.input.Description, t).Compact: // its size is only a guess
 	case share < peak/10:
 		cause = brief.NoSingleTopic{Name: textfmt.Shown(t.Name), Bytes: share, Peak: peak}
 	case hottest != nil && hottest.Cause() != nil:

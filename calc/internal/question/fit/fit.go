@@ -185,12 +185,3 @@ func UnexplainedGap(topic string) gap.Gap {
 
 // HorizonGap is the gap for a disk usage that is still growing at the default horizon.
 var HorizonGap = gap.Gap{Missing: "the time to plan for", Next: gap.Set("", "horizon=TIME"), About: gap.Usage}
-
-// rankOfPlacement returns the rank of the figure for the other placement. On disks of a known size, a reassignment that is needed
-// and that helps is among the fixes.
-func (d Disks) rankOfPlacement(worst usage.Case) brief.Rank {
-	if d.Cluster.Balanced || worst.Size == 0 {
-		return brief.Note
-	}
-	return brief.Detail
-}

@@ -305,7 +305,6 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 	}
 	if tooFull && t.input.HasThroughput() {
 		d.Add(brief.Entry{Rank: brief.Risk, Says: t.neighbours().endless})
-		d.Say(t.rankOfPlacement(t.Worst), cluster.AlternativeText(t.placed.Alternative, t.placed.Balanced, t.placed.DirsInUse, t.Units))
 	}
 }
 

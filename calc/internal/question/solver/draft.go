@@ -105,7 +105,6 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	d.Gist = r.gist
 
 	// How the answer depends on balancing. If one search takes seconds (costly), the first screen does not wait for the balanced answer.
-	// A finding then compares only the peaks of the two placements, in place of this fix.
 	if s.balancingHelps(r) && !choseBalanced && !a.costly {
 		own.Fixes = []brief.Fix{s.balancingFix(r.both.balanced)}
 	}

@@ -1,6 +1,7 @@
 package brief
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -44,7 +45,7 @@ func (b *Brief) Remarks() []string {
 		items = append(items, fmt.Sprintf("Missing: %s. Add: %s", g.Missing, format.UsualNames(g.Next.Text)))
 	}
 	for _, f := range b.Fixes {
-		items = append(items, fmt.Sprintf("Fix: %s (%s)", strings.Join(f.Settings, " "), f.effect()))
+		items = append(items, fmt.Sprintf("Fix: %s (%s)", cmp.Or(strings.Join(f.Settings, " "), f.Short), f.effect()))
 	}
 	if len(b.Unused) > 0 {
 		items = append(items, fmt.Sprintf("Unused: %s", strings.Join(b.Unused, " ")))
