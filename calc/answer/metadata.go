@@ -201,7 +201,7 @@ func metadataDraft(j *job, c *scenario.MetadataCheck, r *render.Metadata) brief.
 	if r.Finding.Config.Log.Compact {
 		settings = append(settings, calc.Pair{Key: calc.MetadataTopicName + ":cleanup.policy", Value: "delete"})
 	}
-	if fixed, err := (&job{j.ctx, j.With(nil, settings...)}).checkMetadata(); err == nil && fixed.Status == OK && settings != nil {
+	if fixed, err := j.again(Metadata{}, changing(settings...)).job.checkMetadata(); err == nil && fixed.Status == OK && settings != nil {
 		for _, p := range settings {
 			fix.Settings = append(fix.Settings, p.Key+"="+p.Value)
 		}

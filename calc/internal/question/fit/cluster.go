@@ -145,7 +145,7 @@ func (c *Cluster) Draft() brief.Draft {
 	for i := range suspects {
 		suspects[i].GrowthNamed = endless
 	}
-	d.Add(c.withProcessLimits(Faults(suspects, len(c.Cluster.Brokers), c.Units), d.Words())...)
+	d.Add(c.withProcessLimits(AtService(c.input.Service.Offer, Faults(suspects, len(c.Cluster.Brokers), c.Units)), d.Words())...)
 	d.Say(brief.Note, limits)
 	return d
 }
