@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/internal/picture/diskview"
@@ -72,8 +73,19 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 		b.Summary = b.disks.Sentence
 		b.note(b.disks.Omitted)
 		b.omitAssumed(link.MaxUsage) // the drawing labels it
+		b.nameTopics(len(plan.Topics))
 	}
+	b.assumed = slices.DeleteFunc(b.assumed, func(a calc.Assumption) bool { // the drawing has no lost broker and no racks
+		return a.Key == link.Survive && a.Value == "none" || a.Key == link.Racks && a.Value == "1"
+	})
 	return deciding
+}
+
+// nameTopics gives the drawing of several topics its legend.
+func (b *builder) nameTopics(count int) {
+	if count > 1 {
+		b.Legend = slices.DeleteFunc(slices.Clone(b.disks.Legend), func(item chart.LegendItem) bool { return item.Swatch == "" }) // the caption has that
+	}
 }
 
 // drawReservation draws the storage that the service of a check reserves, and reports whether it reserves any.
