@@ -246,6 +246,10 @@ func (s *solver) solvedPlacements(r *Solution) []PlanPlacement {
 	if r.both == nil {
 		return nil
 	}
+	const negligible = 50 // one part in this many
+	if kafka := s.solved(r.both.kafka); s.target == Disk && !s.template.Balanced && r.both.kafka.fits && kafka-s.solved(r.both.balanced) <= kafka/negligible {
+		return nil // a reassignment is not worth that
+	}
 	both := s.planPlacements(s.figure(r.both.balanced), s.figure(r.both.kafka), r.both.kafka.workload.sizes)
 	if both != nil {
 		both[1].Note = cmp.Or(s.luckNote(r.both.kafka), both[1].Note)
