@@ -80,6 +80,12 @@ func SyncFields() { host().Call("syncFields") }
 // MarkRead reports that an input event has been handled. Until then, [SyncFields] leaves its field alone.
 func MarkRead(e app.Event) { host().Call("markRead", e.Get("target")) }
 
+// ShowReading shows a text beside a field while the user types in it. "" removes it.
+func ShowReading(field app.Value, text string) { host().Call("showReading", field, text) }
+
+// HasFocus reports whether an element is the focused one of the page, even if another window is in front.
+func HasFocus(element app.Value) bool { return document().Get("activeElement").Equal(element) }
+
 // Spoken returns the label or the text of the elements that match a selector.
 func Spoken(selector string) (text string) {
 	elements := document().Call("querySelectorAll", selector)

@@ -25,7 +25,7 @@ func briefOf(p *page) view.Brief {
 func TestEveryViewOpensWithAnAnswer(t *testing.T) {
 	t.Parallel()
 	for name, want := range map[string]string{
-		link.SizingView: "Each broker needs 7.58 TB", link.ClusterView: "The data fits", link.ServiceView: "Enterprise accepts",
+		link.SizingView: "Each broker needs 7.61 TB", link.ClusterView: "The data fits", link.ServiceView: "Enterprise accepts",
 		link.PartitionView: "whole segments", link.TieredView: "Remote data is safe",
 	} {
 		p := open(t, store.StartOf(name))

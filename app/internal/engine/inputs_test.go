@@ -102,7 +102,6 @@ func TestOtherQuestionsKnowTheSizeOfEachDisk(t *testing.T) {
 	p := withOneMeasuredDisk(t, 300)
 	p.whatIf("a:topic.produce", "2MB/s")
 	p.whatIf(view.EachDisk, "300GB")
-	assert.Contains(t, plain(*scanned(p, view.BrokersPanel)), "need 3 brokers")
 	assert.Empty(t, scanned(p, view.ServicesPanel).Brief.Gaps)
 }
 

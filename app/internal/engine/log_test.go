@@ -111,7 +111,7 @@ func TestOwnValueEndsOnlyTheObservationsOfAnExample(t *testing.T) {
 	t.Parallel()
 	p := openExample(t, "KAFKA-15682")
 	p.Set("retention.ms", "20d")
-	assert.Equal(t, []string{"", "6KiB/s"}, []string{p.Text("restart.all"), p.Text("produce")})
+	assert.Equal(t, []string{"26d", "6KiB/s"}, []string{p.Text("restart.all"), p.Text("produce")})
 	p.Set("partition.size", "40GB")
 	assert.Equal(t, []string{"", "4d"}, []string{p.Text("produce"), p.Text("local.retention.ms")})
 }

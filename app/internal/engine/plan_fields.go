@@ -181,6 +181,9 @@ func (j *job) planFixes(a *answer.Answer) (actions []view.Action) {
 				settings = append(settings, j.settingsOfRow(p)...)
 			}
 		}
+		if len(fix.Settings) == 0 { // its effect only names the keys to remove, as the label does
+			fix.Effect = ""
+		}
 		if fields := j.fieldsOf(settings); fields != nil {
 			actions = append(actions, view.Action{Label: j.fixLabels(slices.Concat(fix.Settings, fix.Unset)), Act: view.ActFix, Key: fields[0].Key, Value: link.Encode(fields),
 				Effect: fix.Effect, Caution: view.Capitalize(fix.Caution)})

@@ -97,6 +97,7 @@ func TestTheLogHasACountThatWasTypedAfterTheLastAnswer(t *testing.T) {
 	t.Parallel()
 	p := open(t, "view=sizing")
 	p.Enter("brokers", "6")
+	p.Enter(view.RowField(0, "partitions"), "")
 	p.Counts = p.plan().Counts
 	assert.NotEmpty(t, p.Counts)
 	p.setInFirstRow("partitions=48")

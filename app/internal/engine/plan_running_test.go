@@ -64,9 +64,8 @@ func TestBothTabsAgreeOnASnapshot(t *testing.T) {
 	d := examplePlan(t, "")
 	d.Question = "disk"
 	d.Cluster = d.Cluster.With("horizon", "30d") // that of a scan
-	plan, running := panelOf(t, view.PlanPanel, d), panelOf(t, view.RunningPanel, d)
+	plan := panelOf(t, view.PlanPanel, d)
 	assert.Equal(t, "5.39TiB", plan.Solved.Get("disk"))
-	assert.Regexp(t, "needs 5.39 TiB. At the upper end .* 6.10 TiB", plain(running.Hardware))
 	assert.Contains(t, panelOf(t, view.FreeSpacePanel, d).Lasting, "retention.bytes of audit")
 	for name, class := range map[string]string{"orders": "t0", "audit": "t1", "clicks": "t2"} {
 		assert.Equal(t, class, plan.Topics[name].Class, name)

@@ -157,7 +157,7 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 	v = view.Running{
 		Result: j.scanResult(s), Outputs: v.Outputs, HasForecast: s.HasForecast(), Old: s.IsOld(s.now), Horizon: s.Horizon, NotChecked: s.NotChecked,
 		NeedsCapacity: slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return lacksCapacity(&d) }),
-		Hardware:      s.disks(), Tried: s.tried(), Inputs: s.measured.settings, OnlyVolumes: s.onlyVolumes(),
+		Tried:         s.tried(), Inputs: s.measured.settings, OnlyVolumes: s.onlyVolumes(),
 	}
 	if slices.ContainsFunc(v.Inputs, isDiskSize) {
 		v.Inputs = v.Inputs.With(view.EachDisk, j.typedDisk)

@@ -107,12 +107,11 @@ func (s *scanned) bar(d *answer.ScanLogDir, labelled bool) view.Chart {
 
 // shownSeries is the part of a log directory's series that the chart shows.
 type shownSeries struct {
-	from, to  calc.Millis
+	to        calc.Millis // it starts now, because the segments that would show the past are gone
 	times     []calc.Millis
 	low, high []float64
 	lasting   []float64   // if a rise lasts; nil unless that fills the volume
 	layers    [][]float64 // in the order of the parts
-	now       int         // the index of time 0
 }
 
 // shownSeriesOf cuts the series soon after the latest time at which the volume is full.
@@ -126,7 +125,7 @@ func (s *scanned) shownSeriesOf(d *answer.ScanLogDir) *shownSeries {
 	if d.EarlyNotice != nil {
 		latest = new(2 * d.EarlyNotice.FullIn)
 	}
-	if d.Verdict == "full" { // the history shows how it came to that
+	if d.Verdict == "full" {
 		c.to = min(c.to, 3*calc.Day)
 	} else if latest != nil {
 		for _, round := range []calc.Millis{calc.Hour, 6 * calc.Hour, calc.Day, 3 * calc.Day, 7 * calc.Day, 14 * calc.Day, 30 * calc.Day, 90 * calc.Day} {
@@ -135,10 +134,8 @@ func (s *scanned) shownSeriesOf(d *answer.ScanLogDir) *shownSeries {
 			}
 		}
 	}
-	c.from = max(series.Times[0], -c.to)
-	c.times = slices.DeleteFunc(slices.Clone(series.Times), func(t calc.Millis) bool { return t <= c.from || t >= c.to })
-	c.times = slices.Concat([]calc.Millis{c.from}, c.times, []calc.Millis{c.to})
-	c.now, _ = slices.BinarySearch(c.times, 0)
+	c.times = slices.DeleteFunc(slices.Clone(series.Times), func(t calc.Millis) bool { return t <= 0 || t >= c.to })
+	c.times = slices.Concat([]calc.Millis{0}, c.times, []calc.Millis{c.to})
 	sample := func(values []calc.Bytes) (sampled []float64) {
 		for _, t := range c.times {
 			sampled = append(sampled, valueAt(series.Times, values, t))
@@ -174,7 +171,7 @@ func valueAt(times []calc.Millis, values []calc.Bytes, t calc.Millis) float64 {
 }
 
 // The vertical layout of the chart over time, in pixels.
-const plotTop, plotBottom, plotHeight = 44.0, 316.0, 340.0
+const plotTop, plotBottom, plotHeight = 24.0, 296.0, 320.0
 
 // forecastPlot draws a series.
 type forecastPlot struct {
@@ -184,64 +181,50 @@ type forecastPlot struct {
 }
 
 func (p *forecastPlot) x(t calc.Millis) float64 {
-	return 100 * float64(t-p.from) / float64(max(p.to-p.from, 1))
+	return 100 * float64(t) / float64(max(p.to, 1))
 }
 
 func (p *forecastPlot) y(bytes float64) float64 {
 	return plotBottom - (plotBottom-plotTop)*min(bytes/p.top, 1)
 }
 
-// shape writes a line through the values from one index to another, or the area between them and lower values.
+// shape writes a line through the values, or the area between them and lower values.
 //
 //text:no
-func (p *forecastPlot) shape(class string, from, to int, values, lower []float64) {
+func (p *forecastPlot) shape(class string, values, lower []float64) {
 	tag, points := "polyline", ""
-	for i := from; i <= to; i++ {
-		points += fmt.Sprintf("%.1f,%.1f ", 10*p.x(p.times[i]), p.y(values[i]))
+	for i, t := range p.times {
+		points += fmt.Sprintf("%.1f,%.1f ", 10*p.x(t), p.y(values[i]))
 	}
-	for i := to; i >= from && lower != nil; i-- {
+	for i := len(lower) - 1; i >= 0; i-- {
 		tag, points = "polygon", points+fmt.Sprintf("%.1f,%.1f ", 10*p.x(p.times[i]), p.y(lower[i]))
 	}
 	fmt.Fprintf(p, "<%s class='%s' vector-effect='non-scaling-stroke' points='%s'></%[1]s>", tag, class, points)
 }
 
-// stack writes the layers and the forecast, and returns the labels of the layers. before is the forecast without the what-ifs,
-// or nil.
+// stack writes the layers and the forecast. before is the forecast without the what-ifs, or nil.
 //
 //text:no
-func (p *forecastPlot) stack(parts []part, size func(calc.Bytes) string, before []float64) (labels *drawing) {
-	labels = &drawing{}
-	last, lower := len(p.times)-1, make([]float64, len(p.times))
+func (p *forecastPlot) stack(parts []part, before []float64) {
+	lower := make([]float64, len(p.times))
 	fmt.Fprintf(p, "<svg width='100%%' height='%g' viewBox='0 0 1000 %[1]g' preserveAspectRatio='none'>", plotHeight)
 	for k, layer := range p.layers {
 		upper := make([]float64, len(lower))
 		for i := range upper {
 			upper[i] = lower[i] + layer[i]
 		}
-		p.shape(parts[k].class, 0, p.now, upper, lower)
-		p.shape(parts[k].class+" faint", p.now, last, upper, lower)
-		if from, to := p.y(upper[p.now]), p.y(lower[p.now]); to-from >= 16 {
-			label, x := parts[k].label+" "+size(parts[k].bytes), p.x(0)
-			if x < 50 || utf8.RuneCountInString(label) > 22 { // a phone has no room for it beside the history
-				label = parts[k].label
-			}
-			if float64(utf8.RuneCountInString(label))*2.25 <= x {
-				labels.text(inkOn(parts[k].class), "end", x, -8, max((from+to)/2+4, to-max(8, (to-from)/4)), label)
-			}
-		}
+		p.shape(parts[k].class, upper, lower)
 		lower = upper
 	}
 	if before != nil {
-		p.shape("l-measured", p.now, last, before, nil)
+		p.shape("l-measured", before, nil)
 	}
 	if p.lasting != nil {
-		p.shape("l-lasting", p.now, last, p.lasting, nil)
+		p.shape("l-lasting", p.lasting, nil)
 	}
-	p.shape("band", p.now, last, p.high, p.low)
-	p.shape("l-total", 0, p.now, p.high, nil)
-	p.shape("l-ahead", p.now, last, p.high, nil)
+	p.shape("band", p.high, p.low)
+	p.shape("l-ahead", p.high, nil)
 	p.WriteString("</svg>")
-	return labels
 }
 
 type usageTick struct {
@@ -270,7 +253,7 @@ func (s *scanned) usageTicks(d *answer.ScanLogDir, highest calc.Bytes) (ticks []
 	return ticks
 }
 
-// overTime draws a log directory from the past into the forecast, and returns the same as a table. measured is the
+// overTime draws the forecast of a log directory, and returns the same as a table. measured is the
 // directory without the what-ifs.
 func (s *scanned) overTime(d, measured *answer.ScanLogDir) (view.Chart, view.Table) {
 	p := &forecastPlot{shownSeries: s.shownSeriesOf(d)}
@@ -287,22 +270,15 @@ func (s *scanned) overTime(d, measured *answer.ScanLogDir) (view.Chart, view.Tab
 		axis.text("", "end", 100, -8, p.y(tick.bytes)+4, tick.label)
 		p.line("grid", 0, p.y(tick.bytes), 100, p.y(tick.bytes))
 	}
-	labels := p.stack(s.parts(d), s.size, before)
+	p.stack(s.parts(d), before)
 	if d.Capacity != nil {
 		s.drawCapacity(p, d)
 	}
-	now := p.x(0)
 	byGrowth := s.fillsByGrowth(d)
 	if byGrowth {
-		p.line("l-lasting", now, p.y(float64(*afterDeletion(d).VolumeUsed)), p.x(*d.FullIn.Latest), p.y(float64(*d.Capacity)))
+		p.line("l-lasting", 0, p.y(float64(*afterDeletion(d).VolumeUsed)), p.x(*d.FullIn.Latest), p.y(float64(*d.Capacity)))
 	}
-	p.line("axis", now, 0, now, plotBottom)
 	p.line("axis", 0, plotBottom, 100, plotBottom)
-	if now >= 25 {
-		p.text("", "end", now, -8, 12, "History")
-	}
-	p.text("", "start", now, 8, 12, "Forecast")
-	p.WriteString(labels.String())
 
 	half := p.to / 2
 	if half > calc.Day {
@@ -312,14 +288,12 @@ func (s *scanned) overTime(d, measured *answer.ScanLogDir) (view.Chart, view.Tab
 	for _, tick := range []struct {
 		at     calc.Millis
 		anchor string
-	}{{p.from, "start"}, {0, "middle"}, {half, "middle"}, {p.to, "end"}} { //text:no
+	}{{0, "start"}, {half, "middle"}, {p.to, "end"}} { //text:no
 		x, label := p.x(tick.at), s.timeLabel(tick.at)
 		p.line("axis", x, plotBottom, x, plotBottom+4)
 		if tick.at == 0 {
 			p.text("strong", tick.anchor, x, 0, plotBottom+18, label)
-		} else if tick.at == half && s.IsOld(s.now) { // on a phone, it would overlap "Snapshot"
-			p.text("wide", tick.anchor, x, 0, plotBottom+18, label) //text:no
-		} else if tick.at > 0 || now >= 30 {
+		} else {
 			p.text("", tick.anchor, x, 0, plotBottom+18, label)
 		}
 		table.Rows = append(table.Rows, view.Cells(label, s.usageAt(d, tick.at)))
@@ -396,12 +370,10 @@ func (s *scanned) timeLabel(at calc.Millis) string {
 		return "Snapshot"
 	case at == 0:
 		return "Now"
-	case old && (at >= calc.Day || at <= -calc.Day):
+	case old && at >= calc.Day:
 		return s.date(at)
-	case at > 0:
-		return "+" + view.Span(at)
 	}
-	return "−" + view.Span(-at)
+	return "+" + view.Span(at)
 }
 
 // usageAt returns the usage of a log directory's volume at a time, as a range if it is one.

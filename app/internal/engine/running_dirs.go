@@ -99,6 +99,11 @@ func (s *scanned) addLogDirs(v *view.Running, shown int, selected string) {
 	if before := s.measured.selected(selected); before != nil {
 		d := s.selected(before.Name)
 		v.HasRoom = before.Verdict == "fits" && !s.isAboveLimit(before)
+		if text := s.measured.LeftoversText(before); text != "" && len(s.LogDirs) > 1 {
+			v.Leftovers = fmt.Sprintf("%s: %s", labelOf(before), text)
+		} else {
+			v.Leftovers = text
+		}
 		if v.Selected = d.Name; d.Series != nil {
 			v.Chart, v.ChartTable = s.overTime(d, before)
 		}

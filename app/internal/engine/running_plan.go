@@ -7,16 +7,13 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/provider"
-	"github.com/partsize/partsize/calc/sizing"
 )
 
 // This file has the what-ifs of a running cluster, and the other questions about it.
 
 func init() {
-	handle(view.BrokersPanel, (*job).brokers)
 	handle(view.ServicesPanel, func(j *job) view.ServiceCheck {
 		a, invalid := j.askAbout(j.Settings, answer.Service{ID: "all"})
 		if invalid != nil {
@@ -34,50 +31,6 @@ func (j *job) askAbout(settings view.Pairs, q answer.Question) (*answer.Answer, 
 		return strings.HasSuffix(p.Key, ":disk") && !slices.ContainsFunc(j.measuredDisks(), completes) || strings.HasSuffix(p.Key, ":move")
 	}))
 	return j.ask(ctx, scenario, q)
-}
-
-// disks names the size of the log directories that would hold the forecast peak: the expected one, as a plan does, and the
-// highest. It is nil if that is unknown, or if the user has entered a growth, which the peak does not include.
-func (s *scanned) disks() view.Words {
-	var expected, peak calc.Bytes
-	for _, d := range s.LogDirs {
-		if d.VolumePeakHigh == nil || d.Verdict == "unknown" {
-			return nil
-		}
-		expected = max(expected, *cmp.Or(d.VolumePeak, d.VolumePeakHigh))
-		peak = max(peak, *d.VolumePeakHigh)
-	}
-	if peak == 0 || s.Failure != nil || s.settings.Get(view.DiskGrowth) != "" || len(s.answer.Brief().Gaps) > 0 {
-		return nil
-	}
-	const whole = 10_000
-	limit := s.answer.UsageLimit(whole)
-	disk := func(peak calc.Bytes) string { return s.size(s.Units.Up((peak/limit + 1) * whole)) }
-	words := view.Sprintf("To stay below %s for %s, each disk needs %s.", answer.Percent(limit, whole), view.Span(s.Horizon), view.Strong(disk(expected)))
-	if s.Cause != nil && s.Cause.Bytes != nil { // the first step may make these disks needless
-		words = append(view.Plain("These figures assume that the cause stays. "), words...)
-	}
-	if disk(peak) != disk(expected) {
-		words = append(words, view.Sprintf(" At the upper end of the measured throughput, it needs %s.", disk(peak))...)
-	}
-	return words
-}
-
-// brokers continues the sentence of [scanned.disks], so it plans for the horizon that is named there.
-func (j *job) brokers() view.Words {
-	settings := j.Settings
-	if s, invalid := j.scanned(answer.Scan{}); invalid == nil && settings.Get("horizon") == "" {
-		settings = settings.With("horizon", fmt.Sprint(int64(s.Horizon)))
-	}
-	a, invalid := j.askAbout(settings.With("placement", "balanced"), answer.Size{For: sizing.Brokers})
-	switch {
-	case invalid != nil || a.Brief().Status == "unknown":
-		return view.Plain("The input does not show how many brokers would do instead.")
-	case a.Status == answer.Fails:
-		return view.Plain("More brokers with today's disks would not do.")
-	}
-	count := view.Count(*a.Detail.(*sizing.Result).Brokers, "%s broker", "%s brokers")
-	return view.Sprintf("Today's disks need %s, after a reassignment that levels them.", view.Strong(count))
 }
 
 // changes returns the what-ifs with all their commands.

@@ -56,7 +56,6 @@ func TestGrowthBesideAForecast(t *testing.T) {
 	p.whatIf(view.DiskGrowth, "300 GiB")
 	v := scanned(p, view.RunningPanel)
 	assert.Contains(t, allText(t, v.Chart.Legend), "At the growth that you entered")
-	assert.Nil(t, v.Hardware, "the size would not hold that growth")
 	assert.Empty(t, scanned(p, view.ScanPlanPanel).Document.Cluster.Get(view.DiskGrowth))
 }
 

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -19,7 +18,6 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
-	"github.com/partsize/partsize/calc/report"
 )
 
 const (
@@ -105,8 +103,8 @@ func TestRunningExample(t *testing.T) {
 	assert.Equal(t, view.Error, v.Dirs[0].Level)
 	assert.Equal(t, "Full in 3 to 6 d", v.Dirs[0].When.Text)
 	assert.Equal(t, "6 × expected", v.Topics[1].Excess)
-	assert.Equal(t, []string{"Now", "1.65\u00a0TiB"}, []string{v.ChartTable.Rows[1][0].Text, v.ChartTable.Rows[1][1].Text})
-	assert.Equal(t, "full", v.ChartTable.Rows[3][1].Text)
+	assert.Equal(t, []string{"Now", "1.65\u00a0TiB"}, []string{v.ChartTable.Rows[0][0].Text, v.ChartTable.Rows[0][1].Text})
+	assert.Equal(t, "full", v.ChartTable.Rows[2][1].Text)
 	assert.Equal(t, 3, v.MoreTopics)
 
 	filtered := scanned(p, view.RunningPanel, view.RunningFilter, " MENT")
@@ -139,7 +137,6 @@ func TestRunningClusterWithoutCapacityOrThroughput(t *testing.T) {
 	assert.Regexp(t, `is 93 % full, and topic ledger has no retention limit`, plain(v.Headline))
 	assert.True(t, v.NeedsThroughput)
 	assert.Nil(t, v.Tried, "the capacity only completes the input")
-	assert.Nil(t, v.Hardware)
 	assert.Empty(t, v.Dirs[0].When.Text)
 	assert.Zero(t, v.Chart.Height)
 
@@ -165,7 +162,7 @@ func TestOldSnapshotHasDates(t *testing.T) {
 	assert.True(t, v.Old)
 	assert.Contains(t, plain(v.Headline), "was 82 % full on 13 Oct 2026")
 	assert.Equal(t, "Full by 18\u00a0Oct", v.Dirs[0].When.Text)
-	assert.Equal(t, "Snapshot", v.ChartTable.Rows[1][0].Text)
+	assert.Equal(t, "Snapshot", v.ChartTable.Rows[0][0].Text)
 }
 
 func TestFilesAreAddedToARunningCluster(t *testing.T) {
@@ -189,9 +186,6 @@ func TestWhatIfIsShownBesideTheMeasuredState(t *testing.T) {
 	t.Parallel()
 	p := openRunning(t)
 	measured := scanned(p, view.RunningPanel)
-	p.whatIf(measured.Topics[0].Retention.Key, "3")
-	assert.Nil(t, scanned(p, view.RunningPanel).Tried, "a retention without a unit is not tried")
-
 	p.whatIf(measured.Topics[0].Retention.Key, "3d")
 	v := scanned(p, view.RunningPanel)
 	assert.Equal(t, "Frees about 710 GiB per broker, and deletes records. Full in 7 to 12 d, instead of 3 to 6 d", plain(v.Tried.Effect))
@@ -212,17 +206,12 @@ func TestWhatIfIsShownBesideTheMeasuredState(t *testing.T) {
 	assert.Contains(t, plain(v.Tried.Effect), "Full in 8 to 15 d, instead of 3 to 6 d")
 }
 
-func TestDisksOrBrokersThatHoldARunningCluster(t *testing.T) {
+func TestDisksOfAPlanHoldItsRunningCluster(t *testing.T) {
 	testsize.Slow(t)
 	t.Parallel()
 	p := openRunning(t)
-	each := scanned(p, view.RunningPanel).Hardware
-	size, err := calc.ParseBytes(plain(slices.DeleteFunc(slices.Clone(each), func(w report.Word) bool { return !w.Strong })))
-	require.NoError(t, err, each)
-	assert.Contains(t, plain(*scanned(p, view.BrokersPanel)), "Today's disks need 9 brokers, after")
-
-	p.whatIf("horizon", "30d")               // the time that the sentence names
-	p.whatIf("disk", (2 * size).ShortText()) // each broker has two
+	p.whatIf("horizon", "30d")
+	p.whatIf("disk", "10.78TiB") // two disks of the size in TestBothTabsAgreeOnASnapshot
 	assert.Equal(t, "ok", scanned(p, view.RunningPanel).Status)
 	assert.Greater(t, len(scanned(p, view.ServicesPanel).Table.Rows), 15)
 }

@@ -47,7 +47,7 @@ func TestClusterAndSizingApplyTheServiceDefaults(t *testing.T) {
 
 func TestClusterWorksAtEveryService(t *testing.T) {
 	t.Parallel()
-	for _, service := range view.ServiceChoices() {
+	for _, service := range view.ServiceChoices("doublecloud", nil) {
 		p := open(t, small+"&view=cluster&more.topics=b,3,3,1kB/s,,&disk=1TB&service="+service.Value)
 		assert.Empty(t, get(p, view.PlanPanel).Problems, service.Value)
 	}

@@ -24,7 +24,7 @@ func TestStartPageHasTheAnswersOfItsExamples(t *testing.T) {
 	assert.InEpsilon(t, 104_858_000, int64(start.Loop.Roll), 0.001)
 	assert.InDelta(t, int64(3*units.Day+start.Loop.Roll), int64(start.Loop.Oldest), float64(5*units.Minute))
 
-	assert.Regexp(t, `7\.58.TB`, plain(start.Plan.Text))
+	assert.Regexp(t, `7\.61.TB`, plain(start.Plan.Text))
 	assert.Regexp(t, `Broker 2 is at 82.%: full in 3 to 6.d`, plain(start.Running.Text))
 	assert.Regexp(t, `8.d, not 1.d`, plain(start.Partition.Text))
 	assert.InDelta(t, 100*7.0/8, start.Partition.Bars[0][0].Percent, 0.1)

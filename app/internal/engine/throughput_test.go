@@ -85,7 +85,7 @@ func TestSizingDoesNotSizeTheExample(t *testing.T) {
 		p := open(t, "view=sizing&retention.ms=1d&replication.factor=3"+fragment)
 		s := get(p, view.PlanPanel)
 		assert.True(t, s.Incomplete)
-		assert.Contains(t, plain(s.Headline), "Each 1 MB/s written needs 260 GB, plus 3.28 GB for one more segment")
+		assert.Contains(t, plain(s.Headline), "Each 1 MB/s written needs 260 GB in the cluster, plus 3.28 GB for one more segment")
 		assert.Contains(t, plain(view.Plain(get(p, view.CardPanel).Text)), "Each 1 MB/s written needs 260 GB")
 
 		p.Set("disk", "2TB")
@@ -111,7 +111,7 @@ func TestMeasuredSizeInTheForm(t *testing.T) {
 
 func TestServiceDoesNotCheckTheExample(t *testing.T) {
 	t.Parallel()
-	for _, service := range view.ServiceChoices() {
+	for _, service := range view.ServiceChoices("doublecloud", nil) {
 		p := open(t, "view=service&disk=100GB&storage=2TB&partitions=3&service="+service.Value)
 		s := get(p, view.PlanPanel)
 		assert.NotRegexp(t, `Simulated peak|Peak (per|for|disk)|simulated peak|1 ?MiB/s|One replica uses|Segments deleted early`,

@@ -102,11 +102,11 @@ func (s *Store) ShowsExample(e Example) bool {
 }
 
 // observationsOfExample returns the keys of what was measured of a topic, or happens to it, if a state is an example. They
-// cannot be true of the user's own topic.
+// cannot be true of the user's own topic. A restart has a field on the first screen, so it stays.
 func observationsOfExample(state link.State) (keys []string) {
 	input := inputOf(state)
 	if slices.ContainsFunc(partitionExamples, func(e Example) bool { return e.equals(input) }) {
-		for _, p := range input.Only(append([]string{"restart.all", "steps"}, volumeKeys...)...) {
+		for _, p := range input.Only(append([]string{"steps"}, volumeKeys...)...) {
 			keys = append(keys, p.Key)
 		}
 	}

@@ -151,11 +151,8 @@ func (s *Store) field(key string) view.Field {
 var unitKeys = []string{"retention.ms", "local.retention.ms", view.MeasuredRetention, OldestRecord, TopicSize, PartitionSize, "disk"}
 
 // WithUnit returns what a bare number probably means, if it is too small for a retention time or a measured size. Otherwise it
-// returns "". The key may start with a topic.
+// returns "". Such a number comes from a link or a key=value text, because a field adds the unit.
 func WithUnit(key, text string) string {
-	if key = key[strings.LastIndexByte(key, ':')+1:]; key == view.EachDisk {
-		key = "disk"
-	}
 	if !slices.Contains(unitKeys, key) || strings.ContainsFunc(text, unicode.IsLetter) {
 		return ""
 	}

@@ -9,7 +9,10 @@ import (
 )
 
 // Notices returns the status of the simulation and everything that is wrong with the input.
-func (s *Store) Notices() []view.Notice {
+func (s *Store) Notices() []view.Notice { return s.NoticesBeside(false) }
+
+// NoticesBeside is like [Store.Notices]. Beside a form, whose fields show their problems, it only leads to the first of them.
+func (s *Store) NoticesBeside(hasForm bool) []view.Notice {
 	const maxUnknown, maxProblems = 10, 4
 	notices := s.Status()
 	for _, problem := range s.LinkProblems {
@@ -37,6 +40,11 @@ func (s *Store) Notices() []view.Notice {
 	}
 
 	notices = append(notices, s.scopeNotices()...)
+	if hasForm && len(s.problems) > 0 && !slices.ContainsFunc(s.problems, func(p *calc.FieldError) bool { return !IsSetting(p.Key) }) {
+		text := view.Count(len(s.problems), "%s field needs attention.", "%s fields need attention.")
+		n := view.Noticef(view.Info, "%s The grey result is for other values.", text)
+		return append(notices, n.With(view.Action{Label: "Go to the field", Act: view.ActGo, Key: RowKey(s.problems[0].Key)}))
+	}
 	if s.Outdated && len(s.Valid) == 0 {
 		notices = append(notices, view.Noticef(view.Error, "This scenario cannot be simulated. The result shown is for Kafka's defaults."))
 	} else if s.Outdated {

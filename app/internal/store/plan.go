@@ -31,7 +31,7 @@ func (s *Store) ShowsBalanced() bool {
 func NewPlan() view.Document {
 	return view.Document{
 		Question: "disk", Cluster: link.Decode("brokers=3"),
-		Topics: []view.Row{{Settings: link.Decode("topic.produce=10MB/s&retention.ms=7d&replication.factor=3")}},
+		Topics: []view.Row{{Settings: link.Decode("topic.produce=10MB/s&retention.ms=7d&partitions=24&replication.factor=3")}},
 	}
 }
 
@@ -93,7 +93,16 @@ func (s *Store) Enter(field, text string) {
 			plan.Question = view.Fit
 		}
 		s.setFields(plan, view.Pairs{{Key: field, Value: text}})
+		if field == link.Survive && text == "rack" && lacksRacks(plan) {
+			const usualRacks = 3
+			s.setFields(plan, view.Pairs{{Key: link.Racks, Value: strconv.Itoa(min(usualRacks, max(s.hardware().brokers, 2)))}})
+		}
 	})
+}
+
+// lacksRacks reports whether nothing spreads the brokers of a plan over racks: no field, no file and no service.
+func lacksRacks(plan *view.Document) bool {
+	return plan.Cluster.Get(link.Racks) == "" && len(plan.Files) == 0 && view.InstanceOf(plan.Cluster).Limits().Zones == 0
 }
 
 // IsSolved reports whether a field shows the solution, in place of what was entered.
@@ -127,14 +136,24 @@ func (s *Store) UsesSolution() bool {
 }
 
 // RunOn selects a service and one of its plans, or [view.AllServices]. Both may be empty. The question changes only if the
-// service cannot answer it.
+// service cannot answer it, or if the size that it was about has no meaning there.
 func (s *Store) RunOn(service, servicePlan string) {
 	if service == provider.Services()[0].ID { // self-managed Kafka
 		service = ""
 	}
 	s.editPlan("", func(plan *view.Document) {
 		plan.Cluster = plan.Cluster.With(link.Service, service).With(link.Plan, servicePlan)
-		if questions := Questions(plan.Cluster); !slices.Contains(questions, plan.Question) {
+		instance := view.InstanceOf(plan.Cluster.Only(link.Service, link.Plan))
+		before, scope := view.InstanceOf(s.Plan.Cluster).Limits().Scope, instance.Limits().Scope
+		if service != view.AllServices && scope != provider.BrokerStorage {
+			plan.Cluster = plan.Cluster.Without(s.sampleHardware()...)
+		}
+		hasOtherStorage := service != view.AllServices && scope != before && (isOfInstance(before) || isOfInstance(scope))
+		if hasOtherStorage { // the size of one disk is not that of an instance
+			plan.Cluster = plan.Cluster.Without("disk")
+		}
+		lacksSize := hasOtherStorage && plan.Question == view.Fit && (scope != provider.ReservedStorage || plan.Cluster.Get("storage") == "")
+		if questions := Questions(plan.Cluster); lacksSize || !slices.Contains(questions, plan.Question) {
 			plan.Question = view.Fit
 			if slices.Contains(questions, "disk") {
 				plan.Question = "disk"
@@ -144,10 +163,6 @@ func (s *Store) RunOn(service, servicePlan string) {
 			return
 		}
 		foreign := plan.Cluster.Only(link.InstanceKeys...).Without(link.Service, link.Plan)
-		instance := view.InstanceOf(plan.Cluster.Only(link.Service, link.Plan))
-		if sample := NewPlan().Cluster.Only("brokers"); instance.Limits().Scope != provider.BrokerStorage && slices.Equal(plan.Cluster.Only("brokers"), sample) {
-			foreign = append(foreign, sample...) // nobody has entered these brokers
-		}
 		for _, option := range instance.Relevant() {
 			foreign = foreign.Without(option.Key)
 		}
@@ -157,11 +172,28 @@ func (s *Store) RunOn(service, servicePlan string) {
 	})
 }
 
+func isOfInstance(scope provider.StorageScope) bool {
+	return scope == provider.InstanceStorage || scope == provider.ReservedStorage
+}
+
+// sampleHardware returns the keys of the brokers and their disks that nobody has entered, because an example or the new plan has them.
+func (s *Store) sampleHardware() []string {
+	switch {
+	case isSample(s.Plan):
+		return []string{"brokers", link.Racks, view.LogDirs, "disk", link.Survive, link.ClusterSteps}
+	case slices.Equal(s.Plan.Cluster.Only("brokers"), NewPlan().Cluster.Only("brokers")):
+		return []string{"brokers"}
+	}
+	return nil
+}
+
 // Questions returns what can be asked about a cluster, which depends on its service.
 func Questions(cluster view.Pairs) []string {
 	instance := view.InstanceOf(cluster)
 	switch scope := instance.Limits().Scope; {
 	case cluster.Get(link.Service) == view.AllServices || instance.Service.AlwaysTiered:
+		return []string{view.Fit}
+	case cluster.Get(link.ClusterSteps) != "": // no solution follows scheduled changes
 		return []string{view.Fit}
 	case scope == provider.NoStorage:
 		return []string{"retention.bytes", view.Fit}

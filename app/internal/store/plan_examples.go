@@ -26,10 +26,10 @@ const (
 	severalDisks = "topic.name=orders&topic.produce=10MB/s&retention.ms=7d&partitions=8&replication.factor=3&brokers=6&racks=3&log.dirs=3&spread=even&disk=15TB" +
 		"&more.topics=clicks,12,3,20000/s,,retention.ms=3d record.value=1kB compression.ratio=4:1;app-logs,12,2,400GB/d,,retention.ms=3d;" +
 		"payments,6,3,400kB/s,,retention.ms=14d;audit,3,3,15GB/d,,retention.ms=30d"
-	addedDisk = "topic.name=orders&topic.produce=2MB/s&retention.ms=3d&partitions=12&replication.factor=1&brokers=1&log.dirs=2&spread=even&disk=2TB" +
-		"&c-source=scenario&c-if=dir,5,,all,,;create,5,,clicks,4,1,1MB/s"
+	addedDisk = "topic.name=orders&topic.produce=2MB/s&log.retention.hours=72&partitions=12&replication.factor=1&brokers=1&log.dirs=2&spread=even&disk=2TB" +
+		"&c-source=scenario&c-if=dir,5,,all,,;create,5,,clicks,4,1,2MB/s"
 	sixtyBrokers = "topic.name=prod.web.page-events.v2&topic.produce=300MB/s&retention.ms=3d&partitions=256&replication.factor=3&brokers=60&racks=3&survive=rack&spread=even" +
 		"&more.topics=otel.traces,100,2,20TB/d,,retention.ms=2d;prod.shop.orders.v1,48,3,30MB/s,,retention.ms=7d"
-	reservedStorage = "service=ibm-event-streams&storage=2TB&topic.name=orders&topic.produce=400kB/s&retention.ms=7d&partitions=12&retention.bytes=50GB&spread=even" +
-		"&more.topics=clicks,12,,2MB/s,,retention.ms=1d retention.bytes=40GB;audit,8,,4GB/d,,retention.ms=30d retention.bytes=50GB"
+	reservedStorage = "service=ibm-event-streams&storage=2TB&topic.name=orders&topic.produce=400kB/s&retention.ms=7d&partitions=12&replication.factor=3&retention.bytes=50GB&spread=even" +
+		"&more.topics=clicks,12,3,2MB/s,,retention.ms=1d retention.bytes=40GB;audit,8,3,4GB/d,,retention.ms=30d retention.bytes=50GB"
 )

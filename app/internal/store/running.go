@@ -42,8 +42,21 @@ func (s *Store) newRunning(files []view.File) Running {
 	return Running{Files: files, FilesID: id, ID: id}
 }
 
-// AddToRunning adds files to the running cluster, and so to its plan. They replace the example.
-func (s *Store) AddToRunning(files []view.File) { s.addTo(s.Running.Files, files) }
+// AddToRunning adds files to the running cluster, and so to its plan. They replace the example, and any file that was refused.
+func (s *Store) AddToRunning(files []view.File) {
+	s.addTo(slices.DeleteFunc(slices.Clone(s.Running.Files), s.isRefused), files)
+}
+
+// isRefused reports whether the answer for the current files has understood nothing in one of them, such as an archive.
+func (s *Store) isRefused(f view.File) bool {
+	for _, panel := range []view.Panel[view.Running]{view.SizesPanel, view.RunningPanel} {
+		if answer := answerFor(s, panel, s.Running.FilesID); answer != nil && f.Name != "" {
+			own := slices.DeleteFunc(slices.Clone(answer.Outputs), func(o view.Output) bool { return o.File != f.Name })
+			return len(own) == 1 && own[0].State == view.OutputSkipped && own[0].FirstLine == 0
+		}
+	}
+	return false
+}
 
 func (s *Store) addTo(earlier, files []view.File) {
 	if s.Running.Example || len(earlier) == 0 {
@@ -126,8 +139,7 @@ func (s *Store) RunningRequest(options ...view.Pair) view.Request {
 	if !r.Example {
 		options = append(options, view.Pair{Key: view.RunningNow, Value: strconv.FormatInt(time.Now().Truncate(time.Hour).UnixMilli(), 10)})
 	}
-	complete := slices.DeleteFunc(slices.Clone(r.Settings), func(p view.Pair) bool { return WithUnit(p.Key, p.Value) != "" })
-	return view.Request{Settings: complete, Options: options, Files: r.Files, FilesID: r.FilesID}
+	return view.Request{Settings: r.Settings, Options: options, Files: r.Files, FilesID: r.FilesID}
 }
 
 // FreeRequest is [Store.RunningRequest] with the space to free.

@@ -25,6 +25,14 @@ func latest[T any](s *Store, panel view.Panel[T]) (data *T) {
 	return data
 }
 
+// answerFor returns the data of a panel if that is about a set of files, and nil otherwise.
+func answerFor[T any](s *Store, panel view.Panel[T], filesID int) *T {
+	if e := s.entries[(&view.Request{Panel: panel.Name}).Key()]; e == nil || e.pending || e.err != "" || e.request.FilesID != filesID {
+		return nil
+	}
+	return latest(s, panel)
+}
+
 // shownResult returns the answer about one topic that the current render has used, or an empty one.
 func (s *Store) shownResult() *view.Result {
 	if a := Shown(s, view.AnswerPanel).Data; a != nil {

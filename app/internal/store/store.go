@@ -74,6 +74,7 @@ type Store struct {
 	tooLong  bool // the plan's link was, when the address was last written
 
 	history     history
+	typing      typing
 	beforeEdit  view.Pairs // Valid before the user started to type in the current field
 	tryProblems []*calc.FieldError
 

@@ -99,6 +99,9 @@ func (s *Store) ValidTry() string {
 	return s.Options.Get(link.Try)
 }
 
+// HasInvalidTry reports whether a field under Try has a problem.
+func (s *Store) HasInvalidTry() bool { return len(s.tryProblems) > 0 }
+
 func (s *Store) validateTry() {
 	s.tryProblems = nil
 	for _, p := range s.Tried() {

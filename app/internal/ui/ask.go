@@ -28,7 +28,7 @@ func (a *askForm) Render() app.UI {
 	id := ElementID(a.Field.Key)
 	return El("form.ask", Attrs{"method", "dialog"}, // a form with this method loads no page
 		El("label", Attrs{"for", id}, a.Field.Label),
-		El("input.text", Attrs{"id", id, "type", "text", "placeholder", a.Field.Placeholder},
+		El("input.text", Attrs{"id", id, "type", "text", "placeholder", a.Field.Placeholder, LikeAttribute, a.Field.Key},
 			Attrs{"spellcheck", "false", "autocomplete", "off", "autocapitalize", "off"}),
 		El("button", Attrs{"type", "submit", "data-act", ActCalculate, "data-value", a.Field.Key}, "Calculate"))
 }
@@ -41,5 +41,5 @@ func (p *Page) Asked(e Event) view.Pairs {
 		p.Focus(ElementID(e.Value))
 		return nil
 	}
-	return view.Pairs{{Key: e.Value, Value: text}}
+	return view.Pairs{{Key: e.Value, Value: p.Typed(ElementID(e.Value), e.Value, text)}}
 }

@@ -26,7 +26,7 @@ func (p *Page) Result(r *view.Result, stale bool, extra ...any) Node {
 	if waiting {
 		r = &view.Result{Brief: view.Brief{Headline: view.Plain("Simulating…")}}
 	}
-	return El("section.answer", Attrs{"class", If(stale || p.Outdated, "old"), "id", If(waiting, "waiting"), "aria-label", "Result"},
+	return El("section.answer", Attrs{"class", If(stale || !p.IsValid(), "old"), "id", If(waiting, "waiting"), "aria-label", "Result"},
 		Headline("#sentence", &r.Brief), extra,
 		Bars(r.Bars),
 		p.Advice("findings", &r.Brief, stale),

@@ -28,6 +28,9 @@ func Input(id, name, text string, attributes ...string) Node {
 		Attrs{"type", "text", valueAttribute, text, "spellcheck", "false", "autocomplete", "off", "autocapitalize", "off"})
 }
 
+// LikeAttribute names the setting whose units a text field has, if the field's own name is no setting.
+const LikeAttribute = "data-like"
+
 // Slider returns a range input. spoken is its value in words.
 func Slider(id, label string, w view.Window, step, at view.Millis, spoken string) Node {
 	return El("input", controlled(id, id, Int(at)), Attrs{"type", "range", "aria-label", label, "aria-valuetext", spoken,
@@ -64,7 +67,7 @@ func control(f view.Field, describedBy string) Node {
 	if f.Choices != nil && !f.Locked {
 		return Select(f.ID, f.Key, f.Choices, f.Text, attributes...)
 	}
-	return Input(f.ID, f.Key, f.Text, append(attributes, "placeholder", f.Placeholder, "readonly", If(f.Locked, "true"))...)
+	return Input(f.ID, f.Key, f.Text, append(attributes, "placeholder", f.Placeholder, LikeAttribute, f.Like, "readonly", If(f.Locked, "true"))...)
 }
 
 // Field draws a setting: its label, its key, which opens the help, its value and its problem.

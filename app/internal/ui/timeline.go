@@ -69,7 +69,7 @@ func (t *Timeline) Render(data TimelineData) Node {
 	}
 	return El("section.block#timeline", Attrs{"aria-label", "Disk usage over time"}, head, data.Controls,
 		El("figure",
-			El("div.drawings", Attrs{"class", If(data.Stale || t.page.Outdated, "stale")}, overview, El("div#chart", Chart(d.Detail))),
+			El("div.drawings", Attrs{"class", If(data.Stale || !t.page.IsValid(), "stale")}, overview, El("div#chart", Chart(d.Detail))),
 			El("div.film", Chart(segments.Chart)),
 			data.Overlay,
 			t.cursor(d, segments)),

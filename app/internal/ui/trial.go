@@ -92,6 +92,8 @@ func (p *Page) mainKeys() []string {
 		return append(keys, "record.keys", "record.value", "min.cleanable.dirty.ratio")
 	case p.IsCompacted():
 		return []string{"record.keys", "record.value", "min.cleanable.dirty.ratio", "segment.ms", "segment.bytes"}
+	case view.InstanceOf(p.Options).Service.Cleans: // it deletes by disk usage, and not by retention.bytes
+		return []string{"retention.ms", "segment.bytes"}
 	case p.Text(link.Service) != "":
 		return []string{"retention.ms", "retention.bytes", "segment.bytes"}
 	}
@@ -112,7 +114,7 @@ func (p *Page) topicSettings(shown []string, throughput string) []any {
 }
 
 func (p *Page) serviceField() Node {
-	return Cell(view.Field{Key: link.Service, Label: "Runs on", Choices: view.ServiceChoices(), Text: p.Text(link.Service)})
+	return Cell(view.Field{Key: link.Service, Label: "Runs on", Choices: view.ServiceChoices(p.Text(link.Service), view.HasKafkasLog), Text: p.Text(link.Service)})
 }
 
 // trial is a setting with its value today and the one that is tried.
@@ -150,7 +152,14 @@ func (p *Page) trialField(key string, canTry bool) Node {
 				"aria-label", fmt.Sprintf("Try: %s", t.Label), "placeholder", If(t.Unset, "Not set"),
 				"aria-invalid", Bool(t.TryProblem != ""), "aria-describedby", If(t.TryProblem != "", id+"-err"))
 		}
-		return fieldWith(t.Field, t.Origin+If(t.Mark != "", " marked"), try, When(t.TryProblem != "", El("p.err", Attrs{"id", id + "-err"}, t.TryProblem))) //text:no
+		var below any
+		if t.TryProblem != "" {
+			below = El("p.err", Attrs{"id", id + "-err"}, t.TryProblem)
+		} else if reading := store.RawReading(t.Key, t.Tried); reading != "" {
+			below = El("p.cap.tried-reading", "= "+reading)
+		}
+		isExplained := t.Mark != "" || store.RawReading(t.Key, t.Text) != ""
+		return fieldWith(t.Field, t.Origin+If(isExplained, " marked"), try, below) //text:no
 	})
 }
 

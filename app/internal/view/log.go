@@ -92,11 +92,20 @@ func WithChanges(settings, changes Pairs) Pairs {
 	return settings
 }
 
-// ServiceChoices returns the values of link.Service.
-func ServiceChoices() []Choice {
+// ServiceChoices returns the values of link.Service that a filter accepts, which may be nil. The selected one is always among them,
+// even if the service has closed.
+func ServiceChoices(selected string, accepts func(*provider.Service) bool) []Choice {
+	const closed = "doublecloud"
 	choices := []Choice{{Label: "Self-managed Kafka"}}
 	for _, s := range provider.Services()[1:] {
-		choices = append(choices, Choice{Value: s.ID, Label: s.Name})
+		if s.ID == selected || s.ID != closed && (accepts == nil || accepts(s)) {
+			choices = append(choices, Choice{Value: s.ID, Label: s.Name})
+		}
 	}
 	return choices
+}
+
+// HasKafkasLog reports whether a service keeps the segment files that Partition draws.
+func HasKafkasLog(s *provider.Service) bool {
+	return (&provider.Request{Service: s}).Limits().Scope != NoStorage && !s.AlwaysTiered && !s.LocalTarget
 }

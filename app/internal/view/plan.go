@@ -121,6 +121,9 @@ type Plan struct {
 	Counts     Pairs                  // the partitions that the solution assumes, which another question would not
 	Topics     map[string]TopicResult // by name; most topics of a large plan have none
 
+	// Movable has the arguments of a scheduled move that is possible. It is nil unless the plan has scheduled changes.
+	Movable []string `json:",omitempty"`
+
 	Racks   int   `json:",omitempty"` // in the picture
 	Ranking []int // the rows: a rejected one, and then from the largest
 

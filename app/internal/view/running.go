@@ -24,9 +24,7 @@ var (
 	FreeSpacePanel  = Panel[FreeSpace]{Name: "running-free", Background: true}
 	ScanExportPanel = Panel[ScanExport]{Name: "running-export", Background: true} // Item is ExportJSON or ""
 	// RemedyPanel can take as long as the forecast, so the picture does not include it.
-	RemedyPanel = Panel[Remedy]{Name: "running-remedy", Background: true}
-	// BrokersPanel names the number of brokers that would hold the cluster.
-	BrokersPanel  = Panel[Words]{Name: "running-hardware", Background: true}
+	RemedyPanel   = Panel[Remedy]{Name: "running-remedy", Background: true}
 	ServicesPanel = Panel[ServiceCheck]{Name: "running-services", Background: true}
 )
 
@@ -99,14 +97,15 @@ type Running struct {
 	Request *answer.Request `json:",omitempty"` // the input to ask for
 	Caveats []Notice        `json:",omitempty"` // what the files leave open
 
-	Hardware Words         // the disks that would hold the cluster; nil if that is unknown
-	Tried    *RunningTrial `json:",omitempty"` // nil without what-ifs
-	Inputs   Pairs         // the settings that complete the files, and so are no what-ifs
+	Tried  *RunningTrial `json:",omitempty"` // nil without what-ifs
+	Inputs Pairs         // the settings that complete the files, and so are no what-ifs
 
 	Dirs     []RunningLogDir // the worst ones as measured, by broker
 	MoreDirs int
 	Frees    bool // the bars show the disks after a deletion
 	Legend   []LegendItem
+	// Leftovers names the files in the selected one that hold no records. It continues the legend.
+	Leftovers string
 	// AssumedDisk is the size that a disk is drawn with if the files do not show its own. Nothing is calculated from it.
 	AssumedDisk string
 

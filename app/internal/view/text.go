@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/report"
 )
 
@@ -80,7 +81,25 @@ func ProblemText(p *calc.FieldError, key string) string {
 	case p.Value != "":
 		text = "“" + Clip(p.Value) + "”: " + p.Problem + "."
 	}
-	return strings.TrimSpace(text + " " + Sentence(p.Hint))
+	return strings.TrimSpace(text + " " + WithoutKey(Sentence(p.Hint), key))
+}
+
+// WithoutKey rewrites the advice for the field of a setting, which takes only the value: "Use disk=2TB" becomes "Use 2TB".
+func WithoutKey(text, key string) string {
+	key = key[strings.LastIndexByte(key, ':')+1:]
+	usual, _, _ := strings.Cut(answer.UsualNames(key+"=1"), "=")
+	words := strings.Split(text, " ")
+	for i, word := range words {
+		setting := strings.TrimLeft(word, "(")
+		name, value, isSetting := strings.Cut(setting, "=")
+		if name = name[strings.LastIndexByte(name, ':')+1:]; isSetting && value != "" && (name == key || name == usual) {
+			if entered, isQuote := strings.CutSuffix(value, ":"); i == 0 && isQuote {
+				value = "“" + entered + "”:"
+			}
+			words[i] = strings.TrimSuffix(word, setting) + value
+		}
+	}
+	return strings.Join(words, " ")
 }
 
 // Suggesting adds a valid value to the text of a problem, for a field that has no button for it. nearest may be "".

@@ -130,6 +130,7 @@ type Field struct {
 	Text           string
 	Choices        []Choice // makes it a select
 	Scope          string   // follows the key, such as "per partition"
+	Like           string   `json:",omitempty"` // the setting whose units it has, if Key is no setting
 	Placeholder    string
 	Reading        string // the parsed value, or a hint
 	Mark           string // where the value comes from

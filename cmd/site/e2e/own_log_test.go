@@ -90,7 +90,8 @@ func TestAnExampleLeavesNothingBehind(t *testing.T) {
 	p.fill("retention.ms", "90d")
 	p.fill("local.retention.ms", "1d")
 	p.fill("rlmm.config.remote.log.metadata.topic.retention.ms", "14d")
-	p.waitLink("!restart.all")
+	p.waitLink("restart.all=26d")
+	p.fill("restart.all", "")
 	p.wait(`/^(29\.9 TiB|32\.9 TB)/.test(textOf("#orphaned"))`, `textOf("#orphaned")`)
 }
 

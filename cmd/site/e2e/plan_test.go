@@ -14,7 +14,7 @@ const (
 	planLink    = "#v=1&view=sizing"
 	clusterLink = "#v=1&view=cluster"
 	// newPlanDisk is the answer for planLink.
-	newPlanDisk = "7.58 TB"
+	newPlanDisk = "7.61 TB"
 	// threeRacks needs 8.15 TB per broker.
 	threeRacks = planLink + "&topic.produce=50MB/s&retention.ms=3d&partitions=32&replication.factor=3&brokers=9&racks=3&survive=broker"
 	// ibmLink reserves more storage than the instance has.
@@ -230,7 +230,7 @@ func TestTopicsAreAddedAndRemoved(t *testing.T) {
 	p.click("#notices [data-act=go]")
 	p.waitFocus(cell(1, "topic.keys"))
 	p.press("100000")
-	p.waitGone("#notices .bad")
+	p.waitGone("main .err")
 	p.typeOver(cell(1, "overrides"), "record.key=16")
 	p.waitLink("record.key%3D16")
 	p.assertStillTyping("record.key=16")

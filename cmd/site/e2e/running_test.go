@@ -106,13 +106,11 @@ func whatIf(key string) string { return `[name="what-if:` + key + `"]` }
 func TestJobWhatIfOnTheExample(t *testing.T) {
 	detail(t)
 	p := newTab(t).resize(1440, 900).load(siteURL() + runningLink)
-	p.waitText("#hardware", "after a reassignment")
-	assert.Regexp(t, `each disk needs [56]\.\d+ TiB\. At the upper end .* 6\.\d+ TiB\. Today's disks need 9 brokers`, p.text("#hardware"))
+	p.waitFor("#running-chart")
 	assert.LessOrEqual(t, eval[int](p, `document.documentElement.scrollHeight`), 2200)
 
 	p.typeOver(whatIf("orders:retention.ms"), "3")
-	p.waitText("#running-topics", "Add a unit")
-	p.waitText("#sentence[data-verdict=unknown]", "Add a unit to orders:retention.ms=3, such as 3d")
+	p.waitText(reading, "3d")
 	p.press("d")
 	p.waitText("#what-if", "Full in 7 to 12 d, instead of 3 to 6 d")
 	p.assertStillTyping("3d")

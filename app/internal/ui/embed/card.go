@@ -55,8 +55,20 @@ func (c *Card) Render(p *ui.Page) any {
 }
 
 func cardFields(p *ui.Page, metadata bool) ui.Node {
-	keys := slices.DeleteFunc(cardKeys(p, metadata), p.IsLocked)
+	keys := cardKeys(p, metadata)
+	if showsSeveralTopics(p) && !metadata { // a field of a topic would change only the first one
+		if keys = slices.DeleteFunc(keys, link.IsTopicSetting); len(keys) == 0 && view.InstanceOf(p.Options).Limits().Scope == view.ReservedStorage {
+			keys = []string{"storage"}
+		}
+	}
+	keys = slices.DeleteFunc(keys, p.IsLocked)
 	return ui.El("div.card-fields", ui.Each(keys, func(key string) ui.Node { return cardField(p, key) }), OpenLink(p))
+}
+
+// showsSeveralTopics reports whether the card is about a plan with further topics.
+func showsSeveralTopics(p *ui.Page) bool {
+	hasOwnTopics := p.ViewName() == link.ClusterView && p.Text(link.ClusterSource) != link.FromScenario // the settings apply to all of them
+	return view.IsPlan(p.ViewName()) && !p.Embed.Has(link.PartLog) && !hasOwnTopics && p.Text(link.MoreTopics) != ""
 }
 
 // LogCard draws the live card of the row of segment files. Like [Card.Render], it has no height until the first answer.
@@ -83,7 +95,7 @@ func (c *Card) text() string {
 var shortLabels = map[string]string{
 	store.PerTopic: "Topic throughput", store.PerPartition: "Partition throughput", "retention.bytes": "Retention size",
 	store.TopicSize: "Topic size", store.PartitionSize: "Replica size",
-	"local.retention.ms": "Local retention", link.ClusterBrokers: "Brokers", link.ClusterSize: "Log directory size",
+	"local.retention.ms": "Local retention", link.ClusterBrokers: "Brokers", link.ClusterSize: "Log directory size", "storage": "Instance storage",
 }
 
 func cardField(p *ui.Page, key string) ui.Node {
@@ -92,7 +104,7 @@ func cardField(p *ui.Page, key string) ui.Node {
 		f = p.Field(key)
 	}
 	return ui.El("label", ui.El("span", cmp.Or(shortLabels[key], f.Label)),
-		ui.Input(f.ID, key, f.Text, "placeholder", f.Placeholder, "aria-invalid", ui.Bool(f.Problem != ""), "title", key))
+		ui.Input(f.ID, key, f.Text, ui.LikeAttribute, ui.If(key == link.ClusterSize, "disk"), "placeholder", f.Placeholder, "aria-invalid", ui.Bool(f.Problem != ""), "title", key))
 }
 
 // cardKeys returns the three inputs that a view's card depends on most.

@@ -60,7 +60,7 @@ func (v *View) figure(p *ui.Page, result store.Result[view.Log], offers any) ui.
 			history = v.history(log)
 		}
 	}
-	return ui.El("figure.log#log", ui.Attrs{"aria-label", "The partition's files over time", "class", ui.If(result.Stale || p.Outdated, "stale")},
+	return ui.El("figure.log#log", ui.Attrs{"aria-label", "The partition's files over time", "class", ui.If(result.Stale || !p.IsValid(), "stale")},
 		v.part("p", view.PartWhy, ""), head,
 		ui.El("div", v.row(view.PartToday, view.PartWhy)).On("click", v.onSegment),
 		note, tried,
@@ -214,6 +214,6 @@ func (v *View) logPart(p *ui.Page, height int) any {
 	if p.ValidTry() != "" && p.Embed.Has(link.PartForm) { // the log alone has a frame without room for it
 		tried = offers(p, nil, false)
 	}
-	return ui.El("div.embedded-log", ui.Attrs{"class", ui.If(stale, "old")},
+	return ui.El("div.embedded-log", ui.Attrs{"class", ui.If(stale || !p.IsValid(), "old")},
 		ui.El("div.headline#sentence", ui.Attrs{"data-verdict", result.Status}, ui.El("p.title", ui.Icon(result.Level), result.Headline)), v.figure(p, log, tried))
 }

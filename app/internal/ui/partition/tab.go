@@ -31,7 +31,7 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	}
 
 	shown, outdated := leading(p, &result.Brief, log)
-	outdated = outdated || stale || answer.Stale || p.Outdated
+	outdated = outdated || stale || answer.Stale || !p.IsValid() || p.HasInvalidTry()
 	// The first cause and the gaps go above the row, the fixes into it, and the rest below.
 	lead, rest := view.Words(nil), view.Brief{Causes: shown.Causes}
 	if len(rest.Causes) > 0 {
@@ -108,7 +108,7 @@ func results(p *ui.Page, log store.Result[view.Log]) any {
 	hasTry := p.Embed == nil || tried != nil
 	text := func(f view.Figure) string { return strings.TrimSpace(f.Value[0].Text + " " + f.Unit) }
 	head := func(label string) ui.Node { return ui.El("th", ui.Attrs{"scope", "col"}, label) }
-	return ui.El("table.results#results", ui.Attrs{"class", ui.If(log.Stale || p.Outdated, "outdated-part")},
+	return ui.El("table.results#results", ui.Attrs{"class", ui.If(log.Stale || !p.IsValid(), "outdated-part")},
 		ui.El("thead.vh", ui.El("tr", head("Result"), head("Today"), ui.When(hasTry, head("Try")))),
 		ui.El("tbody", ui.Each(log.Data.Today, func(f view.Figure) ui.Node {
 			try := "–"

@@ -17,7 +17,7 @@ func (v *View) detail() any {
 		return ui.Working()
 	}
 	question := func(key, label, fallback string) ui.Node {
-		return ui.Cell(view.Field{Key: key, Label: label, Text: p.Text(key), Placeholder: fallback})
+		return ui.Cell(view.Field{Key: key, Like: ui.If(key != link.WhyTopic, "horizon"), Label: label, Text: p.Text(key), Placeholder: fallback})
 	}
 	var chart, table, autoscaling any
 	if shown, ok := d.Cases[v.selectedCase().ID]; ok {

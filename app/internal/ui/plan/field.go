@@ -86,10 +86,13 @@ func (v *View) field(row int, key, label, fallback string) field {
 	if f.Text != "" && !isRule && key != "disk" && key != peak { // which may be a list and a factor, so the answer validates them
 		f.Problem = store.SettingProblem(setting, entered.Get(setting))
 	}
-	f.Problem = cmp.Or(f.Problem, v.problemOf(name))
+	f.Problem = cmp.Or(f.Problem, view.WithoutKey(v.problemOf(name), setting))
 	f.Help = helps[key]
+	if reading := store.RawReading(key, f.Text); reading != "" && f.Problem == "" {
+		f.Note = "= " + reading
+	}
 	if was := today.Get(key); was != "" && f.Text != "" && strings.TrimSpace(f.Text) != was {
-		f.Note = fmt.Sprintf("%s today", view.Clip(was))
+		f.Note = strings.TrimPrefix(f.Note+", "+fmt.Sprintf("%s today", view.Clip(was)), ", ")
 	}
 	switch {
 	case p.IsSolved(name) && (key != store.Messages || f.Text != ""):
@@ -141,7 +144,14 @@ func (f field) enabledIf(applies bool) field {
 	return f
 }
 
-func (v *View) problemOf(name string) string { return ui.ProblemOf(v.problems, name) }
+// problemOf returns the problem that a field shows, or "". The headline then does not repeat it.
+func (v *View) problemOf(name string) string {
+	problem := ui.ProblemOf(v.problems, name)
+	if problem != "" {
+		v.atField[name] = true
+	}
+	return problem
+}
 
 func (f field) control() ui.Node {
 	attributes := []string{"class", f.Look, "aria-label", view.EscapeBidi(cmp.Or(f.Spoken, f.Label)), "aria-invalid", ui.Bool(f.Problem != ""),

@@ -41,7 +41,7 @@ func (v *View) scope() view.StorageScope {
 }
 
 func (v *View) clusterFields() []field {
-	services := append(view.ServiceChoices(), view.Choice{Value: view.AllServices, Label: "Compare all services"})
+	services := append(view.ServiceChoices(v.page.Text(link.Service), nil), view.Choice{Value: view.AllServices, Label: "Compare all services"})
 	fields := []field{v.option(link.Service, "Runs on", "").withChoices(services)}
 	if len(v.service.Plans) > 1 {
 		fields = append(fields, v.option(link.Plan, "Service plan", v.service.Plan).withChoices(v.service.Plans))
@@ -81,6 +81,9 @@ func (v *View) storageFields() (fields []field) {
 	}
 	racks := cmp.Or(ui.If(v.answer.Racks > 1, ui.Int(v.answer.Racks)), ui.If(v.service.Zoned, automatic), none)
 	losses := []view.Choice{{Value: "none", Label: nothing}, {Value: "broker", Label: "a broker"}, {Value: "rack", Label: "a rack"}}
+	if v.page.HasOneBroker() && v.page.Text(link.Survive) == "" {
+		losses = losses[:1]
+	}
 	for _, f := range []field{
 		v.option("brokers", labels["brokers"], notSet), v.option(link.Racks, labels[link.Racks], racks),
 		v.option(view.LogDirs, labels[view.LogDirs], "1"), disk,
@@ -106,8 +109,10 @@ func (v *View) otherFields() (fields []field) {
 		fields = append(fields, f)
 	}
 	setting := func(key, label string) field { return v.option(key, label, v.defaults(key)) }
+	growth := v.option("produce.growth", "Growth per month", "0%")
+	growth.Hint = "or enter 30% per year"
 	fields = append(fields,
-		v.option("produce.growth", "Growth per 30 d", "0%"), v.option("horizon", "Time to plan", cmp.Or(ui.If(v.grows, "1y"), "auto")),
+		growth, v.option("horizon", "Time to plan", cmp.Or(ui.If(v.grows, "1y"), "auto")),
 		v.option(link.DiskPrice, "Price, GiB-month", none), setting("remote.price", "Remote price"),
 		setting("segment.bytes", "Segment size"), setting("segment.ms", "Roll time"), setting("skew", "Partition skew"))
 	if v.scope() == view.BrokerStorage {

@@ -50,17 +50,30 @@ func joinFigures(words view.Words) (joined view.Words) {
 // shortHeadline is the most characters of a headline whose figure is enlarged. A longer one has a condition that matters as much.
 const shortHeadline = 60
 
+// problemNotices has the problems that no field shows, and leads to the first field that shows one.
 func (v *View) problemNotices() (notices []view.Notice) {
 	const most = 3
-	for _, problem := range v.problems[:min(len(v.problems), most)] {
+	var marked, others []view.Problem
+	for _, problem := range v.problems {
+		if v.atField[problem.Field] && v.page.HasForm() {
+			marked = append(marked, problem)
+		} else {
+			others = append(others, problem)
+		}
+	}
+	for _, problem := range others[:min(len(others), most)] {
 		n := view.Noticef(view.Error, "%s", problem.Text)
 		if problem.Field != "" {
 			n = n.With(v.goToField(problem.Field))
 		}
 		notices = append(notices, n)
 	}
-	if len(v.problems) > most {
-		notices = append(notices, view.Noticef(view.Error, "%s", view.Count(len(v.problems)-most, "%s more field needs attention.", "%s more fields need attention.")))
+	if len(others) > most {
+		notices = append(notices, view.Noticef(view.Error, "%s", view.Count(len(others)-most, "%s more field needs attention.", "%s more fields need attention.")))
+	}
+	if marked != nil {
+		text := view.Count(len(marked), "%s field needs attention.", "%s fields need attention.")
+		notices = append(notices, view.Noticef(view.Info, "%s", text).With(v.goToField(marked[0].Field)))
 	}
 	if notices != nil && v.answer.Headline != nil {
 		notices[0].Text = append(notices[0].Text, view.Plain(" The answer shown is for the last valid input.")...)

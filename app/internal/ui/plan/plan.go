@@ -29,6 +29,7 @@ type View struct {
 	answered bool       // some version of this plan has had an answer
 	rowsOf   int        // the rowsVersion of answer
 	problems []view.Problem
+	atField  map[string]bool // the fields that show their problem
 
 	placements []view.Placement // of the last answer that has calculated them
 
@@ -63,7 +64,9 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	}
 	v.showsUnbalanced = v.showsUnbalanced && v.answer.Unbalanced != nil
 
-	layout := ui.Layout{Top: []any{v.headlineSection(), v.picture(), v.fixes()}, Form: v.form(), Rest: []any{v.breakdown(), v.folds()}}
+	clear(v.atField)
+	form := v.form() // the headline has the problems that no field shows
+	layout := ui.Layout{Top: []any{v.headlineSection(), v.picture(), v.fixes()}, Form: form, Rest: []any{v.breakdown(), v.folds()}}
 	if v.problems == nil && v.answer.Headline != nil {
 		layout.Result = &v.answer.Result
 	}
@@ -78,7 +81,7 @@ func (v *View) follow(p *ui.Page) {
 	if v.page == nil || v.planID != p.PlanID && v.rowsVersion != p.RowsVersion {
 		p.OpenWhen(ui.OtherSettingsID, false)
 		p.SetOpen(ui.OtherSettingsID, v.page == nil && p.IsOpen(ui.OtherSettingsID))
-		*v = View{page: p, answer: &view.Plan{}, table: newTableState("", firstRows)}
+		*v = View{page: p, answer: &view.Plan{}, atField: map[string]bool{}, table: newTableState("", firstRows)}
 	} else if v.rowsVersion != p.RowsVersion {
 		v.table, v.draft = newTableState(v.table.filter, v.table.limit), draft{}
 	}
@@ -101,7 +104,7 @@ func (v *View) follow(p *ui.Page) {
 	}
 }
 
-// checkUnits asks for a unit that is missing or ambiguous. A link may mean 7 ms, but a user who types 7 does not.
+// checkUnits asks for a unit that is missing or ambiguous. A link may mean 7 ms, but a user who types retention.ms=7 does not.
 func (v *View) checkUnits(row int, settings view.Pairs) {
 	for _, s := range settings {
 		if problem := store.UnitProblem(s.Key, s.Value); problem != "" && v.answered {

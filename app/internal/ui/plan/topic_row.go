@@ -177,6 +177,8 @@ func summary(fields []field) string {
 		case !f.isUsed() || f.Look == fromScan && slices.Contains([]string{"delete", "false", "-1"}, f.value()):
 		case key == ui.Overrides:
 			parts = append(parts, f.Text)
+		case key == store.Messages && store.IsPlainNumber(f.Text):
+			parts = append(parts, f.Label+" "+f.Text+"/s") //text:no
 		case key == policy && f.value() == "compact":
 			parts = append(parts, "Compacted")
 		case key == tiering:
@@ -225,11 +227,13 @@ func (v *View) row(row int) ui.Node {
 	} else {
 		d.Summary = summary(details)
 	}
-	if slices.ContainsFunc(messages, func(f field) bool { return f.Text+f.Problem != "" }) {
+	if slices.ContainsFunc(messages, func(f field) bool { return f.Problem != "" || f.Text != "" && t.typedLoad == row }) {
 		t.inMessages[row] = true
 	}
 	if t.inMessages[row] || t.opened[row] || len(v.plan.Topics) == 1 {
 		d.Messages = messages
+	} else {
+		d.Summary = summary(slices.Concat(messages, details))
 	}
 	return ui.Memo(d, drawRow)
 }

@@ -20,7 +20,8 @@ type tableState struct {
 	limit      int            // of the rows that match the filter
 	kept       map[int]bool   // rows that are shown whatever the filter and the limit
 	opened     map[int]bool   // rows with all their fields
-	inMessages map[int]bool   // rows whose line for messages has had a value, and must not vanish while it is edited
+	inMessages map[int]bool   // rows whose line for messages is unfolded, and must not vanish while it is edited
+	typedLoad  int            // the row whose throughput or messages were typed last, or -1
 	reported   []view.Problem // by the last response
 
 	// order has the rows from the largest, as the first answer ranked them. Rows must not move while the user types.
@@ -31,7 +32,7 @@ type tableState struct {
 const firstRows, moreRows = 8, 50
 
 func newTableState(filter string, limit int) tableState {
-	return tableState{filter: filter, limit: limit, kept: map[int]bool{}, opened: map[int]bool{}, inMessages: map[int]bool{}}
+	return tableState{filter: filter, limit: limit, typedLoad: -1, kept: map[int]bool{}, opened: map[int]bool{}, inMessages: map[int]bool{}}
 }
 
 // Actions and fields of the table.
@@ -121,8 +122,11 @@ func (v *View) onPaste(ctx app.Context, e app.Event) {
 func (v *View) handleTable(e ui.Event) bool {
 	p, t := v.page, &v.table
 	index, _ := strconv.Atoi(e.Value)
-	if row, _ := view.ParseField(e.Key); row != view.ClusterRow && row < len(v.plan.Topics) {
+	if row, key := view.ParseField(e.Key); row != view.ClusterRow && row < len(v.plan.Topics) {
 		t.kept[row], t.touched = true, true
+		if e.Act == ui.ActInput && store.SettingOfField(key) == store.PerTopic {
+			t.typedLoad = row
+		}
 	}
 	switch {
 	case e.Act == actAddTopic:

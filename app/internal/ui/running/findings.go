@@ -119,7 +119,7 @@ func (s *state) freeOptions() any {
 			ui.El("h3", "Apply the what-if"), ui.Each(free.Changes, func(c view.RunningChange) ui.Node { return s.change(c, result.Stale) }))),
 		ui.When(len(free.First) > 0 && !result.Stale, ui.El("div#free-first", ui.El("h3", "First"), s.steps(free.First))),
 		ui.When(s.Selected != "", ui.El("div.cells",
-			ui.Cell(view.Field{Key: freeField, Label: "Free at least", Text: p.Running.Free, Placeholder: free.Amount, Problem: free.Problem}),
+			ui.Cell(view.Field{Key: freeField, Like: store.TopicSize, Label: "Free at least", Text: p.Running.Free, Placeholder: free.Amount, Problem: free.Problem}),
 			ui.Cell(view.Field{Key: dirField, Label: "In log directory", Text: cmp.Or(free.Dir, s.Selected), Choices: slices.Concat(free.Offline, s.Selectable)}))),
 		ui.When(result.Data == nil && s.problems == nil, ui.Working()), ui.Progress(result.Progress),
 		ui.When(free.Lasting != "" && !result.Stale, ui.El("p", free.Lasting)),
@@ -135,7 +135,8 @@ func (s *state) option(o view.FreeOption, stale bool) ui.Node {
 	}
 	return ui.El("div.card.opt", ui.Attrs{"inert", ui.If(stale, "true")},
 		ui.El("div", ui.El("div.row", ui.El("h4", o.Title),
-			ui.Button(".try", view.Action{Label: "Try", Act: view.ActFix, Value: link.Encode(o.Settings)}, "aria-label", view.EscapeBidi(fmt.Sprintf("Try: %s", o.Title)))),
+			ui.When(len(o.Settings) > 0,
+				ui.Button(".try", view.Action{Label: "Try", Act: view.ActFix, Value: link.Encode(o.Settings)}, "aria-label", view.EscapeBidi(fmt.Sprintf("Try: %s", o.Title))))),
 			ui.Text("p.note", o.Note)),
 		ui.El("dl", fact("div", "Frees at least", ui.El("b", o.Freed)), fact("div", "How soon", o.Within),
 			fact("div", "Afterwards", cmp.Or(o.UsedAfter, "–"), ui.Text("span.under", o.FullIn)),

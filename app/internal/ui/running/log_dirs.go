@@ -13,8 +13,7 @@ func (v *View) picture(s *state) any {
 	isPlain := s.Chart.Height == 0 && !s.Old && !s.Frees // the bars then need no explanation
 	return ui.El("div.cols", ui.Attrs{"class", ui.If(s.stale, "outdated-part")},
 		s.logDirs(isPlain), s.chart(),
-		ui.El("div.asked", ui.El("div.acts", s.inputFields()), s.request()),
-		s.hardware(v.withBrokers))
+		ui.El("div.asked", ui.El("div.acts", s.inputFields()), s.request()))
 }
 
 func (s *state) logDirs(isPlain bool) any {
@@ -38,7 +37,8 @@ func (s *state) logDirs(isPlain bool) any {
 		})),
 		ui.When(s.MoreDirs > 0, ui.El("p", ui.Button(".bare#more-dirs", view.Action{
 			Label: view.Count(s.MoreDirs, "%s more log directory", "%s more log directories"), Act: actMoreDirs}))),
-		ui.El("div.disk-key", ui.When(len(s.Legend) > 0, ui.Legend(s.Legend)), s.diskSize()))
+		ui.El("div.disk-key", ui.When(len(s.Legend) > 0, ui.Legend(s.Legend)), s.diskSize()),
+		ui.Text("p.cap#leftovers", s.Leftovers))
 }
 
 // diskSize draws the field for the size of the disks that the files do not show.

@@ -33,7 +33,6 @@ type shown struct {
 	noPlan               []string // why no plan can start from the files
 	filter               string
 	opensLog             bool // the log of a lone partition has yet to be shown
-	withBrokers          bool // the user has asked for their number
 }
 
 // The number of rows at first, and per click.
@@ -44,7 +43,6 @@ const (
 	actSelect     = "select-dir"
 	actMoreDirs   = "more-dirs"
 	actMoreTopics = "more-topics"
-	actBrokers    = "find-brokers"
 	actPlan       = "plan-from-cluster"
 	actServices   = "running-services" // also the ID of its dialog
 
@@ -59,8 +57,9 @@ type state struct {
 	*view.Running // nil until there is a valid result
 	page          *ui.Page
 	problems      []view.Problem
-	stale         bool // the result is for earlier what-ifs
-	reading       bool // the files have changed, and their sizes have not arrived
+	atField       map[string]bool // the fields that show their problem
+	stale         bool            // the result is for earlier what-ifs
+	reading       bool            // the files have changed, and their sizes have not arrived
 	remedy        store.Result[view.Remedy]
 	forecast      store.Result[struct{}]
 }
@@ -87,7 +86,7 @@ func (v *View) followFiles(p *ui.Page) {
 // update asks for the sizes until the forecast is ready, and then for the whole result. After an edit, the sizes update only
 // the list of outputs, because the forecast would vanish after each key.
 func (v *View) update(p *ui.Page) *state {
-	s := &state{page: p}
+	s := &state{page: p, atField: map[string]bool{}}
 	r := p.RunningRequest(view.Pair{Key: view.RunningDir, Value: p.Running.Dir}, view.Pair{Key: view.RunningFilter, Value: v.filter},
 		view.Pair{Key: view.RunningDirs, Value: ui.Int(firstDirs + v.moreDirs)}, view.Pair{Key: view.RunningTopics, Value: ui.Int(firstTopics + v.moreTopics)})
 	var result store.Result[view.Running]
@@ -116,7 +115,6 @@ func (v *View) update(p *ui.Page) *state {
 	if s.problems != nil && v.lastID != v.filesID && !p.Running.Added && len(p.Running.Settings) == 0 { // the user has edited that input away
 		s.Running = nil
 	}
-	s.askForUnit()
 	v.updateRemedy(s)
 	return s
 }
@@ -147,11 +145,12 @@ func (v *View) answer(s *state) ui.Layout {
 	}
 	lead := s.Brief
 	lead.Question = s.Summary
+	picture, topics := v.picture(s), v.topics(s) // the notices leave out what their fields say
 	return ui.Layout{Result: &s.Result, Top: []any{
 		example,
 		ui.El("section.answer", ui.Attrs{"class", ui.If(s.stale, "old"), "aria-label", "Result"}, ui.Headline("#sentence", &lead), s.largeCauses(), s.wayOut()),
 		s.effect(), ui.El("div.answer", ui.Attrs{"class", ui.If(s.stale || s.remedy.Stale && s.mayHaveRemedy(), "old")}, v.notices(s), s.advice()),
-		v.picture(s), ui.El("div.folds", s.freeSpace(), v.topics(s), s.findings(), s.assumptions()),
+		picture, ui.El("div.folds", s.freeSpace(), topics, s.findings(), s.assumptions()),
 		ui.El("p.also.small", ui.When(!s.OnlyVolumes, ui.Button(".bare#"+actPlan, view.Action{Label: "Plan from this cluster", Act: actPlan})), s.servicesButton()),
 		s.services(),
 	}}
@@ -172,6 +171,9 @@ func (v *View) notices(s *state) ui.Node {
 			break
 		}
 		n := view.Noticef(view.Error, "%s", problem.Text)
+		if s.atField[problem.Field] {
+			n = view.Noticef(view.Info, "The value of %s is invalid.", view.Code(view.Clip(problem.Field)))
+		}
 		if s.page.Running.Settings.Get(problem.Field) != "" {
 			n = n.With(view.Action{Label: "Remove this value", Act: ui.ActInput, Key: whatIfField + problem.Field})
 		}
@@ -179,7 +181,7 @@ func (v *View) notices(s *state) ui.Node {
 	}
 	if s.Running != nil {
 		if s.problems != nil {
-			notices = append(notices, view.Noticef(view.Error, "The result shown is for the last valid input."))
+			notices = append(notices, view.Noticef(view.Info, "The result shown is for the last valid input."))
 		}
 		notices = slices.Concat(notices, s.replacedFiles(), s.Notices)
 	}
@@ -201,9 +203,10 @@ func (s *state) readingNotice() any {
 func (s *state) field(key, label, placeholder string) view.Field {
 	f := view.Field{ID: view.FieldID(key), Key: whatIfField + key, Label: label,
 		Text: s.page.Running.Settings.Get(key), Placeholder: placeholder}
-	f.Problem = strings.TrimPrefix(ui.ProblemOf(s.problems, key), key+"="+f.Text+": ")
-	if meant := store.WithUnit(key, f.Text); meant != "" {
-		f.Problem = fmt.Sprintf("Add a unit, such as %s.", meant)
+	if problem := ui.ProblemOf(s.problems, key); problem != "" {
+		f.Problem, s.atField[key] = view.WithoutKey(strings.TrimPrefix(problem, key+"="+f.Text+": "), key), true
+	} else if reading := store.RawReading(key, f.Text); reading != "" {
+		f.Reading = "= " + reading
 	}
 	return f
 }
@@ -253,8 +256,6 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 		v.moreTopics += moreRows
 	case e.Act == actPlan:
 		v.startPlan(p, e.Value)
-	case e.Act == actBrokers:
-		v.withBrokers = true
 	case e.Act == actServices:
 		p.ShowDialog(actServices, "")
 	default:

@@ -30,21 +30,8 @@ func (e editable) draw() any {
 	}
 	return []any{
 		ui.Input(e.ID, e.Key, e.Text, "class", "inline", "aria-label", view.EscapeBidi(e.Label), "placeholder", e.Placeholder, "aria-invalid", ui.If(e.Problem != "", "true")),
-		ui.Text("span.cap.err", e.Problem), ui.When(e.Measured != "", ui.El("span.cap", fmt.Sprintf("instead of %s", e.Measured))),
-	}
-}
-
-// askForUnit replaces the verdict while a what-if lacks its unit. That value is not tried, so the verdict would be about
-// other settings than those on the screen.
-func (s *state) askForUnit() {
-	for _, p := range s.page.Running.Settings {
-		if meant := store.WithUnit(p.Key, p.Value); meant != "" && s.Running != nil {
-			s.Running = new(*s.Running)
-			s.Headline = view.Plain(fmt.Sprintf("Add a unit to %s, such as %s", view.Clip(p.Key+"="+p.Value), meant))
-			s.Status, s.Level = "unknown", view.Unknown
-			s.stale = true
-			return
-		}
+		ui.Text("span.cap.err", e.Problem), ui.Text("span.cap", e.Reading),
+		ui.When(e.Measured != "", ui.El("span.cap", fmt.Sprintf("instead of %s", e.Measured))),
 	}
 }
 
@@ -86,26 +73,6 @@ func (s *state) commands(title string, c view.RunningChange, deletes bool) any {
 	return []any{s.page.Commands(title, c.Commands...),
 		ui.When(len(c.Undo) > 0, ui.El("p.small.undo", ui.If(deletes, "Deleted records do not return. "), "This restores the old setting:")),
 		s.page.Commands(fmt.Sprintf("undo %s", title), c.Undo...)}
-}
-
-// hardware draws the disks or brokers that would hold the cluster.
-func (s *state) hardware(withBrokers bool) any {
-	const fewTopics = 12 // with more, the search for the brokers takes many seconds
-	if s.Hardware == nil || len(s.WayOut) > 0 {
-		return nil
-	}
-	var brokers any
-	switch {
-	case s.Level == view.OK || s.stale:
-	case !withBrokers && s.AllTopics > fewTopics:
-		brokers = ui.Button(".bare#find-brokers", view.Action{Label: "Or how many brokers?", Act: actBrokers})
-	default:
-		brokers = "Finding the number of brokers…"
-		if result := store.Use(s.page.Store, view.BrokersPanel, s.page.RunningRequest()); !result.Stale {
-			brokers = *result.Data
-		}
-	}
-	return ui.El("p.hardware#hardware", s.Hardware, " ", brokers)
 }
 
 func (s *state) servicesButton() any {

@@ -116,9 +116,10 @@ func figureSection(result store.Result[view.Card]) ui.Node {
 	}
 	return ui.El("div.card-section", ui.Attrs{"class", ui.If(result.Stale, "outdated")}, embed.Picture("share-preview", c),
 		ui.When(len(c.Files) > 1, ui.El("p.small#share-varies", "Readers can switch between Today and Try.")),
-		snippet("share-card", "HTML or MDX", "It needs no other files.", ui.If(!result.Stale, c.HTML), 3),
 		snippet("share-markdown", "Markdown", "For a README. Save each picture below beside the Markdown file.", ui.If(!result.Stale, c.Markdown), 2),
-		downloads(c.Files))
+		downloads(c.Files),
+		snippet("share-card", "HTML or MDX", "It needs no other files.", ui.If(!result.Stale, c.HTML), 3))
+
 }
 
 func (d *Dialog) themeChoices() ui.Node {

@@ -24,7 +24,8 @@ const (
 
 // root returns the outermost element, which receives the events of all buttons and fields.
 func (sh *Shell) root(selector string, content ...any) ui.Node {
-	e := ui.El(selector, content...).On("click", sh.onClick).On("input", sh.onInput).On("keydown", sh.onKey).On("submit", sh.onSubmit)
+	e := ui.El(selector, content...).On("click", sh.onClick).On("input", sh.onInput).On("keydown", sh.onKey).On("submit", sh.onSubmit).
+		On("focusout", sh.onLeave)
 	if sh.Embed == nil {
 		e = e.On("dragover", sh.onDrag).On("drop", sh.onDrag)
 	}
@@ -75,6 +76,7 @@ func fieldEvent(act string, e app.Event) ui.Event {
 func (sh *Shell) onInput(ctx app.Context, e app.Event) {
 	defer browser.MarkRead(e)
 	event := fieldEvent(ui.ActInput, e)
+	event.Value = sh.completed(event)
 	if event.Key == "" || sh.Postpones(func() { sh.handle(event) }) {
 		ctx.PreventUpdate()
 		sh.keepInputSoon()
@@ -86,6 +88,10 @@ func (sh *Shell) onKey(ctx app.Context, e app.Event) {
 	switch key := browser.Text(e.Get("key")); {
 	case event.Key == "" || !strings.Contains("|ArrowUp|ArrowDown|PageUp|PageDown| |", "|"+key+"|"):
 		ctx.PreventUpdate()
+	case strings.HasPrefix(key, "Arrow"): // it steps from the value, and the field then shows the new one
+		event.Value = sh.completed(event)
+		sh.EndTyping()
+		sh.handle(event)
 	default:
 		sh.handle(event)
 	}

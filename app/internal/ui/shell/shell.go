@@ -171,6 +171,7 @@ func (sh *Shell) FollowAddress() {
 func (sh *Shell) open(fragment string) {
 	sh.address = fragment
 	sh.Visits++
+	sh.EndTyping()
 	sh.Timeline.Pause()
 	sh.FoldSettings()
 	if sh.Embed == nil && start.IsAddress(fragment) { // the scenario stays, so the tabs lead back to it
@@ -307,7 +308,7 @@ func (sh *Shell) Rendered() {
 	}
 	if sh.revision != sh.Revision {
 		sh.revision = sh.Revision
-		sh.Announce("#notices .bad > span", "#sentence > p") //text:no
+		sh.Announce("#notices .bad > span, main [id$=-err]", "#sentence > p") //text:no
 	}
 	if sh.fallback != "" && browser.FocusLost() {
 		_ = browser.Focus(sh.fallback) || browser.Focus("answer")

@@ -47,7 +47,7 @@ func (o *outageEditor) fields(p *ui.Page) ui.Node {
 	from, to, problem := p.OutageTexts(all[selected])
 	input := func(id, label, text string) []any {
 		return []any{ui.El("label", ui.Attrs{"for", id}, label),
-			ui.Input(id, id, text, "size", "8", "aria-invalid", ui.Bool(problem != ""), "aria-describedby", ui.If(problem != "", "outage-err"))}
+			ui.Input(id, id, text, "size", "8", ui.LikeAttribute, "horizon", "aria-invalid", ui.Bool(problem != ""), "aria-describedby", ui.If(problem != "", "outage-err"))}
 	}
 	return ui.El("div.outage-box",
 		ui.El("div.row.outage-row",
@@ -76,7 +76,12 @@ func (o *outageEditor) handle(p *ui.Page, e ui.Event) bool {
 	case e.Key != outageFrom && e.Key != outageTo:
 		return false
 	case e.Act == ui.ActInput:
-		p.TypeOutage(browser.Value(outageFrom), browser.Value(outageTo))
+		from, to, _ := p.OutageTexts(all[selected])
+		if e.Key == outageFrom {
+			p.TypeOutage(e.Value, to)
+		} else {
+			p.TypeOutage(from, e.Value)
+		}
 	default:
 		if share := map[string]float64{"ArrowUp": 0.01, "ArrowDown": -0.01}[e.DOM.Get("key").String()]; share != 0 {
 			e.DOM.PreventDefault()

@@ -40,7 +40,7 @@ func (p PerRate) Phrase(w brief.Words) brief.Phrase {
 	case p.Grows:
 		return w.Say("each 1 MB/s after the growth needs %s, plus %s for one more segment per replica", p.Bytes, p.Segments)
 	}
-	return w.Say("each 1 MB/s written needs %s, plus %s for one more segment per replica", p.Bytes, p.Segments)
+	return w.Say("each 1 MB/s written needs %s in the cluster, plus %s for one more segment per replica", p.Bytes, p.Segments)
 }
 
 // Unlimited is a topic that nothing limits, without a throughput.

@@ -1,0 +1,192 @@
+package store
+
+import (
+	"cmp"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// This file gives a unit to a plain number that is typed into a field. Links, files and key=value texts never pass through it.
+
+// usualUnits are for a field that shows no unit. Without one, the number keeps Kafka's unit, as for linger.ms.
+//
+//text:no
+var usualUnits = map[string]string{
+	"retention.ms": "d", "local.retention.ms": "d", view.MeasuredRetention: "d", view.MetadataRetention: "d", OldestRecord: "d",
+	"segment.ms": "d", "max.compaction.lag.ms": "d", "horizon": "d", "restart.all": "d", "keep": "d",
+	"min.compaction.lag.ms": "h", "remote.outage.tolerated": "h",
+	"retention.bytes": "GB", "local.retention.bytes": "GB", TopicSize: "GB", PartitionSize: "GB",
+	"stored": "GB", "min.free": "GB", "daily.volume": "GB",
+	"disk": "TB", "segment.bytes": "GiB", "record.value": "kB",
+}
+
+// smallerUnits apply from a number that nobody means in a larger unit, such as a message of 500 kB or a disk of 500 TB.
+//
+//text:no
+var smallerUnits = map[string]struct {
+	from float64
+	unit string
+}{"record.value": {32, "B"}, "disk": {100, "GB"}, "segment.bytes": {2, "MiB"}}
+
+// readLike names the setting whose units another key has.
+var readLike = map[string]string{
+	view.EachDisk: "disk", "storage": "disk", "disk.max": "disk", view.DiskGrowth: TopicSize, "cluster.produce": PerTopic,
+}
+
+// From these numbers on, a value is in Kafka's own unit: milliseconds or bytes.
+const rawTime, rawSize = 10_000, 100_000
+
+var (
+	plainNumber    = regexp.MustCompile(`^(\d[\d,]*\.?\d*|\.\d+)$`)
+	numberWithUnit = regexp.MustCompile(`^[\d.,]+[\x{a0}\x{202f}]?(\D+)$`)
+)
+
+// typing is the field that the user is typing into.
+type typing struct {
+	field, text string
+	unit        string // the last one that the field has shown in full
+}
+
+// Typed returns the value that a text in a field stands for. key is the field's setting. shown are the texts that may have its
+// unit, such as its value and its placeholder. They count only for the first key, so the unit survives deleting them.
+func (s *Store) Typed(field, key, text string, shown ...string) string {
+	t := &s.typing
+	if t.field != field {
+		*t = typing{field: field}
+		for _, before := range shown {
+			t.text, t.unit = cmp.Or(t.text, before), cmp.Or(t.unit, unitIn(key, before))
+		}
+	}
+	if isDeletion := strings.HasPrefix(t.text, text); !isDeletion { // deleting from 5min passes through 5m
+		t.unit = cmp.Or(unitIn(key, text), t.unit)
+	}
+	t.text = text
+	return Completed(key, text, t.unit)
+}
+
+// EndTyping makes the next call of [Store.Typed] start from what its field shows.
+func (s *Store) EndTyping() { s.typing = typing{} }
+
+// Completed returns a plain number with a unit, or with the usual one of its setting if unit is "". Any other text stays as it is.
+func Completed(key, text, unit string) string {
+	key, kind := quantityOf(key)
+	number, ok := positiveNumber(text)
+	if !ok {
+		return text
+	}
+	unit = cmp.Or(unit, usualUnits[key])
+	switch kind {
+	case calc.KindDuration:
+		if number >= rawTime {
+			return text
+		}
+	case calc.KindSize:
+		if number >= rawSize {
+			return text
+		}
+		if smaller, ok := smallerUnits[key]; ok && number >= smaller.from && sizeOf(unit) > 2*sizeOf(smaller.unit) { // GiB is as good as GB
+			unit = smaller.unit
+		}
+	case calc.KindRate:
+		if unit = cmp.Or(unit, "MB/s"); number >= rawSize && !view.InRecords("1"+unit) { //text:no
+			unit = "B/s" //text:no
+		}
+	case calc.KindPercent:
+		if key == link.MaxUsage && number < 1 { // a fraction, as in the CLI
+			return strconv.FormatFloat(100*number, 'f', -1, 32) + "%"
+		}
+		unit = cmp.Or(unit, "%")
+	}
+	if unit == "" {
+		return text
+	}
+	return strings.TrimSuffix(strings.TrimSpace(text), ".") + unit
+}
+
+// RawReading says what a plain number of milliseconds or bytes amounts to, such as "7 d". It returns "" for any other text.
+func RawReading(key, text string) string {
+	if _, ok := positiveNumber(text); !ok {
+		return ""
+	}
+	switch _, kind := quantityOf(key); kind {
+	case calc.KindDuration:
+		if time, err := calc.ParseMillis(text); err == nil && time != calc.Never {
+			return view.Span(time)
+		}
+	case calc.KindSize:
+		if size, err := calc.ParseBytes(text); err == nil {
+			return size.String()
+		}
+	}
+	return ""
+}
+
+// quantityOf returns the setting whose units a key has, and their kind. The key may start with a topic or a log directory.
+func quantityOf(key string) (string, calc.Kind) {
+	key = key[strings.LastIndexByte(key, ':')+1:]
+	key = cmp.Or(readLike[key], key)
+	row, synonym, isSetting := calc.SettingOf(key)
+	switch {
+	case key == link.MaxUsage:
+		return key, calc.KindPercent
+	case key == PeakHours || synonym != nil: // the label or the key names the unit
+		return key, calc.KindCount
+	case row.Kind == calc.KindLength:
+		return key, calc.KindSize
+	case isSetting:
+		return key, row.Kind
+	}
+	if option, ok := provider.OptionOf(key); ok {
+		return key, option.Kind
+	}
+	return key, calc.KindText
+}
+
+// IsPlainNumber reports whether a text is a number without a unit.
+func IsPlainNumber(text string) bool { return plainNumber.MatchString(strings.TrimSpace(text)) }
+
+// positiveNumber reads a text without a unit. Kafka's -1 and 0 need none.
+func positiveNumber(text string) (number float64, ok bool) {
+	if !IsPlainNumber(text) {
+		return 0, false
+	}
+	number, err := strconv.ParseFloat(strings.ReplaceAll(strings.TrimSpace(text), ",", ""), 64)
+	return number, err == nil && number > 0
+}
+
+// unitIn returns what follows the number in a valid text of a setting, or "".
+func unitIn(key, text string) string {
+	match := numberWithUnit.FindStringSubmatch(strings.TrimSpace(text))
+	if match == nil || strings.Trim(match[1], ".,") == "" {
+		return ""
+	}
+	unit, isValid := match[1], false
+	switch key, kind := quantityOf(key); kind {
+	case calc.KindDuration:
+		_, err := calc.ParseMillis("1" + unit)
+		isValid = err == nil
+	case calc.KindSize:
+		isValid = sizeOf(unit) > 0
+	case calc.KindRate:
+		_, err := calc.ParseRate("1" + unit)
+		isValid = err == nil || key == Peak && unit == "x"
+	case calc.KindPercent:
+		isValid = strings.HasPrefix(strings.TrimSpace(unit), "%")
+	}
+	if !isValid {
+		return ""
+	}
+	return unit
+}
+
+// sizeOf returns the bytes in a unit, or 0 if it is no unit of size.
+func sizeOf(unit string) calc.Bytes {
+	size, _ := calc.ParseBytes("1" + unit)
+	return size
+}

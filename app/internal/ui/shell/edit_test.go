@@ -1,0 +1,114 @@
+package shell
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/testsize"
+	"github.com/partsize/partsize/app/internal/ui"
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
+)
+
+const newPlan = "v=1&view=sizing"
+
+func TestPlainNumbersReachTheLinkWithTheirUnits(t *testing.T) {
+	t.Parallel()
+	v := visit(t, newPlan)
+	v.enter("topics.0.topic.produce", "50")
+	v.enter("topics.0.retention.ms", "3")
+	assert.Empty(t, v.errors())
+	assert.Equal(t, "50MB/s", v.shows("topics.0.topic.produce"))
+	assert.Subset(t, link.Decode(v.Link()), link.Decode("topic.produce=50MB/s&retention.ms=3d"))
+
+	v.enter("topics.0.retention.ms", "604800000")
+	assert.Equal(t, "604800000", v.shows("topics.0.retention.ms"))
+	assert.Contains(t, v.text("topics"), "= 7 d")
+}
+
+func TestTryTakesTheUnitOfToday(t *testing.T) {
+	t.Parallel()
+	v := visit(t, "v=1&produce=1KiB/s&retention.ms=36h")
+	v.enter("try:retention.ms", "12")
+	v.enter("try:produce", "5")
+	v.enter("try:segment.ms", "2")
+	assert.ElementsMatch(t, link.Decode("retention.ms=12h&produce=5KiB/s&segment.ms=2d"), v.Tried())
+}
+
+func TestPlainNumberInALinkKeepsKafkasUnit(t *testing.T) {
+	t.Parallel()
+	assert.Equal(t, "7", visit(t, "v=1&produce=1KiB/s&retention.ms=7").Valid.Get("retention.ms"))
+}
+
+func TestErrorAppearsOnceWithAdviceForItsField(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ fragment, field string }{
+		{newPlan, "topics.0.topic.produce"}, {"v=1&produce=1KiB/s", "produce"}, {"v=1&produce=1KiB/s", "try:produce"},
+	} {
+		v := visit(t, c.fragment)
+		v.enter(c.field, "50MB")
+		require.Len(t, v.errors(), 1, c.field)
+		assert.Contains(t, v.errors()[0], " 50MB/s")
+		assert.NotContains(t, v.errors()[0], "=")
+		assert.True(t, v.isGrey(), c.field)
+
+		v.enter(c.field, "50MB/s")
+		assert.Empty(t, v.errors())
+		assert.False(t, v.isGrey(), c.field)
+	}
+}
+
+func TestLosingARackFillsInTheRacks(t *testing.T) {
+	t.Parallel()
+	for cluster, racks := range map[string]string{"brokers=6": "3", "brokers=2": "2", "brokers=6&racks=2": "2", "brokers=6&service=amazon-msk": ""} {
+		v := visit(t, newPlan+"&topic.produce=1MB/s&partitions=6&replication.factor=2&"+cluster)
+		v.enter(link.Survive, "rack")
+		assert.Equal(t, racks, v.shows(link.Racks), cluster)
+		assert.Empty(t, v.errors(), cluster)
+	}
+}
+
+func TestOneDiskDoesNotBecomeTheStorageOfAnInstance(t *testing.T) {
+	t.Parallel()
+	const fits = "v=1&view=cluster&c-source=scenario&topic.produce=1MB/s&retention.ms=3d&partitions=12&replication.factor=3&brokers=6&disk=5TB"
+	for service, want := range map[string][]string{"apsaramq": {"", "disk"}, "ibm-event-streams": {"", "disk"}, "strimzi": {"5TB", view.Fit}} {
+		v := visit(t, fits)
+		v.enter(link.Service, service)
+		assert.Equal(t, want, []string{v.Text("disk"), v.Plan.Question}, service)
+		assert.Equal(t, "6", v.Text("brokers"), "the user has entered them")
+	}
+}
+
+func TestEveryOfferedChangeIsValid(t *testing.T) {
+	t.Parallel()
+	fragments := []string{store.AddedDiskExample.Link(), store.PlanExamples[3].Link(), store.PlanExamples[0].Link(), newPlan}
+	for _, fragment := range fragments[:testsize.Pick(1, len(fragments))] {
+		v := visit(t, fragment)
+		v.handle(ui.Event{Act: "add-step", Value: v.StepKinds()[0].Name})
+		v.render()
+		require.Empty(t, v.errors(), v.Link())
+		assert.Equal(t, []string{view.Fit}, store.Questions(v.Plan.Cluster))
+
+		added := link.FieldName(link.ClusterSteps, len(link.ParseSteps(v.Text(link.ClusterSteps)))-1, 0)
+		for _, kind := range v.field(added).choices() {
+			v.enter(added, kind)
+			assert.Empty(t, v.errors(), v.Link())
+			v.Undo()
+			v.render()
+		}
+	}
+}
+
+func TestMenusKeepTheServiceOfAStoredLink(t *testing.T) {
+	t.Parallel()
+	assert.NotContains(t, visit(t, newPlan).field(link.Service).choices(), "doublecloud")
+	assert.Contains(t, visit(t, newPlan+"&service=doublecloud").field(link.Service).text(), "DoubleCloud")
+
+	offered := visit(t, "v=1&produce=1KiB/s&service=apsaramq").field(link.Service).choices()
+	assert.Subset(t, offered, []string{"ibm-event-streams", "amazon-msk", "strimzi"})
+	assert.NotContains(t, offered, "confluent-cloud")
+	assert.Contains(t, visit(t, "v=1&produce=1KiB/s&service=confluent-cloud").field(link.Service).text(), "Confluent Cloud")
+}

@@ -1,0 +1,71 @@
+package shell
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/maxence-charriere/go-app/v10/pkg/app"
+
+	"github.com/partsize/partsize/app/internal/browser"
+	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/ui"
+	"github.com/partsize/partsize/app/internal/view"
+)
+
+// This file passes the text of every field through [store.Store.Typed]. The views get a plain number with its unit, while the
+// field keeps what was typed until the user leaves it.
+
+// textField is a text field as the last render has drawn it.
+type textField struct {
+	id, name, like    string // see [ui.LikeAttribute]
+	text, placeholder string
+}
+
+// textFieldOf reads an element through its attributes.
+func textFieldOf(attribute func(name string) string) textField {
+	text := strings.TrimSuffix(strings.TrimPrefix(attribute("data-text"), "["), "]")
+	return textField{attribute("id"), attribute("name"), attribute(ui.LikeAttribute), text, attribute("placeholder")}
+}
+
+// key returns the setting whose units the field has.
+func (f textField) key() string {
+	_, key := view.ParseField(cmp.Or(f.like, f.name))
+	return key
+}
+
+// valueOf returns the value that a text in a field stands for.
+func (sh *Shell) valueOf(f textField, text string) string {
+	shown := []string{f.text, f.placeholder}
+	if key, isTried := strings.CutPrefix(f.name, store.TryPrefix); isTried {
+		today := sh.VolumeField(key)
+		shown = append(shown, today.Text, today.Placeholder)
+	}
+	return sh.Typed(f.id, f.key(), text, shown...)
+}
+
+// completed returns the value of the field of an event, and shows beside it how a plain number is read.
+func (sh *Shell) completed(e ui.Event) string {
+	element := e.DOM.Get("target")
+	if browser.Attribute(element, "type") != "text" {
+		return e.Value
+	}
+	f := textFieldOf(func(name string) string { return browser.Attribute(element, name) })
+	text := browser.Text(element.Get("value"))
+	value := sh.valueOf(f, text)
+	browser.ShowReading(element, cmp.Or(ui.If(value != text, value), store.RawReading(f.key(), text)))
+	return value
+}
+
+// onLeave lets a field show its value, with the unit. A field that loses the focus to another window still has the cursor.
+func (sh *Shell) onLeave(ctx app.Context, e app.Event) {
+	element := e.Get("target")
+	if browser.HasFocus(element) || browser.Attribute(element, "type") != "text" {
+		ctx.PreventUpdate()
+		return
+	}
+	sh.EndTyping()
+	f := textFieldOf(func(name string) string { return browser.Attribute(element, name) })
+	if browser.Text(element.Get("value")) == f.text {
+		ctx.PreventUpdate()
+	}
+}
