@@ -41,6 +41,8 @@ type Brief struct {
 	LargeCauses int `json:"-"`
 	// Folded is the number of trailing Findings that are true of most answers. A first screen leaves them out.
 	Folded int `json:"-"`
+	// Remarks are the Findings that are neither a large cause nor, in full, among those of a [ScanResult].
+	Remarks []string `json:"-"`
 	// Request, if not nil, is the one input that a first screen asks for in place of the Gaps.
 	Request *Request `json:"-"`
 	// Remedy is set by [Scan.Remedy]. It is nil for a healthy cluster, after a failure, and with a what-if.
@@ -153,6 +155,7 @@ func (a *Answer) Brief() Brief {
 		Cause: b.Cause, Findings: append([]string{}, b.AllFindings()...), Fixes: []Fix{}, Gaps: []Gap{}, Unused: append([]string{}, b.Unused...),
 		Shortened:  a.shortened,
 		WhatIfLead: b.WhatIfLead, Lead: b.Lead, Gist: cmp.Or(b.Gist, a.Summary), LargeCauses: b.LargeCauses, Folded: b.Folded,
+		Remarks: b.UnlistedFindings(),
 	}
 	if r := b.Remedy; r != nil {
 		out.Remedy = &Remedy{Text: r.Text, Loss: r.Loss, Note: r.Note, Balances: r.Balances, Free: r.Free, On: r.On, InFree: r.InFree, Command: r.Command, Check: r.Check}

@@ -250,12 +250,8 @@ func (s *scanned) addFindings(v *view.Running) {
 		v.HasCause = v.HasCause || !f.Minor && !finding.Balances
 		v.Findings = append(v.Findings, finding)
 	}
-	b := s.answer.Brief()
-	for _, remark := range b.Findings[b.LargeCauses:] {
-		isInFull := func(f *answer.ScanFinding) bool { return strings.HasPrefix(remark, f.Title) || remark == f.Evidence }
-		if !slices.ContainsFunc(first, isInFull) {
-			v.Remarks = append(v.Remarks, markKeys(forPage(remark)))
-		}
+	for _, remark := range s.answer.Brief().Remarks {
+		v.Remarks = append(v.Remarks, markKeys(forPage(remark)))
 	}
 	if first == nil {
 		v.NoFindings = s.NoFindings()

@@ -196,7 +196,7 @@ func (r *Result) addFindings(d *brief.Draft, named *Finding, beside []largeCause
 		if others[i] != nil {
 			text = sentences(text, fmt.Sprintf(also, firstOf(others[i], 3)))
 		}
-		d.Say(rank, text)
+		d.Add(brief.Entry{Rank: rank, Says: brief.Text(text), IsListed: true})
 		rank = brief.Note
 	}
 }
