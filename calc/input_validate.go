@@ -408,7 +408,7 @@ func slotRow(key string) int { return slots[slotOf[key]].row }
 func (s *Setting) exact(n int64) string {
 	plain := strconv.FormatInt(n, 10)
 	switch text := s.text(n); {
-	case s.Kind == KindPercent:
+	case s.Kind == KindPercent || s.Kind == KindFraction: // their plain numbers are scaled
 		return text
 	case text != plain && n < math.MaxInt64:
 		return plain + " (" + text + ")"
