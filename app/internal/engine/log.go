@@ -134,7 +134,7 @@ func (j *job) log() view.Log {
 	if s.problem != "" {
 		v.Try = &view.Trial{Problem: s.problem}
 	} else if s.trial != nil {
-		effect := answer.EffectOf(&s.today.Answer, s.tried)
+		effect := j.effectOfTrial(s)
 		if track.Unexplained && setsALimit(view.Tried(j.Options)) { // today's settings do not tell what the log has kept
 			effect = answer.Effect{Caution: "deletes records beyond this limit", LosesData: true}
 		}
@@ -149,6 +149,19 @@ func (j *job) log() view.Log {
 		}
 	}
 	return v
+}
+
+// effectOfTrial returns what the changes cost. The comparison knows the losses that the settings only seem to cause.
+func (j *job) effectOfTrial(s *stage) answer.Effect {
+	effect := answer.EffectOf(&s.today.Answer, s.tried)
+	if !effect.LosesData {
+		return effect
+	}
+	ctx, today, tried := j.scenarios()
+	if compared, invalid := j.ask(ctx, today, answer.Compare{With: tried}); invalid == nil && compared.Effect().Caution != "" {
+		return compared.Effect()
+	}
+	return effect
 }
 
 func setsALimit(changes view.Pairs) bool {

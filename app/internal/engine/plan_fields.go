@@ -132,7 +132,11 @@ func roundUp(b calc.Bytes, binary bool) string {
 // solvedAtService returns the solution for a service that sells no disks per broker.
 func solvedAtService(r *sizing.Result) (settings view.Pairs) {
 	if r.Fits && r.SolvedFor == sizing.Disk && r.StorageBytes != nil {
-		return view.Pairs{{Key: r.StorageKey, Value: roundUp(*r.StorageBytes, r.BinaryUnits)}}
+		settings = view.Pairs{{Key: r.StorageKey, Value: roundUp(*r.StorageBytes, r.BinaryUnits)}}
+		for _, needed := range r.Fixes { // the storage is for these settings
+			settings = append(settings, view.Pair{Key: needed.Key, Value: needed.Value})
+		}
+		return settings
 	}
 	for _, p := range solvedConfigs(r) {
 		n, _ := strconv.ParseInt(p.Value, 10, 64)

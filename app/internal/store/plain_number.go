@@ -179,8 +179,12 @@ func unitIn(key, text string) string {
 	case calc.KindPercent:
 		isValid = strings.HasPrefix(strings.TrimSpace(unit), "%")
 	}
-	if !isValid {
+	const longestSymbol = 3
+	switch symbol := strings.TrimSpace(unit); {
+	case !isValid:
 		return ""
+	case len(symbol) <= longestSymbol || strings.Contains(symbol, "/"): // only a word keeps its space
+		return symbol
 	}
 	return unit
 }

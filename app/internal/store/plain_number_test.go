@@ -17,6 +17,7 @@ func TestPlainNumberKeepsTheUnitThatTheFieldShowed(t *testing.T) {
 		{PerPartition, "20/s", "200000", "200000/s"},
 		{"orders:topic.produce", "2.10\u00a0MiB/s", "3", "3MiB/s"},
 		{"retention.ms", "36 hours", "3", "3 hours"},
+		{"retention.ms", "7 d", "3", "3d"},
 		{"retention.ms", "-1", "3", "3d"},
 		{"retention.ms", "604800000", "3", "3d"},
 		{"retention.ms", "1d12h", "3", "3d"},

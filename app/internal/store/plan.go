@@ -89,7 +89,8 @@ func (s *Store) setFields(plan *view.Document, fields view.Pairs) {
 // Enter takes the text that is typed into a field. Typing over the solution asks whether that value fits.
 func (s *Store) Enter(field, text string) {
 	s.editPlan(field, func(plan *view.Document) {
-		if s.IsSolved(field) {
+		isPremise := plan.Question == "disk" && field != "disk" && field != "storage" // such as the size limit that the storage is for
+		if s.IsSolved(field) && !isPremise {
 			plan.Question = view.Fit
 		}
 		s.setFields(plan, view.Pairs{{Key: field, Value: text}})

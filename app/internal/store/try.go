@@ -100,7 +100,7 @@ func (s *Store) ValidTry() string {
 }
 
 // HasInvalidTry reports whether a field under Try has a problem.
-func (s *Store) HasInvalidTry() bool { return len(s.tryProblems) > 0 }
+func (s *Store) HasInvalidTry() bool { return s.tab == partitionTab && len(s.tryProblems) > 0 }
 
 func (s *Store) validateTry() {
 	s.tryProblems = nil

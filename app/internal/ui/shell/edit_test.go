@@ -112,3 +112,30 @@ func TestMenusKeepTheServiceOfAStoredLink(t *testing.T) {
 	assert.NotContains(t, offered, "confluent-cloud")
 	assert.Contains(t, visit(t, "v=1&produce=1KiB/s&service=confluent-cloud").field(link.Service).text(), "Confluent Cloud")
 }
+
+func TestStorageOfIBMComesWithItsSizeLimit(t *testing.T) {
+	t.Parallel()
+	v := visit(t, newPlan)
+	v.enter(link.Service, "ibm-event-streams")
+	v.enter("topics.0.retention.bytes", "100")
+	assert.Equal(t, "disk", v.Plan.Question, "a size limit is no answer to that question")
+	v.Undo()
+	v.render()
+
+	v.handle(ui.Event{Act: "use-answer"})
+	v.SolveFor(view.Fit)
+	v.render()
+	assert.Equal(t, "8TB", v.shows("storage"))
+	assert.NotEmpty(t, v.shows("topics.0.retention.bytes"))
+	assert.Contains(t, v.text("sentence"), "accepts")
+}
+
+func TestOnlyALossOfRecordsIsMarkedRed(t *testing.T) {
+	t.Parallel()
+	isLoss := func(c control) bool { return c.is("caution") && c.is("bad") }
+	for size, badges := range map[string]int{"50": 0, "0.1": 2} {
+		v := visit(t, "v=1&produce=1KiB/s&segment.bytes=10MiB&retention.ms=7d")
+		v.enter("try:retention.bytes", size)
+		assert.Len(t, v.find(isLoss), badges, "%s GB", size)
+	}
+}
