@@ -34,7 +34,8 @@ var overfullCommands = []struct {
 	{"size disk=2TB", true},
 	{"cluster brokers=3 disk=2TB", true},
 	{"check --service msk brokers=3 disk=2TB", true},
-	{"size --service msk", true},
+	{"size --service msk", true}, // the answer may add brokers by itself
+	{"size --service msk brokers=3", true},
 	{"size brokers=3 disk=1TB", false},
 	{"size disk=500GB volumes=4", true},
 	{"cluster brokers=3 disk=500GB volumes=4", true},
@@ -105,7 +106,7 @@ func writeOverfull(t *testing.T, topics []overfullTopic, form int) (words string
 // gave all topics that one value.
 func TestPrintedFixesKeepTheirPromise(t *testing.T) {
 	t.Parallel()
-	for seed := range testsize.Pick(21, 84) {
+	for seed := range testsize.Pick(24, 96) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			command := overfullCommands[seed%len(overfullCommands)]
@@ -113,7 +114,9 @@ func TestPrintedFixesKeepTheirPromise(t *testing.T) {
 			line := command.words + " replicas=3 " + writeOverfull(t, topics, seed/len(overfullCommands)%3)
 			t.Log(line, topics)
 			before := briefOfLine(t, line)
-			require.NotEqual(t, "ok", string(before.Status), before.Headline)
+			if !slices.ContainsFunc(before.Fixes, isNeededByService) {
+				require.NotEqual(t, "ok", string(before.Status), before.Headline)
+			}
 			// A service's disks have a maximum, and a cluster with an unlimited topic has no peak.
 			if !strings.Contains(line, "--service") && (strings.HasPrefix(line, "size") || topics[len(topics)-1].name != "ledger") {
 				require.NotEmpty(t, before.Fixes, before.Headline)
@@ -153,6 +156,11 @@ func TestFixesOfAPullRequestKeepTheirPromise(t *testing.T) {
 			assert.Equal(t, []string{"brokers=12"}, fixes[1].Settings, "some brokers of ten or eleven have four replicas")
 		}
 	}
+}
+
+// isNeededByService reports whether a fix only repeats settings that the answer already has.
+func isNeededByService(fix answer.Fix) bool {
+	return fix.Effect == "the service then accepts the topics"
 }
 
 func checkCuts(t *testing.T, topics []overfullTopic, fix answer.Fix) {
@@ -197,6 +205,8 @@ func checkPromise(t *testing.T, fix answer.Fix, line string) {
 		assert.Equal(t, brokers[1], fmt.Sprint(result.Brokers), about)
 	case disk != nil:
 		assert.Contains(t, after.Headline+after.Cause, disk[1], about)
+	case isNeededByService(fix):
+		assert.NotContains(t, after.Headline, fix.Settings[0], about)
 	case share == nil:
 		assert.Fail(t, "the fix promises nothing", about)
 	case !slices.ContainsFunc(after.Bars, func(bar answer.Bar) bool { return !bar.Aside }):

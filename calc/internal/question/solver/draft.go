@@ -109,6 +109,9 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		own.Fixes = []brief.Fix{s.balancingFix(r.both.balanced)}
 	}
 	own.Fixes = append(own.Fixes, morePartitions...)
+	for i, fix := range own.Fixes {
+		own.Fixes[i] = s.withOrder(fix)
+	}
 	if choseBalanced {
 		command := "partsize export --format kafka-topics" //text:no
 		if !slices.Contains(s.running, false) {            // all topics exist, so they are moved and not created

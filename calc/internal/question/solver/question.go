@@ -25,6 +25,8 @@ type solver struct {
 	question Question
 	target   Target
 	ofFix    bool // the solver tests a fix or an alternative, and not the user's own question
+	// ordered are the settings that replace assumed ones, because the service does not accept those; see [solver.answerWithNeeds].
+	ordered []calc.Pair
 
 	internalMayOverlap bool // no retention fits beside the bound of the internal topics, so only max.disk.usage limits the disk
 

@@ -36,6 +36,7 @@ func (s *solver) answerWithNeeds() (*Solution, error) {
 	if r.blamed != nil { // the first fix changes only what was assumed
 		needed := r.fixes[0].settings
 		if ordered, err := limited.withNeeds(needed); err == nil {
+			ordered.ordered = needed
 			if accepted, err := ordered.storage(); err == nil && accepted.Fits {
 				r, order = accepted, slices.Concat(counts, needed)
 			}
@@ -43,6 +44,19 @@ func (s *solver) answerWithNeeds() (*Solution, error) {
 	}
 	r.addNeeds(order, limits)
 	return r, nil
+}
+
+// withOrder adds the settings that an answer was solved with to one of its fixes, whose figure rests on them too. With the fix alone, the
+// question would find others.
+func (s *solver) withOrder(fix brief.Fix) brief.Fix {
+	if s.ordered == nil {
+		return fix
+	}
+	fix.Settings = slices.Concat(entered(s.ordered), fix.Settings)
+	if fix.Short != "" {
+		fix.Short = asEntered(s.ordered) + " " + fix.Short
+	}
+	return fix
 }
 
 // storage solves for the disk or the storage to order.
