@@ -23,7 +23,7 @@ import (
 func parseArguments(flags *flag.FlagSet, args []string) (others []string, err error) {
 	flags.SetOutput(io.Discard)
 	flags.Usage = func() {}
-	args = joinRates(args)
+	args = joinUnits(args)
 	for len(args) > 0 {
 		if args[0] == "--" {
 			return append(others, args[1:]...), nil
@@ -49,10 +49,10 @@ func parseArguments(flags *flag.FlagSet, args []string) (others []string, err er
 // numberSetting matches a setting whose value is a number without a unit.
 var numberSetting = regexp.MustCompile(`^[^-=][^=]*=[\d.,]+$`)
 
-// joinRates restores the settings that the shell has split before the unit of a rate, as in throughput=10 MB/s.
-func joinRates(args []string) (joined []string) {
+// joinUnits restores the settings that the shell has split before a unit, as in throughput=10 MB/s, disk=6 TB or retention=7 days.
+func joinUnits(args []string) (joined []string) {
 	for i, arg := range args {
-		if i > 0 && numberSetting.MatchString(args[i-1]) && isRateUnit(arg) {
+		if i > 0 && numberSetting.MatchString(args[i-1]) && isUnit(arg) {
 			joined[len(joined)-1] += arg
 		} else {
 			joined = append(joined, arg)
@@ -61,9 +61,13 @@ func joinRates(args []string) (joined []string) {
 	return joined
 }
 
-func isRateUnit(word string) bool {
-	_, err := calc.ParseRate("1" + word)
-	return err == nil && strings.IndexFunc(word, unicode.IsLetter) == 0 && !isFile(word) && !isDirectory(word)
+// isUnit reports whether a word is the unit of a rate, a size or a time, and names no file.
+func isUnit(word string) bool {
+	_, rateErr := calc.ParseRate("1" + word)
+	_, sizeErr := calc.ParseBytes("1" + word)
+	_, timeErr := calc.ParseMillis("1" + word)
+	parses := rateErr == nil || sizeErr == nil || timeErr == nil
+	return parses && strings.IndexFunc(word, unicode.IsLetter) == 0 && !isFile(word) && !isDirectory(word)
 }
 
 // splitArguments separates key=value settings from file names. An argument that contains "=" is a setting, unless a file

@@ -14,6 +14,7 @@ func TestUsualNamesGiveTheAnswerOfTheirKeys(t *testing.T) {
 			"topic.produce=2MB/s retention.ms=2d replication.factor=3 max.disk.usage=70%", ""},
 		{"size brokers=3 retention=1d", "throughput=10 MB/s", "topic.produce=10MB/s", ""},
 		{"compare brokers=3 retention=1d throughput=1MB/s --with", "throughput=10 MB/s", "topic.produce=10MB/s", ""},
+		{"size brokers=6 throughput=1MB/s", "disk=6 TB retention=7 days", "disk=6TB retention=7days", ""},
 		{"size brokers=6 racks=3 throughput=1MB/s", "survive=zone", "survive=rack", ""},
 		{"size brokers=3 disk=1TB throughput=9MB/s remote.storage.enable=true retention=30d --for", "local.retention", "retention", ""},
 		{"size", "daily.volume=9GB keep=72hrs copies=3", "topic.produce=9GB/d retention.ms=72hrs replication.factor=3", ""},

@@ -55,6 +55,18 @@ func (c *contest) loseEach(failure Failure, i, n int) {
 	}
 }
 
+// SplitsUnevenly reports whether a log directory has more than its share of a broker's replicas after a failure. Kafka levels the
+// number of logs, but counts those of its internal topics too; see [repair.store].
+func (e *Evaluation) SplitsUnevenly(dir Fullest, failure Failure) bool {
+	dirs := e.FewestDirs()
+	if dirs < 2 || dir.Received < 2 || e.internal == 0 {
+		return false
+	}
+	broker, err := e.Fullest(Broker, failure)
+	share := (len(broker.Partitions) + broker.Received + dirs - 1) / dirs
+	return err == nil && len(dir.Partitions)+dir.Received > share
+}
+
 // lostTogether returns the indexes of the brokers that each failure of one kind takes.
 func (c Cluster) lostTogether(failure Failure) (groups [][]int32) {
 	switch failure {

@@ -285,7 +285,7 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 		t.addFixes(own, toFix)
 	}
 	for _, f := range answer.Others {
-		entry := brief.Entry{Rank: brief.Warning}
+		entry := brief.Entry{Rank: max(brief.Warning, f.Rank)}
 		if !answer.Repeats(f) && !(f.IsCause() && causes != nil) {
 			entry.Says = f.Note
 		}

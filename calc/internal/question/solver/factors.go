@@ -56,7 +56,8 @@ func (s *solver) rateFactors(p *format.Product, topic string, l *replicaLoad, ra
 func (s *solver) rateUnits(topic string) format.Units {
 	// The topic's own setting comes first. A value without a prefix, such as 500/s, does not tell decimal units from binary ones.
 	for _, key := range []string{topic + ":topic.produce", topic + ":produce", "topic.produce", "produce"} {
-		if text, typed := typedValue(s.typed, key); typed && strings.ContainsAny(text, "kKMGTP") {
+		text, typed := typedValue(s.typed, key)
+		if size, _, _ := strings.Cut(text, "/"); typed && strings.ContainsAny(strings.ToUpper(size), "KMGTP") {
 			return fit.UnitsOfText(text)
 		}
 	}

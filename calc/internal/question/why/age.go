@@ -294,6 +294,10 @@ func (t *Topic) overstays() *Finding {
 	if bound, isBound := effect.BoundedLife(t.Simulated); isBound {
 		fact.Age = bound
 	}
+	if _, stats, cleaned := t.Cleaner(); cleaned && fact.Delay.Kind == outcome.WholeSegments {
+		// A cleaning removes the older records of a segment, so the delay is only a part of the time for which it is active.
+		fact.Delay.Time = max(fact.Delay.Time, stats.LongestActive)
+	}
 	asked := t.isSet("retention.ms") && o.Age/2 >= o.Retention && !t.hasSteps() && fact.Delay.Key != ""
 	return warning(fact).about(lateDeletion).leadsIf(asked, Age)
 }

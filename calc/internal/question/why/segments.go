@@ -91,7 +91,11 @@ func (t *Topic) manySegments() *Finding {
 	if t.Counts.Segments < outcome.ManySegmentsFrom || t.BrokerMaps() > outcome.MapLimit {
 		return nil
 	}
-	return note(explain.ManySegments{Segments: t.Counts.Segments, Files: t.Counts.OpenFiles, RollKey: t.MainRollKey()}).about(openFiles)
+	f := note(explain.ManySegments{Segments: t.Counts.Segments, Files: t.Counts.OpenFiles, RollKey: t.MainRollKey()}).about(openFiles)
+	if size, _ := t.LargestSegment(); size > calc.GiB/2 { // near Kafka's default, the count only says that the partition is large
+		f.Rank = brief.Detail
+	}
+	return f
 }
 
 func (t *Topic) preallocated() *Finding {

@@ -140,9 +140,14 @@ func (a *Answer) StatesAge() bool {
 // WithoutRepeated returns the causes of a peak that no other finding of an answer states.
 func (a *Answer) WithoutRepeated(causes []brief.Part) []brief.Part {
 	isSaid := slices.ContainsFunc(a.Others, func(f *Finding) bool { return f.matter == activeSegment })
+	blamesSegments := slices.ContainsFunc(a.Others, func(f *Finding) bool {
+		late, isLate := f.Fault.(explain.Outlives)
+		return isLate && late.Delay.Kind == outcome.WholeSegments && !a.Repeats(f)
+	})
 	return slices.DeleteFunc(causes, func(cause brief.Part) bool {
 		_, isActive := cause.(explain.MostlyActive)
-		return isActive && isSaid
+		main, isMain := cause.(explain.MainCause)
+		return isActive && isSaid || isMain && main.Kind == outcome.WholeSegments && blamesSegments
 	})
 }
 

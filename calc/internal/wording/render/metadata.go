@@ -105,6 +105,8 @@ func (m *Metadata) Draft() brief.Draft {
 		case calc.TrapCompacted: // the headline has it
 		case calc.TrapForever: // the row of the minimum safe retention has it
 			d.Say(brief.Detail, trap.Kind.Title())
+		case calc.TrapMSK: // it is reported wherever the cluster runs
+			d.Say(brief.Detail, trap.Kind.Title())
 		default:
 			d.Say(brief.Warning, trap.Kind.Title())
 		}
