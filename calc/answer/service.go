@@ -51,10 +51,16 @@ func (q Service) check(j *job, c *scenario.ServiceCheck) (*Answer, error) {
 	a.draft = func() brief.Draft {
 		d := fit.Service(j.in, c, r)
 		j.addTimeOfPeak(&d, a)
+		if r.Rows == nil {
+			j.addSizeLimitFix(&d, r, d.Answer().Fixes)
+		}
 		if r.Reserves() {
 			d.Sum = solver.ReservationSum(c.Request, r.Units())
 		} else if q.Sum && c.Request.Service != nil {
 			d.Sum = j.sumAt(&c.Request)
+			if d.Sum != nil && r.FreesSpace() {
+				d.Footnote = "This sum is for a disk that stays below the service's thresholds. The specified disk holds less, because the service deletes data sooner."
+			}
 		}
 		return d
 	}
@@ -138,7 +144,11 @@ func (q Service) request(j *job) *scenario.ServiceCheck {
 func checkOne(r *render.Service, c *scenario.ServiceCheck) {
 	r.Verdicts, r.Disk, _ = provider.CheckAndPlay(r.Request) // a verdict asks for what the disk simulation lacks
 	for i := range r.Verdicts {
-		r.Verdicts[i].Fixes = c.AsSettings(r.Verdicts[i].Fixes)
+		r.Verdicts[i].Fixes = c.AsSettings(fit.KeepingFirst(r.Request, r.Verdicts[i].Fixes))
+	}
+	r.KeptAfter = func(f provider.Fix) brief.Part {
+		kept, _ := fit.KeptAfter(r.Request, f)
+		return kept
 	}
 	r.Decides = provider.Decide(r.Verdicts)
 	r.Assumed = provider.Assumptions(r.Request)

@@ -55,6 +55,10 @@ func (a *Answer) addService(d *brief.Draft, j *job, q Question, o scenario.Omiss
 	if !checked.Breach() {
 		fit.AddDefaultLimit(d, &checked.Request, name)
 	}
+	if a.Fullest == nil || a.Fullest.Size == 0 { // a higher limit might overfill the specified disks
+		after, _ := j.afterChange(q)
+		after.addSizeLimitFix(d, checked, nil)
+	}
 	topic := slices.IndexFunc(checked.Request.Topics, func(t provider.Topic) bool { return name == "" || t.Name == name })
 	if o.Selected >= 0 && topic >= 0 {
 		fit.AddReservation(d, checked, topic)

@@ -153,7 +153,7 @@ func (r *Request) words(rule *Rule, t *Topic, a amount, name string) *Verdict {
 	if b.Key == "plan" {
 		v = stating(rule.Says) // who already names the plan, so the usual sentence would say that the plan is not supported on itself
 	} else if rule.When == Tiered { // the rule applies only to tiered topics, so the value alone is not the problem
-		v = stating(fmt.Sprintf("%s is not supported with tiered storage on %s.", name, r.who()), rule.Says)
+		v = stating(fmt.Sprintf("%s is not supported with tiered storage on %s.", name, r.who()))
 	}
 	if rule.When == Tiered {
 		// The rule forbids a compacted topic with tiered storage, so the fix disables tiered storage. Removing compact from cleanup.policy

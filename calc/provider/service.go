@@ -64,22 +64,44 @@ var apacheKafka = Service{ID: "apache-kafka", Name: "Self-managed Apache Kafka",
 // The error is a [*calc.FieldError] that suggests the closest ID.
 func ServiceOf(id string) (*Service, error) {
 	low := asID(id)
+	if s := serviceNamed(low); s != nil {
+		return s, nil
+	}
+	e := &calc.FieldError{Key: "service", Value: id, Problem: "unknown service", Hint: "the services are " + ids()}
+	if s, plan := serviceWithPlan(low); s != nil { // Nearest stays empty, because the ID alone would select another plan
+		e.Hint = fmt.Sprintf("did you mean --service %s plan=%s?", s.ID, plan)
+	} else if near := closest(low, names()); near != "" {
+		e.Nearest, e.Hint = near, fmt.Sprintf("did you mean %s? the services are %s", near, ids())
+	}
+	return nil, e
+}
+
+// serviceNamed returns the service that a name in the form of an ID selects, or nil.
+func serviceNamed(low string) *Service {
 	for _, s := range services {
 		if s.ID == low || s.ID == shortNames[low] {
-			return s, nil
+			return s
 		}
 	}
 	starting := slices.DeleteFunc(Services(), func(s *Service) bool {
 		return !strings.HasPrefix(s.ID, low+"-") && !strings.HasPrefix(asID(s.Name)+"-", low+"-")
 	})
 	if len(starting) == 1 {
-		return starting[0], nil
+		return starting[0]
 	}
-	e := &calc.FieldError{Key: "service", Value: id, Problem: "unknown service", Hint: "the services are " + ids()}
-	if near := closest(low, names()); near != "" {
-		e.Nearest, e.Hint = near, fmt.Sprintf("did you mean %s? the services are %s", near, ids())
+	return nil
+}
+
+// serviceWithPlan reads the name of a service followed by one of its plans, such as msk-serverless. The service is nil for any other text.
+func serviceWithPlan(low string) (_ *Service, plan string) {
+	for _, s := range services {
+		for _, p := range s.Plans {
+			if name, found := strings.CutSuffix(low, "-"+p.ID); found && serviceNamed(name) == s {
+				return s, p.ID
+			}
+		}
 	}
-	return nil, e
+	return nil, ""
 }
 
 // asID writes a name in the form of an ID.

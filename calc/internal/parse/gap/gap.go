@@ -26,6 +26,8 @@ type Gap struct {
 	MayExcuse bool
 	// Aside reports that the gap is an output beside those that were read. It withholds an all-clear, but leaves the headline alone.
 	Aside bool
+	// HasFix reports that a fix of the answer has the missing value. The gap still withholds an all-clear, but nobody is asked for it.
+	HasFix bool
 	// Says, if not empty, is a sentence that names the gap below the headline, whatever the status is.
 	Says string
 }

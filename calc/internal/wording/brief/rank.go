@@ -63,12 +63,20 @@ func (b *Brief) covers(key string) bool {
 // Leading returns the finding that leads unless a gap can turn the verdict.
 func (b *Brief) Leading() Finding { return b.entries[b.leader].Headline }
 
-// holder returns the entry that leads if a gap can turn the verdict. It is empty if nothing is known to hold.
+// holder returns the entry that leads if a gap can turn the verdict. It is empty if nothing is known to hold. Its fact, but not its verdict,
+// also holds despite the gaps that a fix closes.
 func (b *Brief) holder() Entry {
 	for _, e := range b.entries {
-		if e.Holds.Fact != nil {
-			return e
+		if e.Holds.Fact == nil {
+			continue
 		}
+		for _, g := range b.Gaps {
+			if g.HasFix {
+				e.Despite = append(slices.Clip(e.Despite), Open{Gap: g})
+				e.Holds.Verdict = nil
+			}
+		}
+		return e
 	}
 	return Entry{}
 }

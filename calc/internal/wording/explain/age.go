@@ -337,7 +337,7 @@ func (n NotForever) Phrase(w brief.Words) brief.Phrase {
 // Describe implements [Fault].
 func (NotForever) Describe(w brief.Words) Description {
 	return describe("A size limit deletes records despite an unlimited retention time", "retention.bytes", RuleDeletable,
-		w.Say("to keep every record, also set retention.bytes to -1"))
+		w.Say("to keep every record, also set retention.bytes to -1, unless a managed service rejects that value"))
 }
 
 // KeysExpire is the retention time of a topic with cleanup.policy=compact,delete.

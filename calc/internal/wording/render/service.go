@@ -26,11 +26,19 @@ type Service struct {
 	Account  *provider.Account   // nil if the plan reserves no storage
 	Usage    *provider.DiskUsage // nil if the plan has no disk or the usage is unknown
 	Disk     *provider.Disk      // nil unless the service's cleanup was simulated
+
+	// KeptAfter returns for how long records stay if a fix leaves less than the retention time, or else nil. It may be nil.
+	KeptAfter func(provider.Fix) brief.Part
 }
 
 // Breach reports whether a rule is violated.
 func (c *Service) Breach() bool {
 	return c.Rows == nil && c.Decides.Breach() || slices.ContainsFunc(c.Rows, func(r provider.Row) bool { return r.Verdict.Breach() })
+}
+
+// FreesSpace reports whether the disk of an instance reaches a threshold at which the service deletes data sooner than usual.
+func (c *Service) FreesSpace() bool {
+	return c.aboutInstance(c.Decides) && (c.Decides.Effect == provider.Advised || c.Decides.Effect == provider.Lost)
 }
 
 // Headline names the service and the overall result.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -49,6 +50,9 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 		} else if v.Effect < provider.Noted {
 			rank = brief.Warning
 		}
+		if repeatsRejection(v, decides) {
+			rank = brief.Detail
+		}
 		if v.Effect == provider.Unknown && len(v.Missing) > 0 {
 			// Of all rules that lack input, Decide has selected one that matters.
 			if g := c.missing(v.Missing[0]); decides.Effect == provider.Unknown && provider.Decide([]provider.Verdict{{Effect: provider.Accepted}, v}).Effect == provider.Unknown {
@@ -84,6 +88,13 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 		d.Add(brief.Entry{Rank: rank, Says: cleanup})
 	}
 	return d
+}
+
+// repeatsRejection reports whether v is Kafka's own rejection of what a rule of the service rejects: the same change fixes both.
+func repeatsRejection(v, decides provider.Verdict) bool {
+	isSame := func(a, b provider.Fix) bool { return a.Key == b.Key && a.Value == b.Value }
+	bothReject := v.Effect == provider.Refused && decides.Effect == provider.Refused
+	return bothReject && v.Rule == "" && decides.Rule != "" && len(v.Fixes) > 0 && slices.EqualFunc(v.Fixes, decides.Fixes, isSame)
 }
 
 // despiteIgnored returns the check as the other rules decide it, because a setting without effect does not say whether the topics fit.
@@ -302,9 +313,18 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 	}
 	for _, f := range fixes {
 		fix := c.fix(f)
+		note := func(text string) { fix.Effect = strings.TrimPrefix(fix.Effect+"; "+text, "; ") }
 		if c.Decides.Breach() && !c.aboutDisk(c.Decides) {
 			if changed := c.Request; changed.Apply(f) == nil && c.breachesOther(changed) {
-				fix.Effect = strings.TrimPrefix(fix.Effect+"; "+"not enough by itself", "; ")
+				note("not enough by itself")
+			}
+		}
+		if c.removesPartitions(f) {
+			note("only for a new topic")
+		}
+		if c.KeptAfter != nil {
+			if kept := c.KeptAfter(f); kept != nil {
+				note(kept.Phrase(d.Words()).String())
 			}
 		}
 		if ownTarget {
@@ -318,6 +338,15 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 		brief.LosslessFirst(all)
 	}
 	return all
+}
+
+// removesPartitions reports whether a fix lowers the partition count of a topic that may exist, which Kafka cannot do. The fixes for a
+// change respect today's count.
+func (c *Service) removesPartitions(f provider.Fix) bool {
+	count, err := strconv.ParseInt(f.Value, 10, 64)
+	return err == nil && c.Request.Before == nil && slices.ContainsFunc(c.Request.Topics, func(t provider.Topic) bool {
+		return (f.Key == "partitions" || f.Key == t.Name+":partitions") && count < t.Partitions
+	})
 }
 
 // breachesOther reports whether a request with a fix still breaks one of the other rules that the input breaks.

@@ -1,0 +1,86 @@
+package fit
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/question/why"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// This file says for how long the size limits keep records after a fix for a service. A limit is per partition, so that time also
+// depends on the partition count.
+
+// cutOf returns how a size limit ends the retention time that the user has specified for a topic, or nil if it does not.
+func cutOf(r *provider.Request, topic int) *brief.CutShort {
+	in := r.Input(topic)
+	if !r.Topics[topic].Config.IsSet("retention.ms") || !in.HasThroughput() {
+		return nil
+	}
+	s, err := calc.NewScenario(in)
+	if err != nil { // a verdict reports it
+		return nil
+	}
+	return why.CutShort(s)
+}
+
+// CutsRetention reports whether a size limit ends the specified retention time of some topic.
+func CutsRetention(r *provider.Request) bool {
+	for i := range r.Topics {
+		if cutOf(r, i) != nil {
+			return true
+		}
+	}
+	return false
+}
+
+// KeptAfter returns the time that a fix leaves to the first topic that it changes, and that then misses its retention time. kept is nil if
+// there is no such topic. shorter reports that the topic has kept its records for longer without the fix.
+func KeptAfter(r provider.Request, f provider.Fix) (kept brief.Part, shorter bool) {
+	decidesTime := func(p calc.Pair) bool {
+		return strings.HasSuffix(p.Key, "partitions") || strings.HasSuffix(p.Key, "retention.bytes")
+	}
+	changed := r
+	if !decidesTime(calc.Pair{Key: f.Key}) && !slices.ContainsFunc(f.Also, decidesTime) || changed.Apply(f) != nil {
+		return nil, false
+	}
+	for i := range r.Topics {
+		old, now := &r.Topics[i], &changed.Topics[i]
+		if old.Partitions == now.Partitions && old.Config.Get("retention.bytes") == now.Config.Get("retention.bytes") {
+			continue
+		}
+		if after := cutOf(&changed, i); after != nil {
+			before := cutOf(&r, i)
+			return brief.KeptOnly{Kept: after.Kept, Wanted: after.Wanted}, before == nil || after.Kept < before.Kept
+		}
+	}
+	return nil, false
+}
+
+// KeepingFirst returns the fixes with those last that delete retained records, which includes fewer partitions under a size limit.
+func KeepingFirst(r provider.Request, fixes []provider.Fix) []provider.Fix {
+	var keeping, losing []provider.Fix
+	for _, f := range fixes {
+		if !f.Loses || f.OnlyExpired {
+			if _, shorter := KeptAfter(r, f); !shorter {
+				keeping = append(keeping, f)
+				continue
+			}
+		}
+		f.Loses, f.OnlyExpired = true, false
+		losing = append(losing, f)
+	}
+	return append(keeping, losing...)
+}
+
+// IsCutByDefault reports whether the service's default size limit ends the specified retention time of some topic.
+func IsCutByDefault(r *provider.Request) bool {
+	for i, t := range r.Topics {
+		if !t.Config.IsSet("retention.bytes") && keepOf(r, &t) == 0 && cutOf(r, i) != nil {
+			return true
+		}
+	}
+	return false
+}
