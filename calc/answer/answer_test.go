@@ -65,15 +65,15 @@ func TestEveryQuestionReadsASeries(t *testing.T) {
 	}
 }
 
-func TestEveryQuestionGivesBothPlacements(t *testing.T) {
+func TestEveryQuestionFollowsThePlacement(t *testing.T) {
 	t.Parallel()
 	// Kafka puts 3 of the 12 replicas on one broker, and a reassignment 2.
 	const topic = "topic.produce=10MB/s partitions=4 replication.factor=3 brokers=6 "
 	for name, q := range questions {
 		kafka, balanced := ask(t, load(topic+diskFor(name)), q), ask(t, load(topic+"placement=balanced "+diskFor(name)), q)
 		assert.Equal(t, kafka.Fullest.Peak/3*2, balanced.Fullest.Peak, name)
-		assert.Contains(t, written(t, kafka, answer.Text), "placement=balanced", name)
-		assert.Contains(t, written(t, balanced, answer.Text), "placement=kafka", name)
+		assert.Regexp(t, "(?i)balanc", balanced.Brief().Headline, name)
+		assert.NotRegexp(t, "(?i)balanc", kafka.Brief().Headline, name)
 		assert.NotContains(t, written(t, ask(t, load(orders+diskFor(name)), q), answer.Text), "placement=", name)
 	}
 }

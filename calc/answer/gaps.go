@@ -19,7 +19,7 @@ import (
 
 // planned returns the answer to a planning question, whose brief has the gaps of the input. A scan and a diff find their own.
 func (j *job) planned(q Question, a *Answer) *Answer {
-	if a.judged = cmp.Or(a.judged, a.topic); a.judged != nil {
+	if a.judged != nil {
 		a.judged.Again = j.disksAgain(q)
 	}
 	draft := a.draft

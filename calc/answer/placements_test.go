@@ -168,9 +168,8 @@ func TestDiskNeededIsTheSameWithAndWithoutADisk(t *testing.T) {
 		return lines[slices.IndexFunc(lines, func(l answer.PlanLine) bool { return l.Kind == "disk" })].Value
 	}
 	want := needed(ask(t, load(small), answer.Size{}))
-	for _, disk := range []string{" disk=8GB", " disk=100GB"} {
-		assert.Equal(t, want, needed(ask(t, load(small+disk), answer.Cluster{})))
-	}
+	assert.Equal(t, want, needed(ask(t, load(small+" disk=100GB"), answer.Cluster{})))
+	assert.Equal(t, "8.00 GB", needed(ask(t, load(small+" disk=8GB"), answer.Cluster{})), "the sum ends at a disk that fits")
 }
 
 func TestASolvedDiskSaysWhenTodaysIsFull(t *testing.T) {

@@ -43,8 +43,8 @@ func TestEveryQuestionAcceptsEverySetting(t *testing.T) {
 
 func TestEveryQuestionRejectsAnInvalidGoal(t *testing.T) {
 	t.Parallel()
-	for name, err := range askAll(t, "survive=zone disk.price=cheap") {
-		assert.ErrorContains(t, err, "survive=zone: is not a failure to survive", name)
+	for name, err := range askAll(t, "survive=region disk.price=cheap") {
+		assert.ErrorContains(t, err, "survive=region: is not a failure to survive", name)
 		assert.ErrorContains(t, err, "disk.price=cheap: is not a valid price", name)
 	}
 }

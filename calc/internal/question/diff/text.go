@@ -33,6 +33,11 @@ func (r *Result) Draft(s *scenario.Scenario, again fit.Again) brief.Draft {
 	own := brief.Entry{Rank: brief.Answer, Alerts: r.alerts(q), Headline: r.finding(q, total)}
 	d.Say(brief.Risk, r.findings(q, append(slices.Clone(own.Alerts), own.Headline.Fact)...)...)
 	d.Figures = r.topicTable(4)
+	for i, part := range own.Headline.Also {
+		if r.isInFigures(part) {
+			own.Headline.Also[i] = brief.AlsoShown{Part: part}
+		}
+	}
 	// What the change does holds without the sizes, but not without input that can hide a part of it.
 	for _, g := range r.outcomeGaps {
 		own.Despite = append(own.Despite, brief.Open{Gap: g, Tells: "unless that is done in another way"})
@@ -162,4 +167,15 @@ func (r *Result) WriteDetails(l output.Writer) {
 		l.Paragraph(strings.Join(notes, " "))
 	}
 	output.Assumptions(l, r.Assumed)
+}
+
+// isInFigures reports whether the bars or the table of topics have all that a part says.
+func (r *Result) isInFigures(part brief.Part) bool {
+	switch p := part.(type) {
+	case changes.Total:
+		return len(r.Topics) == 1
+	case changes.Usage:
+		return p.Above == 0 && p.Uncounted == 0 && !p.Reassigned
+	}
+	return false
 }
