@@ -3,13 +3,13 @@ package kafkaconf
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/figure"
+	"github.com/partsize/partsize/calc/internal/base/regexp"
 	"github.com/partsize/partsize/calc/internal/parse/tabular"
 )
 

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/regexp"
 	"github.com/partsize/partsize/calc/internal/markup/quote"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 )
