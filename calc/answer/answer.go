@@ -8,6 +8,15 @@
 //	}
 //	return a.Write(os.Stdout, answer.Text)
 //
+// A program needs only these names:
+//
+//   - [Load] reads an [Input], which [InputOf] makes from settings such as "retention=3d".
+//   - [Ask] answers a question: [Size], [Cluster], [Partition], [Compare], [Diff], [Scan], [Service] or [Metadata].
+//   - [Answer.Brief] has the status and the headline, and [Answer.Write] prints the CLI's text or JSON.
+//   - [Export] writes the commands for a change.
+//
+// The other names serve the CLI and the page.
+//
 // All questions place replicas as Kafka does, with the same seeds, and add them up per log directory. So they agree on
 // [Answer.Fullest].
 package answer

@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/partsize/partsize/calc/report"
+	//lint:ignore SA1019 the released charts of a cluster take its types
 	"github.com/partsize/partsize/calc/scene"
 )
 

@@ -13,6 +13,8 @@
 //	warnings, problems := inv.Review(inventory.Use{Parts: inventory.BrokerSettings | inventory.Topics, Topic: topic})
 //
 // An [Inventory] is plain data and survives a round trip through encoding/json.
+//
+// This package is frozen, and gains no new names. New programs should use package answer.
 package inventory
 
 import (

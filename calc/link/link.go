@@ -2,6 +2,8 @@
 // #v=1&retention.ms=7d&produce=5MiB/s. A fragment never reaches a server.
 //
 // Links are permanent: app/testdata/links pins the meaning of every form that was ever released.
+//
+// This package is frozen, and gains no new names. New programs should use package answer.
 package link
 
 import (

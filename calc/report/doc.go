@@ -1,7 +1,7 @@
 // Package report explains a simulated [calc.Answer] to people and programs.
 //
-// Most callers need one function: [Text] formats an answer for a terminal, and [JSON] formats it for programs. The
-// parts are also available separately:
+// [Text] formats an answer for a terminal, and [JSON] formats it for programs. The parts
+// are also available separately:
 //
 //   - [Sentence] summarizes the answer, and [Assumptions] lists the inputs that nobody specified.
 //   - [Findings] reports likely problems. Each suggested fix has been verified by simulation.
@@ -12,4 +12,6 @@
 // The wording of all text may change between releases. Programs should compare [Finding.ID] and the fields of the JSON.
 //
 // The files are named by their job: explain_*.go produce sentences, chart_*.go geometry, and format_*.go output formats.
+//
+// This package is frozen, and gains no new names. New programs should use package answer.
 package report

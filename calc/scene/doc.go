@@ -4,5 +4,5 @@
 // A [Desk] simulates a cluster, caches the result and builds a [Scene] for each [Look]. A Scene is
 // plain data that survives encoding/json, so it can be sent from a worker to the page.
 //
-// This package is frozen, and gains no new names.
+// Deprecated: Ask answer.Cluster, and draw its Plan. This package keeps working, and gains no new names.
 package scene

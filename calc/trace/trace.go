@@ -7,6 +7,8 @@
 // [Compare] finds the differences. [Generate] and [GenerateCompacted] create random scenarios.
 //
 // The package reads and writes no files.
+//
+// This package is frozen, and gains no new names. New programs should use package answer.
 package trace
 
 import (
