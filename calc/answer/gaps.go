@@ -83,6 +83,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 		d.Unused = append(d.Unused, s.Given("oldest.record")...)
 	}
 	addCompressed(d, j, q, o.Description)
+	addDividedDisk(d, j, q, o.Description)
 	addToleratedOutage(d, j, q, o.Description)
 	if _, isMetadata := q.(Metadata); !isMetadata {
 		fit.AddCleanerOff(d, o.Description, solved || disk.Size > 0)

@@ -119,11 +119,11 @@ var findingCases = []struct{ scenario, id, says, fix string }{
 	// Segments and files. Fewer segments are never bought with less retention.
 	{"segment.index.bytes=4096 retention.ms=1h horizon=5h", "index-full", ``, `^segment.index.bytes=8MiB segment.ms=5min$`},
 	{"partitions=100", "too-many-memory-maps", `Raise that limit`, ``},
-	{"partitions=100 segment.bytes=100MiB retention.ms=1d", "too-many-memory-maps", `rolled by segment.bytes`, `^segment.bytes=512MiB$`},
+	{"partitions=100 segment.bytes=100MiB retention.ms=1d", "too-many-memory-maps", `rolled by segment.bytes`, `^segment.bytes=1GiB$`},
 	{"partitions=100 segment.ms=10min produce=10kB/s", "too-many-memory-maps", `rolled by segment.ms`, `^segment.ms=1h$`},
 	{"partitions=100 replication.factor=3 brokers=3", "too-many-memory-maps", `100 replicas`, `^brokers=6$`},
 	{"produce=50MiB/s retention.ms=1d horizon=2d", "many-segments", ``, ``},
-	{"segment.bytes=16MiB retention.ms=1d horizon=3d", "many-segments", ``, `^segment.bytes=64MiB$`},
+	{"segment.bytes=16MiB retention.ms=1d horizon=3d", "many-segments", ``, `^segment.bytes=1GiB$`},
 	{"produce=0/s partitions=1000", "preallocated-files", `19.5 GiB.*disk.sparse.files`, `^segment.index.bytes=256KiB$`},
 	{"produce=100B/s preallocate=true", "preallocated-files", `With preallocate`, `^preallocate=false$`},
 	{"horizon=9d|1h record-timestamp +10y", "writes-rejected", `1 request`, ``},

@@ -99,6 +99,17 @@ func (s *Scenario) OneVolume() (p DiskProduct, ok bool) {
 	return p, volumes > 0 || cluster.BrokersOf(c.Description).FewestDirs() == 1
 }
 
+// DividedDisk returns the product that gives each log directory the typed disk size, if they share that size instead.
+func (s *Scenario) DividedDisk(d *cluster.Description) (p DiskProduct, ok bool) {
+	size := valueOf(s.Settings, "disk")
+	if size == "" || hasKey(s.Settings, "volumes") || s.diskProduct().Count > 0 || s.Document != nil || cluster.HasTypedSizes(d) {
+		return p, false
+	}
+	brokers := cluster.BrokersOf(d)
+	dirs := brokers.FewestDirs()
+	return DiskProduct{Count: dirs, Each: size}, dirs > 1 && brokers.DirCount() == dirs*len(brokers.Brokers)
+}
+
 // Settings returns those that make each disk of the product a volume.
 func (p DiskProduct) Settings() []calc.Pair {
 	return []calc.Pair{{Key: "disk", Value: p.Each}, {Key: "volumes", Value: strconv.Itoa(p.Volumes)}}

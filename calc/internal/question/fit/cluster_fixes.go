@@ -75,7 +75,7 @@ func (c *Cluster) advise(e *brief.Entry, all *diskFixes, t *cluster.Topic, share
 	var cause brief.Part
 	switch _, peak := cluster.FullestDir(c.result); {
 	case c.Worst.Failure != usage.NoFailure && !c.result.Full():
-		cause = lostCause(c.Worst)
+		cause = lostCause(c.placed, c.Worst)
 	case all.ofCause == nil && all.others != nil && onlyBalances(all.others[0]) && c.placed != nil && c.Worst.Failure == usage.NoFailure:
 		cause = brief.UnevenDisks{}
 	case cluster.KeysAssumed(c.result) && cluster.LogOf(c.input.Description, t).Compact: // its size is only a guess

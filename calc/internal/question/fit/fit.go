@@ -137,9 +137,10 @@ func (d Disks) Bar(c usage.Case, full calc.Millis) brief.Bar {
 	return bar
 }
 
-// lostCause explains the usage after a failure.
-func lostCause(c usage.Case) brief.Part {
-	return brief.ReplicasMoved{Before: len(c.Partitions), After: len(c.Partitions) + c.Received}
+// lostCause explains the usage after a failure. e may be nil.
+func lostCause(e *usage.Evaluation, c usage.Case) brief.Part {
+	uneven := e != nil && e.SplitsUnevenly(c.Fullest, c.Failure)
+	return brief.ReplicasMoved{Before: len(c.Partitions), After: len(c.Partitions) + c.Received, Uneven: uneven}
 }
 
 // addPremise adds the cost, and the assumptions of a verdict on the disks. One that they are too small names only those that

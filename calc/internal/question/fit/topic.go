@@ -262,7 +262,7 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 	case err != nil:
 		causes = []brief.Part{brief.Text(format.Sentence(err.Error()))}
 	case t.Worst.Failure != usage.NoFailure && t.fullAt() == calc.Never && tooFull:
-		causes = []brief.Part{lostCause(t.Worst)}
+		causes = []brief.Part{lostCause(t.placed.Evaluation, t.Worst)}
 	case predicts && (tooFull || answer.Subject >= why.Size && !t.mostlyOverhead()):
 		causes = t.Why().Cause()
 	case t.input.HasThroughput():

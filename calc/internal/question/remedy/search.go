@@ -87,6 +87,7 @@ type Candidates func(*Search) []Option
 // Option is one approach to a finding. Unless it is the hardware, it yields at most one fix.
 type Option struct {
 	attempts   [][]calc.Pair // from the smallest change to the largest; a pair without a value is left out
+	preferred  []calc.Pair   // precedes the attempts, but only if it adds no finding and hardly raises the peak; may be nil
 	hardware   bool
 	bound      *bound      // for a topic without a throughput
 	inOrder    bool        // the first attempt that passes is taken, even if a later one has fewer side effects

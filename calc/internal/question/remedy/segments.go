@@ -46,6 +46,7 @@ func FewerSegments(s *Search) []Option {
 
 // largerSegments tries to divide the number of segments by factor. It never lowers retention, which would delete data.
 func (s *Search) largerSegments(factor int64) (o Option) {
+	o.preferred = s.defaultRoll()
 	for _, times := range []int64{2 * factor, 8 * factor} {
 		var attempt []calc.Pair
 		size, _ := s.LargestSegment()
@@ -67,6 +68,18 @@ func (s *Search) largerSegments(factor int64) (o Option) {
 		}
 	}
 	return o
+}
+
+// defaultRoll returns Kafka's default for the setting that rolls most segments, or nil if that setting is no lower.
+func (s *Search) defaultRoll() []calc.Pair {
+	const segmentBytes, segmentMs = calc.GiB, 7 * calc.Day
+	switch key := s.MainRollKey(); {
+	case key == "segment.bytes" && s.Log.SegmentBytes < segmentBytes:
+		return []calc.Pair{set(key, segmentBytes.Text())}
+	case key == "segment.ms" && s.Log.SegmentMs < segmentMs:
+		return []calc.Pair{set(key, segmentMs.Text())}
+	}
+	return nil
 }
 
 // PreallocateLess shrinks the files that Kafka creates at their full length, the largest first.

@@ -71,6 +71,11 @@ func hardwareFixes(propose Hardware, t *Trial) (all []Fix) {
 
 // best returns the first attempt that passes, and prefers one without side effects.
 func (v *verifier) best(o Option) (best *Fix) {
+	if o.preferred != nil {
+		if fix := v.attempt(o.preferred, o); fix != nil && len(fix.Added) == 0 && !v.raisesPeak(fix) {
+			return fix
+		}
+	}
 	for _, settings := range o.attempts {
 		fix := v.attempt(settings, o)
 		if fix != nil && (o.inOrder || len(fix.Added) == 0) {
@@ -79,6 +84,12 @@ func (v *verifier) best(o Option) (best *Fix) {
 		best = cmp.Or(best, fix)
 	}
 	return best
+}
+
+// raisesPeak reports whether a fix adds more than 5 % to the peak of a partition.
+func (v *verifier) raisesPeak(fix *Fix) bool {
+	before := v.Peak.Allocated.Bytes
+	return fix.After.Peak.Allocated.Bytes-before > before/20
 }
 
 // attempt returns a candidate as a fix, or nil if it does not pass.

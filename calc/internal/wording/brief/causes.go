@@ -8,10 +8,17 @@ import (
 // This file has the causes of a disk that is too full.
 
 // ReplicasMoved is the number of replicas on the fullest disk before and after a failure.
-type ReplicasMoved struct{ Before, After int }
+type ReplicasMoved struct {
+	Before, After int
+	Uneven        bool // After is more than an even share of its broker's replicas
+}
 
 // Phrase explains the usage after a failure.
 func (m ReplicasMoved) Phrase(w Words) Phrase {
+	if m.Uneven {
+		return w.Say("once you reassign the lost replicas, the fullest disk grows from %d to %d replicas. "+
+			"Kafka moves none by itself, and splits them unevenly among log directories, because it counts internal topics too", m.Before, m.After)
+	}
 	return w.Say("once you reassign the lost replicas, the fullest disk grows from %d to %d replicas. Kafka moves none by itself", m.Before, m.After)
 }
 

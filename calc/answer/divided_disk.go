@@ -1,0 +1,33 @@
+package answer
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// addDividedDisk adds the other meaning of a disk size beside several log directories. They share that size, but many people mean
+// the size of each. So the headline has both results if the disks are too small.
+func addDividedDisk(d *brief.Draft, j *job, q Question, all *cluster.Description) {
+	isTooFull := func(bar brief.Bar) bool { return !bar.Aside && d.Limit.Status(bar.Peak, bar.Size) != brief.OK }
+	_, isSize := q.(Size)
+	nothingFits := isSize && d.Answer().Status == brief.Fails
+	if !nothingFits && !slices.ContainsFunc(d.Bars, isTooFull) {
+		return
+	}
+	product, isDivided := j.in.DividedDisk(all)
+	if !isDivided {
+		return
+	}
+	each := []calc.Pair{{Key: "disk", Value: product.Text()}}
+	if result := j.resultWith(q, each...); result != nil {
+		d.Add(brief.Entry{
+			Rank:   brief.Doubt,
+			Clause: d.Words().Say("with %s, %s", arguments(each), result),
+			Next:   []brief.Step{{Type: arguments(each), For: fmt.Sprintf("if each log directory has %s", product.Each)}},
+		})
+	}
+}
