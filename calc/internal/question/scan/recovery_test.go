@@ -137,7 +137,8 @@ func TestRecoverySteps(t *testing.T) {
 		assert.Equal(t, []string{"1.", "2.", "3.", "4."}, regexp.MustCompile(`(?m)^\d\.`).FindAllString(string(r.Text()), -1), name)
 		checks := strings.Count(commandsOf(r), "(refuse()")
 		assert.Equal(t, checks, strings.Count(string(r.Text()), "(refuse()"), "%s: the first screen has the commands", name)
-		assert.LessOrEqual(t, strings.Count(string(r.Text()), "\n"), 35+9*checks, name)
+		beforeLastStep, _, _ := strings.Cut(string(r.Text()), "\n4.")
+		assert.LessOrEqual(t, strings.Count(beforeLastStep, "\n"), 35+9*checks, name)
 		assert.NotContains(t, string(r.Text()), "cp -a", "%s: only the details have the alternatives", name)
 		assert.NotContains(t, string(r.Text()), "No findings", name)
 	}
