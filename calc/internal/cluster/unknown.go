@@ -264,8 +264,11 @@ func (d *Description) lastingData(t *Topic) []calc.Bytes {
 	if t.Present == nil || NeverDeleted(d, t) {
 		return t.Present
 	}
-	log := LogOf(d, t)
-	if retention, _ := log.LocalRetention(); d.Horizon > 0 && !log.Compact && retention > d.Horizon {
+	log, in := LogOf(d, t), d.TopicInput(t)
+	retention, _ := log.LocalRetention()
+	expires := log.Delete && retention <= d.Horizon
+	isReplaced := log.Compact && (in.IsSet("record.keys") || in.IsSet("topic.keys")) // otherwise every key counts as new
+	if d.Horizon > 0 && !expires && !isReplaced {
 		return t.Present
 	}
 	return nil

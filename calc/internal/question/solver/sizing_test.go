@@ -174,7 +174,7 @@ func TestService(t *testing.T) {
 
 	ibm := at("ibm-event-streams", Disk, "topic.produce=5MB/s partitions=30 retention.ms=3d retention.bytes=100GiB")
 	assert.EqualValues(t, 4e12, *ibm.StorageBytes, "30 × 101 GiB are reserved")
-	assert.Contains(t, at("ibm-event-streams", Disk, "topic.produce=5MB/s retention.ms=3d").Headline, "retention.bytes=1.30TB")
+	assert.Contains(t, at("ibm-event-streams", Disk, "topic.produce=5MB/s retention.ms=3d").Headline, "retention.bytes=1.3TB")
 	assert.Contains(t, at("ibm-event-streams", Disk, "topic.produce=5MB/s").Sentence, "retention.bytes=1GiB")
 }
 
@@ -223,7 +223,7 @@ func TestBadInput(t *testing.T) {
 		{"", valid + "max.disk.usage=0", "max.disk.usage"},
 		{"", valid + "max.disk.usage=1", "max.disk.usage"},
 		{"", valid + "max.disk.usage=-5%", "max.disk.usage"},
-		{"", valid + "max.disk.usage=101% survive=zone disk.price=free segment.bytes=big", "max.disk.usage survive disk.price segment.bytes"},
+		{"", valid + "max.disk.usage=101% survive=region disk.price=free segment.bytes=big", "max.disk.usage survive disk.price segment.bytes"},
 		{"", valid + "max.disk.usag=70%", "max.disk.usag"},
 		{"", valid + "plan=standard", "plan"},
 	} {
