@@ -248,22 +248,6 @@ func (s *solver) addTodaysDisks(d *brief.Draft, a *attempt) {
 	}
 }
 
-// addWithoutLocalRetention says when the disks are full if a solved local retention is not set. Kafka's default keeps all data on
-// the brokers too, so a user who has only enabled tiered storage must not take the answer for a verdict that it fits.
-func (s *solver) addWithoutLocalRetention(d *brief.Draft, r *Solution, a *attempt) {
-	hasOne := func(i int) bool { return s.topics.TopicInput(&s.topics.Topics[i]).IsSet("local.retention.ms") }
-	if r.value.Sought != brief.LocalRetention || slices.ContainsFunc(s.varied, hasOne) {
-		return
-	}
-	w, err := s.simulate(s.topics)
-	if err != nil {
-		return
-	}
-	if at, err := usage.Evaluate(w.sizes, a.placement).FullAt(); err == nil && at != calc.Never {
-		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.FullWithoutIt(at)})
-	}
-}
-
 // misfitFixes returns the fixes if nothing fits.
 func (s *solver) misfitFixes(r *Solution) (fixes []brief.Fix) {
 	for _, f := range r.fixes {
