@@ -175,6 +175,8 @@ func summary(fields []field) string {
 	for _, f := range fields {
 		switch _, key := view.ParseField(f.Key); {
 		case !f.isUsed() || f.Look == fromScan && slices.Contains([]string{"delete", "false", "-1"}, f.value()):
+		case key == "replication.factor" && f.Text == f.Placeholder && f.Note == "": // it is the service's own
+			continue
 		case key == ui.Overrides:
 			parts = append(parts, f.Text)
 		case key == store.Messages && store.IsPlainNumber(f.Text):
