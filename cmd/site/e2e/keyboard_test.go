@@ -117,7 +117,7 @@ func TestScreenReader(t *testing.T) {
 	p.waitChange("#spoken", func() { p.pressOn("#log-zoom-out", kb.Enter) })
 	assert.Contains(t, p.text("#spoken"), "GiB")
 	p.fill("retention.ms", "soon")
-	p.wait(`textOf("#spoken").startsWith("retention.ms")`, `textOf("#spoken")`)
+	p.wait(`textOf("#spoken").startsWith("“soon”")`, `textOf("#spoken")`)
 
 	// Out of context, buttons with the same name must do the same.
 	p.follow("#v=1&produce=100kB/s&retention.bytes=50MB&retention.ms=soon&segment.bytes=1&segment.ms=2&foo=1&bar=2")

@@ -244,6 +244,7 @@ func TestPlanStatesAreAccessible(t *testing.T) {
 func TestAverageAndPartitionsReachTheExport(t *testing.T) {
 	detail(t)
 	p := visit(t, planLink)
+	p.fill("partitions", "")
 	p.click(".plan-topic [aria-expanded]")
 	p.fill("topic.peak", "3x")
 	p.waitFor(field("topic.peak.hours") + ":enabled")

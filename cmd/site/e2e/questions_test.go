@@ -33,7 +33,7 @@ func TestOnlyUseEntersASolution(t *testing.T) {
 	for _, question := range []string{"retention", "throughput", "fit", "disk", "brokers"} {
 		p.waitChange("#sentence", func() { p.click(solveFor(question)) })
 		typed := eval[[]string](p, `$$("#settings input").map((e) => e.value).filter(Boolean)`)
-		assert.Equal(t, []string{"10MB/s", "7d", "3", "3", "4 TB"}, typed, question)
+		assert.Equal(t, []string{"10MB/s", "7d", "24", "3", "3", "4 TB"}, typed, question)
 	}
 	p.pressOn(useAnswer, kb.Enter)
 	p.waitValue(field("brokers"), "6")
