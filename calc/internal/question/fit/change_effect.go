@@ -170,7 +170,14 @@ func (c Change) loss() brief.Entry {
 		entry.Alerts = []brief.Part{brief.Finding{Verdict: explain.Deletes, Fact: brief.Text(clause)}}
 	default:
 		entry.Alerts = []brief.Part{explain.Loss{Expired: c.Loss == effect.Expired}}
-		entry.Causes = []brief.Part{brief.Text(advice.LossSentence(c.Effect))}
+		sentence := brief.Text(advice.LossSentence(c.Effect))
+		entry.Causes = []brief.Part{sentence}
+		if c.Loss == effect.Expired && c.NewLife > 0 {
+			entry.Causes = []brief.Part{shorterLife{sentence}}
+		}
 	}
 	return entry
 }
+
+// shorterLife is a sentence that has nothing but the maximum record age before and after a change.
+type shorterLife struct{ brief.Part }

@@ -41,6 +41,7 @@ func Compare(before, after *Topic) brief.Draft {
 	switch had, has := before.input.HasThroughput(), after.input.HasThroughput(); {
 	case had && has:
 		d.Figures = changedFigures(d.Words(), before.answer, after.answer)
+		d.IsInFigures = repeatsComparison(question)
 	case !had && !has:
 		d.Figures = layout.Table{Indented: true, Rows: explain.BoundsTable(d.Words(), before.Why().Bounds(), after.Why().Bounds())}
 	}
@@ -122,6 +123,20 @@ func changedFigures(w brief.Words, before, after *calc.Answer) layout.Table {
 		}
 	}
 	return layout.Table{Indented: true, Rows: explain.SimulatedTable(w, figures(before), figures(after))}
+}
+
+// repeatsComparison returns [brief.Draft.IsInFigures] for a comparison of two simulations. Its table has both record ages, and
+// its bars show what a changed limit retains.
+func repeatsComparison(question explain.Changed) func(brief.Part) bool {
+	return func(sentence brief.Part) bool {
+		switch fact := sentence.(type) {
+		case explain.AgeChange, shorterLife:
+			return true
+		case explain.MostlyRetained:
+			return !fact.WouldFit && slices.ContainsFunc(question.Settings, func(changed [3]string) bool { return changed[0] == fact.Key })
+		}
+		return false
+	}
 }
 
 // addSharedEdition explains an edition that one side would not assume by itself.

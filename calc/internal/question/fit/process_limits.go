@@ -38,7 +38,11 @@ func (c *Cluster) withProcessLimits(faults []brief.Entry, w brief.Words) []brief
 				textfmt.Number(maps), textfmt.Number(limits.MemoryMaps)))
 		}
 	case maps > outcome.MapLimit && isMeasurable && c.input.Service.Offer == nil && !slices.ContainsFunc(faults, IsTooManyMaps):
-		faults = append(faults, brief.Entry{Rank: brief.Failure, Says: w.Say("with all topics together, a broker maps up to %s index files. Raise vm.max_map_count, which is %s by default",
+		rank := brief.Failure
+		if c.Fails() { // the count is for data that the disks cannot hold
+			rank = brief.Detail
+		}
+		faults = append(faults, brief.Entry{Rank: rank, Says: w.Say("with all topics together, a broker maps up to %s index files. Raise vm.max_map_count, which is %s by default",
 			textfmt.Number(maps), textfmt.Number(outcome.MapLimit))})
 	}
 	if 0 < limits.OpenFiles && limits.OpenFiles < files {

@@ -292,7 +292,7 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 		if f.CountsFiles() && (t.fullAt() != calc.Never && t.Why().Endless() || t.Why().AssumesKeys()) { // no log gets that far
 			entry.Rank = brief.Detail
 		}
-		if f.IsAboveLimit() && t.hasVolume() { // the table has the figure
+		if f.IsAboveLimit() && (t.hasVolume() || !f.Warn) { // the table has the figure, or the excess is small
 			entry.Rank = brief.Detail
 		}
 		if _, isLarge := f.Fault.(explain.SegmentAboveLimit); isLarge && slices.ContainsFunc(causes, blamesSegments) {

@@ -56,6 +56,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		d.Say(brief.Detail, brief.OnlyDiskSized)
 	}
 	d.Say(brief.Warning, r.findings...)
+	d.Say(brief.Detail, r.folded...)
 	d.Add(brief.Entry{Rank: brief.Warning, Fixes: r.segments})
 
 	// More partitions are an alternative to balancing, so a user who has chosen to balance needs them only if nothing fits.

@@ -71,6 +71,7 @@ func (s *solver) reservationDraft(r *Solution, a *attempt, misfit func() brief.D
 	}
 	d.Question = s.words(a, topics)
 	d.Say(brief.Detail, aboutUsage...)
+	d.Say(brief.Detail, r.folded...)
 	account, _ := provider.NewAccount(*r.request)
 	// Covers marks the assumptions that the reservation does not depend on, so that the first screen does not list them.
 	d.Add(brief.Entry{Rank: brief.Detail, Covers: render.Unreserved(&account)})

@@ -134,6 +134,7 @@ type Solution struct {
 	noDisks   bool     // the service sells no disk per broker
 
 	detailNotes []string // replace Notes in the details, unless nil
+	folded      []string // findings that no first screen shows
 
 	// Draft returns the verdict. It is nil for bad input.
 	Draft func() brief.Draft `json:"-"`
@@ -149,6 +150,16 @@ func (r *Solution) say(text string) {
 		r.Sentence = r.Sentence + " " + text
 		r.findings = append(r.findings, text)
 	}
+}
+
+// sayOrFold is [Solution.say], but if fold is set, no first screen shows the sentence.
+func (r *Solution) sayOrFold(fold bool, text string) {
+	if !fold {
+		r.say(text)
+		return
+	}
+	r.Sentence = r.Sentence + " " + text
+	r.folded = append(r.folded, text)
 }
 
 // GeneratedPlan is the peak while the plan of kafka-reassign-partitions.sh --generate repairs the loss of a broker.

@@ -38,6 +38,8 @@ type Draft struct {
 
 	// The rest is only for the first screen of a terminal.
 	BarsInDetails bool // the first screen leaves out the bars
+	// IsInFigures reports whether a sentence of the cause only repeats the figures or the bars. It may be nil.
+	IsInFigures func(Part) bool
 
 	Subline  Part         // a sentence that follows the headline; a detail must repeat it for the other formats
 	Recovery string       // the steps after a failure; they follow the headline

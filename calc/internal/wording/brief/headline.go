@@ -75,7 +75,12 @@ func (b *Brief) writeHeadline(causes []Part) {
 	if _, isPartial := caveat.(Partial); !isPartial || len(caveats) == 0 { // the sentence of a gap says that already
 		sentences = append(sentences, caveat)
 	}
-	b.Cause = format.SpellOut(h.Sentences(append(sentences, h.costLeftOut(b.Price))...))
+	sentences = append(sentences, h.costLeftOut(b.Price))
+	b.Cause = format.SpellOut(h.Sentences(sentences...))
+	b.causeBesideFigures = b.Cause
+	if b.IsInFigures != nil {
+		b.causeBesideFigures = format.SpellOut(h.Sentences(slices.DeleteFunc(sentences, b.IsInFigures)...))
+	}
 	if isAlone := len(causes) == 1 && len(h.below)+len(caveats) == 0 && caveat == nil && b.Price == nil; isAlone {
 		largest, _ := causes[0].(LargestTopic)
 		b.causeIsInSum = largest.OnEveryDisk

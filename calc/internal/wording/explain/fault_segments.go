@@ -41,6 +41,9 @@ type AboveLimit struct {
 
 // Phrase implements [brief.Part].
 func (f AboveLimit) Phrase(w brief.Words) brief.Phrase {
+	if f.Far { // a first screen shows it, although nobody has specified a volume
+		return w.Say("the peak is %s (%s) above %s", f.Excess, format.Share(f.Excess, f.Limit), f.Key)
+	}
 	return w.Say("the peak is %s (%s) above %s, so a volume of %s per partition would fill up", f.Excess, format.Share(f.Excess, f.Limit), f.Key, setting(f.Limit))
 }
 

@@ -80,7 +80,7 @@ func (m *Metadata) Draft() brief.Draft {
 		own.Status = brief.Fails
 	}
 	if !m.HasThroughput { // no figure of the first screen rests on the example throughput
-		own.Covers = []string{"produce"}
+		own.Covers = []string{"produce", "partitions", "replication.factor"}
 	}
 	if m.asksForMinimum() {
 		own.Headline = brief.Finding{Fact: brief.MetadataNeeds(f.Least.Time), Also: []brief.Part{brief.DefaultIsSafe{}}}
