@@ -1,8 +1,10 @@
 package scenario
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -64,6 +66,63 @@ func (s *Scenario) diskProduct() DiskProduct {
 		return DiskProduct{}
 	}
 	return s.product
+}
+
+// checkDiskCount rejects a product with another number of disks than log.dirs has, because dividing its total would invent disks of
+// another size. A single log directory may be a RAID volume, unless the count can include an added one. Links and plans keep the total.
+func (s *Scenario) checkDiskCount() {
+	p, isStored := s.diskProduct(), s.Document != nil || s.link != nil || s.rules != nil
+	paths, sizes := cluster.CutDirSizes(valueOf(s.Settings, "log.dirs"))
+	if p.Count == 0 || isStored || paths == "" || sizes != nil || hasKey(s.Settings, "volumes") {
+		return
+	}
+	dirs, err := strconv.Atoi(paths)
+	if err != nil {
+		dirs = len(splitList(paths))
+	}
+	if dirs < 1 || dirs == p.Count || dirs == 1 && s.AddDir == "" {
+		return
+	}
+	each := p.Each
+	if dirs > 1 {
+		each = DiskProduct{Count: dirs, Each: p.Each}.Text()
+	}
+	hint := fmt.Sprintf("write disk=%s for one disk per log directory, or disk=%s if they share that total", each, p.Total)
+	if s.AddDir != "" {
+		hint = fmt.Sprintf("write disk=%s, without the disk of add_dir, which then has %s too", each, p.Each)
+	}
+	problem := invalid(calc.Pair{Key: "disk", Value: p.Text()}, fmt.Sprintf("has %d disks, but log.dirs has %d", p.Count, dirs), hint)
+	s.unreadable = append(slices.Clip(s.unreadable), problem)
+	s.InvalidGoals = append(s.InvalidGoals, problem)
+}
+
+// splitList returns the items between commas, without empty ones.
+func splitList(text string) []string {
+	return slices.DeleteFunc(strings.Split(text, ","), func(item string) bool { return strings.TrimSpace(item) == "" })
+}
+
+// isSizeList reports whether a value has several disk sizes, such as 2TB,1TB.
+func isSizeList(text string) bool {
+	items := splitList(text)
+	return len(items) > 1 && !slices.ContainsFunc(items, func(item string) bool {
+		size, _ := calc.ParseBytes(item) // 0 if it is invalid
+		return size < calc.MiB
+	})
+}
+
+// sizesBelongToPaths returns the problem of a disk setting that is a list of sizes. Its hint has the user's paths if there are as many.
+func sizesBelongToPaths(disk calc.Pair, logDirs string) *calc.FieldError {
+	logDirs, _ = cluster.CutDirSizes(logDirs)
+	paths, sizes := splitList(logDirs), splitList(disk.Value)
+	var sized []string
+	for i, size := range sizes {
+		path := "/data" + strconv.Itoa(i+1) //text:no
+		if len(paths) == len(sizes) {
+			path = paths[i]
+		}
+		sized = append(sized, strings.ReplaceAll(path+":"+size, " ", ""))
+	}
+	return invalid(disk, "has several sizes", fmt.Sprintf("remove it, and write log.dirs=%s", calc.Printable(strings.Join(sized, ","))))
 }
 
 // withDisksCountedOnce returns some settings with the size of one disk, if the product and volumes state the same number.

@@ -153,6 +153,9 @@ func Load(in Input) *Scenario {
 			s.Settings = append(s.Settings, calc.Pair{Key: key, Value: p.Value})
 		}
 	}
+	if !in.loaded {
+		s.checkDiskCount()
+	}
 	for _, p := range s.Settings {
 		if err := s.Goals.set(p); err != nil {
 			s.InvalidGoals = append(s.InvalidGoals, err)
