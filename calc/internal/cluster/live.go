@@ -32,6 +32,9 @@ type live struct {
 	unnamedCordon bool // all log directories of some broker are cordoned, and no file says of which
 }
 
+// NamesBrokers reports whether some file has the real brokers. Without them, no export can carry out a balanced placement.
+func NamesBrokers(d *Description) bool { return len(d.live.brokers) > 0 }
+
 // addLive notes the real cluster, before settings change the brokers. It adds the brokers that are down.
 func (l *loader) addLive(settings []calc.Pair) {
 	racks, _ := parseCount(valueOf(settings, "racks")) // defineBrokers reports an invalid count

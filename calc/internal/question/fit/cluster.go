@@ -121,7 +121,7 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	c.addEndless(&d, &own, &fixes)
 	c.addRelief(&d)
-	if c.Cluster.Balanced && !c.Fails() && !isLevel {
+	if c.Cluster.Balanced && !c.Fails() && !isLevel && cluster.NamesBrokers(c.input.Description) {
 		own.Next = append(own.Next, c.exportStep())
 	}
 	own.Fixes = fixes.inOrder()
@@ -130,6 +130,7 @@ func (c *Cluster) Draft() brief.Draft {
 	if c.AnswerOnly {
 		AddReassignment(&d, nil, c.Worst)
 	} else {
+		c.addCoveredRack(&d, c.placed, c.Worst)
 		AddReassignment(&d, c.placed, c.Worst)
 		AddReplacement(&d, c.placed, c.Worst.Fullest)
 	}

@@ -69,3 +69,20 @@ func OddsText(odds usage.Odds) string {
 	}
 	return fmt.Sprintf("the worst of %d placements", odds.Drawn)
 }
+
+// BrokerNeedsMore explains why a lost broker decides, although the cluster must survive a lost rack.
+const BrokerNeedsMore = "This also covers a lost rack. A lost broker needs more, because its replicas stay in its own rack."
+
+// addCoveredRack says what became of the lost rack that the user has asked about, if the figures are those of a lost broker.
+func (d Disks) addCoveredRack(draft *brief.Draft, e *usage.Evaluation, worst usage.Case) {
+	if d.Goals.OfDisks().Survive != usage.RackLost || worst.Failure != usage.BrokerLost || len(d.Cluster.Racks()) < 2 || worst.Returned() {
+		return
+	}
+	switch rack, err := e.Fullest(usage.LogDir, usage.RackLost); {
+	case err != nil: // the question was canceled
+	case rack.Peak == worst.Peak:
+		draft.Say(brief.Risk, "A lost rack needs the same room as a lost broker.")
+	case rack.Peak < worst.Peak:
+		draft.Say(brief.Risk, BrokerNeedsMore)
+	}
+}

@@ -21,7 +21,7 @@ func (s *solver) addPlacementNotes(d *brief.Draft, r *Solution, a *attempt) {
 		if s.survive == RackLost { // the headline names another failure than the user did
 			rank = brief.Note
 		}
-		d.Say(rank, "This also covers a lost rack. A lost broker needs more, because its replicas stay in its own rack.")
+		d.Say(rank, fit.BrokerNeedsMore)
 	}
 	if s.survive != Normal && a.limiting.kind == Normal {
 		d.Add(brief.Entry{Rank: brief.Note, Says: fit.NothingMoves(s.evaluate(a), failures[s.survive])})
