@@ -111,6 +111,11 @@ func (v *View) otherFields() (fields []field) {
 	setting := func(key, label string) field { return v.option(key, label, v.defaults(key)) }
 	growth := v.option("produce.growth", "Growth per month", "0%")
 	growth.Hint = "or enter 30% per year"
+	changesLoad := func(s link.Step) bool { return s.Kind == "create" || s.Kind == "traffic" }
+	if slices.ContainsFunc(link.ParseSteps(v.page.Text(link.ClusterSteps)), changesLoad) { // the engine cannot combine them
+		growth.Hint = "not with these changes"
+		growth = growth.enabledIf(false)
+	}
 	fields = append(fields,
 		growth, v.option("horizon", "Time to plan", cmp.Or(ui.If(v.grows, "1y"), "auto")),
 		v.option(link.DiskPrice, "Price, GiB-month", none), setting("remote.price", "Remote price"),
