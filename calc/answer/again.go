@@ -102,7 +102,8 @@ func (r retry) disks() *fit.Retry {
 	retried := &fit.Retry{Assumed: a.Assumed}
 	switch {
 	case a.disks != nil && a.Detail != nil: // a Diff has no Detail, and its disks are only for a projection
-		retried.Worst, retried.Description = a.disks.Worst, a.disks.Description()
+		retried.Worst = a.disks.Worst
+		retried.Description = a.disks.Description()
 	case a.judged != nil:
 		retried.Worst = a.judged.Worst
 	default:

@@ -87,7 +87,8 @@ func (c *Cluster) valueOf(key string) string {
 			values = append(values, cluster.InputOf(c.input.Description, t).Get(setting))
 		}
 	}
-	if values = slices.Compact(values); len(values) > 1 {
+	values = slices.Compact(values)
+	if len(values) > 1 {
 		return "various" //text:yes
 	}
 	return strings.Join(values, "")

@@ -139,7 +139,8 @@ func (d Disks) moreBrokers(e *usage.Evaluation) []brief.Fix {
 		level := e.Under(true)
 		if fewer := d.fewestBrokers(level, most, balancedSetting); 0 < fewer && fewer <= most {
 			onMore.Unbalanced = count
-			e, count, placement = level, fewer, []string{balancedSetting}
+			e, count = level, fewer
+			placement = []string{balancedSetting}
 		}
 	}
 	if count == 0 {

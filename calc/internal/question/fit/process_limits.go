@@ -20,7 +20,8 @@ func IsTooManyMaps(e brief.Entry) bool { return e.Rank == brief.Failure }
 func (c *Cluster) withProcessLimits(faults []brief.Entry, w brief.Words) []brief.Entry {
 	var files, maps int64
 	for _, b := range c.result.Brokers {
-		files, maps = max(files, b.OpenFiles), max(maps, b.MemoryMaps)
+		files = max(files, b.OpenFiles)
+		maps = max(maps, b.MemoryMaps)
 	}
 	limits := cluster.ChosenLimits(c.result.Limits)
 	exceeds := func(clause, says brief.Part) {

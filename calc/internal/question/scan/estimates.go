@@ -32,7 +32,8 @@ func (p *partition) size() calc.Bytes {
 		if log := &p.Logs[i]; p.disowns(log) {
 			unassigned = max(unassigned, log.Bytes)
 		} else {
-			assigned, hasAssigned = max(assigned, log.Bytes), true
+			assigned = max(assigned, log.Bytes)
+			hasAssigned = true
 		}
 	}
 	if hasAssigned {

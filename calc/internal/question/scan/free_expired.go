@@ -159,7 +159,8 @@ func (m *model) minuteAfter(at calc.Millis) string {
 // withoutOldest returns the forecast for a replica after a deletion that frees some of it. Nothing shows whether the records that stay block
 // retention too, so the log either keeps its new size, or grows at most as it would have.
 func (f *forecaster) withoutOldest(r *replica, freed calc.Bytes) usage {
-	u, rate := slices.Clone(f.usageOf(r, &r.partition.topic.planned)), r.partition.rate
+	u := slices.Clone(f.usageOf(r, &r.partition.topic.planned))
+	rate := r.partition.rate
 	kept := r.size() - freed
 	for i := range u {
 		// The freed space is lost again once the old forecast deletes the same records, as when the future timestamp has expired.

@@ -127,7 +127,9 @@ func (s *solver) reservationSum(r *Solution) brief.Sum {
 // withStorageToOrder ends the lines of a reservation with the storage of a solution, if the reservation does not explain that.
 func (s *solver) withStorageToOrder(r *Solution, lines []Line) []Line {
 	if last := &lines[len(lines)-1]; r.dataDecides {
-		last.Note, last.Value, last.Bytes = "compacted topics store more than they reserve", s.storageText(*r.StorageBytes), *r.StorageBytes
+		last.Note = "compacted topics store more than they reserve"
+		last.Value = s.storageText(*r.StorageBytes)
+		last.Bytes = *r.StorageBytes
 	}
 	return lines
 }

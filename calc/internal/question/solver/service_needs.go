@@ -38,7 +38,8 @@ func (s *solver) answerWithNeeds() (*Solution, error) {
 		if ordered, err := limited.withNeeds(needed); err == nil {
 			ordered.ordered = needed
 			if accepted, err := ordered.storage(); err == nil && accepted.Fits {
-				r, order = accepted, slices.Concat(counts, needed)
+				r = accepted
+				order = slices.Concat(counts, needed)
 			}
 		}
 	}

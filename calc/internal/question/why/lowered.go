@@ -87,7 +87,8 @@ func (t *Topic) withLowered(fact explain.Unexplained) []explain.Hypothesis {
 	observed, explained := int64(fact.Age), int64(fact.MostAge)
 	adds := func(l lowered) int64 { return int64(l.age) }
 	if fact.Age == 0 {
-		observed, explained = int64(t.size().Bytes), int64(t.mostSize())
+		observed = int64(t.size().Bytes)
+		explained = int64(t.mostSize())
 		adds = func(l lowered) int64 { return int64(l.size) }
 	}
 	all := t.loweredSettings()

@@ -58,7 +58,8 @@ func (c SizeChange) Phrase(w brief.Words) brief.Phrase {
 	}[c.Figure]
 	difference, sign := w.Say(messages.up, c.To-c.From), "+"
 	if c.To < c.From {
-		difference, sign = w.Say(messages.down, c.From-c.To), "−"
+		difference = w.Say(messages.down, c.From-c.To)
+		sign = "−"
 	}
 	amount := max(c.From, c.To) - min(c.From, c.To)
 	switch {
