@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/present"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -130,6 +131,10 @@ func (t *Topic) draft(before *Topic, whole bool) brief.Draft {
 		roll, _ := t.roll()
 		own.Headline = brief.Finding{Fact: roll, Also: []brief.Part{own.Headline}}
 	}
+	if before == nil && answer.Subject == why.Size && t.explainsSize() {
+		size := t.input.Measured
+		own.Headline.Also = append(own.Headline.Also, explain.SizeExplained{Roughly: size.Most > 0 && size.Bytes > size.Most})
+	}
 	if t.answer.Timeline.Err() != nil || t.Worst.Peak > 0 && t.Fails() {
 		own.Status = brief.Fails
 	}
@@ -145,6 +150,7 @@ func (t *Topic) draft(before *Topic, whole bool) brief.Draft {
 	}
 	d.Add(own)
 	if whole && t.input.HasThroughput() {
+		t.addCoveredRack(&d, t.placed.Evaluation, t.Worst)
 		AddReassignment(&d, t.placed.Evaluation, t.Worst)
 		AddReplacement(&d, t.placed.Evaluation, t.Worst.Fullest)
 	} else {
@@ -157,6 +163,12 @@ func (t *Topic) draft(before *Topic, whole bool) brief.Draft {
 		d.Unused = slices.DeleteFunc(d.Unused, func(key string) bool { return key == "disk.price" })
 	}
 	return d
+}
+
+// explainsSize reports whether the user has specified both a throughput and a measured size, and they agree.
+func (t *Topic) explainsSize() bool {
+	size := t.input.Measured
+	return size != nil && size.Specified && size.Agreement == measured.Agrees && !t.Why().IsUnexplained() && !t.Why().AssumesKeys()
 }
 
 // start returns the parts of a draft that only repeat the input.

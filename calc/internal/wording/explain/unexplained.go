@@ -264,3 +264,16 @@ const IfRetentionWorks = "If retention works"
 
 // TellsCause is what a scan adds to an observation that is not explained.
 const TellsCause = "to find the cause"
+
+// SizeExplained says that a measured size agrees with the throughput and the settings.
+type SizeExplained struct {
+	Roughly bool // the size is above their range, but within the tolerance of a measurement
+}
+
+// Phrase returns the verdict on the measurement.
+func (e SizeExplained) Phrase(w brief.Words) brief.Phrase {
+	if e.Roughly {
+		return w.Say("the measured size is slightly higher, but normal for these settings")
+	}
+	return w.Say("the measured size is normal for these settings")
+}
