@@ -43,8 +43,10 @@ func DoublingTime(settled calc.Millis) (at, horizon calc.Millis) {
 // BusiestRate returns the average throughput of a partition in its busiest retention period. settles is when it reaches
 // its steady state.
 func BusiestRate(s calc.Scenario, settles calc.Millis) calc.Rate {
-	stop, _ := calc.ParseMillis(s.Input().Get("produce.stop")) // the scenario is valid
-	window := max(calc.Minute, min(settles, stop, s.Horizon()))
+	window := max(calc.Minute, min(settles, s.Horizon()))
+	if stop, err := calc.ParseMillis(s.Input().Get("produce.stop")); err == nil && stop > 0 { // the default, "never", is no time
+		window = max(calc.Minute, min(window, stop))
+	}
 	if ms, _ := s.Log().LocalRetention(); ms >= 0 {
 		window = max(calc.Minute, min(window, ms))
 	}

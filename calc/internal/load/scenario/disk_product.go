@@ -69,7 +69,7 @@ func (s *Scenario) diskProduct() DiskProduct {
 }
 
 // checkDiskCount rejects a product with another number of disks than log.dirs has, because dividing its total would invent disks of
-// another size. A single log directory may be a RAID volume, unless the count can include an added one. Links and plans keep the total.
+// another size. Each log directory may be a RAID volume, unless the count can include an added one. Links and plans keep the total.
 func (s *Scenario) checkDiskCount() {
 	p, isStored := s.diskProduct(), s.Document != nil || s.link != nil || s.rules != nil
 	paths, sizes := cluster.CutDirSizes(valueOf(s.Settings, "log.dirs"))
@@ -80,7 +80,7 @@ func (s *Scenario) checkDiskCount() {
 	if err != nil {
 		dirs = len(splitList(paths))
 	}
-	if dirs < 1 || dirs == p.Count || dirs == 1 && s.AddDir == "" {
+	if dirs < 1 || dirs == p.Count || p.Count%dirs == 0 && s.AddDir == "" {
 		return
 	}
 	each := p.Each
