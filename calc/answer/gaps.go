@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/question/solver"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
@@ -90,6 +91,9 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 		fit.AddCleanerOff(d, o.Description, solved || disk.Size > 0)
 	}
 	o.Gaps = append(o.Gaps, fit.Qualify(d, s, o.Description, !solved && disk.Size > 0)...)
+	if r, isSized := a.Detail.(*solver.Result); isSized && r.SolvedFor == solver.Throughput {
+		fit.AddMeasuredAboveDisk(d, s, o.Description)
+	}
 	addLostReplicas(d, survive, o.Description)
 	if !solved && disk.Peak < disk.Size && j.fillsIfReplicated(q, o.Description) {
 		fact := explain.FillsIfReplicated{Amount: brief.Amount{Bytes: disk.Peak, Size: disk.Size}, Replicas: min(3, len(o.Brokers))}

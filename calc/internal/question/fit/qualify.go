@@ -90,11 +90,26 @@ func addAboveSimulated(d *brief.Draft, s *scenario.Scenario, all *cluster.Descri
 	if status == brief.OK || slices.ContainsFunc(d.Bars, covers) {
 		return
 	}
+	d.Add(measuredEntry(s, all, today, status))
+}
+
+// AddMeasuredAboveDisk makes the draft of a solved throughput fail if today's data alone fills a disk. No throughput changes that.
+func AddMeasuredAboveDisk(d *brief.Draft, s *scenario.Scenario, all *cluster.Description) {
+	if cluster.Sizes(all) == nil || brief.Worst(d.Answer().Status) != brief.OK {
+		return
+	}
+	if today := MeasuredFullest(all); d.Limit.Status(today.Peak, today.Size) == brief.Fails {
+		d.Add(measuredEntry(s, all, today, brief.Fails))
+	}
+}
+
+// measuredEntry returns the verdict on today's usage.
+func measuredEntry(s *scenario.Scenario, all *cluster.Description, today usage.Fullest, status string) brief.Entry {
 	disks := Disks{Scenario: s, Goals: s.Goals, Cluster: cluster.BrokersOf(all)}
 	found := disks.Finding(usage.Case{Fullest: today})
 	found.Fact = disks.Usage(usage.Case{Fullest: today}, brief.Measured)
 	bar := brief.Bar{Label: "Measured", Used: today.Peak, Peak: today.Peak, Size: today.Size}
-	d.Add(brief.Entry{Rank: brief.Cause, Status: status, Headline: found, Bars: []brief.Bar{bar}, Refutes: brief.ItsFixes})
+	return brief.Entry{Rank: brief.Cause, Status: status, Headline: found, Bars: []brief.Bar{bar}, Refutes: brief.ItsFixes}
 }
 
 // ifPeakExceedsAverage returns sentences for a daily peak that alone writes more than the average that includes it, or "".
