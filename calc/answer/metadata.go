@@ -182,7 +182,7 @@ func metadataDraft(j *job, c *scenario.MetadataCheck, r *render.Metadata) brief.
 	if c.AssumedTiering != nil { // it is listed as assumed
 		d.Question = fit.TopicsWithout("remote.storage.enable", d.Units, names, topics...)
 	} else {
-		d.Question = fit.Topics(d.Units, names, topics...) + ", " + "with tiered storage"
+		d.Question = fit.TopicsWithout("remote.storage.enable", d.Units, names, topics...) + ", " + "with tiered storage"
 	}
 	if len(topics) == 1 && len(j.in.Inventory.Topics) == 0 { // it may be the check's own, which [Answer.addDefaults] does not see
 		fit.ListDefaults(&d, topics[0], topics[0].IsSet)

@@ -103,6 +103,9 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	}
 	d.Add(s.faults(r, a)...)
 	own.Headline = r.finding()
+	if slices.ContainsFunc(r.only, isBeforeCompression) {
+		own.Covers = append(own.Covers, "compression.ratio")
+	}
 	d.Gist = r.gist
 
 	// How the answer depends on balancing. If one search takes seconds (costly), the first screen does not wait for the balanced answer.
@@ -227,7 +230,10 @@ const balancedSetting = "placement=balanced"
 // balancingFix returns the fix that leads to a balanced attempt. Its solved retention may still be shorter than today's.
 func (s *solver) balancingFix(balanced *attempt) brief.Fix {
 	fix := brief.Fix{Settings: []string{balancedSetting}}
-	fix.Effect = fmt.Sprintf(`%s; "partsize export" gives the commands`, s.figure(balanced))
+	fix.Effect = fmt.Sprintf("%s, if you assign the replicas yourself", s.figure(balanced))
+	if cluster.NamesBrokers(s.topics) { // an export needs their IDs
+		fix.Effect = fmt.Sprintf(`%s; "partsize export" gives the commands`, s.figure(balanced))
+	}
 	if s.varied != nil && s.losses(balanced) != nil {
 		fix.Change.Loss = effect.Retained
 	}
@@ -264,6 +270,11 @@ func (s *solver) orderRepeatsHeadline(r *Solution) bool {
 	}
 	_, needsSize := typedValue(r.request.Given(), "broker.size")
 	return !needsSize
+}
+
+func isBeforeCompression(p brief.Part) bool {
+	_, is := p.(brief.BeforeCompression)
+	return is
 }
 
 func isInLogDirs(p brief.Part) bool {

@@ -206,6 +206,14 @@ func (perDay InRecords) Phrase(w Words) Phrase {
 	return w.Say("or about %s records%s", count, period)
 }
 
+// BeforeCompression is a solved throughput as the producers see it.
+type BeforeCompression string
+
+// Phrase returns words such as "or 49.2 MB/s before compression".
+func (rate BeforeCompression) Phrase(w Words) Phrase {
+	return w.Say("or %s before compression", string(rate))
+}
+
 // FullWithoutIt is when a disk is full if the solved setting is not made.
 type FullWithoutIt calc.Millis
 
