@@ -2,6 +2,7 @@ package answer
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -9,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
 )
 
@@ -76,11 +78,28 @@ func (r retry) ask() (*Answer, error) { return r.question.ask(r.job) }
 // disksAgain returns the function that gives the fixes of a question their figures. A fix for a [Compare] changes only its new side.
 func (j *job) disksAgain(q Question) fit.Again {
 	return func(settings []calc.Pair) *fit.Retry {
-		if compare, ok := q.(Compare); ok {
-			return j.again(Compare{compare.With.With(nil, settings...)}, unchanged).disks()
+		switch asked := q.(type) {
+		case Compare:
+			return j.again(Compare{asked.With.With(nil, asked.With.forMainTopic(settings)...)}, unchanged).disks()
+		case Partition:
+			settings = j.forMainTopic(settings)
 		}
 		return j.again(q, changing(settings...)).disks()
 	}
+}
+
+// forMainTopic names the main topic of a link in the settings of a fix for that topic. Its own values would otherwise win.
+func (s *Scenario) forMainTopic(settings []calc.Pair) []calc.Pair {
+	if !s.in.IsOfLink() || s.in.Document != nil {
+		return settings
+	}
+	named := slices.Clone(settings)
+	for i, p := range named {
+		if !strings.Contains(p.Key, ":") && link.IsTopicSetting(p.Key) {
+			named[i].Key = s.in.Selected + ":" + p.Key
+		}
+	}
+	return named
 }
 
 // disks returns what the answer says about the disks. It is nil if the input is invalid, or if the question was canceled.

@@ -78,7 +78,11 @@ func drawPlan(r *rand.Rand) (d drawnPlan) {
 	set(view.LogDirs, strconv.Itoa(dirs))
 	if d.asks = pick("disk", view.Fit); d.asks == view.Fit {
 		each := 100 * (1 + r.IntN(20))
-		enter("disk", fmt.Sprintf("%dGB", each), "disk", fmt.Sprintf("%dGB", each*dirs))
+		total := fmt.Sprintf("%dGB", each)
+		if dirs > 1 { // a total alone could also mean the size of each, which the page's field rules out
+			total = fmt.Sprintf("%dx%dGB", dirs, each)
+		}
+		enter("disk", fmt.Sprintf("%dGB", each), "disk", total)
 	}
 	return d
 }
