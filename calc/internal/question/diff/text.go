@@ -33,11 +33,7 @@ func (r *Result) Draft(s *scenario.Scenario, again fit.Again) brief.Draft {
 	own := brief.Entry{Rank: brief.Answer, Alerts: r.alerts(q), Headline: r.finding(q, total)}
 	d.Say(brief.Risk, r.findings(q, append(slices.Clone(own.Alerts), own.Headline.Fact)...)...)
 	d.Figures = r.topicTable(4)
-	for i, part := range own.Headline.Also {
-		if r.isInFigures(part) {
-			own.Headline.Also[i] = brief.AlsoShown{Part: part}
-		}
-	}
+	d.IsInFigures = r.isInFigures
 	// What the change does holds without the sizes, but not without input that can hide a part of it.
 	for _, g := range r.outcomeGaps {
 		own.Despite = append(own.Despite, brief.Open{Gap: g, Tells: "unless that is done in another way"})

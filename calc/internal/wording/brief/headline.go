@@ -257,14 +257,8 @@ func (h *headline) trim() bool {
 	return true
 }
 
-// shownBelow is a figure that the bars or the table of a screen have too, so a headline can simply leave it out.
+// shownBelow is a count that the bars or the table of a screen have too, so a headline can simply leave it out.
 type shownBelow interface{ ShownBelow() }
-
-// AlsoShown marks any part as one that the bars or the table repeat.
-type AlsoShown struct{ Part }
-
-// ShownBelow lets a headline leave the part out.
-func (AlsoShown) ShownBelow() {}
 
 func (h *headline) moveLastFact() {
 	f := &h.finding
