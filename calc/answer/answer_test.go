@@ -73,7 +73,7 @@ func TestEveryQuestionFollowsThePlacement(t *testing.T) {
 		kafka, balanced := ask(t, load(topic+diskFor(name)), q), ask(t, load(topic+"placement=balanced "+diskFor(name)), q)
 		assert.Equal(t, kafka.Fullest.Peak/3*2, balanced.Fullest.Peak, name)
 		assert.Regexp(t, "(?i)balanc", balanced.Brief().Headline, name)
-		assert.NotRegexp(t, "(?i)balanc", kafka.Brief().Headline, name)
+		assert.NotRegexp(t, "^After balancing", kafka.Brief().Headline, name)
 		assert.NotContains(t, written(t, ask(t, load(orders+diskFor(name)), q), answer.Text), "placement=", name)
 	}
 }

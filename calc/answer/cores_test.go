@@ -3,7 +3,6 @@ package answer_test
 import (
 	"context"
 	"runtime"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -78,7 +77,6 @@ func TestFirstScreenAloneHasTheSameBrief(t *testing.T) {
 	s := scenarioOf("topic.produce=15MB/s partitions=4 replication.factor=1 brokers=2 disk=100GB skew=zipf produce.growth=5% segment.bytes=100MiB horizon=30d")
 	whole, first := ask(t, s, answer.Size{}), ask(t, s, answer.Size{FirstScreen: true})
 	require.Equal(t, whole.Brief(), first.Brief())
-	assert.Contains(t, strings.Join(first.Brief().Findings, " "), "(placement=balanced), the fullest broker needs")
 	assert.Contains(t, whole.Summary, "(placement=balanced), the answer is")
 	assert.NotContains(t, first.Summary, "placement=balanced")
 

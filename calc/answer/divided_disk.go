@@ -23,11 +23,15 @@ func addDividedDisk(d *brief.Draft, j *job, q Question, all *cluster.Description
 		return
 	}
 	each := []calc.Pair{{Key: "disk", Value: product.Text()}}
-	if result := j.resultWith(q, each...); result != nil {
-		d.Add(brief.Entry{
-			Rank:   brief.Doubt,
-			Clause: d.Words().Say("with %s, %s", arguments(each), result),
-			Next:   []brief.Step{{Type: arguments(each), For: fmt.Sprintf("if each log directory has %s", product.Each)}},
-		})
+	result := j.resultWith(q, each...)
+	if result == nil {
+		return
 	}
+	entry := brief.Entry{Rank: brief.Doubt, Next: []brief.Step{{Type: arguments(each), For: fmt.Sprintf("if each log directory has %s", product.Each)}}}
+	if _, fillsAnyway := result.(brief.FillsUp); fillsAnyway { // the verdict is the same, so the headline keeps its room for the cause
+		entry.Says = d.Words().Say("with %s, %s", arguments(each), result)
+	} else {
+		entry.Clause = d.Words().Say("with %s, %s", arguments(each), result)
+	}
+	d.Add(entry)
 }
