@@ -59,11 +59,14 @@ func Unused(settings []calc.Pair) (keys []string) {
 	return keys
 }
 
-// UnusedTraffic returns a gap for the settings of the traffic that a scan ignores, such as a growth. Its forecast may be too low without them.
+// raisingUsage are the keys outside the traffic's group that can raise the usage.
+var raisingUsage = []string{"overhead", "steps", "timestamp.shift"}
+
+// UnusedTraffic returns a gap for the settings that a scan ignores although its forecast may be too low without them, such as a growth.
 func UnusedTraffic(settings []calc.Pair) []gap.Gap {
 	keys := slices.DeleteFunc(Unused(settings), func(key string) bool {
 		row, _, _ := calc.SettingOf(key)
-		return row.Group != calc.Traffic
+		return row.Group != calc.Traffic && !slices.Contains(raisingUsage, key)
 	})
 	if len(keys) == 0 {
 		return nil
