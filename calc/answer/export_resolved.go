@@ -3,7 +3,6 @@ package answer
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
@@ -104,8 +103,7 @@ func (r *resolvedPlan) solved() *Scenario {
 		if solution.SolvedFor == sizing.Brokers && solution.Brokers != nil {
 			settings = append(settings, calc.Pair{Key: "brokers", Value: strconv.Itoa(*solution.Brokers)})
 		} else if solution.SolvedFor == sizing.Disk && solution.DiskBytes != nil && !s.in.KeepsReplicas() {
-			each := (*solution.DiskBytes-1)/calc.Bytes(s.in.Volumes()) + 1
-			settings = slices.Concat(settings, []calc.Pair{{Key: "disk", Value: each.ShortText()}}, s.in.PathsWithoutSizes())
+			settings = append(settings, s.in.DiskSettings(*solution.DiskBytes, calc.Bytes.ShortText)...)
 		}
 	}
 	if d := s.in.Document; d != nil { // an omitted count would otherwise follow the real brokers

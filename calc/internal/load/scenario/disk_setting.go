@@ -16,6 +16,12 @@ func (s *Scenario) DiskSetting(perBroker calc.Bytes, u format.Units) (value stri
 	return value, calc.Bytes(intmath.Mul(int64(each), volumes))
 }
 
+// DiskSettings returns all that a user must type to give each broker at least some space. write formats a size, and may round it up.
+func (s *Scenario) DiskSettings(perBroker calc.Bytes, write func(calc.Bytes) string) []calc.Pair {
+	each := calc.Bytes(intmath.MulDivUp(int64(perBroker), 1, s.Volumes()))
+	return append([]calc.Pair{{Key: "disk", Value: write(each)}}, s.PathsWithoutSizes()...)
+}
+
 // Volumes returns the value of the setting volumes, by which the setting disk is multiplied, or 1. The scenario may be nil.
 func (s *Scenario) Volumes() int64 {
 	if s == nil {

@@ -75,8 +75,8 @@ func (c *Cluster) largerDirs() (settings []string) {
 		settings = append(settings, cluster.AddDirKey+"="+path+":"+c.Units.SettingUp(added))
 	}
 	if others > 0 {
-		value, _ := c.DiskSetting(calc.Bytes(intmath.Mul(int64(others), int64(c.Cluster.FewestDirs()))), c.Units)
-		settings = slices.Concat(settings, []string{"disk=" + value}, written(c.PathsWithoutSizes()))
+		perBroker := calc.Bytes(intmath.Mul(int64(others), int64(c.Cluster.FewestDirs())))
+		settings = append(settings, written(c.DiskSettings(perBroker, c.Units.SettingUp))...)
 	}
 	return settings
 }

@@ -45,13 +45,13 @@ func (d Disks) estimating() Disks {
 	return d
 }
 
-// with returns the disks after some settings, which are as in [Disks.asTyped]. The estimate is only for a simulation that has no
+// with returns the disks after some settings, which are as in [Disks.typed]. The estimate is only for a simulation that has no
 // question around it.
 func (d Disks) with(estimate func() *usage.Evaluation, settings ...string) *Retry {
 	if d.Again == nil {
 		return &Retry{Placed: estimate()}
 	}
-	return d.Again(pairsOf(d.asTyped(settings)))
+	return d.Again(d.typed("", pairsOf(settings)))
 }
 
 // worstOf returns the worst case of a retry, which may be nil. found is false if it has no disks.

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -26,28 +25,9 @@ func (d Disks) peaksAt(c usage.Case) string {
 func (d Disks) Hardware(e *usage.Evaluation) []brief.Fix {
 	fixes := d.hardware(e)
 	for i := range fixes {
-		fixes[i].Settings = d.asTyped(fixes[i].Settings)
+		fixes[i].Settings = written(d.typed("", pairsOf(fixes[i].Settings)))
 	}
 	return fixes
-}
-
-// asTyped returns settings as the user would type them. A search has the disk of a whole broker, but beside volumes, the setting is that
-// of one volume. Sizes in log.dirs would override it.
-func (d Disks) asTyped(settings []string) []string {
-	settings = slices.Clone(settings)
-	for i, setting := range settings {
-		text, isDisk := strings.CutPrefix(setting, "disk=")
-		if total, err := calc.ParseBytes(text); isDisk && err == nil && d.Volumes() > 1 {
-			each, _ := d.DiskSetting(total, d.Units)
-			settings[i] = "disk=" + each
-		}
-		if isDisk && d.Scenario != nil {
-			for _, p := range d.PathsWithoutSizes() {
-				settings = append(settings, p.Key+"="+p.Value)
-			}
-		}
-	}
-	return settings
 }
 
 // hardware is [Disks.Hardware] with the disk of a whole broker.
@@ -100,7 +80,7 @@ func (d Disks) largerDisk(e *usage.Evaluation, worst usage.Case) []brief.Fix {
 			break
 		}
 		if d.Volumes() > 1 {
-			value = disk.Text() // see [Disks.asTyped]
+			value = disk.Text() // see [Disks.typed]
 		}
 		larger := func() *usage.Evaluation {
 			return usage.Evaluate(e.Workload, usage.NewPlacement(e.WithDisk(disk), e.Topics))

@@ -17,6 +17,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/link"
 )
 
 // This file connects a topic and its disks to the search for fixes.
@@ -233,9 +234,14 @@ func (d Disks) describe(before *remedy.Trial, found remedy.Fix, prefix string) b
 	return fix.OnlyUntil(found.Until)
 }
 
-// typed returns the settings of a search as the user would type them. prefix names the topic among several.
+// typed returns the settings of a search, whose disk is that of a whole broker, as the user would type them. prefix names the topic
+// among several.
 func (d Disks) typed(prefix string, settings []calc.Pair) []calc.Pair {
-	return pairsOf(d.asTyped(written(ofTopic(prefix, settings))))
+	all := link.Pairs(ofTopic(prefix, settings))
+	if disk, err := calc.ParseBytes(all.Get("disk")); err == nil && d.Scenario != nil {
+		return slices.Concat(all.Without("disk"), d.DiskSettings(disk, d.Units.SettingUp))
+	}
+	return all
 }
 
 // ofTopic puts a prefix before the topic configs among some settings.
