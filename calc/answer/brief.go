@@ -198,7 +198,6 @@ func (a *Answer) decide(j *job, q Question) *brief.Brief {
 		typed = slices.Concat(typed, compare.With.in.Settings)
 		asked = compare.With.in
 	}
-	d.Gaps = append(d.Gaps, s.in.Gaps...)
 	d.Add(brief.Entry{Rank: brief.Doubt, Causes: []brief.Part{brief.Text(fit.MissingUnit(typed))}}) // it explains all the rest
 	if _, isScan := q.(Scan); !isScan {
 		d.Unused = append(d.Unused, asked.Given(scenario.GrowthKey)...)

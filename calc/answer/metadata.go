@@ -123,7 +123,7 @@ func (j *job) disksOf(check *scenario.MetadataCheck, tiered bool) (*Answer, erro
 		return nil, nil
 	}
 	s := j.edited(func(in *scenario.Input) {
-		in.Settings = slices.DeleteFunc(slices.Clone(in.Settings), func(p calc.Pair) bool { return strings.HasPrefix(p.Key, calc.MetadataTopicName+":") })
+		scenario.WithoutMetadataSettings(in)
 		if tiered && len(in.Files) == 0 { // as the check assumes
 			in.Settings = append(in.Settings, check.AssumedTiering...)
 		}

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
@@ -206,11 +205,9 @@ func (l *loader) warn(at inventory.Place, format string, args ...any) {
 	}
 }
 
-// omit records a gap in the usage. atMost is as in [gap.Gap].
+// omit records a gap in the usage, unless it repeats one. atMost is as in [gap.Gap], and covers all that is missing.
 func (l *loader) omit(missing string, next gap.Next, atMost calc.Bytes) {
-	if i := slices.IndexFunc(l.Gaps, func(g gap.Gap) bool { return g.Missing == missing }); i >= 0 {
-		l.Gaps[i].AtMost = intmath.Add(l.Gaps[i].AtMost, atMost)
-	} else {
+	if !slices.ContainsFunc(l.Gaps, func(g gap.Gap) bool { return g.Missing == missing }) {
 		l.Gaps = append(l.Gaps, gap.Gap{Missing: missing, Of: next.Topic, Next: next, About: gap.Usage, AtMost: atMost})
 	}
 }

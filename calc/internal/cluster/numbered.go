@@ -10,11 +10,11 @@ import (
 
 // names reports whether a name is that of a topic, of its group of numbered topics, or of one topic in a group.
 func names(name string, t *Topic) bool {
-	return name == t.Name || name != "" && name == t.group || t.hasMember(name)
+	return name == t.Name || name != "" && name == t.group || HasMember(t, name)
 }
 
-// hasMember reports whether a name is that of one of the numbered topics.
-func (t *Topic) hasMember(name string) bool {
+// HasMember reports whether a name is that of one of the numbered topics.
+func HasMember(t *Topic, name string) bool {
 	number, found := strings.CutPrefix(name, t.Name+"-")
 	n, _ := strconv.Atoi(number)
 	return found && t.Count > 1 && 1 <= n && n <= t.Count && number == strconv.Itoa(n)
@@ -34,7 +34,7 @@ func (c Change) changedTopic() string {
 // separateNumbered lists the numbered topics one by one if a step changes only one of them, because a group is simulated once.
 func (d *Description) separateNumbered() {
 	isSingledOut := func(t Topic) bool {
-		return t.Count > 1 && t.Count <= maxTopics && slices.ContainsFunc(d.Changes, func(c Change) bool { return t.hasMember(c.changedTopic()) })
+		return t.Count > 1 && t.Count <= maxTopics && slices.ContainsFunc(d.Changes, func(c Change) bool { return HasMember(&t, c.changedTopic()) })
 	}
 	if !slices.ContainsFunc(d.Topics, isSingledOut) {
 		return

@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
@@ -78,7 +79,7 @@ func balancedTopics(e *usage.Evaluation) []usage.Topic {
 func WorstDrawText(r *Result) string {
 	differs := slices.ContainsFunc(r.Draws, func(c Choice) bool { return c.Bytes.Largest != r.Draws[0].Bytes.Largest })
 	if differs && !r.layout.d.selectsPlacement() {
-		return joinSentences(oddsText(r), usage.ArrivalText(r.Seed))
+		return textfmt.Sentences(oddsText(r), usage.ArrivalText(r.Seed))
 	}
 	return ""
 }

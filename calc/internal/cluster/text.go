@@ -26,7 +26,7 @@ func (r *Result) Text() []byte {
 
 // WriteDetails writes what follows the first screen.
 func WriteDetails(l output.Writer, r *Result) {
-	l.Paragraph(joinSentences(r.totalPeakText(), WorstDrawText(r), r.Caveat()))
+	l.Paragraph(textfmt.Sentences(r.totalPeakText(), WorstDrawText(r), r.Caveat()))
 	writeTables(l, r)
 }
 
@@ -67,7 +67,7 @@ func writeTables(l output.Writer, r *Result) {
 // Sentence states the figures of normal operation. It gives no all-clear, which also depends on the failure to survive and on what
 // the input lacks: package answer has that.
 func (r *Result) Sentence() string {
-	return joinSentences(r.firstFullText(), r.fullestText(), r.totalPeakText(), r.layout.unknownRates.LimitText(), r.Caveat(), MismatchText(r.layout.d, UnitsOf(r)))
+	return textfmt.Sentences(r.firstFullText(), r.fullestText(), r.totalPeakText(), r.layout.unknownRates.LimitText(), r.Caveat(), MismatchText(r.layout.d, UnitsOf(r)))
 }
 
 // firstFullText returns the interval in which the first log directory fills up, or "" if none is known.

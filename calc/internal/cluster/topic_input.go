@@ -76,7 +76,7 @@ func TopicSteps(d *Description) []Change {
 		})
 	}
 	isMember := func(name string) bool {
-		return slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.hasMember(name) })
+		return slices.ContainsFunc(d.Topics, func(t Topic) bool { return HasMember(&t, name) })
 	}
 	return slices.DeleteFunc(slices.Clone(d.Changes), func(c Change) bool {
 		switch do := c.Do.(type) {

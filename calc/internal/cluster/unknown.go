@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	output "github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -338,10 +339,6 @@ func HighestAfter(result *Result, survive usage.Failure, alive func() bool) meas
 	return r.highestThroughput(u.d, survive)
 }
 
-func joinSentences(all ...string) string {
-	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " ")
-}
-
 // MismatchText returns the sentences about measured sizes and ages that their settings and throughputs do not explain, or "".
 func MismatchText(d *Description, units format.Units) string {
 	var larger, smaller, older []string
@@ -368,7 +365,7 @@ func MismatchText(d *Description, units format.Units) string {
 	if larger != nil || older != nil {
 		all = append(all, "The figures assume that retention works; \"partsize simulate\" lists the possible causes.")
 	}
-	return joinSentences(all...)
+	return textfmt.Sentences(all...)
 }
 
 // InferredTable lists the inferred throughputs. It has no rows if there are none.

@@ -6,7 +6,6 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/calc/kafkaconf"
 )
 
 // Declarations is what some files state, before it is merged with other files.
@@ -18,9 +17,8 @@ type Declarations struct {
 // DeclaredTopic is what some files state about a topic.
 type DeclaredTopic struct {
 	Keys       map[string]bool
-	Partitions int64            // 0 if no file states it
-	File       *inventory.File  // the last one
-	read       *kafkaconf.Topic // in that file
+	Partitions int64           // 0 if no file states it
+	File       *inventory.File // the last one
 }
 
 // DeclaredIn returns what some files state.
@@ -42,7 +40,7 @@ func DeclaredIn(files []inventory.File) Declarations {
 				t = &DeclaredTopic{Keys: map[string]bool{}}
 				all.Topics[topic.Name] = t
 			}
-			if t.File, t.read = f, topic; topic.Partitions != nil {
+			if t.File = f; topic.Partitions != nil {
 				t.Partitions = *topic.Partitions
 			}
 			for key := range topic.Config {

@@ -22,7 +22,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
@@ -103,9 +102,6 @@ type Scenario struct {
 
 	// Units are chosen by [Load], for all questions.
 	Units format.Choice
-
-	// Gaps are recorded by [Load]. The brief of every answer decides whether they can turn its verdict.
-	Gaps []gap.Gap
 
 	// base is the scenario that this one is a change of, or nil. Sizes were measured with its settings.
 	base  *Scenario

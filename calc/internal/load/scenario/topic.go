@@ -132,9 +132,7 @@ func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
 			slices.ContainsFunc(s.Inventory.Topics, func(read inventory.Topic) bool { return read.Name == topic.Name })
 	}
 	for i := range d.Topics {
-		topic := &d.Topics[i]
-		number, numbered := strings.CutPrefix(name, topic.Name+"-")
-		if n, err := strconv.Atoi(number); topic.Name == name || numbered && err == nil && 1 <= n && n <= topic.Count && topic.Count > 1 {
+		if topic := &d.Topics[i]; topic.Name == name || cluster.HasMember(topic, name) {
 			return i
 		}
 	}

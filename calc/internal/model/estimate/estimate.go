@@ -103,9 +103,6 @@ func (n PerDay) PerSecond() int64 {
 	return intmath.Add(int64(n), seconds/2) / seconds
 }
 
-// Bytes returns a number of bytes as the input of a simulation.
-func (n PerDay) Bytes() units.Rate { return units.RateOf(units.Bytes(n), units.Day) }
-
 // Age is the age of the oldest record. Offsets give it exactly, by its timestamp. A listing bounds the time since it
 // was written, and High is [units.Never] without an upper bound.
 type Age struct{ Low, High units.Millis }

@@ -16,7 +16,6 @@ const significant = 100
 // sample is a topic's traffic during the scan.
 type sample struct {
 	offsets int64
-	span    units.Millis
 	// resized is the stored bytes per offset divided by the new ones. It is unknown unless they differ by over 25 %.
 	resized ratio
 	// enlarged is the new bytes per offset divided by the stored ones, if they are larger, but too little to count as resized.
@@ -30,7 +29,7 @@ func measureBytes(logs []leaderLog, c *config) (live sample) {
 	var expected int64 // the bytes of compared, if new records were as large as the stored ones
 	for i := range logs {
 		l := &logs[i]
-		live.offsets, live.span = intmath.Add(live.offsets, l.growth()), max(live.span, l.last.At-l.first.At)
+		live.offsets = intmath.Add(live.offsets, l.growth())
 		stored[i], grown[i] = l.storedSize(c), l.grownSize(c)
 		pooled = pooled.plus(grown[i])
 		if stored[i].known() && !l.isTrimmed(c) {
