@@ -150,10 +150,9 @@ func (s *Store) RunOn(service, servicePlan string) {
 			plan.Cluster = plan.Cluster.Without(s.sampleHardware()...)
 		}
 		hasOtherStorage := service != view.AllServices && scope != before && (isOfInstance(before) || isOfInstance(scope))
-		if hasOtherStorage { // the size of one disk is not that of an instance
-			plan.Cluster = plan.Cluster.Without("disk")
-		}
-		lacksSize := hasOtherStorage && plan.Question == view.Fit && (scope != provider.ReservedStorage || plan.Cluster.Get("storage") == "")
+		// The size of one disk is not that of an instance. An entered one stays in its field, unused while the size is solved for.
+		usesSize := plan.Question == view.Fit || plan.Cluster.Get("disk") != ""
+		lacksSize := hasOtherStorage && usesSize && (scope != provider.ReservedStorage || plan.Cluster.Get("storage") == "")
 		if questions := Questions(plan.Cluster); lacksSize || !slices.Contains(questions, plan.Question) {
 			plan.Question = view.Fit
 			if slices.Contains(questions, "disk") {

@@ -283,7 +283,7 @@ func TestFieldOutlastsLateResults(t *testing.T) {
 	p.until(`$("#f-plan")`)
 	p.until(`(window.typedInto = $("#f-disk")) && (typedInto.focus(), true)`)
 	p.waitFor("#picture figure svg")
-	p.assertStillTyping("") // the size of one disk is not that of an instance
+	p.assertStillTyping("300GB")
 
 	p.follow("#v=1&record=1d")
 	for i, css := range []string{"#record", tryField("retention.ms")} {
