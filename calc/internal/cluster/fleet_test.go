@@ -241,7 +241,7 @@ func TestMistakes(t *testing.T) {
 	topic := `{"name":"t","produce":"1MiB/s"}`
 	for text, problem := range map[string]string{
 		describe(topic+","+topic, ""):                                                       `topics[1].name: duplicate topic "t"; first defined in line 2 (line 2)`,
-		describe(`{"name":"t","replication.factor":4}`, ""):                                 "replication factor of 4 cannot be reached because only 3 broker(s)",
+		describe(`{"name":"t","replication.factor":4}`, ""):                                 "has 4 replicas, but the cluster has 3 brokers",
 		describe(`{"name":"t","assignment":[[1],[7]]}`, ""):                                 `topics[0].assignment: topic "t": t-1: unknown broker 7; known brokers: 1 to 3 (line 2)`,
 		describe(topic, `,"steps":[{"at":"1d","reassign":"t-0","to":[8]}]`):                 "steps[0].to: t-0: unknown broker 8; known brokers: 1 to 3 (line 2)",
 		describe(topic, `,"steps":[{"at":"11d","traffic":2}]`):                              "steps[0]: at=11d is outside the simulated time (horizon=10d)",

@@ -77,7 +77,7 @@ func (r *runner) place(c *placement.Cluster, born int) {
 			continue
 		}
 		if err := c.Apply(placement.CreateTopic{Topic: spec}); err != nil {
-			r.problem(t.placeOf(err), "%v%s", err, t.missingBrokerHint())
+			r.reportUnplaced(c, t, err)
 			t.partial = true
 			// Place it anywhere, so that later steps for it can still be validated.
 			spec.Assignment, spec.Dirs, spec.ReplicationFactor = nil, nil, 1

@@ -111,7 +111,7 @@ func TestTooSmallIsNamedByKey(t *testing.T) {
 	})
 	_, err = Run(d, nil)
 	assert.Equal(t, []string{
-		`c.json: topics[0].replication.factor: topic "u": InvalidReplicationFactorException: The target replication factor of 2 cannot be reached because only 1 broker(s) are registered or some brokers have all their log directories cordoned. (line 2)`,
+		`c.json: topics[0].replication.factor: topic "u" has 2 replicas, but the cluster has 1 broker; lower the replication factor, or add brokers (line 2)`,
 		`c.json: brokers[0].size: broker 1: /a contains 186 GiB of records, which exceeds its size of 100 GiB (line 2)`,
 	}, texts(err))
 }

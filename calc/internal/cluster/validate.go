@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/placement"
 )
 
@@ -258,6 +259,26 @@ func (t *Topic) placeOf(err error) Place {
 		return t.Place.Key("replication.factor")
 	}
 	return t.Place
+}
+
+// reportUnplaced reports the error of creating a topic. For too few brokers, it names the setting in place of Kafka's exception.
+func (r *runner) reportUnplaced(c *placement.Cluster, t *Topic, err error) {
+	const key = "replication.factor"
+	brokers := map[int32]bool{}
+	for _, dir := range c.Dirs() {
+		brokers[dir.Broker] = true
+	}
+	at := t.placeOf(err)
+	if t.Assignment != nil || t.Replication <= len(brokers) {
+		r.problem(at, "%v%s", err, t.missingBrokerHint())
+		return
+	}
+	if at.Path == "" && t.born > 0 {
+		at = r.d.Changes[t.born-1].Place.Key(key)
+	}
+	text := fmt.Sprintf("topic %q has %d replicas, but the cluster has %s; lower the replication factor, or add brokers",
+		t.Name, t.Replication, textfmt.Count(len(brokers), "broker", "brokers"))
+	r.problems.put(&Problem{Place: at, Text: text, Setting: key, Topic: t.Name})
 }
 
 // dryRun places the topics and applies the changes without sizes, to find mistakes early.

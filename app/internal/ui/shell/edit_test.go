@@ -73,12 +73,45 @@ func TestLosingARackFillsInTheRacks(t *testing.T) {
 
 func TestOneDiskDoesNotBecomeTheStorageOfAnInstance(t *testing.T) {
 	t.Parallel()
-	const fits = "v=1&view=cluster&c-source=scenario&topic.produce=1MB/s&retention.ms=3d&partitions=12&replication.factor=3&brokers=6&disk=5TB"
-	for service, want := range map[string][]string{"apsaramq": {"", "disk"}, "ibm-event-streams": {"", "disk"}, "strimzi": {"5TB", view.Fit}} {
-		v := visit(t, fits)
-		v.enter(link.Service, service)
-		assert.Equal(t, want, []string{v.Text("disk"), v.Plan.Question}, service)
-		assert.Equal(t, "6", v.Text("brokers"), "the user has entered them")
+	const plan = newPlan + "&topic.produce=1MB/s&retention.ms=3d&partitions=12&replication.factor=3&brokers=6"
+	for _, service := range []string{"apsaramq", "ibm-event-streams"} {
+		withoutDisk := visit(t, plan+"&service="+service).text("sentence")
+		for _, question := range []string{view.Fit, "retention.bytes", "retention"} {
+			v := visit(t, plan)
+			v.SolveFor(question, view.Pair{Key: "disk", Value: "5TB"})
+			v.enter(link.Service, service)
+			assert.Equal(t, withoutDisk, v.text("sentence"), "%s, %s", service, question)
+			assert.Equal(t, "5TB", v.shows("disk"))
+			assert.Contains(t, v.text("cluster"), "not used")
+
+			v.enter(link.Service, ui.EmptyChoice)
+			assert.Equal(t, []string{"5TB", "6"}, []string{v.shows("disk"), v.shows("brokers")})
+		}
+	}
+
+	v := visit(t, plan)
+	v.enter("disk", "5TB")
+	v.enter(link.Service, "strimzi")
+	assert.Equal(t, view.Fit, v.Plan.Question, "its brokers have such disks")
+
+	v = visit(t, store.AddedDiskExample.Link())
+	v.enter(link.Service, "apsaramq")
+	assert.Empty(t, v.shows("disk"), "nobody has entered the example's")
+}
+
+func TestMoreReplicasThanBrokersIsAnErrorAtItsField(t *testing.T) {
+	t.Parallel()
+	const plan = "v=1&view=cluster&c-source=scenario&topic.produce=1kB/s&partitions=3&replication.factor=2&brokers=3&disk=1TB" +
+		"&more.topics=clicks,3,2,1kB/s,,&c-if=broker,9,,;create,5,,audit,3,2,1kB/s"
+	v := visit(t, plan)
+	for _, field := range []string{"topics.0.replication.factor", "topics.1.replication.factor", "c-if.1.4"} {
+		v.enter(field, "4")
+		require.Len(t, v.errors(), 1, field)
+		assert.Contains(t, v.errors()[0], "has 4 replicas, but the cluster has 3 brokers")
+		assert.Equal(t, "true", v.field(field).attribute("aria-invalid"), field)
+
+		v.enter(field, "3")
+		assert.Empty(t, v.errors(), field)
 	}
 }
 

@@ -106,10 +106,13 @@ func (s *Scenario) unknownRetentions(d *cluster.Description) (problems []*cluste
 
 // StepField returns the field of a plan's scheduled change for a path such as steps[2].at.
 func StepField(path string) string {
-	const timeColumn, firstArgument = 1, 2
+	const timeColumn, firstArgument, replicationColumn = 1, 2, 4
 	number, key, _ := strings.Cut(strings.TrimPrefix(path, "steps["), "]")
-	if key == ".at" {
+	switch key {
+	case ".at":
 		return link.FieldName(link.ClusterSteps, countOf(number), timeColumn)
+	case ".replication.factor":
+		return link.FieldName(link.ClusterSteps, countOf(number), replicationColumn)
 	}
 	return link.FieldName(link.ClusterSteps, countOf(number), firstArgument)
 }
