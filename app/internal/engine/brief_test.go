@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/testsize"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -42,6 +43,7 @@ func TestServicesThatAcceptHaveNoErrorSignAboveThem(t *testing.T) {
 }
 
 func TestEveryFixRemovesTheFailure(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	for _, fragment := range []string{
 		cluster + "&disk=4TB", cluster + "&disk=2TB&volumes=2", "topic.size=3TB&oldest.record=2d&partitions=6&replication.factor=3&disk=2TB",

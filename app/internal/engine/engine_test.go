@@ -116,6 +116,7 @@ const small = "v=1&produce=10kB/s&retention.ms=1h&horizon=3h&c-source=scenario"
 var garbage = []string{"abc", "-7", "0", "1e999", "99999999999999999999", " ", "<b>&=#%", "\u202eא", "1,2;3!"}
 
 func TestGarbageInSettingsKeepsTheLastResult(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	p := open(t, small)
 	valid := p.Valid

@@ -103,7 +103,7 @@ func decidingPeak(a *answer.Answer) (peak int64) {
 func TestOneClusterHasOneAnswer(t *testing.T) {
 	t.Parallel()
 	run, _ := strconv.ParseUint(os.Getenv("RAPID_SEED"), 10, 64) // 0 unless make test-full draws new values
-	for i := range testsize.Pick(3, 18) {
+	for i := range testsize.Pick(1, 18) {
 		trait := entranceTraits[i%len(entranceTraits)]
 		t.Run(fmt.Sprint(i, " ", trait), func(t *testing.T) {
 			t.Parallel()

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/app/internal/testsize"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -86,6 +87,7 @@ func TestAPlanHasTheDisksOfItsRunningCluster(t *testing.T) {
 }
 
 func TestAPlanHasTheWhatIfsOfKafkasOwnTopics(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	p := openFiles(t, slices.Concat(listedDirs("sizes", "a-0 a-1 __consumer_offsets-0", "a-2"), textFile("topics", describedA)))
 	p.whatIf(view.EachDisk, "1TB")

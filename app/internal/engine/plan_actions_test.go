@@ -217,7 +217,7 @@ func (u *user) readAnswer() (compared bool) {
 func TestAnActionChangesOnlyWhatItNames(t *testing.T) {
 	t.Parallel()
 	const steps = 100
-	seeds, compared := testsize.Pick(20, 100), 0
+	seeds, compared := testsize.Pick(4, 100), 0
 	for seed := range uint64(seeds) {
 		u := &user{browserTab: newBrowserTab(t, newStorage(), "view=sizing"), Rand: rand.New(rand.NewPCG(seed, 0))}
 		looks := []func(){u.reload, u.saveAndOpen, u.openExample, u.useAnotherTab, u.askQuestion, u.chooseTopic, u.editInAnotherBrowserTab}
@@ -263,6 +263,7 @@ func threeTopics() view.Document {
 }
 
 func TestEveryOrderOfQuestionsGivesTheSameAnswers(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	b := newBrowserTab(t, newStorage(), "")
 	b.OpenPlan(threeTopics())

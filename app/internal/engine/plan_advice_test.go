@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/testsize"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -46,6 +47,7 @@ func TestUnlimitedRetentionAsksForTheTimeToPlan(t *testing.T) {
 }
 
 func TestThePlanFollowsTheFigureThatLeads(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	file, err := os.ReadFile("testdata/uneven-plan.json")
 	require.NoError(t, err)

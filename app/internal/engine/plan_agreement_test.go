@@ -102,7 +102,7 @@ func (d drawnPlan) enter(t *testing.T, r *rand.Rand) *page {
 
 func TestPlanAgreesWithItselfAndTheCLI(t *testing.T) {
 	t.Parallel()
-	seeds := testsize.Draws(8, 120)
+	seeds := testsize.Draws(2, 120)
 	for seed := range uint64(seeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()

@@ -142,6 +142,7 @@ func TestRunningReplicasStayWhereTheyAre(t *testing.T) {
 }
 
 func TestPlanFromASnapshot(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	snapshot, err := os.ReadFile("../../../docs/examples/snapshot.json")
 	require.NoError(t, err)

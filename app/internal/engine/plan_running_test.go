@@ -47,6 +47,7 @@ func TestSnapshotPlanLooksBeyondTheScan(t *testing.T) {
 }
 
 func TestSnapshotPlanAboveItsLimitHasAFix(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	shown := panelOf(t, view.PlanFixesPanel, examplePlan(t, ""))
 	require.Len(t, shown.Fixes, 2)

@@ -6,11 +6,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/app/internal/testsize"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
 )
 
 func TestAPastedSeriesContinuesAfterItsEnd(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const plan = "partitions=1&replication.factor=3&brokers=3&disk=2TB&retention.ms="
 	for _, series := range []string{

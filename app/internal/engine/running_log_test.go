@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/app/internal/testsize"
 	"github.com/partsize/partsize/app/internal/view"
 )
 
@@ -30,6 +31,7 @@ func (p *page) scannedLog() (*view.Log, map[string]string) {
 }
 
 func TestEveryScannedTopicOpensItsLog(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	p := open(t, "v=1&view=running")
 	p.openTopic("audit")
@@ -45,6 +47,7 @@ func TestEveryScannedTopicOpensItsLog(t *testing.T) {
 }
 
 func TestAFutureTimestampHoldsBackLaterSegments(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	p := open(t, "v=1&view=running")
 	p.openTopic("audit")

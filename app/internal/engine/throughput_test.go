@@ -158,6 +158,7 @@ func TestServiceHasOneFamilyOfUnits(t *testing.T) {
 }
 
 func TestMetadataCheckUsesAMeasuredSize(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const tiered = "remote.storage.enable=true&local.retention.ms=1d&retention.ms=30d&horizon=40d&" + view.MetadataRetention + "=7d"
 	assert.Contains(t, get(open(t, tiered), view.MetadataPanel).Premise, "example")

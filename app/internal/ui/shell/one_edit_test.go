@@ -157,7 +157,7 @@ func TestOneEditOfAnExampleHasAnAnswer(t *testing.T) {
 	edits := allEdits(t)
 	assert.Greater(t, len(edits), 800)
 	rand.New(rand.NewPCG(1, 1)).Shuffle(len(edits), func(i, j int) { edits[i], edits[j] = edits[j], edits[i] })
-	for _, e := range edits[:testsize.Draws(40, len(edits))] {
+	for _, e := range edits[:testsize.Draws(20, len(edits))] {
 		t.Run(e.String(), func(t *testing.T) {
 			t.Parallel()
 			v := visit(t, e.fragment)
