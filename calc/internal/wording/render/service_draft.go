@@ -182,6 +182,8 @@ func (c *Service) outline(v provider.Verdict) brief.Part {
 	switch quantity, _, _ := strings.Cut(key, "."); quantity {
 	case "stored":
 		return brief.Text("Too much data is stored")
+	case "storage":
+		return brief.Text("This storage size is not available")
 	case "traffic":
 		return brief.Text("The throughput is too high")
 	case "records":
@@ -223,10 +225,13 @@ func (c *Service) usage() brief.Usage {
 }
 
 func (c *Service) disk() brief.Fullest {
-	if c.Usage.Scope == provider.BrokerStorage {
-		return brief.FullestBroker
+	if c.Usage.Scope != provider.BrokerStorage {
+		return brief.TheInstance
 	}
-	return brief.TheInstance
+	if slices.ContainsFunc(c.Request.Given(), func(p calc.Pair) bool { return p.Key == "volumes" && p.Value != "1" }) {
+		return brief.FullestLogDir
+	}
+	return brief.FullestBroker
 }
 
 // tightest returns the reserved or the used storage, whichever is nearer to its limit, or nil if there is neither.
