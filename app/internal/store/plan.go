@@ -7,7 +7,6 @@ import (
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/provider"
 )
 
 // This file has the actions on a plan. Each changes only what it names. Rows and pairs are never changed in place, so the
@@ -134,75 +133,6 @@ func (s *Store) UsesSolution() bool {
 		}
 		return row < len(s.Plan.Topics) && ValuesOf(s.Plan.Topics[row]).Get(key) != solved.Value
 	})
-}
-
-// RunOn selects a service and one of its plans, or [view.AllServices]. Both may be empty. The question changes only if the
-// service cannot answer it, or if the size that it was about has no meaning there.
-func (s *Store) RunOn(service, servicePlan string) {
-	if service == provider.Services()[0].ID { // self-managed Kafka
-		service = ""
-	}
-	s.editPlan("", func(plan *view.Document) {
-		plan.Cluster = plan.Cluster.With(link.Service, service).With(link.Plan, servicePlan)
-		instance := view.InstanceOf(plan.Cluster.Only(link.Service, link.Plan))
-		before, scope := view.InstanceOf(s.Plan.Cluster).Limits().Scope, instance.Limits().Scope
-		if service != view.AllServices && scope != provider.BrokerStorage {
-			plan.Cluster = plan.Cluster.Without(s.sampleHardware()...)
-		}
-		hasOtherStorage := service != view.AllServices && scope != before && (isOfInstance(before) || isOfInstance(scope))
-		// The size of one disk is not that of an instance. An entered one stays in its field, unused while the size is solved for.
-		usesSize := plan.Question == view.Fit || plan.Cluster.Get("disk") != ""
-		lacksSize := hasOtherStorage && usesSize && (scope != provider.ReservedStorage || plan.Cluster.Get("storage") == "")
-		if questions := Questions(plan.Cluster); lacksSize || !slices.Contains(questions, plan.Question) {
-			plan.Question = view.Fit
-			if slices.Contains(questions, "disk") {
-				plan.Question = "disk"
-			}
-		}
-		if service == view.AllServices {
-			return
-		}
-		foreign := plan.Cluster.Only(link.InstanceKeys...).Without(link.Service, link.Plan)
-		for _, option := range instance.Relevant() {
-			foreign = foreign.Without(option.Key)
-		}
-		for _, option := range foreign {
-			plan.Cluster = plan.Cluster.Without(option.Key)
-		}
-	})
-}
-
-func isOfInstance(scope provider.StorageScope) bool {
-	return scope == provider.InstanceStorage || scope == provider.ReservedStorage
-}
-
-// sampleHardware returns the keys of the brokers and their disks that nobody has entered, because an example or the new plan has them.
-func (s *Store) sampleHardware() []string {
-	switch {
-	case isSample(s.Plan):
-		return []string{"brokers", link.Racks, view.LogDirs, "disk", link.Survive, link.ClusterSteps}
-	case slices.Equal(s.Plan.Cluster.Only("brokers"), NewPlan().Cluster.Only("brokers")):
-		return []string{"brokers"}
-	}
-	return nil
-}
-
-// Questions returns what can be asked about a cluster, which depends on its service.
-func Questions(cluster view.Pairs) []string {
-	instance := view.InstanceOf(cluster)
-	switch scope := instance.Limits().Scope; {
-	case cluster.Get(link.Service) == view.AllServices || instance.Service.AlwaysTiered:
-		return []string{view.Fit}
-	case cluster.Get(link.ClusterSteps) != "": // no solution follows scheduled changes
-		return []string{view.Fit}
-	case scope == provider.NoStorage:
-		return []string{"retention.bytes", view.Fit}
-	case scope == provider.ReservedStorage: // a reservation does not depend on the time
-		return []string{"disk", "retention.bytes", view.Fit}
-	case scope == provider.InstanceStorage: // the service deletes by disk usage, and not by retention.bytes
-		return []string{"disk", "retention", "throughput", view.Fit}
-	}
-	return []string{"disk", "brokers", "retention", "retention.bytes", "throughput", view.Fit}
 }
 
 // AddTopic adds a topic with the partition count and the replication factor of the last one. It has no throughput, because

@@ -53,17 +53,20 @@ const (
 
 // Service is what the form needs to know of the selected service.
 type Service struct {
-	Scope   StorageScope
-	Zoned   bool // it spreads its brokers over zones
-	Plan    string
-	Plans   []Choice
-	Options []Field // those that the plan's rules use, with their defaults as placeholders
+	Scope StorageScope
+	Zoned bool // it spreads its brokers over zones
+	// Threshold is the disk usage in percent that a solution must stay below, because the service acts there. 0: none.
+	Threshold int64
+	Plan      string
+	Plans     []Choice
+	Options   []Field // those that the plan's rules use, with their defaults as placeholders
 }
 
 // ServiceOf describes the service of a link.
 func ServiceOf(options Pairs) Service {
 	instance := InstanceOf(options)
-	s := Service{Scope: instance.Limits().Scope, Zoned: instance.Limits().Zones > 0, Plan: instance.Plan().ID}
+	limits := instance.Limits()
+	s := Service{Scope: limits.Scope, Zoned: limits.Zones > 0, Threshold: limits.UsagePercent, Plan: instance.Plan().ID}
 	for _, plan := range instance.Service.Plans {
 		s.Plans = append(s.Plans, Choice{plan.ID, plan.Name})
 	}

@@ -189,7 +189,7 @@ func trialBrief(p *ui.Page) (_ *view.Brief, stale bool) {
 		return &tried.Data.Brief, false
 	case today.Data.Brief.Level == view.Error:
 		fixed := tried.Data.Brief
-		fixed.Headline = slices.Concat(view.Plain("With this change, for new segments:"+" "), fixed.Headline)
+		fixed.Headline = slices.Concat(fixed.Headline, view.Plain(". "+"This applies only to new segments"))
 		fixed.Causes = slices.Concat([]view.Words{view.Plain("Segments that have already lost their metadata stay at risk.")}, fixed.Causes)
 		return &fixed, false
 	}

@@ -87,13 +87,23 @@ func (v *View) storageFields() (fields []field) {
 	for _, f := range []field{
 		v.option("brokers", labels["brokers"], notSet), v.option(link.Racks, labels[link.Racks], racks),
 		v.option(view.LogDirs, labels[view.LogDirs], "1"), disk,
-		v.option(link.Survive, "Survive losing", "none").withChoices(losses), v.option(link.MaxUsage, "Maximum usage", "80%"),
+		v.option(link.Survive, "Survive losing", "none").withChoices(losses), v.maxUsage(),
 	} {
 		if f.Text != "" || scope == view.BrokerStorage || scope == view.InstanceStorage && f.Key == "disk" {
 			fields = append(fields, f)
 		}
 	}
 	return fields
+}
+
+// maxUsage returns the field for the usage limit. It names a service's threshold that overrides the default.
+func (v *View) maxUsage() field {
+	const usual = 80
+	f := v.option(link.MaxUsage, "Maximum usage", fmt.Sprintf("%d%%", usual))
+	if threshold := v.service.Threshold; 0 < threshold && threshold < usual && v.plan.Question != view.Fit {
+		f.Placeholder, f.Hint = fmt.Sprintf("%d%%", threshold), fmt.Sprintf("at most %d%% on this service", threshold)
+	}
+	return f
 }
 
 // otherFields returns the fields of the fold "All other settings".

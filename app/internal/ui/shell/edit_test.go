@@ -40,7 +40,7 @@ func TestTryTakesTheUnitOfToday(t *testing.T) {
 
 func TestPlainNumberInALinkKeepsKafkasUnit(t *testing.T) {
 	t.Parallel()
-	assert.Equal(t, "7", visit(t, "v=1&produce=1KiB/s&retention.ms=7").Valid.Get("retention.ms"))
+	assert.Equal(t, "7", visit(t, "v=1&produce=1KiB/s&horizon=1h&retention.ms=7").Valid.Get("retention.ms"))
 }
 
 func TestErrorAppearsOnceWithAdviceForItsField(t *testing.T) {
@@ -170,5 +170,48 @@ func TestOnlyALossOfRecordsIsMarkedRed(t *testing.T) {
 		v := visit(t, "v=1&produce=1KiB/s&segment.bytes=10MiB&retention.ms=7d")
 		v.enter("try:retention.bytes", size)
 		assert.Len(t, v.find(isLoss), badges, "%s GB", size)
+	}
+}
+
+func TestAnExampleAdaptsToAService(t *testing.T) {
+	t.Parallel()
+	for service, want := range map[string]struct{ headline, replicas string }{
+		"ibm-event-streams": {"the instance needs", "3"}, "confluent-cloud": {"accepts", "3"}, "aiven": {"Each broker needs", "2"},
+		"amazon-msk": {"Each broker needs", "1"}, "google-managed-kafka": {"decides how much", "1"}, "strimzi": {"/data/c gets 4, /data/a gets 0", "1"},
+	} {
+		v := visit(t, store.AddedDiskExample.Link())
+		v.enter(link.Service, service)
+		assert.Contains(t, v.text("sentence"), want.headline, service)
+		assert.Equal(t, want.replicas, v.Plan.Topics[0].Settings.Get("replication.factor"), service)
+	}
+
+	v := visit(t, store.AddedDiskExample.Link())
+	v.enter("brokers", "2")
+	v.enter("topics.0.replication.factor", "2")
+	v.enter(link.Service, "confluent-cloud")
+	assert.Equal(t, "2", v.shows("topics.0.replication.factor"), "the user has entered it")
+	assert.NotEmpty(t, v.Text(link.ClusterSteps))
+}
+
+func TestVerdictOfAServiceNamesWhatItIsAbout(t *testing.T) {
+	t.Parallel()
+	const topic = "v=1&view=service&topic.produce=10kB/s&retention.ms=1d&partitions=6&replication.factor=3&service="
+	for service, want := range map[string]string{
+		"strimzi&brokers=3&disk=2TB&log.dirs=2": "the fullest log directory needs",
+		"strimzi&brokers=3&disk=2TB":            "the fullest broker needs",
+		"aiven&brokers=3&disk=2TB&log.dirs=2":   "the fullest broker needs", // it has one disk
+		"ibm-event-streams&storage=20TB":        "This storage size is not available",
+		"ibm-event-streams&storage=2TB":         "accepts",
+	} {
+		assert.Contains(t, visit(t, topic+service).text("sentence"), want, service)
+	}
+}
+
+func TestMaximumUsageShowsTheLimitOfTheSolution(t *testing.T) {
+	t.Parallel()
+	for service, want := range map[string]string{"hdinsight": "60%", "amazon-msk": "80%", "strimzi": "80%"} {
+		v := visit(t, newPlan)
+		v.enter(link.Service, service)
+		assert.Equal(t, want, v.field(link.MaxUsage).attribute("placeholder"), service)
 	}
 }

@@ -1,0 +1,107 @@
+package store
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// This file moves a plan to a service. Values of an example adapt to the service, so that it does not fail for what nobody has chosen.
+
+// RunOn selects a service and one of its plans, or [view.AllServices]. Both may be empty. The question changes only if the
+// service cannot answer it, or if the size that it was about has no meaning there.
+func (s *Store) RunOn(service, servicePlan string) {
+	if service == provider.Services()[0].ID { // self-managed Kafka
+		service = ""
+	}
+	s.editPlan("", func(plan *view.Document) {
+		plan.Cluster = plan.Cluster.With(link.Service, service).With(link.Plan, servicePlan)
+		instance := view.InstanceOf(plan.Cluster.Only(link.Service, link.Plan))
+		before, scope := view.InstanceOf(s.Plan.Cluster).Limits().Scope, instance.Limits().Scope
+		// An example's scheduled changes add a log directory, but a managed broker has only one disk.
+		dropsSteps := isSample(s.Plan) && plan.Cluster.Get(link.ClusterSteps) != "" && !instance.Service.Fills
+		if service != view.AllServices && (scope != provider.BrokerStorage || dropsSteps) {
+			plan.Cluster = plan.Cluster.Without(s.sampleHardware()...)
+		}
+		if isSample(s.Plan) {
+			s.raiseReplication(plan, instance.Service)
+		}
+		changesScope := scope != before && (isOfInstance(before) || isOfInstance(scope))
+		hasOtherStorage := service != view.AllServices && (changesScope || dropsSteps)
+		// The size of one disk is not that of an instance. An entered one stays in its field, unused while the size is solved for.
+		usesSize := plan.Question == view.Fit || plan.Cluster.Get("disk") != ""
+		lacksSize := hasOtherStorage && usesSize && (scope != provider.ReservedStorage || plan.Cluster.Get("storage") == "")
+		if questions := Questions(plan.Cluster); lacksSize || !slices.Contains(questions, plan.Question) {
+			plan.Question = view.Fit
+			if slices.Contains(questions, "disk") {
+				plan.Question = "disk"
+			}
+		}
+		if service == view.AllServices {
+			return
+		}
+		foreign := plan.Cluster.Only(link.InstanceKeys...).Without(link.Service, link.Plan)
+		for _, option := range instance.Relevant() {
+			foreign = foreign.Without(option.Key)
+		}
+		for _, option := range foreign {
+			plan.Cluster = plan.Cluster.Without(option.Key)
+		}
+	})
+}
+
+// raiseReplication gives each topic at least the replication factor that all plans of a service require.
+func (s *Store) raiseReplication(plan *view.Document, service *provider.Service) {
+	const key = "replication.factor"
+	rule, exists := service.RuleOf(key)
+	if !exists || len(rule.Plans) > 0 {
+		return
+	}
+	least := 0
+	if rule.Fixed != nil {
+		least, _ = strconv.Atoi(rule.Fixed.Value)
+	} else if rule.Bound != nil {
+		least = int(rule.Bound.Least)
+	}
+	for i, row := range plan.Topics {
+		if factor, _ := strconv.Atoi(row.Settings.Get(key)); factor < least {
+			s.setFields(plan, view.Pairs{{Key: view.RowField(i, key), Value: strconv.Itoa(least)}})
+		}
+	}
+}
+
+func isOfInstance(scope provider.StorageScope) bool {
+	return scope == provider.InstanceStorage || scope == provider.ReservedStorage
+}
+
+// sampleHardware returns the keys of the brokers and their disks that nobody has entered, because an example or the new plan has them.
+func (s *Store) sampleHardware() []string {
+	switch {
+	case isSample(s.Plan):
+		return []string{"brokers", link.Racks, view.LogDirs, "disk", link.Survive, link.ClusterSteps}
+	case slices.Equal(s.Plan.Cluster.Only("brokers"), NewPlan().Cluster.Only("brokers")):
+		return []string{"brokers"}
+	}
+	return nil
+}
+
+// Questions returns what can be asked about a cluster, which depends on its service.
+func Questions(cluster view.Pairs) []string {
+	instance := view.InstanceOf(cluster)
+	switch scope := instance.Limits().Scope; {
+	case cluster.Get(link.Service) == view.AllServices || instance.Service.AlwaysTiered:
+		return []string{view.Fit}
+	case cluster.Get(link.ClusterSteps) != "": // no solution follows scheduled changes
+		return []string{view.Fit}
+	case scope == provider.NoStorage:
+		return []string{"retention.bytes", view.Fit}
+	case scope == provider.ReservedStorage: // a reservation does not depend on the time
+		return []string{"disk", "retention.bytes", view.Fit}
+	case scope == provider.InstanceStorage: // the service deletes by disk usage, and not by retention.bytes
+		return []string{"disk", "retention", "throughput", view.Fit}
+	}
+	return []string{"disk", "brokers", "retention", "retention.bytes", "throughput", view.Fit}
+}
