@@ -243,7 +243,7 @@ func TestEmbedReportsItsHeight(t *testing.T) {
 
 // Nothing can be pinned in an iframe, so the headline must be near every field.
 func TestSharedFrameKeepsItsHeadlineInView(t *testing.T) {
-	journey(t)
+	detail(t)
 	p := visit(t, "#v=1&produce=1KiB/s&retention.ms=1d")
 	p.click("#share")
 	host := newTab(t).navigate(hostPage(t, `<body style="margin:0"><div style="height:100vh"></div>`+p.value("#share-frame")))

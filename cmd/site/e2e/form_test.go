@@ -24,7 +24,7 @@ func (p *tab) switchTo(view string) {
 }
 
 func TestChangeUpdatesResultAndLink(t *testing.T) {
-	journey(t)
+	detail(t)
 	p := visit(t, "#v=1&produce=1MiB/s")
 	p.waitText("#peak", "594")
 	assert.Empty(t, p.text("#spoken"))
@@ -76,7 +76,7 @@ func TestDamagedLinks(t *testing.T) {
 }
 
 func TestInvalidValueIsExplainedAndFixed(t *testing.T) {
-	journey(t)
+	detail(t)
 	p := visit(t, defaults)
 	p.fill("segment.bytes", "1KiB")
 	p.waitText("#f-segment-bytes-err", "1MiB")

@@ -10,7 +10,7 @@ import (
 )
 
 func TestPlanFromARunningCluster(t *testing.T) {
-	journey(t)
+	detail(t)
 	p := visit(t, runningLink)
 	p.waitFor("#running-is-example")
 	p.drop("snapshot.json", projectFile(t, exampleFile))

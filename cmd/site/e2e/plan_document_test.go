@@ -65,7 +65,7 @@ func TestATableOnTheStartPageIsTheWholePlan(t *testing.T) {
 }
 
 func TestPlanIsSavedAndOpened(t *testing.T) {
-	journey(t)
+	detail(t)
 	p := visit(t, planLink)
 	p.run(recordExports)
 	p.pasteCells(spreadsheet(14))

@@ -72,7 +72,7 @@ func (p *tab) pasteAsFiles(text string) {
 }
 
 func TestPlanByKeyboard(t *testing.T) {
-	journey(t)
+	detail(t)
 	p := visit(t, threeRacks)
 	p.waitText("#sentence", "Each broker needs 8.15 TB")
 	p.waitText("#breakdown .result", "8.15 TB")

@@ -48,7 +48,7 @@ func sessionOf(t *testing.T, commands string) (text string) {
 }
 
 func TestFromKafkasToolsToTheMoves(t *testing.T) {
-	journey(t)
+	detail(t)
 	p := showPasted(t, sessionOf(t, "kafka-log-dirs.sh --describe --bootstrap-server HOST:9092"))
 	p.run(recordExports)
 	p.waitFor("#request .script")

@@ -23,7 +23,7 @@ func mixedSession() string {
 }
 
 func TestThePasteStaysBesideItsAnswer(t *testing.T) {
-	journey(t)
+	detail(t)
 	p := newTab(t).resize(1440, 900).load(siteURL())
 	p.switchTo("running")
 	p.waitFocus(pasteField)

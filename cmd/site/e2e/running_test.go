@@ -45,7 +45,7 @@ func TestJobRunningClusterWithoutAThroughput(t *testing.T) {
 }
 
 func TestWayOutOfAFullDisk(t *testing.T) {
-	journey(t)
+	detail(t)
 	p := visit(t, runningLink)
 	p.waitFor("#running-is-example")
 	p.drop("stopped.json", projectFile(t, "docs/examples/stopped.json"), "broker-1.txt", projectFile(t, "docs/examples/broker-1.txt"))
@@ -57,7 +57,7 @@ func TestWayOutOfAFullDisk(t *testing.T) {
 }
 
 func TestRunningCluster(t *testing.T) {
-	journey(t)
+	detail(t)
 	p := visit(t, "")
 	p.run(recordExports)
 	p.click("#running a")

@@ -77,7 +77,7 @@ func TestReportedFrameHeights(t *testing.T) {
 }
 
 func TestShareDialog(t *testing.T) {
-	journey(t)
+	detail(t)
 	p := visit(t, "#v=1&produce=5MiB/s&retention.ms=2d")
 	link := p.url()
 	p.run(`navigator.clipboard.writeText = async (text) => { window.copied = text; }`) // a test cannot read the real one
