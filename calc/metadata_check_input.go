@@ -69,6 +69,8 @@ var notOfCourse = map[string]bool{
 // shorter if the simulation would have too many events.
 //
 // The error joins one [*FieldError] per problem. With several topics, its key starts with the topic name and a colon.
+//
+// Deprecated: Use answer.Load and answer.Metadata.
 func NewMetadataCheck(topics []TopicInput, own []Pair) (MetadataCheck, error) {
 	return NewMetadataCheckWith(topics, own, func() bool { return true })
 }

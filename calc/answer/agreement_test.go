@@ -24,6 +24,8 @@ import (
 	"github.com/partsize/partsize/calc/sizing"
 )
 
+//lint:file-ignore SA1019 the released report.Findings must keep working
+
 func pairs(text string) (settings []calc.Pair) {
 	for field := range strings.FieldsSeq(text) {
 		key, value, _ := strings.Cut(field, "=")

@@ -18,6 +18,8 @@ import (
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
+//lint:file-ignore SA1019 the released provider.Parse must keep working
+
 // distinctTopics returns a cluster description whose topics all differ in their throughput.
 func distinctTopics(n int) []inventory.Source {
 	var topics []string

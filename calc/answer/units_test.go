@@ -19,6 +19,8 @@ import (
 	"github.com/partsize/partsize/calc/report"
 )
 
+//lint:file-ignore SA1019 the released report.JSON and report.Text must keep working
+
 var (
 	binarySize  = regexp.MustCompile(`(?s).{0,50}\b[\d.]*[\s\x{a0}]?[KMGTPE]iB\b.{0,30}`)
 	decimalSize = regexp.MustCompile(`(?s).{0,50}\b[\d.]*[\s\x{a0}]?[kMGTPE]B\b.{0,30}`)

@@ -14,6 +14,8 @@ import (
 const phoneCharacter = 230
 
 // Directory draws a log directory or a broker as a bar with one block per replica.
+//
+// Deprecated: Ask answer.Cluster, and draw its Plan.
 func Directory(row *scene.Row) Chart {
 	share := func(x int) float64 { return float64(x) * 100 / scene.Width }
 	var c canvas
@@ -49,6 +51,8 @@ func Directory(row *scene.Row) Chart {
 }
 
 // DirectoryLegend returns the legend for the [Directory] bars of a scene.
+//
+// Deprecated: Ask answer.Cluster, and draw its Plan.
 func DirectoryLegend(s *scene.Scene) []LegendItem {
 	var l legend
 	for _, key := range s.Key {
@@ -61,6 +65,8 @@ func DirectoryLegend(s *scene.Scene) []LegendItem {
 }
 
 // Skyline draws every log directory of a large cluster as a vertical bar.
+//
+// Deprecated: Ask answer.Cluster, and draw its Plan.
 func Skyline(k *scene.Skyline) Chart {
 	var c canvas
 	c.paths(0, scene.SkylineHeight, path{"sky-room", k.Free}, path{"closed", k.Used}, path{"over-flat", k.Over})

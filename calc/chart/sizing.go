@@ -14,6 +14,8 @@ import (
 )
 
 // Sizing draws the disk usage of the fullest broker in a result's limiting case.
+//
+// Deprecated: Ask answer.Size, and draw its Plan.
 func Sizing(r *sizing.Result) Chart {
 	const top, height = 20.0, 220.0
 	series := &r.Chart

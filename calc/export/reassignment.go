@@ -12,6 +12,8 @@ import (
 //
 // With placement=balanced, the moves are those that lead to that placement, also between brokers. There is then no text
 // unless the files of the result confirm them.
+//
+// Deprecated: Use answer.ExportReassignment.
 func Reassignment(r *fleet.Result, files *inventory.Inventory) Output {
 	var moves rollout.Reassignment
 	if g := rollout.Of(r); g != nil {

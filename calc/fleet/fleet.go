@@ -86,9 +86,13 @@ func Decode(data []byte) (*Description, error) { return cluster.Decode(data) }
 func IsDescription(data []byte) bool { return cluster.IsDescription(data) }
 
 // Load merges files and settings into one description. The error joins one [*Problem] per mistake.
+//
+// Deprecated: Use answer.Load.
 func Load(in Input) (d *Description, warnings []string, err error) { return cluster.Load(in) }
 
 // ReadFiles is [Load] for descriptions and the files that package inventory reads without a parser.
+//
+// Deprecated: Use answer.Load.
 func ReadFiles(files []File) (d *Description, warnings []string, err error) {
 	return cluster.Load(Input{Files: files})
 }
@@ -98,6 +102,8 @@ func Sources(files []File) []inventory.Source { return cluster.Sources(files) }
 
 // Run simulates a cluster with the placement of its seed. progress may be nil; if it returns false, Run stops with
 // [ErrStopped]. Any other error joins one [*Problem] per mistake.
+//
+// Deprecated: Use answer.Ask with answer.Cluster.
 func Run(d *Description, progress func(done, all int) bool) (*Result, error) {
 	return cluster.Run(d, progress)
 }

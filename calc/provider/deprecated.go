@@ -17,6 +17,8 @@ import (
 // contains all valid values.
 //
 // topic.count=N replaces the topic with N topics, to which the settings after it apply.
+//
+// Deprecated: Use answer.Load and answer.Service.
 func Parse(s *Service, text string) (Request, error) {
 	r := Request{Service: s}
 	var all []error
@@ -47,6 +49,8 @@ func Parse(s *Service, text string) (Request, error) {
 
 // OfAnswer returns a request for the topic of a simulation. in is the scenario's input, and s may be nil. Set options
 // with [Request.Set].
+//
+// Deprecated: Use answer.Load and answer.Service.
 func OfAnswer(s *Service, in calc.Input, a *calc.Answer) Request {
 	t := Topic{Config: in}
 	t.Follow(a)

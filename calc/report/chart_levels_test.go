@@ -12,6 +12,8 @@ import (
 	"github.com/partsize/partsize/calc/provider"
 )
 
+//lint:file-ignore SA1019 the released provider.Parse must keep working
+
 func levelled(t *testing.T, service, options string) (provider.Request, LevelPlot) {
 	t.Helper()
 	s, err := provider.ServiceOf(service)

@@ -9,6 +9,8 @@ import (
 	"github.com/partsize/partsize/calc"
 )
 
+//lint:file-ignore SA1019 the released calc.NewMetadataCheck must keep working
+
 // endangered is a tiered log whose metadata is kept too short, and the check of it.
 func endangered(t *testing.T, pairs ...string) (calc.Answer, calc.MetadataFinding) {
 	t.Helper()

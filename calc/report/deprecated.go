@@ -82,12 +82,16 @@ func (l *Look) WindowCost(w Window) (to, through int64) {
 func (l *Look) Effort() int64 { return l.effort(Window{0, l.t.Until()}) }
 
 // Size formats a size with three significant digits and returns the number and the unit separately.
+//
+// Deprecated: Use answer.Units.Size.
 func Size(b calc.Bytes) (number, unit string) {
 	number, unit, _ = strings.Cut(b.String(), " ")
 	return number, unit
 }
 
 // SizeRange formats two sizes in a common binary unit, with enough digits to show their difference.
+//
+// Deprecated: Use answer.Units.Range.
 func SizeRange(low, high calc.Bytes) (numbers, unit string) { return format.Binary.Range(low, high) }
 
 // PartitionLevels charts one replica's disk usage with a service's thresholds.

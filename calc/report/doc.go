@@ -1,10 +1,8 @@
 // Package report explains a simulated [calc.Answer] to people and programs.
 //
-// [Text] formats an answer for a terminal, and [JSON] formats it for programs. The parts
-// are also available separately:
+// Package answer has the verdict, the findings and the whole output. These parts are available separately:
 //
 //   - [Sentence] summarizes the answer, and [Assumptions] lists the inputs that nobody specified.
-//   - [Findings] reports likely problems. Each suggested fix has been verified by simulation.
 //   - [ReceiptOf] breaks a figure down into its causes, and [StayOf] explains why a record is still on disk.
 //   - [Compare] shows the differences between two answers.
 //   - [ChartWith], [FilmWith] and [PlayLanesWith] compute chart geometry. They draw nothing.

@@ -33,6 +33,8 @@ type Finding struct {
 type Link struct{ Text, URL string }
 
 // Findings returns the findings of an answer with their verified remedies. Warnings come first, most severe first.
+//
+// Deprecated: Use answer.Answer.Findings.
 func Findings(a *calc.Answer) []Finding { return verified(fit.OfAnswer(a, outcome.RunToEnd)) }
 
 func verified(t *fit.Topic) []Finding {
@@ -51,6 +53,8 @@ func DetectFindings(a *calc.Answer) []Finding {
 // too full, followed by what scheduled changes free, and the findings that hold for the input. Those that need no assumption
 // come first. Only the first finding that can have remedies has them, so this is much faster than [Findings]. run is as in
 // [VerifyFixes].
+//
+// Deprecated: Use answer.Answer.Brief.
 func Diagnose(a *calc.Answer, run func(calc.Scenario) (calc.Answer, bool)) (cause Words, findings []Finding) {
 	t := fit.OfAnswer(a, run)
 	all := slices.DeleteFunc(t.Why().Findings(), func(f *why.Finding) bool { return f.OfExample })

@@ -11,6 +11,8 @@ import (
 
 // Headline answers the likely question about a simulation in one short sentence. It gives no all-clear, because it does not know
 // what the input lacks: package answer has the verdict.
+//
+// Deprecated: Use answer.Answer.Brief.
 func Headline(a *calc.Answer) Words {
 	t := fit.OfAnswer(a, outcome.RunToEnd)
 	return sentencesOf(t.Units, brief.Text(t.Provisional(nil).Headline))

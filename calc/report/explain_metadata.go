@@ -159,6 +159,8 @@ func MetadataSteps(f *calc.MetadataFinding) (steps []MetadataStep) {
 
 // MetadataVerdict returns a short verdict. bad means that data is at risk; costs means that the verdict needs
 // attention.
+//
+// Deprecated: Ask answer.Metadata, and use its Brief.
 func MetadataVerdict(f *calc.MetadataFinding) (says string, bad, costs bool) {
 	switch {
 	case f.Config.Log.Compact:
@@ -174,6 +176,8 @@ func MetadataVerdict(f *calc.MetadataFinding) (says string, bad, costs bool) {
 }
 
 // MetadataLede explains the verdict.
+//
+// Deprecated: Ask answer.Metadata, and use its Brief.
 func MetadataLede(f *calc.MetadataFinding) (w Words) {
 	switch {
 	case f.Config.Log.Compact:

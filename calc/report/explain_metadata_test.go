@@ -9,6 +9,8 @@ import (
 	"github.com/partsize/partsize/calc"
 )
 
+//lint:file-ignore SA1019 the released calc.NewMetadataCheck must keep working
+
 func metadataFinding(t *testing.T, pairs ...string) calc.MetadataFinding {
 	t.Helper()
 	in := calc.Defaults()

@@ -10,6 +10,8 @@ import (
 )
 
 // JSON formats an answer for programs. docs/json/simulate.md describes the fields.
+//
+// Deprecated: Use answer.Answer.Write.
 func JSON(a *calc.Answer, o Options) ([]byte, error) {
 	var b bytes.Buffer
 	err := WriteJSON(&b, a, o)

@@ -14,6 +14,8 @@ import (
 )
 
 // Text formats an answer for a terminal of 80 columns. It starts with a summary that can be pasted into a ticket.
+//
+// Deprecated: Use answer.Answer.Write.
 func Text(a *calc.Answer, o Options) []byte {
 	var b bytes.Buffer
 	_ = WriteText(&b, a, o) // a bytes.Buffer does not fail

@@ -13,6 +13,8 @@ import (
 	"github.com/partsize/partsize/calc/report"
 )
 
+//lint:file-ignore SA1019 the released report.Findings must keep working
+
 const threeBrokers = "topic.produce=1MB/s partitions=3 replication.factor=1 brokers=3 disk=50GB horizon=3d "
 
 // stillGrowing have a full disk, and logs that grow beyond the horizon.

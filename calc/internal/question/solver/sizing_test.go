@@ -15,6 +15,8 @@ import (
 	"github.com/partsize/partsize/calc/provider"
 )
 
+//lint:file-ignore SA1019 the released provider.Parse must keep working
+
 // ask returns a request for settings that are separated by spaces.
 func ask(target Target, settings string) Request {
 	req := Request{For: target}
