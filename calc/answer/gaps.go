@@ -91,8 +91,8 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 		fit.AddCleanerOff(d, o.Description, solved || disk.Size > 0)
 	}
 	o.Gaps = append(o.Gaps, fit.Qualify(d, s, o.Description, !solved && disk.Size > 0)...)
-	if r, isSized := a.Detail.(*solver.Result); isSized && r.SolvedFor == solver.Throughput {
-		fit.AddMeasuredAboveDisk(d, s, o.Description)
+	if r, isSized := a.Detail.(*solver.Result); isSized {
+		solver.AddStoredData(d, r, s, o.Description)
 	}
 	addLostReplicas(d, survive, o.Description)
 	if !solved && disk.Peak < disk.Size && j.fillsIfReplicated(q, o.Description) {
