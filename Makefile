@@ -110,7 +110,7 @@ test-quick:
 	@go $(TEST) $(addprefix ./calc/internal/,question/scan question/why question/remedy question/fit question/solver question/diff \
 	  load/observe load/scenario model/permit parse/shell wording/brief)
 
-# The tests of collect.sh also run it in dash and BusyBox, on Linux.
+# The tests of collect.sh and of the printed commands also use dash and BusyBox, on Linux.
 test-native:
 	@[ "$$(uname)" != Linux ] || for shell in dash busybox; do .ci/need.sh $$shell >/dev/null || [ -z "$$CI" ] || exit 1; done
 	go $(TEST) $(PACKAGES)

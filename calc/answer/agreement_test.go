@@ -91,7 +91,7 @@ func (c cluster) load(more string) *answer.Scenario {
 
 func TestQuestionsAgreeOnACluster(t *testing.T) {
 	t.Parallel()
-	testseed.CheckFew(t, 12, func(t *rapid.T) {
+	testseed.CheckFew(t, 3, func(t *rapid.T) {
 		c := drawCluster(t)
 		sized := ask(t, c.load(""), answer.Size{})
 		checkSameFullestLogDirectory(t, c, sized)

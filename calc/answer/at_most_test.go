@@ -34,6 +34,7 @@ func printedBound(t *testing.T, settings string) (bound calc.Millis) {
 }
 
 func TestNoTimingOfTheRetentionCheckExceedsAtMost(t *testing.T) {
+	testsize.Slow(t)
 	assert.Equal(t, 75*calc.Minute, printedBound(t, "retention=1h segment.ms=10min throughput=1MB/s"))
 
 	random := rand.New(rand.NewPCG(95, 2))

@@ -151,6 +151,7 @@ func randomMovingCluster(random *rand.Rand) (c *movingCluster, settings string) 
 }
 
 func TestExportsLeadToTheBalancedFigure(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	copies := 0
 	for seed := range testsize.Pick(8, 100) {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
@@ -90,6 +91,7 @@ func TestGapsOfTheInput(t *testing.T) {
 }
 
 func TestMeasuredSizeWithoutAnAgeHasTwoCases(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const topic = "topic.size=180GB retention.ms=1d brokers=1 partitions=1 replication.factor=1 "
 	for settings, want := range map[string]string{
@@ -146,6 +148,7 @@ func drawFailingCluster(t *rapid.T) (files []string) {
 }
 
 func TestIncompleteFilesNeverGiveAnAllClear(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		files, settings := drawFailingCluster(t), "disk=1TB"

@@ -85,6 +85,7 @@ func steadyCluster(t *testing.T, topic, settings string) *answer.Scenario {
 }
 
 func TestEveryQuestionSeesALongerRetentionFillTheDisk(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	today := steadyCluster(t, "", "")
 	assert.Equal(t, 30*calc.Day, ask(t, today, answer.Scan{}).Detail.(*answer.ScanResult).Horizon)

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -30,6 +31,7 @@ func changeOf(before, after string) answer.Diff {
 }
 
 func TestAnEvenSpreadDoesNotHideAMeasuredHotPartition(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	today := ordersKeptFor(3, 1, "")
 	const longer = " partitions=6 retention.ms=3d"

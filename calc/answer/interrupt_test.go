@@ -43,6 +43,7 @@ func TestOneLongLogReportsProgress(t *testing.T) {
 
 // The tables of package memo outlive a question, so this test must not be parallel.
 func TestAnInterruptedResultIsNotRemembered(t *testing.T) {
+	testsize.Slow(t)
 	const disks, growth = " partitions=2 replication.factor=2 brokers=3 disk=50GB", " produce.growth=5% horizon=130d"
 	random := rand.New(rand.NewPCG(1, 96))
 	for _, c := range []struct {

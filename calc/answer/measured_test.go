@@ -103,6 +103,7 @@ func TestNothingIsPredictedWithoutAThroughput(t *testing.T) {
 }
 
 func TestTheHighestThroughputFitsAndAgrees(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	for _, settings := range []string{
 		"partitions=10 replication.factor=3 brokers=3 disk=60GiB retention.ms=6h",

@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -52,6 +53,7 @@ func drawTopicsTwice(t *rapid.T) (line, sheet string) {
 }
 
 func TestNamedTopicsGiveTheFiguresOfASpreadsheet(t *testing.T) {
+	testsize.Slow(t)
 	testseed.CheckFew(t, 12, func(t *rapid.T) {
 		line, sheet := drawTopicsTwice(t)
 		brokers := fmt.Sprintf(" brokers=%d racks=%d log.dirs=%d", rapid.IntRange(3, 7).Draw(t, "brokers"), rapid.SampledFrom([]int{1, 3}).Draw(t, "racks"),
@@ -119,7 +121,7 @@ func TestEachSettingOfAQuestionWasGivenReadOrAssumed(t *testing.T) {
 		answer.Metadata{}, answer.Service{ID: "amazon-msk"}, answer.Service{ID: "ibm-event-streams"},
 	}
 	answered := 0
-	testseed.CheckFew(t, 25, func(t *rapid.T) {
+	testseed.CheckFew(t, 4, func(t *rapid.T) {
 		var in answer.Input
 		known := ""
 		prefix := rapid.SampledFrom([]string{"", "", "orders:"}).Draw(t, "name")

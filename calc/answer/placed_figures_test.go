@@ -57,6 +57,7 @@ func TestAFigureAtOneMBPerSecondIsThatOfThisThroughput(t *testing.T) {
 }
 
 func TestADateBeyondTheHorizonIsThatOfALongerOne(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	dated, draws := 0, testsize.Pick(14, 80)
 	for seed := range uint64(draws) {

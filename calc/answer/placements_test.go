@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/memo"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
@@ -124,6 +125,7 @@ func TestMorePartitionsAreOnlyForNewTopicsThatDoNotGrowWithThem(t *testing.T) {
 }
 
 func TestQuestionsChooseTheSamePlacement(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	for _, settings := range []string{"brokers=9", "brokers=6 log.dirs=2", "brokers=9 survive=broker", "brokers=3 log.dirs=4 survive=broker"} {
 		settings += " racks=3"

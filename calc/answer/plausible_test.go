@@ -15,6 +15,7 @@ import (
 
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/memo"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/sizing"
 )
@@ -206,6 +207,7 @@ func (q plausible) ask() error {
 
 // The benchmark would measure nothing if its questions were refused.
 func TestPlausibleQuestionsAreValid(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	all := plausibleQuestions(1)
 	for _, part := range plausibleMix {

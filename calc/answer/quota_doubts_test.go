@@ -10,6 +10,7 @@ import (
 
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/export"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 )
 
 // Each broker may upload 7 MB/s.
@@ -25,6 +26,7 @@ func TestTheUploadQuotaCountsAtTheSpecifiedTotal(t *testing.T) {
 }
 
 func TestTheUploadQuotaCountsWithHotPartitions(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	briefOf := func(gigabytes ...int) answer.Brief {
 		s := loadAny(slowUploads+"partitions=6 topic.produce=15MB/s", ordersKeptFor(3, 1, ""), logDirsOfOrders(gigabytes...))
@@ -37,6 +39,7 @@ func TestTheUploadQuotaCountsWithHotPartitions(t *testing.T) {
 }
 
 func TestAnExportWarnsOfTheUploadQuota(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	for rate, warns := range map[string]bool{"9MB/s": false, "30MB/s": true} {
 		s := loadAny(slowUploads + "brokers=3 partitions=6 topic.produce=" + rate)

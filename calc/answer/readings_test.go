@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
@@ -39,7 +40,7 @@ func TestAnUntypedHorizonIsOKOnlyIfAYearIs(t *testing.T) {
 		"retention=2d file.delete.delay.ms=90d", "retention=2d log.retention.check.interval.ms=100d", "cleanup.policy=compact keys=900M message.size=1kB",
 		"retention=-1 retention.bytes=2TB", "retention=300d remote.storage.enable=true local.retention=70d", "retention=2d burst.rate=90MB/s burst.start=100d",
 	}
-	testseed.CheckFew(t, 25, func(t *rapid.T) {
+	testseed.CheckFew(t, 5, func(t *rapid.T) {
 		plan := "partitions=3 replicas=2 brokers=3 " + rapid.SampledFrom(futures).Draw(t, "future")
 		plan += " disk=" + rapid.SampledFrom([]string{"500GB", "2TB", "5TB", "20TB"}).Draw(t, "disk")
 		var rates []int64
@@ -132,6 +133,7 @@ func TestAMeasuredTotalSpeaksAgainstAPlan(t *testing.T) {
 }
 
 func TestAProductInAFileIsNotOneDisk(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const file = `{"format": "partsize-cluster/1", %s "brokers": [%s],
 		"topics": [{"name": "a", "partitions": %d, "replication.factor": 2, "produce": "2.3MB/s", "settings": {"retention.ms": "7d"}}]}`

@@ -12,6 +12,7 @@ import (
 
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -85,6 +86,7 @@ func TestOnlyAClearRiseRepeatsTheLastDay(t *testing.T) {
 }
 
 func TestASeriesHasOneAnswer(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	for _, day := range [][]int64{{10, 20, 10, 0}, {0, 10, 10, 20}} {
 		solved := ask(t, withSeries(onEveryBroker+"retention=7d", day...), answer.Size{AnswerOnly: true}).Brief()

@@ -10,6 +10,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/sizing"
@@ -82,6 +83,7 @@ func TestACutOfTheUnnamedTopicSparesTheOthers(t *testing.T) {
 }
 
 func TestARejectionNamesTheAssumptionThatCausesIt(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	for _, c := range []struct{ service, settings, assumed, fix string }{
 		{"confluent-cloud", "topic.produce=5MB/s retention.ms=30d", "plan=basic", "plan=standard"},
@@ -141,6 +143,7 @@ func TestTheDiskOfAnInstanceFollowsGrowthAndOverhead(t *testing.T) {
 }
 
 func TestWhatFillsTheDiskOfAService(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	for _, c := range []struct {
 		settings string

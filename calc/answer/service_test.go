@@ -175,6 +175,7 @@ func TestServiceOfFilesSuppliesDefaults(t *testing.T) {
 }
 
 func TestSizeCanBeOrdered(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const topic = "racks=3 partitions=36 replication.factor=3 brokers=9 topic.produce=80MB/s retention.ms=5d"
 	for settings, wants := range map[string][]string{

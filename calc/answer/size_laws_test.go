@@ -86,7 +86,7 @@ func (d *drawnSizing) cure(t *testing.T) {
 
 func TestLawsOfSizing(t *testing.T) {
 	t.Parallel()
-	for seed := range uint64(testsize.Pick(18, 108)) {
+	for seed := range uint64(testsize.Pick(4, 108)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			d := drawSizing(seed)

@@ -14,6 +14,7 @@ import (
 )
 
 func TestSizeStaysWithinTheUploadQuota(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	idle := strings.Replace(withQuota, "topic.produce=400kB/s ", "", 1)
 	for settings, want := range map[string]string{
@@ -38,6 +39,7 @@ func TestOnePartitionPerBrokerLeavesATenthOfTheQuota(t *testing.T) {
 }
 
 func TestAQuotaThatNeedsAHugeClusterIsRaised(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	b := ask(t, load(withQuota+"topic.produce=8MB/s partitions=128 disk=200GB"), answer.Size{}).Brief()
 	assert.Equal(t, "fails", b.Status)
@@ -55,7 +57,7 @@ func TestTodaysThroughputIsJudgedByTheUploadQuota(t *testing.T) {
 func TestSolvedBrokersAreTheFewestThatUpload(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(1, 2))
-	for range 4 {
+	for range testsize.Pick(1, 4) {
 		settings := withQuota + fmt.Sprintf("horizon=12h disk=200GB topic.produce=%dkB/s partitions=%d", 150+random.IntN(600), 12+random.IntN(40))
 		brokers := *ask(t, load(settings), answer.Size{}).Detail.(*sizing.Result).Brokers
 		statusOn := func(brokers int) string {

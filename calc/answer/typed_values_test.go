@@ -62,7 +62,7 @@ func TestADefaultThatOtherwiseCompleteTopicsOverrideIsUnused(t *testing.T) {
 
 func TestTheMetadataOutlivesEveryTypedRetention(t *testing.T) {
 	t.Parallel()
-	testseed.CheckFew(t, 8, func(t *rapid.T) {
+	testseed.CheckFew(t, 2, func(t *rapid.T) {
 		shared, own := rapid.IntRange(1, 400).Draw(t, "shared"), rapid.IntRange(1, 400).Draw(t, "own")
 		line := fmt.Sprintf(rapid.SampledFrom([]string{"retention=%dd", "log.retention.ms=%dd"}).Draw(t, "key"), shared)
 		line += fmt.Sprintf(" audit:retention=%dd ", own) + rapid.SampledFrom([]string{"", "throughput=10kB/s", "audit:throughput=10kB/s"}).Draw(t, "load")

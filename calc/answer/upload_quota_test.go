@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -20,6 +21,7 @@ const (
 )
 
 func TestEveryQuestionKnowsTheUploadQuotaOfABroker(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	for name, askWith := range map[string]func(settings string) *answer.Answer{
 		"simulate": func(settings string) *answer.Answer { return ask(t, load(settings+" disk=200GB"), answer.Partition{}) },
@@ -45,6 +47,7 @@ func TestEveryQuestionKnowsTheUploadQuotaOfABroker(t *testing.T) {
 }
 
 func TestWhatDecidesWhetherUploadsKeepUp(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	small := strings.Replace(withQuota, "topic.produce=400kB/s partitions=64", "partitions=1", 1)
 	for settings, want := range map[string]string{
@@ -65,6 +68,7 @@ func TestWhatDecidesWhetherUploadsKeepUp(t *testing.T) {
 }
 
 func TestTheFirstReplicaOfAnAssignmentUploads(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	for assignment, want := range map[string]string{"[[1,2],[2,1]]": "ok", "[[2,1],[2,1]]": "fails"} {
 		description := fmt.Sprintf(`{"format":"partsize-cluster/1","brokers":[{"count":2,"log.dirs":"/d","size":"200GB"}],
@@ -97,6 +101,7 @@ func TestAChangeOfTheUploadQuotaFails(t *testing.T) {
 }
 
 func TestNoFixHasSegmentsThatTheQuotaDelays(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const settings = "topic.produce=8MB/s partitions=32 remote.storage.enable=true retention.ms=6h local.retention.ms=1min " +
 		"log.retention.check.interval.ms=10s file.delete.delay.ms=1s brokers=1 disk=5GB "

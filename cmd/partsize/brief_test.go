@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/cmd/internal/testsize"
 )
 
 func TestBriefIsAsDocumented(t *testing.T) {
@@ -50,6 +51,7 @@ func briefOf(t *testing.T, command string) answer.Brief {
 }
 
 func TestAllQuestionsGiveOneVerdict(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const topic = " topic.produce=30MB/s partitions=18 replication.factor=3 retention.ms=1d brokers=6 racks=3 " // 1.31 TB per broker
 	for settings, want := range map[string]string{
@@ -80,6 +82,7 @@ func TestASettingIsAppliedOrNamed(t *testing.T) {
 }
 
 func TestAShortHorizonIsEnoughForManyEvents(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	for _, command := range []string{"simulate", "cluster", "size"} {
 		_, b := screenOf(t, command+" produce=60MB/s retention.ms=2min segment.bytes=1MiB brokers=1")

@@ -31,6 +31,7 @@ type regressionCase struct {
 	Args   []string // run beside the input files
 	Repeat int      // each line of File that contains @N@ is written this many times, numbered
 	Memory int64    // limit of the address space in bytes; standard output is then discarded
+	Slow   bool     // it takes a tenth of a second or more, so only the full counts include it
 	Must   []expectation
 
 	name   string // COMMAND/NAME
@@ -101,8 +102,8 @@ func caseFile(t *testing.T, name, file string) string {
 func TestRegressionCases(t *testing.T) {
 	for _, c := range readCases(t, "*/*") {
 		t.Run(c.name, func(t *testing.T) {
-			if c.Memory > 0 && !testsize.Full() {
-				t.Skip("it takes seconds to approach a memory limit")
+			if c.Slow || c.Memory > 0 { // it takes seconds to approach a memory limit
+				testsize.Slow(t)
 			}
 			dir := c.extract(t)
 			t.Chdir(dir)

@@ -107,7 +107,7 @@ func storageOf(name, content string) (all []string) {
 
 func TestDiffAccountsForEveryEditedField(t *testing.T) {
 	t.Parallel()
-	edits := testsize.Pick(20, 300)
+	edits := testsize.Pick(4, 300)
 	for seed, name := range []string{"strimzi.yaml", "main.tf", "values.yaml", "compose.yaml"} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

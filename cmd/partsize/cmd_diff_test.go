@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/cmd/internal/testsize"
 )
 
 const (
@@ -410,6 +411,7 @@ func TestDiffMarkdownIsSafe(t *testing.T) {
 }
 
 func TestDiffMarkdownFitsAComment(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	var before, after strings.Builder
 	for i := range 1000 {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/cmd/internal/testsize"
 )
 
 const tieredTopic = "remote.storage.enable=true retention.ms=30d local.retention.ms=1d topic.produce=200KB/s partitions=2 replication.factor=3 "
@@ -38,6 +39,7 @@ func briefOfLine(t *testing.T, line string) answer.Brief {
 }
 
 func TestBriefAndFindingsAgreeOnALoss(t *testing.T) {
+	testsize.Slow(t)
 	for _, settings := range []string{
 		"produce=1KiB/s retention.ms=1d", "produce=200MB/s retention.ms=10min disk=150GB", "produce=5MB/s retention.ms=-1 disk=1TB",
 		"produce=1MB/s retention.bytes=1GiB", "produce=1KiB/s cleanup.policy=compact record.keys=100",
@@ -73,6 +75,7 @@ func TestBriefAndFindingsAgreeOnALoss(t *testing.T) {
 }
 
 func TestAFixNamesItsLossAndItsRestart(t *testing.T) {
+	testsize.Slow(t)
 	const line = "simulate produce=200MB/s retention.ms=10min disk=150GB"
 	_, screen, _ := runWords(t, line)
 	assert.Regexp(t, `log.retention.check.interval.ms=.*deletes records sooner; needs a broker restart`, screen)
@@ -184,6 +187,7 @@ func TestPropertiesDoNotOverrideADynamicDefault(t *testing.T) {
 }
 
 func TestEveryQuestionKnowsOfOrphanedSegments(t *testing.T) {
+	testsize.Slow(t)
 	for _, question := range []string{
 		"simulate", "simulate brokers=3 disk=1TB", "cluster brokers=3 disk=1TB", "size brokers=3", "check", "check --service amazon-msk disk=1TB",
 		"check --service all", "compare --with segment.ms=1d",

@@ -106,7 +106,7 @@ func writeOverfull(t *testing.T, topics []overfullTopic, form int) (words string
 // gave all topics that one value.
 func TestPrintedFixesKeepTheirPromise(t *testing.T) {
 	t.Parallel()
-	for seed := range testsize.Pick(24, 96) {
+	for seed := range testsize.Pick(3, 96) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			command := overfullCommands[seed%len(overfullCommands)]

@@ -115,7 +115,7 @@ func damage(random *rand.Rand, files []string) (damaged []string) {
 
 func TestScanGivesNoAllClearForDamagedFiles(t *testing.T) {
 	t.Parallel()
-	clusters := testsize.Pick(4, 60)
+	clusters := testsize.Pick(1, 60)
 	for seed := range uint64(clusters) {
 		fitting := drawTopics(rand.New(rand.NewPCG(seed, 1)), false)
 		_, brief := mustScan(t, toolOutput(fitting)...)

@@ -93,6 +93,7 @@ func exampleFiles(t *testing.T) string {
 
 // Every command in a block of shell code gives an answer. So does every example of the help.
 func TestManualCommands(t *testing.T) {
+	testsize.Slow(t)
 	var lines []string
 	for _, page := range manualPages(t) {
 		if filepath.Base(page) == "schedule.md" { // see schedule_test.go

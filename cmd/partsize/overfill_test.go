@@ -181,6 +181,7 @@ func statusOfLine(t *testing.T, args ...string) string {
 }
 
 func TestOneSettingThatOverfillsADiskIsNeverOK(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	seed, _ := strconv.ParseUint(os.Getenv("RAPID_SEED"), 10, 64) // only make test-full sets it
 	r := rand.New(rand.NewPCG(seed, 1))

@@ -11,6 +11,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/cmd/internal/testsize"
 )
 
 const (
@@ -42,6 +44,7 @@ func runBehindPipe(t *testing.T, text string, open bool, line ...string) (exit i
 }
 
 func TestPipeIsReadOrNamed(t *testing.T) {
+	testsize.Slow(t)
 	for _, line := range [][]string{
 		{"size", "throughput=1MB/s", "retention=1d", "--json"},
 		{"simulate", "retention=1d"},

@@ -15,6 +15,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/cmd/internal/testsize"
 )
 
 // The tests in this file run collect.sh on a made-up broker. They open no connection.
@@ -119,9 +121,9 @@ func (b *madeUpBroker) collect(args ...string) scriptOutput {
 	return out
 }
 
-// inEveryShell runs a test with sh, bash and dash, and with BusyBox as the shell and as all standard programs.
+// inEveryShell runs a test with sh. The full counts add bash, dash, and BusyBox as the shell and as all standard programs.
 func inEveryShell(t *testing.T, test func(*madeUpBroker)) {
-	for _, name := range []string{"sh", "bash", "dash", "busybox"} {
+	for _, name := range testsize.Pick([]string{"sh"}, []string{"sh", "bash", "dash", "busybox"}) {
 		t.Run(name, func(t *testing.T) {
 			program, err := exec.LookPath(name)
 			if err != nil && os.Getenv("CI") == "" {
@@ -234,6 +236,7 @@ func TestScriptListsTheLargestOtherEntries(t *testing.T) {
 }
 
 func TestScriptReportsOnlyTheKindOfAToolsError(t *testing.T) {
+	testsize.Slow(t)
 	b := newMadeUpBroker(t)
 	assert.Equal(t, []string{"no running broker found"}, b.collect().lines("# failed: kafka-topics: "))
 
@@ -255,6 +258,7 @@ func TestScriptReportsOnlyTheKindOfAToolsError(t *testing.T) {
 }
 
 func TestScriptStartsAtItsOwnHost(t *testing.T) {
+	testsize.Slow(t)
 	b := newMadeUpBroker(t)
 	b.standIn("kafka-topics.sh", `echo "arguments: $*"; echo "environment: $KAFKA_HEAP_OPTS$JMX_PORT"`)
 	out := b.collect("--command-config", "client file", "--bootstrap-server", "localhost:1")
@@ -321,6 +325,7 @@ func TestScriptIgnoresOpenFilesOfOtherVolumes(t *testing.T) {
 }
 
 func TestScriptRunsNoOtherUsersProgramAsRoot(t *testing.T) {
+	testsize.Slow(t)
 	if os.Getuid() != 0 {
 		t.Skip("NOTICE: needs root")
 	}

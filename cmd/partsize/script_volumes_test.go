@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/cmd/internal/collectscript"
+	"github.com/partsize/partsize/cmd/internal/testsize"
 )
 
 // The tests in this file run collect.sh beside other volumes, and without a program that it needs.
@@ -45,6 +46,7 @@ func (b *madeUpBroker) startWithOwnLogs() {
 }
 
 func TestScriptShowsTheFullVolumesThatKafkaWritesTo(t *testing.T) {
+	testsize.Slow(t)
 	inEveryShell(t, func(b *madeUpBroker) {
 		b.startWithOwnLogs()
 		b.showLevels(levels{root: 94, ownLogs: 94, inodes: 98})
