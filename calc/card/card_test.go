@@ -15,6 +15,7 @@ import (
 
 	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
 )
@@ -138,6 +139,7 @@ func TestAxisNoteMatchesTheLowestTick(t *testing.T) {
 }
 
 func TestUnusualAnswers(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	for fragment, want := range map[string]string{
 		"produce=0/s":                    "An empty partition",

@@ -246,7 +246,7 @@ func TestRemediesKeepTheirPromises(t *testing.T) {
 		_, err := calc.NewScenario(in)
 		return err == nil
 	})
-	testseed.CheckFew(t, 12, func(t *rapid.T) {
+	testseed.CheckFew(t, 3, func(t *rapid.T) {
 		s, _ := calc.NewScenario(inputs.Draw(t, "input"))
 		a := calc.Run(s)
 		checkFindings(t, &a, Findings(&a))

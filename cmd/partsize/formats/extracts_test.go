@@ -12,6 +12,7 @@ import (
 
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/cmd/internal/testsize"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
@@ -38,6 +39,7 @@ func sampleFiles(t *testing.T) map[string][]inventory.Source {
 }
 
 func TestExtractsReadAsTheirFiles(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	content := func(inv inventory.Inventory) string {
 		inv.Files = nil // a pasted session becomes several

@@ -111,7 +111,7 @@ func facts(t *testing.T, sources []inventory.Source) string {
 
 func TestAPasteSaysWhatItsOutputsSayAsFiles(t *testing.T) {
 	t.Parallel()
-	for seed := range uint64(testsize.Pick(150, 2000)) {
+	for seed := range uint64(testsize.Pick(30, 2000)) {
 		random := rand.New(rand.NewPCG(seed, 94))
 		ofHosts, ofTools := randomOutputs(random)
 		var files []string

@@ -4,9 +4,12 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 )
 
 func TestTheLargestLongIsNoSizeLimit(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	for _, line := range []string{
 		"simulate topic.produce= disk=1TB", "cluster topic.produce= disk=1TB", "cluster topic.produce= retention.ms=-1 disk=1TB",
@@ -20,6 +23,7 @@ func TestTheLargestLongIsNoSizeLimit(t *testing.T) {
 }
 
 func TestBoundsFollowTheOverheadAndTheSteps(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const (
 		open      = " topic.produce= "

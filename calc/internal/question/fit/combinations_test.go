@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -28,6 +29,7 @@ func askFile(t *testing.T, q answer.Question, name, text, settings string) *answ
 }
 
 func TestTopicAndClusterAgreeOnCombinedSettings(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const (
 		limited = "topic.produce= retention.bytes=10MB disk=1TB "
@@ -125,6 +127,7 @@ func TestVerdictsOnDescriptions(t *testing.T) {
 }
 
 func TestServicesSeeWhatFillsTheDisks(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const table = "name,partitions,replicas,retention,throughput,size\n"
 	unlimited := askFile(t, answer.Service{ID: "amazon-msk"}, "topics.csv", table+"ledger,6,3,-1,,5.5TB\n", "disk=2TB")

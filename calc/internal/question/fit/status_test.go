@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -74,6 +75,7 @@ func TestCheckAndSizeAgreeOnADefaultSizeLimit(t *testing.T) {
 }
 
 func TestASizeLimitDependsOnTheBroker(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const limited = "retention.bytes=1GiB partitions=1 replication.factor=3 brokers=3 disk=10TB "
 	for settings, want := range map[string]calc.Bytes{

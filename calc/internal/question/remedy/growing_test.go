@@ -10,6 +10,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/report"
 )
 
@@ -33,6 +34,7 @@ func holdsLater(t *testing.T, settings, fix []string) bool {
 }
 
 func TestAFixHoldsAfterTheHorizonOrNamesIt(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	for _, input := range append([]string{threeBrokers + "retention.ms=2d horizon=6d"}, stillGrowing...) {
 		settings := strings.Fields(input)

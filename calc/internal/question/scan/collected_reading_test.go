@@ -22,7 +22,7 @@ import (
 
 // forSteadyClusters runs a test on seeded clusters with up to four brokers.
 func forSteadyClusters(t *testing.T, test func(t *testing.T, c steadyCluster, random *rand.Rand)) {
-	for seed := range uint64(testsize.Pick(4, 24)) {
+	for seed := range uint64(testsize.Pick(2, 24)) {
 		random, brokers := rand.New(rand.NewPCG(seed, 2)), 1+int(seed%4)
 		c := steadyCluster{brokers: brokers, topics: 2, partitions: brokers + random.IntN(2), replicas: 1 + random.IntN(brokers), segments: 6, seed: seed}
 		c.id = []string{"", "first"}[random.IntN(2)]
@@ -193,6 +193,7 @@ func TestCollectedFilesOfTwoClustersAreRefused(t *testing.T) {
 }
 
 func TestCutCollectedFileIsNeverOK(t *testing.T) {
+	testsize.Slow(t)
 	forSteadyClusters(t, func(t *testing.T, c steadyCluster, random *rand.Rand) {
 		c.topics, c.segments = 1, 4
 		files := c.healthyFiles()

@@ -31,7 +31,7 @@ func screenOf(t *testing.T, q answer.Scan, c *cluster, settings ...string) (stri
 func TestGuardsFirstStepDeletesNoUnexpiredRecord(t *testing.T) {
 	t.Parallel()
 	seen := map[string]int{}
-	for seed := range uint64(testsize.Pick(80, 400)) {
+	for seed := range uint64(testsize.Pick(20, 400)) {
 		random, c, logs := rand.New(rand.NewPCG(seed, 93)), newCluster(1, 1, 0), map[string][]*unevenLog{}
 		var total calc.Bytes
 		for _, name := range []string{"a", "b"}[:1+random.IntN(2)] {

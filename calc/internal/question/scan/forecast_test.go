@@ -53,7 +53,7 @@ func TestForecastOfRealBrokers(t *testing.T) {
 func TestForecastContinuesASimulation(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 4))
 	pick := func(values ...string) string { return values[random.IntN(len(values))] }
-	for range 150 {
+	for range testsize.Pick(30, 150) {
 		rate, at := calc.Bytes(1000<<random.IntN(12)), 2*day+calc.Millis(random.Int64N(int64(20*day)))
 		configs := []string{
 			"retention.ms=" + pick("6h", "1d", "7d", "14d"), "retention.bytes=" + pick("-1", "-1", "10GiB"),
@@ -202,6 +202,7 @@ func TestCompactedTopics(t *testing.T) {
 }
 
 func TestUnknownIsNeverSafe(t *testing.T) {
+	testsize.Slow(t)
 	offline := func(p *snapshot.Partition) { p.Readings, p.Lookups, p.Newest = nil, nil, nil }
 	c := newCluster(2, 1, TiB).add(topic{name: "silent", rate: 1e3, age: day, edit: offline}).add(topic{name: "t", rate: 1e3, age: day})
 	a, err := answer.Ask(t.Context(), load([]inventory.Source{c.file()}), answer.Scan{})

@@ -73,7 +73,7 @@ func oneLine(texts ...string) string {
 func TestGuardsTheFirstScreenNamesBothCausesOfADisk(t *testing.T) {
 	t.Parallel()
 	kinds := []string{"files", "blocked", "lowered", "unlimited", "lag", "ignored", "long", "jump"}
-	for seed := range uint64(testsize.Pick(30, 200)) {
+	for seed := range uint64(testsize.Pick(10, 200)) {
 		random := rand.New(rand.NewPCG(seed, 41))
 		// The second is never "files", whose two halves would be one cause.
 		pair := []string{kinds[random.IntN(len(kinds))], kinds[1+random.IntN(len(kinds)-1)]}

@@ -72,6 +72,7 @@ func TestAThroughputBeyondAFullSimulationHasNoLateStart(t *testing.T) {
 
 // Only the ends of these logs are simulated in a search.
 func TestASolvedValueFitsInAFullSimulation(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const growing = "partitions=1 replication.factor=3 brokers=3 produce.growth=4% horizon=180d topic.produce=2MB/s "
 	for target, settings := range map[Target]string{

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -43,6 +44,7 @@ func TestAnOrderThatTheServiceAdvisesAgainstIsTight(t *testing.T) {
 }
 
 func TestTheSearchesStayBelowAServicesLimitOnWrites(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const plan = "replication.factor=3 disk=10TB broker.size=large "
 	r := solutionAt(t, "amazon-msk", Throughput, plan+"partitions=12 brokers=3 retention.ms=1h")

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -142,6 +143,7 @@ func TestAFixThatDeletesYoungRecordsSaysSo(t *testing.T) {
 }
 
 func TestAGrowingThroughputFillsADiskAtItsOwnPace(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const growing = "topic.produce=1kB/s retention.ms=2d segment.bytes=4MiB produce.growth=20% disk=1GB"
 	assert.Regexp(t, `full after 2[789]\d.d`, briefOf(t, load(growing), answer.Partition{}).Headline)
