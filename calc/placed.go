@@ -74,7 +74,7 @@ func (s *Scenario) measure(hottest *Timeline, alive func() bool) (m measurement)
 				work.setUnit() // the unit and the cached runs depend on the rates
 				work.runCache = nil
 				scaled.work = &work
-				t, _ = sim.SurveyWhile(scaled.Plan(), spent, 0, nil, alive)
+				t, _ = sim.SurveyWhile(usage.Outlined(scaled.Plan()), spent, 0, nil, alive)
 				spent = t
 			}
 			// The profile has the maximum size in each interval, the daily writes, and the second copy that a cleaning makes.

@@ -25,26 +25,39 @@ func SurveyUntil(p Plan, spent *Timeline, width Millis, enough func(now Millis, 
 // SurveyWhile is [SurveyUntil] for a caller that may cancel it. alive, which may be nil, is called at the start and after
 // every few hundred steps. If it returns false, ok is false, and the figures of the timeline mean nothing.
 func SurveyWhile(p Plan, spent *Timeline, width Millis, enough func(now Millis, peak *Usage) bool, alive func() bool) (t *Timeline, ok bool) {
-	t = &Timeline{plan: p, spacing: Never, runStats: runStats{width: width}}
+	r := newSurvey(p, spent, width, enough, alive)
+	if r.sim.canOutline() {
+		if r.outline() {
+			return r.t, !r.cancelled
+		}
+		r = newSurvey(p, spent, width, enough, alive)
+	}
+	r.run()
+	if r.sim.remote != nil {
+		r.t.remote = r.sim.remote.segments.items
+	}
+	r.t.segments = r.sim.log.segments.back.items
+	return r.t, !r.cancelled
+}
+
+// newSurvey returns the runner of [SurveyWhile].
+func newSurvey(p Plan, spent *Timeline, width Millis, enough func(Millis, *Usage) bool, alive func() bool) *runner {
+	t := &Timeline{plan: p, spacing: Never, runStats: runStats{width: width}}
 	// Starting with pollWork makes the first poll call alive. Without steps, every 64th bucket calls it.
 	const bucketsPerPoll = 64
-	r := runner{t: t, sim: NewSimulation(p), enough: enough, work: pollWork, bucketWork: pollWork / bucketsPerPoll}
+	r := &runner{t: t, sim: NewSimulation(p), enough: enough, work: pollWork, bucketWork: pollWork / bucketsPerPoll}
 	if alive != nil {
 		r.progress = func(Millis) bool { return alive() }
 	}
 	if spent != nil {
+		t.segments, t.remote, t.stretches = spent.segments, spent.remote, spent.stretches
 		back := &r.sim.log.segments.back
 		r.t.envelope, back.items = spent.envelope[:0], append(spent.segments[:0], back.items...)
 		if r.sim.remote != nil {
 			r.sim.remote.segments.items = spent.remote[:0]
 		}
 	}
-	r.run()
-	if r.sim.remote != nil {
-		t.remote = r.sim.remote.segments.items
-	}
-	r.t.segments = r.sim.log.segments.back.items
-	return r.t, !r.cancelled
+	return r
 }
 
 // Regular says from when on the traffic repeats, and with which period. OK is false if it never
@@ -94,8 +107,8 @@ func (r *runner) poll(now Millis, work int) {
 
 func (r *runner) hasEnded() bool { return r.cancelled || r.endsEarly }
 
-// run simulates the whole plan, and fills the timeline: its envelope bucket by bucket, its checkpoints and its statistics.
-func (r *runner) run() {
+// start prepares the timeline, and opens its first bucket.
+func (r *runner) start() {
 	t := r.t
 	// The envelope divides the times 0 to Until into a fixed number of buckets, rounded up. A survey may ask for wider ones.
 	t.width = max(1, t.width, (t.plan.Until+buckets)/buckets)
@@ -116,6 +129,12 @@ func (r *runner) run() {
 	r.open(0)
 	r.observe()
 	t.checkpoints = append(t.checkpoints, r.sim.Clone())
+}
+
+// run simulates the whole plan, and fills the timeline: its envelope bucket by bucket, its checkpoints and its statistics.
+func (r *runner) run() {
+	t := r.t
+	r.start()
 	r.mark = t.spacing
 	r.sim.skipsBySize = t.spacing == Never // only in a survey, which has no checkpoints that could pass the longer steps on
 	r.sim.hurries = !r.stepByStep
@@ -143,7 +162,13 @@ func (r *runner) run() {
 		r.steps++
 		r.poll(at, 1+int(t.counts.Events-before))
 	}
+	r.completeEnvelope()
+	r.finish()
+}
 
+// completeEnvelope ends the envelope with the plan, or where the caller had enough.
+func (r *runner) completeEnvelope() {
+	t := r.t
 	if last := len(t.envelope) - 1; r.endsEarly {
 		// The caller had enough when the last bucket was opened, so the timeline ends before that bucket.
 		t.plan.Until = t.envelope[last].From - 1
@@ -157,7 +182,6 @@ func (r *runner) run() {
 		}
 		r.open(bucket.To)
 	}
-	r.finish()
 }
 
 // open begins the next bucket.
@@ -366,8 +390,13 @@ func (r *runner) resetAges(since Millis) {
 // observe records the current disk usage in the peaks, the last bucket and the steady-state range. Between two observations
 // there are only appends, so no extreme is missed.
 func (r *runner) observe() {
-	t, u, now := r.t, &r.usage, r.sim.log.now
-	r.sim.use(u)
+	r.sim.use(&r.usage)
+	r.record(r.sim.log.now)
+}
+
+// record is [runner.observe] for a usage that is already in r.usage.
+func (r *runner) record(now Millis) {
+	t, u := r.t, &r.usage
 	t.peak.Log.reach(now, u.Log)
 	t.peak.Apparent.reach(now, u.Apparent)
 	if u.Allocated > t.peak.Allocated.Bytes {

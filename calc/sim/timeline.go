@@ -26,6 +26,7 @@ type Timeline struct {
 	pause       func()          // see [Timeline.Pausing]
 	segments    []segment       // memory for the next [Survey]
 	remote      []RemoteSegment // the same
+	stretches   []stretch       // the same
 	err         error
 	runStats
 }

@@ -42,7 +42,6 @@ type resolved struct {
 
 // simulated is the result of a class.
 type simulated struct {
-	end           *calc.Scenario // nil unless only the end was simulated; see package growth
 	daily, margin calc.Bytes     // as in [usage.Profile]
 	low, high     usage.Series   // disk usage
 	load          placement.Load // peak usage and initial throughput

@@ -5,7 +5,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/memo"
-	"github.com/partsize/partsize/calc/internal/model/growth"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
@@ -55,9 +54,6 @@ func (s *simulated) bytes() int {
 	if s.cleaning != nil {
 		size += 8 * cap(s.high)
 	}
-	if s.end != nil {
-		size += 32 << 10
-	}
 	return size
 }
 
@@ -79,10 +75,10 @@ func hasAnyKey(keys []string, lists ...[]calc.Pair) bool {
 }
 
 // simulate sets the result of class number i.
-func (r *runner) simulate(i int, shortcut *growth.Shortcut, logs *surveyor) {
+func (r *runner) simulate(i int, logs *surveyor) {
 	c := &r.classes[i]
 	if c.running > 0 || r.d.changesConfig() { // the result then depends on more than its input
-		r.simulateAnew(i, shortcut, logs)
+		r.simulateAnew(i, logs)
 		if _, borrows := r.lenders[i]; !borrows {
 			c.addOverhead()
 		}
@@ -91,9 +87,9 @@ func (r *runner) simulate(i int, shortcut *growth.Shortcut, logs *surveyor) {
 		}
 		return
 	}
-	key := logKey{scenarioKey{c.key, r.d.Horizon}, c.scenario.Horizon(), r.axis(), c.stops, shortcut.PeaksOnly && !c.isConstant()}
+	key := logKey{scenarioKey{c.key, r.d.Horizon}, c.scenario.Horizon(), r.axis(), c.stops, r.noBrokers && !c.isConstant()}
 	c.simulated = *recentLogs.GetComplete(key, func() (*simulated, bool) {
-		r.simulateAnew(i, shortcut, logs)
+		r.simulateAnew(i, logs)
 		c.addOverhead()
 		c.low, c.high = c.low.Trimmed(), c.high.Trimmed()
 		return new(c.simulated), !logs.canceled

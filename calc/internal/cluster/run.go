@@ -5,7 +5,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/parallel"
-	"github.com/partsize/partsize/calc/internal/model/growth"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
@@ -215,9 +214,8 @@ func (r *runner) loads() {
 }
 
 func (r *runner) simulateAll() {
-	shortcut := &growth.Shortcut{Axis: r.axis(), PeaksOnly: r.noBrokers}
 	parallel.While(len(r.classes), func(finished int) bool { r.tick(finished); return !r.stopped }, func(alive func() bool) func(int) {
 		logs := &surveyor{alive: alive}
-		return func(i int) { r.simulate(i, shortcut, logs) }
+		return func(i int) { r.simulate(i, logs) }
 	})
 }

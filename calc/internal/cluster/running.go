@@ -1,11 +1,6 @@
 package cluster
 
-import (
-	"math/bits"
-	"slices"
-
-	"github.com/partsize/partsize/calc/internal/model/growth"
-)
+import "math/bits"
 
 // The usage of a running partition is the forecast of a scan. Its own scenario and timeline only give its config and its
 // number of files, so similar partitions of a topic share those of the busiest.
@@ -51,7 +46,7 @@ func magnitude(value int64, precision int) int {
 }
 
 // simulateAnew records the timeline of a class, also for the classes that borrow it.
-func (r *runner) simulateAnew(i int, shortcut *growth.Shortcut, logs *surveyor) {
+func (r *runner) simulateAnew(i int, logs *surveyor) {
 	if _, borrows := r.lenders[i]; borrows {
 		return
 	}
@@ -60,16 +55,8 @@ func (r *runner) simulateAnew(i int, shortcut *growth.Shortcut, logs *surveyor) 
 		r.simulateConstant(c, logs)
 		return
 	}
-	if c.running == 0 {
-		if bound := shortcut.Bound(c.scenario, c.settles, logs.survey); bound != nil {
-			r.record(c, bound.Timeline)
-			c.low, c.high, c.load.Bytes = bound.Low, bound.High, slices.Max(bound.High)
-			c.end = new(bound.End)
-			return
-		}
-		if shortcut.PeaksOnly && r.simulateSampled(c, logs) {
-			return
-		}
+	if c.running == 0 && r.noBrokers && r.simulateSampled(c, logs) {
+		return
 	}
 	t := logs.survey(c.scenario.Plan())
 	r.record(c, t)

@@ -5,13 +5,12 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/model/growth"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
 )
 
 // A log that soon forgets its past has its peak where its throughput is highest. So a search simulates only the first and the
-// last weeks of a growing log, and interpolates the months between. Package growth has a bound for the simplest of these logs.
+// last weeks of a growing log, and interpolates the months between.
 
 const (
 	// The last part in sampledPart of the horizon is simulated in the steady state.
@@ -26,11 +25,17 @@ const (
 	fewestTurnovers = 200
 )
 
+// onlyGrows reports whether a log would repeat itself without its growth. Leaving out topic.peak is only a cautious limit.
+func onlyGrows(in calc.Input) bool {
+	in.Reset("produce.growth")
+	return !slices.ContainsFunc(varyingKeys, in.IsSet) && !in.IsSet("topic.peak")
+}
+
 // warmUp returns the time after which a growing log no longer depends on when it began. ok is false if it may peak before
 // the end, or is not worth sampling.
 func (r *runner) warmUp(c *class) (t calc.Millis, ok bool) {
 	s, log := c.scenario, c.scenario.Log()
-	regular := growth.Regular(c.input) && !c.input.IsSet("backlog") && !c.input.IsSet("produce.series") && s.SparseFiles() && !c.unknown
+	regular := onlyGrows(c.input) && s.SparseFiles() && !c.unknown
 	if !regular || GrowthOf(c.input) <= 0 || s.Horizon() != r.horizon || c.events < fewestSampledEvents || c.settles > r.horizon {
 		return 0, false
 	}

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
 )
 
@@ -12,12 +13,12 @@ type surveyor struct {
 	spent    *calc.Timeline // the last one, whose memory the next reuses
 }
 
-// survey is [sim.Survey]. The timeline is valid until the next call.
+// survey is [sim.Survey] with [usage.Outlined]. The timeline is valid until the next call.
 func (s *surveyor) survey(p calc.Plan) *calc.Timeline { return s.surveyUntil(p, 0, nil) }
 
 // surveyUntil is the same for [sim.SurveyUntil].
 func (s *surveyor) surveyUntil(p calc.Plan, width calc.Millis, enough func(calc.Millis, *sim.Usage) bool) *calc.Timeline {
-	t, complete := sim.SurveyWhile(p, s.spent, width, enough, s.alive)
+	t, complete := sim.SurveyWhile(usage.Outlined(p), s.spent, width, enough, s.alive)
 	s.spent, s.canceled = t, s.canceled || !complete
 	return t
 }

@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -30,8 +29,8 @@ type WorkloadTopic struct {
 
 // Profile is the simulated disk usage of one replica. Identical partitions share a Profile.
 type Profile struct {
-	Scenario calc.Scenario // with months of growth, its producers may start shortly before the horizon
-	Usage    []calc.Bytes  // maximum in each interval of Workload.Span
+	Scenario calc.Scenario
+	Usage    []calc.Bytes // maximum in each interval of Workload.Span
 	Peak     calc.Bytes
 	AtPeak   calc.Usage
 	Remote   calc.Bytes    // peak in remote storage, per partition
@@ -79,7 +78,7 @@ func (r *runner) workload() *Workload {
 		Horizon: r.horizon, Span: r.span(), Preallocated: r.preallocated(), Assumed: r.topicAssumptions(), Warnings: r.warnings(),
 		Topics: convert(topics, func(t *Topic) WorkloadTopic { return WorkloadTopic{t.Name, t.Replication, t.classes} }),
 		Profiles: convert(r.classes, func(c class) Profile {
-			return Profile{*cmp.Or(c.end, &c.scenario), nil, c.load.Bytes, c.atPeak, c.remote, c.load.Rate, c.settles, c.growing}
+			return Profile{c.scenario, nil, c.load.Bytes, c.atPeak, c.remote, c.load.Rate, c.settles, c.growing}
 		}),
 	}
 	return w

@@ -1,3 +1,0 @@
-package growth
-
-import _ "github.com/partsize/partsize/calc/internal/base/testseed"

@@ -1,0 +1,210 @@
+package sim
+
+import (
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/private"
+)
+
+// outline calculates the disk usage of a plain log without stepping through it.
+//
+// As long as the active segment never expires, the rolls do not depend on retention. So the [writes] are listed first, many equal
+// segments at once. The usage at a time is then what has been written, minus what has been removed.
+//
+// The timeline gets the peaks, the maximums of files and memory maps, and Allocated and Apparent of the envelope. They are exact,
+// except that the time index of a segment may be off by an entry or two.
+type outline struct {
+	writes
+	r *runner
+
+	// These are indexes of stretches.
+	writing  int // has the last call so far
+	expiring int // ends the oldest segment that is not deleted
+	limiting int // has the call after which the size limit deletes that segment
+
+	oldest int64 // the number of that segment in its stretch
+
+	deleted, removed segmentTotals
+	removals         deque[removal]
+}
+
+// removal is when the files of some deleted segments are removed, with all segments that are deleted up to those.
+type removal struct {
+	at      Millis
+	deleted segmentTotals
+}
+
+// outlinedSteps marks the steps of a plan whose caller needs only what an [outline] gives. Only this module can implement it.
+type outlinedSteps interface{ AllowOutline(private.Key) }
+
+// canOutline reports whether an outline supports the configuration, and is faster. The steps are checked as they are read.
+func (s *Simulation) canOutline() bool {
+	const smallestSegment = 1000 * blockSize // one block of its time index is within 0.1 %
+	p, c := &s.plan, &s.plan.Log
+	_, allowed := p.Steps.(outlinedSteps)
+	first, appends := s.ahead.Do.(Append)
+	onlyDeletes := c.Delete && !c.Compact && !c.RemoteStorage && p.Cleaner == nil && p.Remote == nil
+	plainFiles := !c.Preallocate && c.SegmentJitterMs == 0 && c.SegmentBytes >= smallestSegment && c.FileDeleteDelayMs > 0
+	keepsActive := c.RetentionBytes != 0
+	if !allowed || !appends || !onlyDeletes || !plainFiles || !keepsActive {
+		return false
+	}
+	// A single uniform run is fast-forwarded.
+	_, varies := s.steps.Clone().Next()
+	return varies || s.log.newAppendRun(s.ahead.At, first).uniform.full == 0
+}
+
+// outline is [runner.run] for a survey. If it returns false, the plan needs a simulation by a new runner.
+func (r *runner) outline() bool {
+	t := r.t
+	r.start()
+	o := outline{writes: writes{sim: r.sim, stretches: deque[stretch]{items: t.stretches[:0]}}, r: r}
+	o.stretches.push(stretch{begins: -1}) // the empty log
+	for !r.hasEnded() {
+		end := min(t.envelope[len(t.envelope)-1].To, t.plan.Until+1)
+		for !o.covers(end) && !r.cancelled {
+			if !o.extend() {
+				return false
+			}
+			r.poll(end, 1)
+		}
+		o.retainBefore(end)
+		o.observeBefore(end)
+		if end > t.plan.Until {
+			break
+		}
+		o.forgetDeleted()
+		r.open(end)
+	}
+	r.completeEnvelope()
+	t.stretches = o.stretches.items
+	return true
+}
+
+// forgetDeleted drops the stretches that are not needed any more, so that memory does not grow with the horizon.
+func (o *outline) forgetDeleted() {
+	n := min(o.writing, o.expiring)
+	o.stretches.popFront(n)
+	o.writing -= n
+	o.expiring -= n
+	o.limiting = max(o.limiting-n, 0)
+}
+
+// retainBefore runs the retention checks and the removals of files that precede a time, and records the usage around them.
+func (o *outline) retainBefore(end Millis) {
+	l := o.sim.log
+	due := o.due()
+	check := o.checkFrom(due)
+	for !o.r.cancelled {
+		switch {
+		case o.removals.len() > 0 && o.removals.at(0).at <= min(check, end-1):
+			o.remove()
+		case check < end:
+			s, calls := o.writtenBefore(check)
+			o.r.t.peak.Log.reach(check-1, s.written(calls)-o.deleted.log)
+			for due <= check {
+				o.oldest++
+				due = o.due()
+			}
+			o.deleted = o.stretches.at(o.expiring).totalsBefore(o.oldest)
+			o.removals.push(removal{intmath.Add(check, l.config.FileDeleteDelayMs), o.deleted})
+			o.r.poll(check, 1)
+			check = o.checkFrom(due)
+		default:
+			return
+		}
+	}
+}
+
+// checkFrom returns the first retention check at or after a time.
+func (o *outline) checkFrom(t Millis) Millis {
+	b := &o.sim.log.broker
+	late := Millis(uint64(max(t-b.InitialTaskDelay, 0)) % uint64(b.RetentionCheckInterval))
+	if late == 0 {
+		return max(t, b.InitialTaskDelay)
+	}
+	return intmath.Add(t, b.RetentionCheckInterval-late)
+}
+
+// due returns the time from which a check deletes the oldest segment, by the rules of [log.retainTime] and [log.retainSize].
+// It may return a later time if the writes do not cover that one yet.
+func (o *outline) due() Millis {
+	s := o.stretches.at(o.expiring)
+	for s.each.count == 0 || o.oldest == s.segments {
+		if o.expiring+1 == o.stretches.len() {
+			return Never // the segment has not rolled yet
+		}
+		o.expiring++
+		o.oldest = 0
+		s = o.stretches.at(o.expiring)
+	}
+	l, due := o.sim.log, Never
+	calls := (o.oldest + 1) * s.calls
+	if l.config.RetentionMs >= 0 {
+		newest := max(s.newest, s.stamps.at(s.first+calls-1))
+		due = intmath.Add(newest-l.epoch+1, l.config.RetentionMs)
+	}
+	if l.config.RetentionBytes < 0 {
+		return due
+	}
+	needed := intmath.Add(s.written(calls), l.config.RetentionBytes) // the later segments alone reach the limit
+	for ; o.limiting < o.stretches.len(); o.limiting++ {
+		if w := o.stretches.at(o.limiting); w.written(w.segments*w.calls) >= needed {
+			call := w.first + int64((needed-w.written(0)-1)/w.callBytes)
+			return min(due, w.arrivals.at(call)+1) // a check precedes the calls of its millisecond
+		}
+	}
+	return due
+}
+
+// writtenBefore returns the stretch with the last call before a time, and its calls until then. The time must not decrease.
+func (o *outline) writtenBefore(t Millis) (s *stretch, calls int64) {
+	for o.writing+1 < o.stretches.len() && o.stretches.at(o.writing+1).begins < t {
+		o.writing++
+	}
+	s = o.stretches.at(o.writing)
+	if s.segments == 0 { // the log is empty
+		return s, 0
+	}
+	return s, s.callsBefore(t)
+}
+
+// remove makes the next removal of files. The usage has a maximum just before it, and a minimum just after it.
+func (o *outline) remove() {
+	next, u := o.removals.at(0), &o.r.usage
+	o.observeBefore(next.at)
+	b := &o.r.t.envelope[len(o.r.t.envelope)-1]
+	b.Allocated.include(u.Allocated - (next.deleted.allocated - o.removed.allocated))
+	b.Apparent.include(u.Apparent - (next.deleted.apparent - o.removed.apparent))
+	o.removed = next.deleted
+	o.removals.popFront(1)
+}
+
+// observeBefore records the usage just before a time. It counts the files as [log.use] does.
+func (o *outline) observeBefore(t Millis) {
+	s, calls := o.writtenBefore(t)
+	if calls == 0 {
+		return
+	}
+	var rolled int64
+	if calls > s.calls {
+		rolled = int64(uint64(calls-1) / uint64(s.calls))
+	}
+	l, u := o.sim.log, &o.r.usage
+	closed, active := s.totalsBefore(rolled), s.fillAfter(calls-rolled*s.calls)
+	capacity := l.config.SegmentIndexBytes
+	indexLengths := capacity/OffsetIndexEntry*OffsetIndexEntry + capacity/TimeIndexEntry*TimeIndexEntry
+	indexBlocks := blocks(OffsetIndexEntry*Bytes(active.entries)) + blocks(TimeIndexEntry*Bytes(active.times))
+	smallFiles := epochFileText + digits(o.deleted.records) + metadataFile
+
+	u.Log = closed.log - o.deleted.log + active.size
+	u.Indexes = closed.index - o.deleted.index + indexLengths
+	u.Apparent = closed.apparent - o.removed.apparent + active.size + indexLengths + s.snapshot + smallFiles
+	u.Allocated = closed.allocated - o.removed.allocated + blocks(active.size) + indexBlocks + blocks(s.snapshot) + smallFileBlocks
+	u.Awaiting = o.deleted.apparent - o.removed.apparent
+	u.AwaitingLog = o.deleted.log - o.removed.log
+	u.AwaitingAllocated = o.deleted.allocated - o.removed.allocated
+	u.Segments = closed.count - o.deleted.count + 1
+	u.OpenFiles = closed.count - o.removed.count + 1
+	u.MemoryMaps = 2 * u.OpenFiles
+	o.r.record(t - 1)
+}
