@@ -14,6 +14,9 @@ const (
 	fewestIntervals, mostIntervals = 64, 512
 	replicaIntervals               = 1_000_000
 	shortestInterval               = 30 * calc.Second
+	// pastIntervals cover pastSpan, or the horizon if that is shorter.
+	pastIntervals = 28
+	pastSpan      = 7 * calc.Day
 
 	// The parts say how finely a log is simulated: see [run.coarsen]. In a cluster with more than detailedPartitions, the largest
 	// topics get mediumParts, until they have that many partitions together. The others get coarseParts, and their logs share a
@@ -119,7 +122,7 @@ func (m *model) rank() (total int) {
 }
 
 // weight returns what a topic stores, and what one replica of it may receive in a week.
-func (t *topic) weight() calc.Bytes { return sum(t.bytes, written(t.rate.High, 7*calc.Day)) }
+func (t *topic) weight() calc.Bytes { return sum(t.bytes, written(t.rate.High, pastSpan)) }
 
 // partitionsPerReport is how many partitions are simulated between two calls of a [Progress].
 const partitionsPerReport = 16
@@ -144,6 +147,7 @@ func (m *model) forecast(progress Progress) bool {
 		for k := range layers {
 			// The chart has a layer for each of the largest topics, and one for all others.
 			d.layers[k] = make([]calc.Bytes, len(m.times))
+			d.past[k] = make([]calc.Bytes, pastIntervals)
 		}
 	}
 	f := m.newForecaster()
@@ -173,6 +177,7 @@ func (m *model) forecast(progress Progress) bool {
 					layer[n] = sum(layer[n], u[n].high)
 				}
 				layer[0] += r.size() // the chart starts at the observed size
+				m.addPast(r)
 			}
 		}
 	}

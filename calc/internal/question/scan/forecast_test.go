@@ -250,13 +250,15 @@ func TestLargeClustersLoseLittleAccuracy(t *testing.T) {
 func TestSeries(t *testing.T) {
 	d := example().scan(t).LogDirs[0]
 	s := d.Series
+	today := slices.Index(s.Times, 0)
 	assert.True(t, slices.IsSorted(s.Times))
-	assert.Equal(t, []calc.Millis{0, 30 * day}, []calc.Millis{s.Times[0], s.Times[len(s.Times)-1]})
-	assert.Equal(t, *d.VolumeUsed, s.High[0])
+	assert.Equal(t, []calc.Millis{-7 * day, 30 * day}, []calc.Millis{s.Times[0], s.Times[len(s.Times)-1]})
+	assert.Equal(t, *d.VolumeUsed, s.High[today])
 	for k, share := range d.Shares {
-		assert.Equal(t, share.Bytes, s.Layers[k][0], share.Topic)
+		assert.Equal(t, share.Bytes, s.Layers[k][today], share.Topic)
 	}
 	assert.Equal(t, "audit", d.Shares[1].Topic)
+	assert.InEpsilon(t, int64(d.Shares[1].Bytes/6), int64(s.Layers[1][0]), 0.01, "it had one day of records before retention stopped")
 }
 
 func TestSizesProgressAndCancellation(t *testing.T) {

@@ -194,10 +194,28 @@ func (m *model) shares(d *logDir) []Share {
 	return shares
 }
 
-// series returns the chart of a log directory: the forecast usage of its volume, and its own largest topics.
+// series returns the chart of a log directory: the usage of its volume in the past and in the forecast, and its own largest topics.
 func (m *model) series(d *logDir) *Series {
-	v, s := d.volume, &Series{Layers: make([][]calc.Bytes, layers)}
+	v, s := d.volume, &Series{}
 	outside := v.used() - v.replicas
+	// The past has a single estimate, so Low and High are equal there.
+	for i := range pastIntervals {
+		total := outside
+		for _, other := range v.dirs {
+			for _, layer := range other.past {
+				total = sum(total, layer[i])
+			}
+		}
+		s.Times = append(s.Times, m.pastTime(i))
+		s.Low = append(s.Low, max(total, 0))
+		s.High = append(s.High, max(total, 0))
+	}
+	for k := range layers {
+		s.Layers = append(s.Layers, slices.Clone(d.past[k]))
+	}
+	if v.lasting != nil { // the line for a lasting rise shares that past
+		s.Lasting = slices.Clone(s.High)
+	}
 	// A chart needs fewer times than the forecast has, so each group of times becomes one point. Its upper end is the peak of the group, so
 	// that no short peak is lost. Its lower end is the size at the last time of the group.
 	for from, every := 0, max(len(m.times)/fewestIntervals, 1); from < len(m.times); {

@@ -57,12 +57,14 @@ type topic struct {
 	logs        int
 	layer       int // index in [LogDir.Shares]
 	expected    Range
-	stalls      bool        // the log cleaner is known to skip one of its replicas
-	guessesKeys bool        // see [partition.awaitsCompaction]
-	siblings    *siblings   // see [topic.smallerHalf]
-	isSmall     bool        // it is not among the largest of a large cluster
-	parts       int64       // see [run.coarsen]
-	grain       calc.Millis // as in [run]
+	stalls      bool // the log cleaner is known to skip one of its replicas
+	guessesKeys bool // see [partition.awaitsCompaction]
+	// largestBytes is the sum over the largest replica of each partition.
+	largestBytes calc.Bytes
+	siblings     *siblings   // see [topic.smallerHalf]
+	isSmall      bool        // it is not among the largest of a large cluster
+	parts        int64       // see [run.coarsen]
+	grain        calc.Millis // as in [run]
 
 	volumeRates map[*volume]estimate.PerDay // see [topic.rateOn]
 }
@@ -78,8 +80,6 @@ type partition struct {
 	retained  *snapshot.Log // the same among those on which retention runs
 	symptoms
 }
-
-func (p *partition) largestBytes() calc.Bytes { return valueOf(p.largest).Bytes }
 
 // replica is a log in an online directory.
 type replica struct {
@@ -102,6 +102,7 @@ type logDir struct {
 	replicas []*replica
 	usage    // of its replicas
 	layers   [layers][]calc.Bytes
+	past     [layers][]calc.Bytes
 }
 
 // layers is the number of the largest topics that a chart shows, and one for all others.
@@ -168,6 +169,7 @@ func newModel(in Input) (*model, error) {
 		m.diagnose(t)
 		for i := range t.partitions {
 			p := &t.partitions[i]
+			t.largestBytes = sum(t.largestBytes, p.largestBytes())
 			isWritten := p.largest != nil && p.rate.High > 0
 			// The key count is a guess if a partition is too young to show whether its keys repeat. Without writes, no key is added, so the
 			// count does not matter.

@@ -9,7 +9,81 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/traffic"
 )
 
-// This file describes the past throughput of the topics.
+// This file describes the past throughput of the topics, in the chart and in words.
+
+// pastTime returns the time of an element of [logDir.past].
+func (m *model) pastTime(i int) calc.Millis {
+	return -scaled(min(m.horizon, pastSpan), int64(pastIntervals-i), pastIntervals)
+}
+
+// writtenSince returns what a partition has received since an age: its share of the topic's history, and before that, or
+// without one, its mean throughput.
+func (p *partition) writtenSince(age calc.Millis) (size calc.Bytes) {
+	e := p.topic.estimate
+	if e.History == nil || !e.Throughput.Known() {
+		return written(p.estimate.Throughput.Mean, age)
+	}
+	from := e.History[len(e.History)-1].To - age
+	for _, i := range e.History {
+		size = sum(size, written(i.Rate, i.To-max(i.From, from)))
+	}
+	return scaled(sum(size, written(p.topic.oldestRate(), e.History[0].From-from)), p.largestBytes(), p.topic.largestBytes)
+}
+
+// oldestRate returns the throughput of the oldest day of the history.
+func (t *topic) oldestRate() (rate estimate.PerDay) {
+	history, n := t.estimate.History, 0
+	for ; n < len(history) && history[n].From < history[0].From+calc.Day; n++ {
+		rate = sum(rate, history[n].Rate)
+	}
+	return rate / estimate.PerDay(max(n, 1))
+}
+
+func (p *partition) largestBytes() calc.Bytes { return valueOf(p.largest).Bytes }
+
+// addPast adds the past sizes of a replica to the chart: today's size, minus the writes since, plus the deletions since. The deleted
+// records cannot be observed, so they are assumed to have arrived as fast as the oldest that remain.
+func (m *model) addPast(r *replica) {
+	p, t := r.partition, r.partition.topic
+	retention, limited := t.today.localTime()
+	_, sizeLimit := t.today.log.LocalRetention()
+	// A size limit, a client's deletions and an upload can each shorten a log whose records are still young.
+	onlyTimeDeletes := sizeLimit < 0 && p.estimate.Purged == 0 && !t.today.log.RemoteStorage
+	knowsAge := t.today.timeKnown && p.estimate.Oldest != nil
+	// A log in its steady state has records of about the retention time, so one within a tenth of that does not count as young.
+	isYoung := knowsAge && (!limited || ageOf(p.estimate.Oldest) < retention-retention/10)
+	// The log has not reached its retention, so nothing is being deleted, even if it does not start at offset 0.
+	filling := onlyTimeDeletes && isYoung
+	// The deleted records are estimated from the oldest day of the history. That needs a log that keeps a whole day, and that deletes by
+	// age alone: with a size limit or compaction, the deletions do not repeat the writes of one retention time earlier.
+	keepsDays := limited && sizeLimit < 0 && retention >= calc.Day
+	if !t.today.timeKnown && t.hasRisen() { // a flat line would hide the rise, so the age of the log stands in for its retention
+		keepsDays = sizeLimit < 0 && p.estimate.Oldest != nil && ageOf(p.estimate.Oldest) >= calc.Day
+	}
+	followsHistory := keepsDays && !t.today.log.Compact && t.estimate.History != nil
+	var floor calc.Bytes        // the least that the replica had at any past time
+	var deleted estimate.PerDay // how fast retention has deleted
+	// A log that starts after offset 0 has deleted segments, but local retention stops while segments wait for their upload. A log that
+	// matches no case has only grown.
+	switch deletes := p.hasDeleted(r.Log) && p.notUploaded == 0 && !filling; {
+	case limited && p.blocked() && p.hasDeleted(r.Log):
+		// Retention worked before it was blocked, so the log has grown from the size that its retention keeps.
+		floor = min(written(p.estimate.Throughput.Mean, retention), r.size())
+	case deletes && followsHistory:
+		deleted = scaled(t.oldestRate(), p.largestBytes(), t.largestBytes)
+	case deletes, t.today.log.Compact && t.keysRepeat() && !r.stalled:
+		// Deletion or compaction offsets the writes, so the log counts as constant. Compaction removes nothing if every key is new, or if
+		// the log cleaner skips the replica (stalled).
+		floor = r.size()
+	}
+	for i, layer := 0, r.dir.past[t.layer]; i < pastIntervals; i++ {
+		if age := -m.pastTime(i); floor == r.size() {
+			layer[i] += floor
+		} else {
+			layer[i] += max(sum(r.size(), written(deleted, age))-p.writtenSince(age), floor)
+		}
+	}
+}
 
 // notableGrowth is the daily change of a throughput, in thousandths, from which it is mentioned.
 const notableGrowth = 5

@@ -195,7 +195,7 @@ type Share struct {
 
 // Series is the usage of a log directory over time. All slices have one element for each time.
 type Series struct {
-	Times []calc.Millis // ascending from 0, and not evenly spaced
+	Times []calc.Millis // ascending, and not evenly spaced; negative in the past, where usage is an estimate
 	// Low and High are the usage of the whole volume. High is the peak since the previous time.
 	Low, High []calc.Bytes
 	// Lasting is the usage of the volume if a rise lasts, and is nil unless that fills it. It explains the early notice, or the

@@ -67,6 +67,17 @@ func TestACauseThatIsLargerAndGrowsFasterIsBlamed(t *testing.T) {
 	}
 }
 
+func TestThePastShowsARiseWithoutAKnownRetention(t *testing.T) {
+	t.Parallel()
+	// A segment took 6 hours, and has taken one hour for the last day.
+	file := outputWith(5*GiB, datedLog{topic: "logs", first: 50, hours: append(every(6, 72, 24), every(1, 23, 0)...)})
+	own, _, _ := strings.Cut(file, "\nTopic: ")
+	_, r, screen := scanOf(t, []string{own + "# failed: kafka-topics: TimeoutException\n# partsize-collect end\n"})
+	series := r.LogDirs[0].Series
+	require.NotNil(t, series, screen)
+	assert.InDelta(t, float64(13*GiB), float64(series.High[0]), float64(3*GiB), "before the rise, three days were 13 of today's 33 segments")
+}
+
 func TestFreeDoubtsOnlyABrokerThatMayHaveStopped(t *testing.T) {
 	t.Parallel()
 	orders := datedLog{topic: "orders", config: "retention.ms=604800000", first: 5, hours: every(12, 156, 0)}

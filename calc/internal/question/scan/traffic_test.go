@@ -43,7 +43,11 @@ func TestRiseIsNamedAndDrawn(t *testing.T) {
 	d := r.LogDirs[0]
 	assert.InEpsilon(t, int64(2*day), int64(*d.FullIn.Earliest), 0.03)
 	assert.Contains(t, r.Summary, "orders has received 3 times its usual traffic for 6 h.")
-	assert.InEpsilon(t, 7.5*86_400e6, int64(d.Series.High[0]), 0.001)
+	today := slices.Index(d.Series.Times, 0)
+	for _, past := range d.Series.High[:today] {
+		assert.InEpsilon(t, 7*86_400e6, int64(past), 0.001)
+	}
+	assert.InEpsilon(t, 7.5*86_400e6, int64(d.Series.High[today]), 0.001)
 }
 
 func TestPurgedTopics(t *testing.T) {
