@@ -23,20 +23,17 @@ func Run(s Scenario) Answer { return RunWith(s, nil) }
 // RunWith is [Run] with a progress callback. progress receives the simulated time at least a thousand times, and cancels the
 // run by returning false. The figures of a canceled run mean nothing.
 func RunWith(s Scenario, progress func(at Millis) bool) Answer {
-	// If the traffic repeats, the simulation is told from when and with which period.
-	var r Regular
-	r.From, r.Period, r.OK = s.Steady()
 	wanted := true // stays false once progress has canceled the run
 	report := func(at Millis) bool {
 		wanted = wanted && (progress == nil || progress(at))
 		return wanted
 	}
-	t := RunPlan(s.Plan(), r, report)
-	m := s.measure(t, func() bool { return report(s.horizon) })
+	logs := s.rememberedLogs(report)
+	m := s.measure(logs, func() bool { return report(s.horizon) })
 	if !wanted && s.disk > 0 { // the answer has the same shape as a finished one
 		m.disk = &DiskUse{Size: s.disk, Full: Moment{At: Never}}
 	}
-	return answerOf(s, t, m)
+	return answerOf(s, logs.hottest, m)
 }
 
 // answerOf completes a simulation with the results that are calculated without one, such as the worst case.

@@ -74,7 +74,7 @@ var importRules = []struct{ path, may, why string }{
 	{"calc/internal/wording/render", "*" + impure + " -time -calc/internal/model/usage -calc/internal/cluster -calc/internal/load/scenario -calc/inventory", "writes results, and calculates none"},
 	{"calc/internal/question/solver", "*" + impure + " -time -calc/inventory -calc/link -calc/kafkaconf", "takes its input from package scenario"},
 	{"calc/internal/model/infer", "*" + impure + " -time -calc/inventory -calc/link -calc/internal/cluster", "knows one topic's settings and size"},
-	{"calc/sim", "*" + impure + " -time -calc calc/units calc/internal/base/chunked calc/internal/base/intmath calc/internal/base/private calc/internal/base/textfmt", "the engine takes resolved settings"},
+	{"calc/sim", "*" + impure + " -time -calc calc/units calc/internal/base/chunked calc/internal/base/intmath calc/internal/base/textfmt", "the engine takes resolved settings"},
 	{"calc", "*" + impure + " -time", "the model is a pure function"},
 	{"app/internal/ui", "* -calc calc/link -cmd -app/internal/engine", "the page draws view data and never simulates"},
 	{"app/internal/engine", "* -cmd -syscall/js -app/internal/ui -app/internal/browser" + goApp, "runs in a worker, and natively in tests"},

@@ -5,11 +5,9 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/parallel"
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/sim"
 )
 
 // This file places a scenario's topic on its brokers. Package usage does the sums.
@@ -54,43 +52,14 @@ type measurement struct {
 	report        *usage.Report
 }
 
-// measure simulates the partitions that differ from the hottest one, and adds up the replicas on each disk. Once alive
-// returns false, it leaves out the disks and all further simulations.
-func (s *Scenario) measure(hottest *Timeline, alive func() bool) (m measurement) {
-	own := &usage.Workload{Axis: usage.NewAxis(s.horizon, usage.Intervals)}
-	profiles, classes := s.classes() // partitions with the same throughput share one simulation
-	own.Profiles = make([]usage.Profile, len(classes))
-	peaks := make([]Peak, len(classes))
-	amount, per := s.work.finalByteRate().Ratio()
-	daily := intmath.MulDiv(amount, int64(Day), int64(max(per, 1))) // bytes that the hottest partition writes in a day
-	wanted := parallel.While(len(classes), func(int) bool { return alive() }, func(alive func() bool) func(int) {
-		var spent *Timeline // each worker reuses the memory of its last timeline
-		return func(i int) {
-			t := hottest
-			if scale := classes[i].scale; scale.num != scale.den {
-				// The class with the scale 1 is simulated already. A colder class is the same scenario at a lower throughput.
-				scaled, work := *s, *s.work
-				work.scale(scale)
-				work.setUnit() // the unit and the cached runs depend on the rates
-				work.runCache = nil
-				scaled.work = &work
-				t, _ = sim.SurveyWhile(usage.Outlined(scaled.Plan()), spent, 0, nil, alive)
-				spent = t
-			}
-			// The profile has the maximum size in each interval, the daily writes, and the second copy that a cleaning makes.
-			_, high := own.Series(t, s.sparseFiles)
-			own.Profiles[i] = usage.NewProfile(high)
-			peaks[i] = t.Peak()
-			own.Profiles[i].Daily = usage.DailyWrites(Bytes(intmath.MulDiv(daily, classes[i].scale.num, classes[i].scale.den)), t.AtPeak())
-			own.Profiles[i].Cleaning = own.CleaningOf(t, high, s.sparseFiles, s.log, s.cleaner.threads)
-		}
-	})
-	if !wanted {
+// measure adds up the replicas of the simulated partitions on each disk. Once alive returns false, it leaves out the disks.
+func (s *Scenario) measure(logs *partitionLogs, alive func() bool) (m measurement) {
+	if logs.profiles == nil {
 		return measurement{report: new(usage.Report)}
 	}
-	for i, class := range classes {
-		m.allPartitions = plusPeak(m.allPartitions, peaks[i], class.partitions)
-	}
+	own := &usage.Workload{Axis: s.axis(), Profiles: slices.Clone(logs.profiles)}
+	profiles, _ := s.classes()
+	m.allPartitions = logs.peak
 	if site := s.site(); site.Continuer != nil && site.Continuer.Follows(site.Name, len(profiles)) {
 		// The topic comes from a snapshot of a running cluster, and continues from its observed logs, not from empty ones. Follows
 		// is false for a topic that a constant throughput describes well enough, which keeps the simulated profiles.
@@ -104,7 +73,7 @@ func (s *Scenario) measure(hottest *Timeline, alive func() bool) (m measurement)
 	m.report = new(usage.Report)
 	if s.brokers > 0 || s.disk > 0 { // otherwise there is nothing to place the replicas on
 		m.report = s.report(own, s.site(), alive)
-		seekWhile(hottest, alive, func(t *Timeline) { m.disk = s.diskUse(t, m.report) })
+		seekWhile(logs.hottest, alive, func(t *Timeline) { m.disk = s.diskUse(t, m.report) })
 	}
 	// Later questions read the unplaced workload and the measured size from the report.
 	m.report.Own = own
@@ -157,50 +126,6 @@ func (s *Scenario) topic(profiles []int) usage.Topic {
 	return t
 }
 
-// class is a group of partitions with the same throughput.
-type class struct {
-	scale      fraction // relative to the hottest partition
-	partitions int64
-}
-
-// exactClasses is the number of distinct throughputs up to which each is simulated on its own.
-const exactClasses = 256
-
-// classes groups the partitions by throughput. profiles has the index of each partition's class.
-func (s *Scenario) classes() (profiles []int, classes []class) {
-	profiles = make([]int, s.partitions)
-	if s.shares == nil { // no skew
-		return profiles, []class{{fraction{1, 1}, s.partitions}}
-	}
-	distinct := slices.Compact(slices.Sorted(slices.Values(s.shares)))
-	most, index := distinct[len(distinct)-1], map[int64]int{}
-	for i, share := range s.shares {
-		if len(distinct) > exactClasses && share != most {
-			// Rounding by at most 0.4 % merges similar partitions. The hottest stays exact, and no other may exceed it.
-			share = min(usage.Group(share), most)
-		}
-		k, known := index[share]
-		if !known {
-			k = len(classes)
-			index[share] = k
-			classes = append(classes, class{scale: fraction{share, most}})
-		}
-		profiles[i] = k
-		classes[k].partitions++
-	}
-	return profiles, classes
-}
-
-// plusPeak adds the peak of count partitions to a sum.
-func plusPeak(sum, peak Peak, count int64) Peak {
-	plus := func(total, one Moment) Moment {
-		return Moment{At: max(total.At, one.At), Bytes: intmath.Add(total.Bytes, momentTimes(one, count).Bytes)}
-	}
-	sum.Log, sum.Apparent = plus(sum.Log, peak.Log), plus(sum.Apparent, peak.Apparent)
-	sum.Allocated, sum.Remote = plus(sum.Allocated, peak.Allocated), plus(sum.Remote, peak.Remote)
-	return sum
-}
-
 // report places a workload of one topic on a site. The report is empty if alive returns false.
 func (s *Scenario) report(own *usage.Workload, site *usage.Site, alive func() bool) *usage.Report {
 	topic, others := own.Topics[0], site.Others
@@ -236,7 +161,7 @@ func (s *Scenario) report(own *usage.Workload, site *usage.Site, alive func() bo
 	if err != nil {
 		return s.report(own, usage.DefaultSite(), alive)
 	}
-	// The report passes on what it leaves out: topics of unknown size, and steps that only the cluster simulation follows.
-	r.Unknown, r.SkipsSteps = site.Unknown, site.SkipsSteps
+	// The report passes on the topics of unknown size, which it leaves out.
+	r.Unknown = site.Unknown
 	return r
 }

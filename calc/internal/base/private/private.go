@@ -11,6 +11,3 @@ func (f *Field[T]) field() *T { return &f.value }
 
 // Of returns the address of the value in a struct that embeds a [Field].
 func Of[T any](holder interface{ field() *T }) *T { return holder.field() }
-
-// Key is the parameter of a method that only this module can declare.
-type Key struct{}

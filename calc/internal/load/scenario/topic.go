@@ -265,7 +265,6 @@ func (t *Topic) place(s *Scenario, progress func(done, all int) bool) {
 		site.Name = cmp.Or(strings.TrimPrefix(s.Selected, own.Name), "-1")
 		site.Name = own.Name + site.Name
 	}
-	site.SkipsSteps = cluster.MovesReplicas(d)
 	t.Warnings = append(t.Warnings, cluster.OnlyForCluster(d)...)
 	if (len(d.Topics) > 1 || own.Count > 1) && (t.Input.IsSet("brokers") || t.Input.IsSet("disk")) && !t.Failed() {
 		t.addOthers(site, progress)

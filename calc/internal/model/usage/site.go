@@ -26,8 +26,6 @@ type Site struct {
 	Position int
 	// Unknown names the topics that share the disks and whose size is unknown.
 	Unknown []string
-	// SkipsSteps reports that the input has steps which only the cluster simulation follows.
-	SkipsSteps bool
 
 	// Measured is what the measured size of the calculation's own topic says; nil if there is none.
 	Measured *measured.Size
@@ -79,7 +77,6 @@ type Report struct {
 	DirsInUse   int          // log directories of the broker that has Dir
 	OtherTopics int          // that are counted
 	Unknown     []string     // topics that are not counted, because their size is unknown
-	SkipsSteps  bool         // as in [Site]
 	Balanced    bool
 	Staggered   bool           // the replicas do not reach their peaks together; see [Workload.Staggered]
 	Measured    *measured.Size // of the topic; may be nil
