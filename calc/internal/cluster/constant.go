@@ -67,6 +67,7 @@ type sawtooth struct {
 // sawtoothOf returns nil unless a log is constant, and settles within its horizon.
 func sawtoothOf(s calc.Scenario, settles calc.Millis) *sawtooth {
 	log := s.Log()
+	settles = settledByCompaction(s, settles)
 	if settles >= s.Horizon() || s.Rate().Zero() || slices.ContainsFunc(varyingKeys, s.Input().IsSet) {
 		return nil
 	}
@@ -125,7 +126,7 @@ func (w *sawtooth) isPeak(u *sim.Usage) bool {
 // two rolls is close to a multiple of the backoff.
 func (w *sawtooth) ofCompacted(s calc.Scenario, settles, rolls calc.Millis) *sawtooth {
 	worst := calc.CompactedOf(s)
-	if !worst.OK || s.Log().Delete {
+	if !worst.OK {
 		return nil
 	}
 	log, backoff := s.Log(), s.Plan().Cleaner.Backoff
@@ -138,6 +139,27 @@ func (w *sawtooth) ofCompacted(s calc.Scenario, settles, rolls calc.Millis) *saw
 	}
 	w.tooth, w.size = worst.OnDisk, min(worst.Log, s.MostBytes(rolls))
 	return w
+}
+
+// settledByCompaction corrects the settling time of a log with compact,delete for the shortcuts, which treat it as only compacted. That
+// holds if nearly all records are replaced before retention deletes them. Otherwise it returns Never, because deletions shift the cleanings,
+// and the highest peak may follow after months.
+func settledByCompaction(s calc.Scenario, settles calc.Millis) calc.Millis {
+	log, in := s.Log(), s.Input()
+	if !log.Compact || !log.Delete {
+		return settles
+	}
+	_ = in.Set("cleanup.policy", "compact") // it is a valid policy
+	compacted, err := scenarioFor(in, s.Horizon())
+	if err != nil {
+		return calc.Never
+	}
+	settles = settlingTime(in, compacted, rateStep{})
+	expires := log.RetentionMs >= 0 && log.RetentionMs < settles
+	if expires || log.RetentionBytes >= 0 && log.RetentionBytes < calc.CompactedOf(s).Log {
+		return calc.Never
+	}
+	return settles
 }
 
 // isConstant reports whether [runner.simulateConstant] applies. Following a pattern to a distant horizon would take too long.

@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
@@ -151,6 +152,36 @@ func TestBusyCompactedLogsStopNearTheirFullPeak(t *testing.T) {
 		require.NotZero(t, r.classes[1].sawtooth.busySegment)
 		assertNearFullSimulation(t, r)
 	})
+}
+
+func TestCompactedLogsWithRetentionStopNearTheirFullPeak(t *testing.T) {
+	t.Parallel()
+	testseed.CheckFew(t, 2, func(t *rapid.T) {
+		one := func(values ...string) string { return rapid.SampledFrom(values).Draw(t, "value") }
+		topic := fmt.Sprintf(`{"name":"t","produce":"%dkB/s","settings":{"cleanup.policy":"compact,delete","record.keys":%q,
+			"record.keys.distribution":%q,"retention.ms":%q,"retention.bytes":%q,"segment.bytes":%q}}`,
+			8000-rapid.IntRange(0, 7900).Draw(t, "rate"), one("1000000", "100000", "5000000", "1000", "20000000"), one("uniform", "zipf"),
+			one("1d", "4h", "7d", "1h", "-1"), one("-1", "50GB", "5GB"), one("1GiB", "256MiB"))
+		assertNearFullSimulation(t, simulatedTopics(t, 120*calc.Day, busyTopic, topic))
+	})
+}
+
+func TestACompactedLogStopsEarlyUnlessRetentionLimitsIt(t *testing.T) {
+	t.Parallel()
+	for keys, stops := range map[int]bool{100_000: true, 20_000_000: false} {
+		r := simulatedTopics(t, 365*calc.Day, fmt.Sprintf(`{"name":"t","partitions":6,"produce":"20MB/s",
+			"settings":{"cleanup.policy":"compact,delete","retention.ms":"4h","record.keys":"%d"}}`, keys))
+		assert.Equal(t, stops, r.classes[0].stops, keys)
+		assertNearFullSimulation(t, r)
+	}
+}
+
+// It writes its size limit in two hours, but never reaches it, and has all keys only after half a day.
+func TestASizeLimitThatIsNeverReachedDoesNotEndACompactedLogSooner(t *testing.T) {
+	testsize.Slow(t)
+	t.Parallel()
+	assertNearFullSimulation(t, simulatedTopics(t, 120*calc.Day, busyTopic, `{"name":"t","produce":"6995kB/s","settings":{"segment.bytes":"256MiB",
+		"cleanup.policy":"compact,delete","record.keys":"5000000","record.keys.distribution":"zipf","retention.bytes":"50GB"}}`))
 }
 
 func TestABusyCompactedLogStopsEarly(t *testing.T) {

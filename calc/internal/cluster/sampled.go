@@ -39,11 +39,11 @@ func (r *runner) warmUp(c *class) (t calc.Millis, ok bool) {
 	if !regular || GrowthOf(c.input) <= 0 || s.Horizon() != r.horizon || c.events < fewestSampledEvents || c.settles > r.horizon {
 		return 0, false
 	}
-	t = c.settles
+	t = settledByCompaction(s, c.settles)
 	if log.Compact {
 		// Segments that roll by time grow with the throughput. Fewer of them then start a cleaning, which can lower the peak.
 		initial := calc.Bytes(intmath.Mul(int64(c.rateAt(0)), int64(log.MaxSegmentMs()/calc.Second)))
-		if log.Delete || log.RemoteStorage || initial/8 < log.SegmentBytes {
+		if log.RemoteStorage || initial/8 < log.SegmentBytes || t > r.horizon {
 			return 0, false
 		}
 		t *= 4 // until it has all keys

@@ -19,6 +19,8 @@ var sampledKinds = []string{
 	`"remote.storage.enable":"true","local.retention.ms":"1d","retention.ms":"-1","produce.daily":"50,100,150,100"`,
 	`"retention.ms":"1d","retention.bytes":"100GB"`,
 	`"retention.ms":"1h"`,
+	`"cleanup.policy":"compact,delete","record.keys":"10000"`,
+	`"retention.ms":"3d","log.retention.check.interval.ms":"1min","produce.daily":"50,100,150,100"`,
 }
 
 // sampledClass returns the runner of a growing topic, and reports whether its ends were enough.
@@ -90,7 +92,8 @@ func TestALogThatMayPeakEarlierIsNotSampled(t *testing.T) {
 	t.Parallel()
 	for _, settings := range []string{
 		`"cleanup.policy":"compact","record.keys":"100000","segment.ms":"2min"`,
-		`"cleanup.policy":"compact,delete","record.keys":"100000"`,
+		`"cleanup.policy":"compact,delete","record.keys":"20000000","retention.ms":"4h"`,
+		`"cleanup.policy":"compact,delete","record.keys":"1000000","retention.bytes":"1GB"`,
 		`"remote.storage.enable":"true","local.retention.ms":"6h","retention.ms":"30d","remote.upload.rate":"1MB/s"`,
 		`"retention.ms":"1h","produce.stop":"90d"`,
 		`"retention.ms":"60d"`,
