@@ -1,9 +1,6 @@
 package sim
 
-import (
-	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/private"
-)
+import "github.com/partsize/partsize/calc/internal/base/intmath"
 
 // outline calculates the disk usage of a plain log without stepping through it.
 //
@@ -33,8 +30,8 @@ type removal struct {
 	deleted segmentTotals
 }
 
-// outlinedSteps marks the steps of a plan whose caller needs only what an [outline] gives. Only this module can implement it.
-type outlinedSteps interface{ AllowOutline(private.Key) }
+// outlinedSteps marks the steps of a plan whose caller needs only what an [outline] gives. It is not part of the API.
+type outlinedSteps interface{ AllowOutline() }
 
 // canOutline reports whether an outline supports the configuration, and is faster. The steps are checked as they are read.
 func (s *Simulation) canOutline() bool {

@@ -1,9 +1,6 @@
 package usage
 
-import (
-	"github.com/partsize/partsize/calc/internal/base/private"
-	"github.com/partsize/partsize/calc/sim"
-)
+import "github.com/partsize/partsize/calc/sim"
 
 // Outlined returns a plan whose survey is faster for a plain log. The timeline of such a log has only the peaks, the maximums of open
 // files and memory maps, and what [Axis.Series] reads.
@@ -15,4 +12,4 @@ func Outlined(p sim.Plan) sim.Plan {
 // outlinedSteps passes that choice to package sim, which would have to keep an exported name forever.
 type outlinedSteps struct{ sim.StepSource }
 
-func (outlinedSteps) AllowOutline(private.Key) {}
+func (outlinedSteps) AllowOutline() {}
