@@ -191,10 +191,11 @@ func (b *batching) evenRecords(r Rate) int64 {
 	}
 	// Larger batches spend less on headers, so the same byte rate carries more records. Find the largest n whose other
 	// n−1 records arrive in time.
-	return 1 + int64(sort.Search(int(b.most-1), func(i int) bool {
-		n := int64(i) + 2
-		return n-1 > intmath.MulDiv(lingered, n, b.producers*int64(b.size(n)))
-	}))
+	tooMany := func(n int64) bool { return n-1 > intmath.MulDiv(lingered, n, b.producers*int64(b.size(n))) }
+	if b.most == 1 || tooMany(2) {
+		return 1 // most partitions are that quiet, and need no search
+	}
+	return 1 + int64(sort.Search(int(b.most-1), func(i int) bool { return tooMany(int64(i) + 2) }))
 }
 
 // impliedRecordSize returns a lower default of record.value or batch.size if max.message.bytes rules out the usual one. A topic

@@ -159,24 +159,19 @@ func (d *deque[T]) extend() *T {
 	return d.last()
 }
 
-// room makes room for n more values at the end. It reuses the free space at the front once that is a quarter of the
-// slice, or an eighth of a long slice.
+// room makes room for n more values at the end. It reuses the free space at the front once that is a quarter of the slice.
 func (d *deque[T]) room(n int) {
-	const long = 1 << 16
-	frontIsLarge := d.head*4 >= len(d.items) || (len(d.items) > long && d.head*8 >= len(d.items))
+	frontIsLarge := d.head*4 >= len(d.items)
 	const fewSlots = 32 // reusing so few slots is not worth moving all values
 	if d.head > fewSlots && frontIsLarge {
 		left := copy(d.items, d.items[d.head:])
 		d.items, d.head = d.items[:left], 0
 	}
 	if len(d.items)+n > cap(d.items) {
-		// With 50 % spare capacity, a queue of steady length rarely has to grow again. A long one gets 25 %, to save memory.
+		// With 50 % spare capacity, a queue of steady length rarely has to grow again.
 		const minSpare = 64
 		live := d.all()
 		spare := max((len(live)+n)/2, minSpare)
-		if spare > long {
-			spare /= 2
-		}
 		d.items, d.head = append(make([]T, 0, len(live)+spare+n), live...), 0
 	}
 }
