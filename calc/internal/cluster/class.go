@@ -96,7 +96,7 @@ func (r *runner) classOf(t *Topic, config string, p partition) int {
 	r.index[key] = len(r.classes)
 	r.classes = append(r.classes, class{
 		topic: t, key: inputKey{key, r.defaults, hidden, t.at}, start: t.at, own: own, rates: rates, unknown: p.unknown, running: p.running,
-		series: p.rate.Zero() && hasAnyKey([]string{"produce.series"}, r.d.Settings, t.Settings),
+		series: p.rate.Zero() && hasKey(r.d.settingsOf(t), "produce.series"),
 	})
 	return len(r.classes) - 1
 }
@@ -161,7 +161,7 @@ func (r *runner) settingProblem(t *Topic, p *calc.FieldError) {
 // inputOf returns the settings of a partition that do not come from its topic's config.
 func (r *runner) inputOf(t *Topic, p partition, rates []rateStep) []calc.Pair {
 	rate, present := p.rate, p.present
-	settings := slices.Concat(r.d.Settings, t.Settings)
+	settings := r.d.settingsOf(t)
 	points, hasSeries := lastValue(settings, "produce.series")
 	pairs := []calc.Pair{{Key: "kafka.version", Value: r.version.String()}, {Key: "partitions", Value: "1"}}
 	if t.Skew.Kind == Even && (!rate.Zero() || hasSeries) {
@@ -313,7 +313,7 @@ func (r *runner) course(t *Topic, rate calc.Rate) (steps []rateStep, err error) 
 		if !ok || f.Topic != "" && !names(f.Topic, t) || c.At < t.at {
 			continue
 		}
-		if hasKey(t.Settings, "produce.series") || hasKey(r.d.Settings, "produce.series") {
+		if hasKey(r.d.settingsOf(t), "produce.series") {
 			return nil, errors.New("a traffic step cannot change produce.series; put the change into the series")
 		}
 		if rate, ok = scale(rate, f.Num, f.Den); !ok {

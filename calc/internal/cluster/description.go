@@ -284,7 +284,7 @@ func (t *Topic) HasThroughput() bool {
 // partition count and replication factor if they were specified.
 func (d *Description) TopicInput(t *Topic) calc.Input {
 	var in calc.Input
-	for _, p := range slices.Concat(d.Settings, t.Settings) {
+	for _, p := range d.settingsOf(t) {
 		if _, _, known := calc.SettingOf(p.Key); known && ignoredKeys[p.Key] == "" {
 			_ = in.Set(p.Key, p.Value) // calc.NewScenario reports invalid values
 		}
@@ -319,7 +319,7 @@ func (d *Description) inheritCountsOf(t *Topic) {
 		if !*unset || *field > 1 || t.Assignment != nil {
 			return
 		}
-		if value, ok := lastValue(slices.Concat(d.Settings, t.Settings), key); ok {
+		if value, ok := lastValue(d.settingsOf(t), key); ok {
 			if n, err := parseCount(value); err == nil {
 				*field, *unset = n, false
 			}
@@ -329,9 +329,11 @@ func (d *Description) inheritCountsOf(t *Topic) {
 	inherit("default.replication.factor", &t.Replication, &t.unset.replication)
 }
 
-func hasKey(pairs []calc.Pair, key string) bool {
-	_, ok := lastValue(pairs, key)
-	return ok
+// settingsOf returns the settings that apply to a topic. The last value of a key counts.
+func (d *Description) settingsOf(t *Topic) []calc.Pair { return slices.Concat(d.Settings, t.Settings) }
+
+func hasKey(pairs []calc.Pair, keys ...string) bool {
+	return slices.ContainsFunc(pairs, func(p calc.Pair) bool { return slices.Contains(keys, p.Key) })
 }
 
 func valueOf(pairs []calc.Pair, key string) string {

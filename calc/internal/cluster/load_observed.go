@@ -60,7 +60,7 @@ func (l *loader) addObserved(typed []calc.Pair) {
 		if e == nil || !e.Throughput.Known() {
 			continue
 		}
-		settings := slices.Concat(l.Settings, t.Settings)
+		settings := l.settingsOf(t)
 		set := func(key, value string) {
 			if !hasKey(settings, key) && new(calc.Input).Set(key, value) == nil {
 				t.Settings = append(slices.Clip(t.Settings), calc.Pair{Key: key, Value: value})

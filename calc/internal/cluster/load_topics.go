@@ -47,7 +47,7 @@ func (l *loader) addInventory(overrides []calc.Pair) {
 		t := d.topic(known, r.Topic)
 		if t.HasThroughput() && (t.origins["produce"].File == "" || t.origins["topic.produce"].File != "") {
 			l.warn(r.Place, "topic %s: the measured throughput is not used, because another file specifies one", r.Topic)
-			isSettled := hasAnyKey([]string{"topic.produce", "produce", r.Topic + ":topic.produce", r.Topic + ":produce"}, overrides)
+			isSettled := hasKey(overrides, "topic.produce", "produce", r.Topic+":topic.produce", r.Topic+":produce")
 			if !isSettled && r.BytesPerSecond > d.dailyBytes(t)/int64(calc.Day/calc.Second) {
 				l.omit("one throughput, on which the plan and the measurement disagree", gap.Set(r.Topic, "topic.produce=RATE"), 0)
 			}
@@ -310,9 +310,9 @@ func (l *loader) warnMissingSizes() {
 // addTopics adds the named topics. Settings without any topic define a single one.
 func (l *loader) addTopics(names []string, settings []calc.Pair) {
 	d := l.Description
-	definesTopic := hasAnyKey([]string{"topic.produce", "produce", "produce.series", "partitions", "topic.size", "partition.size", TotalKey}, settings)
+	definesTopic := hasKey(settings, "topic.produce", "produce", "produce.series", "partitions", "topic.size", "partition.size", TotalKey)
 	if l.newTopics(settings) == nil { // otherwise these are only their defaults
-		definesTopic = definesTopic || hasAnyKey([]string{"retention.ms", "retention.bytes", "topic.keys", "record.keys"}, settings)
+		definesTopic = definesTopic || hasKey(settings, "retention.ms", "retention.bytes", "topic.keys", "record.keys")
 	}
 	definesTopic = definesTopic || l.Series != nil || len(l.Inventory.Series) > 0
 	mainName, _ := lastValue(settings, "topic.name")

@@ -164,7 +164,7 @@ func (l *loader) omitBacklog(t *Topic) {
 
 // backlogOf returns a topic's backlog, or -1 if it is invalid.
 func backlogOf(d *Description, t *Topic) calc.Bytes {
-	backlog, err := calc.ParseBytes(cmp.Or(valueOf(t.Settings, "backlog"), valueOf(d.Settings, "backlog"), "0"))
+	backlog, err := calc.ParseBytes(cmp.Or(valueOf(d.settingsOf(t), "backlog"), "0"))
 	if err != nil {
 		return -1
 	}
@@ -205,7 +205,7 @@ func (l *loader) inferAgain() {
 }
 
 func (d *Description) inferThroughput(cache *infer.Cache, t *Topic, earlier map[string]*measured.Size, past func(t *Topic, now calc.Input) calc.Input) {
-	typed := slices.ContainsFunc(SizeKeys[:2], func(key string) bool { return hasKey(t.Settings, key) || hasKey(d.Settings, key) })
+	typed := hasKey(d.settingsOf(t), SizeKeys[:2]...)
 	if t.Present == nil && !typed || t.isStray() || t.partial || t.Partitions < 1 || t.Partitions > maxPartitions {
 		return
 	}
@@ -359,7 +359,7 @@ func (d *Description) specifiedRates(t *Topic) []measured.PerDay {
 
 // sizeProblems returns the problems of a topic's size settings, which its partitions are not simulated with.
 func sizeProblems(d *Description, t *Topic) []*calc.FieldError {
-	if !slices.ContainsFunc(SizeKeys, func(key string) bool { return hasKey(t.Settings, key) || hasKey(d.Settings, key) }) {
+	if !hasKey(d.settingsOf(t), SizeKeys...) {
 		return nil
 	}
 	in := InputOf(d, t)

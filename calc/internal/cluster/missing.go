@@ -189,7 +189,7 @@ func (d *Description) busiestRate(t *Topic, window calc.Millis) (rate measured.P
 	}
 	rate = measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per())
 	scales := func(c Change) bool { _, is := c.Do.(Traffic); return is }
-	if !hasAnyKey(CurveKeys, d.Settings, t.Settings) && !slices.ContainsFunc(d.Changes, scales) {
+	if !hasKey(d.settingsOf(t), CurveKeys...) && !slices.ContainsFunc(d.Changes, scales) {
 		return rate, true
 	}
 	in := InputOf(d, t)

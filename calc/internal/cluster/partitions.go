@@ -28,7 +28,7 @@ func (r *runner) partitionsOf(t *Topic) (partitions []partition, key string, err
 	if err != nil {
 		return nil, t.Skew.Kind.key(), err
 	}
-	has := func(key string) bool { return hasKey(t.Settings, key) || hasKey(r.d.Settings, key) }
+	has := func(key string) bool { return hasKey(r.d.settingsOf(t), key) }
 	scaled := t.Skew.Kind != Even && (has("produce.series") || has("burst.rate") || has("topic.peak"))
 	partitions, unknown := make([]partition, t.Partitions), Unknown(r.d, t)
 	running := ContinuerOf(r.d, t) != nil

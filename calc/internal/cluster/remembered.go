@@ -67,13 +67,6 @@ func (r *runner) resolve(c *class) {
 	c.resolved = *recentScenarios.Get(scenarioKey{c.key, r.d.Horizon}, calculate)
 }
 
-// hasAnyKey reports whether one of some lists of settings has one of some keys.
-func hasAnyKey(keys []string, lists ...[]calc.Pair) bool {
-	return slices.ContainsFunc(lists, func(settings []calc.Pair) bool {
-		return slices.ContainsFunc(settings, func(p calc.Pair) bool { return slices.Contains(keys, p.Key) })
-	})
-}
-
 // simulate sets the result of class number i.
 func (r *runner) simulate(i int, logs *surveyor) {
 	c := &r.classes[i]

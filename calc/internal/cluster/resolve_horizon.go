@@ -37,7 +37,7 @@ func (l *loader) chooseHorizon(followsGrowth bool) {
 		return
 	}
 	grows := followsGrowth && slices.ContainsFunc(l.Topics, func(t Topic) bool {
-		return hasAnyKey([]string{"produce.growth"}, l.Settings, t.Settings) && GrowthOf(l.TopicInput(&t)) > 0
+		return hasKey(l.settingsOf(&t), "produce.growth") && GrowthOf(l.TopicInput(&t)) > 0
 	})
 	// Programs rely on an answer for the series of an unlimited topic, so it gets the planned time, and not an error that asks for one.
 	isEndless := func(t Topic) bool {

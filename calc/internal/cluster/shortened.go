@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -49,11 +48,11 @@ func Shortened(d *Description) *Description {
 // throughput that does not repeat, and compacted ones with a pattern or with retention.
 func Varies(d *Description) bool {
 	return len(d.Changes) > 0 || slices.ContainsFunc(d.Topics, func(t Topic) bool {
-		policy := strings.ToLower(cmp.Or(valueOf(t.Settings, "cleanup.policy"), valueOf(d.Settings, "cleanup.policy")))
-		if strings.Contains(policy, "compact") && (strings.Contains(policy, "delete") || hasAnyKey(CurveKeys, d.Settings, t.Settings)) {
+		policy := strings.ToLower(valueOf(d.settingsOf(&t), "cleanup.policy"))
+		if strings.Contains(policy, "compact") && (strings.Contains(policy, "delete") || hasKey(d.settingsOf(&t), CurveKeys...)) {
 			return true
 		}
-		return t.Present != nil || hasAnyKey(varyingKeys, d.Settings, t.Settings)
+		return t.Present != nil || hasKey(d.settingsOf(&t), varyingKeys...)
 	})
 }
 

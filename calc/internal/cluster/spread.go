@@ -101,7 +101,7 @@ func (d *Description) spread(on usage.Cluster, counts map[string]int) {
 }
 
 func (d *Description) hasLoad(t *Topic) bool {
-	return !t.Produce.Zero() || t.wholeSeries != "" || hasAnyKey([]string{"topic.size"}, d.Settings, t.Settings)
+	return !t.Produce.Zero() || t.wholeSeries != "" || hasKey(d.settingsOf(t), "topic.size")
 }
 
 // hasLoadPerPartition reports whether more partitions would add to what the topic receives.
@@ -113,7 +113,7 @@ func (d *Description) hasLoadPerPartition(t *Topic) bool {
 	if t.rule == Automatic {
 		keys = append(keys, "burst.rate", "backlog")
 	}
-	return t.perPartition || t.Skew.Kind == Weights || hasAnyKey(keys, d.Settings, t.Settings)
+	return t.perPartition || t.Skew.Kind == Weights || hasKey(d.settingsOf(t), keys...)
 }
 
 func (d *Description) countOn(on usage.Cluster, t *Topic) int {

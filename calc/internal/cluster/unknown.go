@@ -70,11 +70,11 @@ func UnknownRatesOf(d *Description) UnknownRates {
 
 // isWritten reports whether a topic has a throughput above zero, a series or bursts.
 func (d *Description) isWritten(t *Topic) bool {
-	return !t.Produce.Zero() || hasAnyKey([]string{"produce.series"}, d.Settings, t.Settings) || d.hasBursts(t)
+	return !t.Produce.Zero() || hasKey(d.settingsOf(t), "produce.series") || d.hasBursts(t)
 }
 
 func (d *Description) hasBursts(t *Topic) bool {
-	text := cmp.Or(valueOf(t.Settings, "burst.rate"), valueOf(d.Settings, "burst.rate"))
+	text := valueOf(d.settingsOf(t), "burst.rate")
 	if text == "" {
 		return false
 	}
@@ -196,7 +196,7 @@ func (u UnknownRates) settles(t *Topic) bool {
 // there is a horizon.
 func NeverDeleted(d *Description, t *Topic) bool {
 	log, stalled := LogOf(d, t), false
-	if hasKey(d.Settings, "steps") || hasKey(t.Settings, "steps") || d.changesConfig() {
+	if hasKey(d.settingsOf(t), "steps") || d.changesConfig() {
 		if s, err := calc.NewScenario(InputOf(d, t)); err == nil { // every question reports an error itself
 			log = outcome.OfSettings(s).Log
 			_, stalled = limit.Stalls(s)
