@@ -137,6 +137,10 @@ func (w *sawtooth) ofCompacted(s calc.Scenario, settles, rolls calc.Millis) *saw
 	if rollsBySize && log.MinCompactionLagMs == 0 && rolls < intmath.Add(backoff, log.FileDeleteDelayMs) {
 		w.busySegment, w.knownFrom = log.SegmentBytes, 4*settles
 	}
+	// If the keys exceed the dedupe buffer, each cleaning ends at another place in its segments, and the highest peak is rare.
+	if cleaner := s.Plan().Cleaner; cleaner.Keys.Keys > cleaner.MapKeys {
+		w.knownFrom = max(w.knownFrom, calc.Millis(intmath.Mul(nearWorstCase, int64(w.cycle))))
+	}
 	w.tooth, w.size = worst.OnDisk, min(worst.Log, s.MostBytes(rolls))
 	return w
 }

@@ -162,7 +162,7 @@ func TestCompactedLogsWithRetentionStopNearTheirFullPeak(t *testing.T) {
 			"record.keys.distribution":%q,"retention.ms":%q,"retention.bytes":%q,"segment.bytes":%q}}`,
 			8000-rapid.IntRange(0, 7900).Draw(t, "rate"), one("1000000", "100000", "5000000", "1000", "20000000"), one("uniform", "zipf"),
 			one("1d", "4h", "7d", "1h", "-1"), one("-1", "50GB", "5GB"), one("1GiB", "256MiB"))
-		assertNearFullSimulation(t, simulatedTopics(t, 120*calc.Day, busyTopic, topic))
+		assertNearFullSimulation(t, simulatedTopics(t, 120*calc.Day, topic))
 	})
 }
 
@@ -182,6 +182,15 @@ func TestASizeLimitThatIsNeverReachedDoesNotEndACompactedLogSooner(t *testing.T)
 	t.Parallel()
 	assertNearFullSimulation(t, simulatedTopics(t, 120*calc.Day, busyTopic, `{"name":"t","produce":"6995kB/s","settings":{"segment.bytes":"256MiB",
 		"cleanup.policy":"compact,delete","record.keys":"5000000","record.keys.distribution":"zipf","retention.bytes":"50GB"}}`))
+}
+
+func TestALogWhoseKeysExceedTheDedupeBufferPeaksLate(t *testing.T) {
+	testsize.Slow(t)
+	t.Parallel()
+	for _, policy := range []string{"compact", "compact,delete"} {
+		assertNearFullSimulation(t, simulatedTopics(t, 120*calc.Day, busyTopic,
+			fmt.Sprintf(`{"name":"t","produce":"7897kB/s","settings":{"cleanup.policy":%q,"record.keys":"20000000"}}`, policy)))
+	}
 }
 
 func TestABusyCompactedLogStopsEarly(t *testing.T) {
