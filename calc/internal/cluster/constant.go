@@ -130,6 +130,12 @@ func (w *sawtooth) ofCompacted(s calc.Scenario, settles, rolls calc.Millis) *saw
 		return nil
 	}
 	log, backoff := s.Log(), s.Plan().Cleaner.Backoff
+	// If retention deletes records before they are replaced, the deletions shift the cleanings, and the highest peak may follow after months.
+	expires := 0 <= log.RetentionMs && log.RetentionMs < settles
+	mayReachLimit := 0 <= log.RetentionBytes && log.RetentionBytes < worst.Log
+	if log.Delete && (expires || mayReachLimit) {
+		return nil
+	}
 	late := min(intmath.Mul(mostCycles, int64(backoff)), intmath.Mul(nearWorstCase, int64(rolls)))
 	w.cycle, w.knownFrom = max(rolls, (settles-w.period)/4), max(4*settles, calc.Millis(late), mostPeriods*w.period)
 	w.lateDirty = s.MeanBytes(intmath.Add(backoff, intmath.Add(log.MinCompactionLagMs, log.FileDeleteDelayMs)))
@@ -145,25 +151,18 @@ func (w *sawtooth) ofCompacted(s calc.Scenario, settles, rolls calc.Millis) *saw
 	return w
 }
 
-// settledByCompaction corrects the settling time of a log with compact,delete for the shortcuts, which treat it as only compacted. That
-// holds if nearly all records are replaced before retention deletes them. Otherwise it returns Never, because deletions shift the cleanings,
-// and the highest peak may follow after months.
+// settledByCompaction corrects the settling time of a log with compact,delete, which counts on a size limit that the log may never reach.
 func settledByCompaction(s calc.Scenario, settles calc.Millis) calc.Millis {
-	log, in := s.Log(), s.Input()
-	if !log.Compact || !log.Delete {
+	if log := s.Log(); !log.Compact || !log.Delete {
 		return settles
 	}
+	in := s.Input()
 	_ = in.Set("cleanup.policy", "compact") // it is a valid policy
 	compacted, err := scenarioFor(in, s.Horizon())
 	if err != nil {
 		return calc.Never
 	}
-	settles = settlingTime(in, compacted, rateStep{})
-	expires := log.RetentionMs >= 0 && log.RetentionMs < settles
-	if expires || log.RetentionBytes >= 0 && log.RetentionBytes < calc.CompactedOf(s).Log {
-		return calc.Never
-	}
-	return settles
+	return settlingTime(in, compacted, rateStep{})
 }
 
 // isConstant reports whether [runner.simulateConstant] applies. Following a pattern to a distant horizon would take too long.

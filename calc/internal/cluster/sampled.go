@@ -20,8 +20,8 @@ const (
 	// A sample counts if its peak is within one part in sampleTolerance of the worst case. A compacted log has no worst case
 	// that it reaches, so it gets that whole margin.
 	sampleTolerance = 300
-	// With a daily or weekly pattern, the peak of a compacted log depends on the hour in which a cleaning starts. A sample
-	// meets the worst hour only if the log writes its own size fewestTurnovers times a day.
+	// The peak of a compacted log depends on the hour in which a cleaning starts, and on what retention has just deleted. A sample
+	// meets the worst moment only if the log writes its own size fewestTurnovers times a day.
 	fewestTurnovers = 200
 )
 
@@ -93,8 +93,7 @@ func (r *runner) simulateSampled(c *class, logs *surveyor) bool {
 // known is false if the margin is too large.
 func sampleMargin(first, s calc.Scenario, peak calc.Usage) (margin calc.Bytes, known bool) {
 	if s.Log().Compact {
-		hasPattern := slices.ContainsFunc(CurveKeys, s.Input().IsSet)
-		return peak.Allocated / sampleTolerance, !hasPattern || s.MostBytes(calc.Day)/fewestTurnovers >= peak.Allocated
+		return peak.Allocated / sampleTolerance, s.MostBytes(calc.Day)/fewestTurnovers >= peak.Allocated
 	}
 	worst := calc.BoundOf(s)
 	margin = shortfall(worst.OnDisk, peak)

@@ -20,6 +20,8 @@ var sampledKinds = []string{
 	`"retention.ms":"1d","retention.bytes":"100GB"`,
 	`"retention.ms":"1h"`,
 	`"cleanup.policy":"compact,delete","record.keys":"10000"`,
+	`"cleanup.policy":"compact,delete","record.keys":"10000","retention.bytes":"100MB"`,
+	`"cleanup.policy":"compact,delete","record.keys":"10000","retention.ms":"1min"`,
 	`"retention.ms":"3d","log.retention.check.interval.ms":"1min","produce.daily":"50,100,150,100"`,
 }
 
