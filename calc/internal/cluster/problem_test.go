@@ -47,7 +47,7 @@ func TestAllAtOnce(t *testing.T) {
 	got := texts(err)
 	for _, want := range []string{
 		`c.json: horizon: soon: `, `c.json: topics[0].partitions: expected a whole number (line 6)`, `c.json: topics[0].skew: steep: `,
-		`c.json: topics[1].replication.factor: topic "u": `, `c.json: topics[2].unknown: unknown field (line 9)`,
+		`c.json: topics[1].replication.factor: topic "u" has 4 replicas`, `c.json: topics[2].unknown: unknown field (line 9)`,
 		`c.json: topics[2].name: duplicate topic "u"; first defined in line 8 (line 9)`, `c.json: topics[3].settings.retention.ms: retention.ms=-2: `,
 		`c.json: topics[3].settings.nonsense: `, `c.json: topics[4]: expected an object (line 13)`,
 		`c.json: steps[0].lose_broker: unknown broker 9; known brokers: 1 to 3 (line 16)`, `c.json: steps[1]: "dir" is missing (line 17)`,
