@@ -108,18 +108,23 @@ func (s *Scenario) retains(h history) bool {
 func (w *workload) pastRate() Rate {
 	rate := w.mean()
 	if len(w.series) > 0 {
-		rate = usage.RateBefore(func(yield func(Millis, Rate) bool) {
-			for _, p := range w.series {
-				if !yield(p.at, p.rate) {
-					return
-				}
-			}
-		})
+		rate = w.rateBeforeSeries()
 	}
-	if rate.Zero() && w.first < w.every { // bursts are the only traffic, and do not begin later
-		return w.burstAverage()
+	if w.burstsInPast() {
+		return rate.Plus(w.burstAverage())
 	}
 	return rate
+}
+
+// rateBeforeSeries returns the throughput that is assumed before produce.series begins.
+func (w *workload) rateBeforeSeries() Rate {
+	return usage.RateBefore(func(yield func(Millis, Rate) bool) {
+		for _, p := range w.series {
+			if !yield(p.at, p.rate) {
+				return
+			}
+		}
+	})
 }
 
 // played returns the workload with its history as a backlog that is written at once.

@@ -91,7 +91,7 @@ var settings = []Setting{
 	{Key: "backlog.rate", Label: "Backlog throughput", Group: Traffic, Kind: KindRate, Default: "100MiB/s", Max: 1 << 40, Own: true, Followed: true,
 		Doc: "Rate at which the backlog is appended. At 1TiB/s, it counts as already stored, and keeps its timestamps.", Source: "model"},
 	{Key: "backlog.age", Label: "Backlog age", Group: Traffic, Kind: KindDuration, Default: "0", Max: century / 2, Own: true, Followed: true,
-		Doc: "Age of the first record in the backlog. Timestamps advance evenly from there to the current time.", Source: "model"},
+		Doc: "Age of the first record in the backlog. Timestamps advance evenly from there to the current time. Those of stored data follow the traffic pattern.", Source: "model"},
 
 	{Key: "record.key", Label: "Average record key size", Group: Records, Kind: KindLength, Default: "null", Min: -1, Max: maxInt, Own: true, Followed: true,
 		Doc: "Size of a record key in bytes, or null.", Source: "DefaultRecord"},
