@@ -85,8 +85,8 @@ func fixEmbed(rendered []byte) ([]byte, error) {
 	}, "manifest", "apple-touch-icon")
 }
 
-// fix does what is the same for every page, and lets mark add to the head; it
-// drops the links of these kinds.
+// fix turns go-app's HTML into a page of the static site. It rejects the elements that fail [check], sorts the attributes so that
+// builds are identical, and orders the head. mark adds what is special to the page, and drop lists the kinds of links to remove.
 func fix(rendered []byte, mark func(page, head *html.Node), drop ...string) ([]byte, error) {
 	doc, err := html.Parse(bytes.NewReader(untangle(rendered)))
 	if err != nil {

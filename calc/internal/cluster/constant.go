@@ -265,6 +265,9 @@ func remotePeak(s calc.Scenario, tooth calc.Bytes, horizon calc.Millis) (size ca
 }
 
 // surveyConstant simulates a constant log until its peak is known, or else to the horizon.
+//
+// The log stops between earliest, from which its peak can be known, and latest, at which the wait for a higher one ends. r.horizon, the
+// end of the plan, limits both. s.Horizon() ends the log's own scenario, which is extended only if the log has not stopped by then.
 func (r *runner) surveyConstant(c *class, logs *surveyor) *calc.Timeline {
 	w, s, earliest := c.sawtooth, c.scenario, r.earliestEnd(c)
 	latest := min(r.horizon, intmath.Add(earliest, calc.Millis(intmath.Mul(mostCycles, int64(w.cycle)))))

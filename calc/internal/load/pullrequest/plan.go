@@ -64,7 +64,8 @@ func (c *topicChange) follow(r *inventory.Resource) []Departure {
 	return nil
 }
 
-// followRemoval keeps a topic that the plan no longer declares, if Strimzi or the brokers do not delete it.
+// followRemoval keeps a topic that the plan no longer declares, if Strimzi or the brokers do not delete it. A changed topicName
+// also looks like a removal. Strimzi refuses it, so the topic stays under its old name.
 func (c *topicChange) followRemoval(r *inventory.Resource) []Departure {
 	old := c.before.strimziResource(func(m inventory.Resource) bool { return m.Topic == r.Topic })
 	if old != nil && slices.Contains(r.Actions, "update") { // the manifest stays, with another topicName

@@ -147,10 +147,12 @@ func topicOfLink(d *cluster.Description, t *cluster.Topic, defaults link.Pairs) 
 	if hasReplicas || t.Assignment != nil {
 		settings = settings.With("replication.factor", strconv.Itoa(replicas))
 	}
+	// An inferred throughput is no setting, so the link gets the size from which it is inferred again. Any other throughput is stored.
 	measured := cluster.SizeSettings(t)
 	if settings = link.Override(settings, measured); t.HasThroughput() && measured == nil && settings.Get("produce.series") == "" {
 		settings = settings.With("topic.produce", t.Produce.ShortText())
 	}
+	// Data that the throughput would never produce needs its size too, or the link would lose it.
 	if size := cluster.MeanSize(t); size > 0 && settings.Get("topic.size") == "" && keepsOldData(d, t) {
 		settings = settings.With("partition.size", size.ShortText())
 		weights := cluster.MeasuredWeights(d, t) // the mean size alone would hide a hot partition

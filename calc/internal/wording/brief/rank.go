@@ -143,6 +143,8 @@ func (b *Brief) displaced(i int) Part {
 	return nil
 }
 
+// without returns the entry without the claims that other evidence refutes. A larger disk that only buys time stays, because it does not
+// claim to remove the cause.
 func (e Entry) without(refuted Claims) Entry {
 	if refuted&ItsCause != 0 {
 		e.Causes = nil
