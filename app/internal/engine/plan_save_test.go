@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/app/internal/store"
-	"github.com/partsize/partsize/app/internal/testsize"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -99,7 +98,6 @@ func TestReleasedPlans(t *testing.T) {
 
 // The extracts in these plans have the numbers of constants, such as the kind of a value and the effect of a notice.
 func TestReleasedPlansWithExtracts(t *testing.T) {
-	testsize.Slow(t)
 	t.Parallel()
 	want := map[string]struct{ status, headline string }{
 		"saved-listing.json":    {"ok", "97.5 GB"},
