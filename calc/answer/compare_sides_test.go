@@ -75,7 +75,7 @@ func TestComparedClustersHaveTheFiguresOfEachSide(t *testing.T) {
 		"retention=3d":           "The change deletes records of topic-1",
 		"topic-2:retention=3d":   "The change deletes records of topic-2.",
 		"retention.bytes=1GB":    "The change deletes records",
-		"retention.bytes=50GB":   "never reaches the size limit",
+		"retention.bytes=50GB":   "the size limit deletes nothing",
 		"retention=14d disk=1GB": "The data does not fit",
 	} {
 		b := comparedClusters(t, baseline, change)

@@ -84,8 +84,8 @@ func (d Disks) hasSafeMetadata() bool {
 	return r != nil && r.HasTopics && !r.Orphans && !r.SizeLimited
 }
 
-// staysBelow reports whether no partition ever reaches a size at the specified throughput. No simulation shows that, because its
-// horizon may be shorter than the retention time.
+// staysBelow reports whether no partition ever reaches a size limit at the specified throughput. The oldest segment does not count, because
+// Kafka deletes it only if the others alone reach the limit. No simulation shows that, because its horizon may be shorter than the retention time.
 func (t changedSide) staysBelow(size calc.Bytes) bool {
 	in := t.input
 	in.Reset("horizon")
@@ -107,8 +107,7 @@ func (t changedSide) staysBelow(size calc.Bytes) bool {
 		week := min(7*calc.Day, s.Horizon())
 		return intmath.Add(outcome.Times(s.MostBytes(week), int64(time/week)), s.MostBytes(time%week))
 	}
-	retained := written(max(ages.Most-ages.Segment, t.age))
-	most := intmath.Add(retained, min(log.SegmentBytes, written(ages.Segment)))
+	most := written(max(ages.Most-ages.Segment, t.age))
 	if t.countAssumed { // the real topic may have only one partition
 		most = outcome.Times(most, s.Partitions())
 	}

@@ -176,7 +176,7 @@ func (l Loss) Phrase(w brief.Words) brief.Phrase {
 
 // The words for changes that could delete records, and do not.
 const (
-	LimitNotReached    brief.Verdict = "this throughput never reaches the size limit"
+	LimitNotReached    brief.Verdict = "at this throughput, the size limit deletes nothing"
 	LimitCutsLater     brief.Text    = "At a higher throughput, the size limit shortens the retention."
 	RemoteDataSafe     brief.Verdict = "the remote data stays safe"
 	LongerTieredTopics brief.Text    = "The metadata is shared by all tiered topics, so check the one with the longest retention."
