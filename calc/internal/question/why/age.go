@@ -299,6 +299,7 @@ func (t *Topic) overstays() *Finding {
 		fact.Delay.Time = max(fact.Delay.Time, stats.LongestActive)
 	}
 	asked := t.isSet("retention.ms") && o.Age/2 >= o.Retention && !t.hasSteps() && fact.Delay.Key != ""
+	fact.ByService = t.ServiceCleans && fact.Delay.Key == outcome.CheckKey
 	return warning(fact).about(lateDeletion).leadsIf(asked, Age)
 }
 

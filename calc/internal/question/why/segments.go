@@ -59,7 +59,7 @@ func (t *Topic) justAboveLimit() *Finding {
 func (t *Topic) checkVolume() *Finding {
 	interval := t.scenario().Broker().RetentionCheckInterval
 	between := t.scenario().MostBytes(interval)
-	if t.Counts.Deletions == 0 || t.Log.Compact || interval <= outcome.Negligible/3 || between < t.Peak.Log.Bytes/5 {
+	if t.Counts.Deletions == 0 || t.Log.Compact || t.ServiceCleans || interval <= outcome.Negligible/3 || between < t.Peak.Log.Bytes/5 {
 		return nil
 	}
 	return note(explain.CheckVolume{Between: between, Log: t.Peak.Log.Bytes, Interval: interval})

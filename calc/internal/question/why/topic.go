@@ -28,6 +28,8 @@ type Topic struct {
 	// Described reports that the files with the topic's size also show its own settings.
 	Described bool
 	Listed    []snapshot.Log // the replicas in a listing, if the settings are those that they had; may be nil
+	// ServiceCleans reports that a managed service deletes segments on its own schedule, which no setting changes.
+	ServiceCleans bool
 
 	Disks
 	Verdict brief.Finding // on the disks, if they have a size

@@ -256,6 +256,7 @@ type Outlives struct {
 	Age, Retention   calc.Millis
 	Delay            Delay
 	Local, Compacted bool // Local is for the brokers' copy of a tiered topic
+	ByService        bool // the delay is the cleanup of a managed service, and no setting
 }
 
 // Phrase returns words such as "records stay for up to 7 d 1 h, not 1 h: a segment stays active for up to 7 d (segment.ms)".
@@ -267,11 +268,19 @@ func (o Outlives) Phrase(w brief.Words) brief.Phrase {
 	if o.Delay.Key == "" {
 		return stay
 	}
+	if o.ByService {
+		return w.Say("%s: the service deletes segments only every %s", stay, o.Delay.Time)
+	}
 	return w.Say("%s: %s (%s)", stay, o.Delay, o.Delay.Key)
 }
 
 // Explain names the rule.
-func (o Outlives) Explain(w brief.Words) Explanation { return Explanation{Causes: o.Delay.explain(w)} }
+func (o Outlives) Explain(w brief.Words) Explanation {
+	if o.ByService { // the service has its own line
+		return Explanation{}
+	}
+	return Explanation{Causes: o.Delay.explain(w)}
+}
 
 // Describe implements [Fault].
 func (o Outlives) Describe(w brief.Words) Description {
@@ -286,7 +295,7 @@ func (o Outlives) Describe(w brief.Words) Description {
 	if o.Delay.Key == "" {
 		return describe(title, "", rule, MainCause{Kind: o.Delay.Kind})
 	}
-	return describe(title, o.Delay.Key, rule, o.Delay.explain(w)...)
+	return describe(title, o.Delay.Key, rule, o.Explain(w).Causes...)
 }
 
 // DeletedEarly is a simulated age that a size limit keeps far below the retention time.
