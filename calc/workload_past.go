@@ -37,26 +37,8 @@ func (w *workload) pastParts() []backlogPart {
 	if !b.stored || b.age == 0 || !varies {
 		return nil
 	}
-	const week = 7 * Day
-	const peakWeight = 1 << 20 // so that the traffic of a century does not overflow
-	now := (b.age/week + 1) * week
-	past := source{w: w.recurringBefore(now)}
-	peak := max(int64(w.units(w.peak())), 1)
-
-	parts := []backlogPart{{calls: 1, from: -b.age}} // the oldest record has its age, even if that falls into a pause
-	written := []int64{0}                            // the traffic until the end of each part
-	var total int64
-	for at := now - b.age; at < now; {
-		if len(parts) > mostPastParts {
-			return nil
-		}
-		rate, end := past.rateAt(at)
-		lasts := min(end, now) - at
-		total += intmath.MulDiv(int64(rate), peakWeight, peak) * int64(lasts)
-		parts = append(parts, backlogPart{from: at - now, lasts: lasts})
-		written = append(written, total)
-		at += lasts
-	}
+	parts, written := w.pastTraffic(w.storedAge())
+	total := written[len(written)-1]
 	if total == 0 { // the traffic does not explain the data
 		return nil
 	}
@@ -65,6 +47,53 @@ func (w *workload) pastParts() []backlogPart {
 		parts[i].calls = 1 + intmath.MulDiv(b.calls-1, written[i], total) - parts[i].first
 	}
 	return parts
+}
+
+// storedAge returns the age of the oldest stored record. An age that follows from the average throughput counts on a part of a burst, so
+// it is extended until the traffic has written that much. Otherwise the data would be denser than any that follows.
+func (w *workload) storedAge() Millis {
+	b, average := &w.backlog, w.pastRate()
+	if !w.burstsInPast() {
+		return b.age
+	}
+	byAverage := timeToWrite(bytesTimes(b.bytes*Bytes(w.perCall), b.calls), w.batching.counting(average, false))
+	if max(byAverage-b.age, b.age-byAverage) > b.age/1000 {
+		return b.age
+	}
+	wanted := weightOf(w.units(average), w.units(w.peak())) * int64(b.age-b.age/1000) // rounding must not add a cycle
+	return b.age + Second*Millis(sort.Search(int(min(w.every, b.age, Millis(century/2)-b.age)/Second), func(seconds int) bool {
+		_, written := w.pastTraffic(b.age + Second*Millis(seconds))
+		return written[len(written)-1] >= wanted
+	}))
+}
+
+// weightOf returns a rate as a part of the peak, so that the traffic of a century does not overflow.
+func weightOf(rate, peak uint64) int64 {
+	return intmath.MulDiv(int64(rate), 1<<20, max(int64(peak), 1))
+}
+
+// pastTraffic returns the times of the parts since some age, and the weight of the traffic until the end of each. That is 0 for too many parts.
+func (w *workload) pastTraffic(age Millis) (parts []backlogPart, written []int64) {
+	const week = 7 * Day
+	now := (age/week + 1) * week
+	past := source{w: w.recurringBefore(now)}
+	peak := w.units(w.peak())
+
+	parts = []backlogPart{{calls: 1, from: -age}} // the oldest record has its age, even if that falls into a pause
+	written = []int64{0}
+	var total int64
+	for at := now - age; at < now; {
+		if len(parts) > mostPastParts {
+			return nil, []int64{0}
+		}
+		rate, end := past.rateAt(at)
+		lasts := min(end, now) - at
+		total += weightOf(rate, peak) * int64(lasts)
+		parts = append(parts, backlogPart{from: at - now, lasts: lasts})
+		written = append(written, total)
+		at += lasts
+	}
+	return parts, written
 }
 
 // recurringBefore returns the recurring traffic with its time 0 moved to now, because a workload has no negative times. now must be whole

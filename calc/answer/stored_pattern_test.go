@@ -20,6 +20,9 @@ func TestMeasuredDataExpiresInThePatternOfItsTraffic(t *testing.T) {
 		"retention.ms=1d partition.size=129.6GB burst.rate=12MB/s":                                           129.6e9,
 		"retention.ms=1d partition.size=129.6GB burst.rate=12MB/s burst.start=5h":                            129.6e9,
 		"retention.ms=10h partition.size=122.4GB burst.rate=12MB/s burst.every=5h":                           122.4e9,
+		// A young log grows to the same size, although its age is no whole number of cycles.
+		"retention.ms=3d partition.size=190GB burst.rate=12MB/s":                388.8e9,
+		"retention.ms=3d partition.size=250GB burst.rate=12MB/s burst.start=9h": 388.8e9,
 		// These bursts come on top, because nothing of their size expires.
 		"retention.ms=1d partition.size=86.4GB burst.rate=12MB/s burst.every=never":         129.6e9,
 		"retention.ms=1d partition.size=86.4GB burst.rate=12MB/s burst.start=2d horizon=4d": 129.6e9,
