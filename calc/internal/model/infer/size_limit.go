@@ -18,14 +18,7 @@ type Limited struct {
 func LimitedOf(s calc.Scenario) Limited {
 	t := Limited{Log: s.Log()}
 	if s.Input().HasThroughput() {
-		in := s.Input()
-		for _, key := range [...]string{"backlog", "backlog.rate", "backlog.age", "topic.size", "partition.size", "oldest.record"} {
-			in.Reset(key) // existing data is written at once
-		}
-		if empty, err := calc.NewScenario(in); err == nil {
-			s = empty
-		}
-		t.Between = s.MostBytes(limit.Window(t.Log, s.Broker().RetentionCheckInterval))
+		t.Between = limit.WithoutStoredData(s).MostBytes(limit.Window(t.Log, s.Broker().RetentionCheckInterval))
 	}
 	return t
 }

@@ -15,3 +15,35 @@ func FillingBytes(s calc.Scenario, span calc.Millis) calc.Bytes {
 	}
 	return s.MeanBytes(span)
 }
+
+// KeptAtPeak returns for how long a size limit keeps records at the busiest time. kept is that time at an average throughput.
+func KeptAtPeak(s calc.Scenario, size calc.Bytes, kept calc.Millis) calc.Millis {
+	if s.Input().IsSet("backlog") {
+		s = WithoutStoredData(s)
+	}
+	room := intmath.Add(size, 2*s.LargestAppend()) // MostBytes can be two appends too high
+	if s.MostBytes(kept-kept/200) <= room {
+		return kept // the throughput hardly varies
+	}
+	var low calc.Millis
+	for kept-low > max(kept/5000, 1) {
+		if middle := low + (kept-low)/2; s.MostBytes(middle) <= room {
+			low = middle
+		} else {
+			kept = middle
+		}
+	}
+	return kept
+}
+
+// WithoutStoredData returns a scenario that starts with an empty log. Existing data is written at once, and would look like a burst.
+func WithoutStoredData(s calc.Scenario) calc.Scenario {
+	in := s.Input()
+	for _, key := range [...]string{"backlog", "backlog.rate", "backlog.age", "topic.size", "partition.size", "oldest.record"} {
+		in.Reset(key)
+	}
+	if empty, err := calc.NewScenario(in); err == nil {
+		return empty
+	}
+	return s
+}

@@ -90,7 +90,7 @@ func (a *attempt) keptWithin(topic int) (kept calc.Millis, reached bool) {
 		p := &a.workload.Profiles[i]
 		reached = reached || p.Rate == 0 || p.AtPeak.Log > a.sizeLimit
 		if p.Rate > 0 {
-			kept = min(kept, keptAt(a.sizeLimit, fillingRate(p)))
+			kept = min(kept, keptBy(a.sizeLimit, p))
 		}
 	}
 	return kept, reached

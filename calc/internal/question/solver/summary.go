@@ -241,11 +241,11 @@ func (s *solver) cappedTopics(a *attempt) (names []string) {
 func (s *solver) keptBySize(a *attempt) brief.Keeps {
 	shortest := brief.Keeps{Time: calc.Never}
 	for _, t := range a.workload.Topics {
-		for _, k := range t.Profiles {
+		for _, k := range slices.Compact(slices.Clone(t.Profiles)) {
 			p := &a.workload.Profiles[k]
 			log := p.Scenario.Log()
 			if ms, size := log.LocalRetention(); log.Delete && size >= 0 && p.Rate > 0 {
-				kept := keptAt(size, fillingRate(p))
+				kept := keptBy(size, p)
 				// Without a retention time (ms < 0), the size limit always decides. One that cuts a time short counts only if it is the answer.
 				sizeDecides := ms < 0 || (kept < ms && s.target == SizeLimit)
 				if sizeDecides && kept < shortest.Time {
@@ -260,9 +260,10 @@ func (s *solver) keptBySize(a *attempt) brief.Keeps {
 	return shortest
 }
 
-// fillingRate returns the throughput at which a partition fills its size limit. p.Rate is only the one at the start.
-func fillingRate(p *cluster.Profile) calc.ByteRate {
-	return max(p.Rate, calc.ByteRate(limit.FillingBytes(p.Scenario, calc.Second)))
+// keptBy returns for how long a size limit keeps the records of a partition at its busiest time.
+func keptBy(size calc.Bytes, p *cluster.Profile) calc.Millis {
+	rate := max(p.Rate, calc.ByteRate(limit.FillingBytes(p.Scenario, calc.Second))) // p.Rate is only the one at the start
+	return limit.KeptAtPeak(p.Scenario, size, keptAt(size, rate))
 }
 
 // variedNames names the topics that a solved retention applies to, or returns "" if that is all.

@@ -149,7 +149,7 @@ func (t *Topic) overriddenRetention() (_ calc.Pair, found bool) {
 }
 
 // CutShort returns the fact that retention.bytes deletes records before a specified retention time ends, or nil. It uses the
-// mean throughput or, if that varies, the busiest retention period of at most a week.
+// mean throughput or, if that varies, that of the busiest time.
 func CutShort(s calc.Scenario) *brief.CutShort {
 	log := s.Log()
 	if !log.Delete || log.RetentionBytes < 0 || !s.Input().IsSet("retention.ms") || limit.IsForever(log.RetentionMs) || s.MeanBytes(calc.Day) == 0 {
@@ -167,6 +167,7 @@ func CutShort(s calc.Scenario) *brief.CutShort {
 		}
 		busiest := min(7*calc.Day, log.RetentionMs, s.Horizon())
 		kept = min(kept, outcome.TimeFor(log.RetentionBytes, s.MostBytes(busiest), busiest))
+		kept = limit.KeptAtPeak(s, log.RetentionBytes, kept)
 	}
 	if kept >= log.RetentionMs-log.RetentionMs/20 {
 		return nil
@@ -231,7 +232,7 @@ func (t *Topic) foreverLimited() *Finding {
 	}
 	fact := explain.NotForever{Limit: t.Log.RetentionBytes, Finite: t.Log.RetentionMs > 0}
 	if daily := limit.FillingBytes(t.scenario(), calc.Day); t.hasRate() && daily > 0 && !t.Log.Compact {
-		fact.Kept = outcome.TimeFor(fact.Limit, daily, calc.Day)
+		fact.Kept = limit.KeptAtPeak(t.scenario(), fact.Limit, outcome.TimeFor(fact.Limit, daily, calc.Day))
 	}
 	inherited := t.Typed("retention.ms") && !t.Typed("retention.bytes")
 	return note(fact).ranked(brief.Loss).leadsIf(fact.Finite || inherited, Loss)
