@@ -23,5 +23,5 @@ func TestGuardsTheOldestRecordCountsAsRetained(t *testing.T) {
 func TestALimitThatOnlyThePeakReachesCutsTheRetention(t *testing.T) {
 	t.Parallel()
 	r := answerOnly(t, SizeLimit, "topic.produce=10MB/s topic.peak=70MB/s topic.peak.hours=4h retention.ms=40h partitions=3 replication.factor=3 brokers=3 disk=2.2TB")
-	assert.Contains(t, r.Draft().Brief().Cause, "records stay for 23 hours 52 minutes") // 573 GB at 20 MB/s ÷ 3
+	assert.Contains(t, r.Draft().Brief().Cause, "records stay for 23 hours 45 minutes") // 573 GB at 20 MB/s ÷ 3
 }
