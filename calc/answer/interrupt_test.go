@@ -36,7 +36,7 @@ func askUntil(t *testing.T, settings string, q answer.Question, canceledAt int) 
 
 func TestOneLongLogReportsProgress(t *testing.T) {
 	memo.ClearAll()
-	const log = "topic.produce=100MB/s partitions=1 brokers=3 cleanup.policy=compact,delete record.keys=1000 horizon=10d" // 80,000 segments
+	const log = "topic.produce=100MB/s partitions=1 brokers=3 cleanup.policy=compact,delete record.keys=1000 retention.bytes=1GB horizon=10d" // 80,000 segments, and no shortcut
 	_, calls := askUntil(t, log, answer.Size{For: sizing.Disk, AnswerOnly: true}, 0)
 	assert.Greater(t, calls, 200)
 }
