@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
@@ -75,16 +74,6 @@ func ServiceOf(options Pairs) Service {
 	}
 	return s
 }
-
-// TopicSettings are the keys of the settings that apply to one topic only.
-var TopicSettings = sync.OnceValue(func() (keys []string) {
-	for i := range settings {
-		if link.IsTopicSetting(settings[i].Key) {
-			keys = append(keys, settings[i].Key)
-		}
-	}
-	return keys
-})
 
 // IsCountRule reports whether the text of a partition count names a rule that chooses it.
 //

@@ -43,12 +43,6 @@ const (
 // DiskGrowth is the key of the observed growth of each disk. The page also accepts a size, which is then per day.
 const DiskGrowth = "disk.growth"
 
-// TimeLayout formats the time of a snapshot in UTC.
-const TimeLayout = "2 Jan 2006, 15:04 UTC" //text:no
-
-// ActFilesToRunning opens the files of a planned cluster as a running one.
-const ActFilesToRunning = "files-to-running"
-
 //go:embed example-snapshot.json
 var exampleSnapshot []byte
 
