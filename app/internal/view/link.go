@@ -4,15 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/link"
 )
 
 // DefaultLink is the fragment of the Partition view with Kafka's defaults. An address without a fragment is the
 // start page.
 const DefaultLink = "v=1"
-
-var settings = calc.Settings()
 
 // Fragment returns the link to a state, without the #. It is never empty.
 func Fragment(s link.State) string {
