@@ -6,9 +6,9 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
-// slowPlan solves for the throughput of a busy compacted log. One simulation of it takes many seconds.
+// slowPlan solves for the throughput of a busy compacted log. Its size limit rules out any shortcut, so one simulation takes many seconds.
 const slowPlan = planLink + "&for=throughput&topic.produce=107MB/s&partitions=6&replication.factor=3&retention.ms=14d" +
-	"&cleanup.policy=compact,delete&record.keys=1000000&racks=3&brokers=6&disk=100GB&horizon=180d"
+	"&cleanup.policy=compact,delete&record.keys=1000000&retention.bytes=4GB&racks=3&brokers=6&disk=100GB&horizon=180d"
 
 // recordWorkers notes in window.events what happens to the first request that reports progress, and to the later ones of its
 // worker and panel.
