@@ -3,6 +3,7 @@ package answer_test
 import (
 	"context"
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -52,4 +53,33 @@ func TestAStepThatCannotBeSimulatedNamesItsCause(t *testing.T) {
 		_, err := answer.Ask(context.Background(), loadAny(c.settings, oneTopicKeptFor("-1", `,"steps":[`+c.step+`]`)), answer.Cluster{})
 		assert.ErrorContains(t, err, c.want, c.step)
 	}
+}
+
+func TestASolvedSizeLimitCutsACompactedTopicOnlyIfItsKeysReachIt(t *testing.T) {
+	t.Parallel()
+	const plan = "throughput=2MB/s cleanup.policy=compact,delete retention=7d partitions=12 replicas=3 brokers=3 disk=1TB "
+	for keys, cuts := range map[string]bool{"record.keys=10000": false, "record.keys=1000000": false, "record.keys=1000000000": true, "": true} {
+		b := ask(t, load(plan+keys), answer.Size{For: "retention.bytes"}).Brief()
+		assert.Equal(t, cuts, strings.Contains(b.Headline, "The change deletes records"), b.Headline)
+		assert.Equal(t, !cuts, strings.Contains(fmt.Sprint(b.Cause, b.Findings), "no partition reaches the limit"), keys)
+	}
+}
+
+func TestTopicsThatFitAreNotBlamedIfNoSizeLimitIsSafe(t *testing.T) {
+	t.Parallel()
+	const plan = "throughput=200MB/s retention=7d partitions=12 replicas=3 brokers=3 "
+	for settings, headline := range map[string]string{
+		"disk=150GB cleanup.policy=compact,delete record.keys=100000": "today's data fits without a limit",
+		"disk=50GB": "The data does not fit with any retention.bytes",
+	} {
+		assert.Contains(t, ask(t, load(plan+settings), answer.Size{For: "retention.bytes"}).Brief().Headline, headline)
+	}
+}
+
+func TestAFixWithASizeLimitSaysWhatItKeepsDuringThePeak(t *testing.T) {
+	t.Parallel()
+	fixes := ask(t, load("throughput=10MB/s peak=60MB/s peak.hours=3 retention=6h partitions=12 replicas=3 brokers=3 disk=800GB"), answer.Cluster{}).Brief().Fixes
+	last := fixes[len(fixes)-1]
+	assert.Equal(t, []string{"retention.bytes=50.1GB"}, last.Settings)
+	assert.Contains(t, last.Effect, "2 h 47 min, not 6 h") // 50.1 GB at 5 MB/s per partition
 }

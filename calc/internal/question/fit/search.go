@@ -221,10 +221,8 @@ func (d Disks) describe(before *remedy.Trial, found remedy.Fix, prefix string) b
 		if to := effect.Life(after.Simulated); to > 0 && predicts && max(to-from, from-to) > from/20 {
 			age = explain.StayEffect(to)
 		}
-		if s := after.Simulated.Scenario; predicts && s.Input().IsSet("produce.growth") { // the longest stay is at the start
-			if cut := why.CutShort(s); cut != nil {
-				age = w.Say("in the end, %s", brief.KeptOnly{Kept: cut.Kept, Wanted: cut.Wanted})
-			}
+		if predicts {
+			age = cmp.Or(shortestStay(w, after.Simulated.Scenario, found.Settings), age)
 		}
 		if _, moves := found.Caveat.(brief.NeedsReassignment); moves {
 			moved = found.Caveat
@@ -232,6 +230,24 @@ func (d Disks) describe(before *remedy.Trial, found remedy.Fix, prefix string) b
 	}
 	fix.Effect = w.Join("; ", result, age, moved).String()
 	return fix.OnlyUntil(found.Until)
+}
+
+// shortestStay returns the time that a size limit keeps at the highest throughput, or nil if that is not below the longest stay. With
+// growth, records stay longest at the start. With a peak, a new limit may not shorten the longest stay at all.
+func shortestStay(w brief.Words, s calc.Scenario, fix link.Pairs) brief.Part {
+	grows := s.Input().IsSet("produce.growth")
+	if !grows && (fix.Get("retention.bytes") == "" || !why.Varies(s)) {
+		return nil
+	}
+	cut := why.CutShort(s)
+	if cut == nil {
+		return nil
+	}
+	kept := brief.KeptOnly{Kept: cut.Kept, Wanted: cut.Wanted}
+	if grows {
+		return w.Say("in the end, %s", kept)
+	}
+	return w.Say("at the busiest time, %s", kept)
 }
 
 // typed returns the settings of a search, whose disk is that of a whole broker, as the user would type them. prefix names the topic

@@ -340,6 +340,9 @@ func (s *solver) nothingFits(r *Solution, a *attempt) brief.Part {
 	if s.target == Brokers && a.cutShort {
 		return brief.NothingFits{Sought: brief.BrokerCount, UpTo: a.brokers}
 	}
+	if s.target == SizeLimit && s.fitsAsItIs(a) { // a limit must hold for any data, which can be far more than the topics have
+		return brief.NoSafeSizeLimit{}
+	}
 	return brief.NothingFits{Sought: map[Target]brief.Sought{Brokers: brief.BrokerCount, Retention: brief.Retention, SizeLimit: brief.SizeLimit, Throughput: brief.Throughput}[s.target]}
 }
 

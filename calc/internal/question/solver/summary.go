@@ -260,8 +260,12 @@ func (s *solver) keptBySize(a *attempt) brief.Keeps {
 	return shortest
 }
 
-// keptBy returns for how long a size limit keeps the records of a partition at its busiest time.
+// keptBy returns for how long a size limit keeps the records of a partition at its busiest time. It is Never if compaction keeps the log
+// below the limit, whatever is written to it.
 func keptBy(size calc.Bytes, p *cluster.Profile) calc.Millis {
+	if p.Scenario.Log().Compact && !p.Growing && p.Peak < size {
+		return calc.Never
+	}
 	rate := max(p.Rate, calc.ByteRate(limit.FillingBytes(p.Scenario, calc.Second))) // p.Rate is only the one at the start
 	return limit.KeptAtPeak(p.Scenario, size, keptAt(size, rate))
 }

@@ -159,7 +159,7 @@ func CutShort(s calc.Scenario) *brief.CutShort {
 		return nil
 	}
 	kept := outcome.TimeFor(log.RetentionBytes, s.MeanBytes(calc.Day), calc.Day)
-	if varies(s) {
+	if Varies(s) {
 		stop, err := calc.ParseMillis(s.Input().Get("produce.stop"))
 		coversWrites := log.RetentionMs <= s.Horizon() || err == nil && stop <= s.Horizon()
 		if coversWrites && s.MostBytes(min(log.RetentionMs, s.Horizon())) <= log.RetentionBytes { // the writes end before the limit is reached
@@ -181,8 +181,8 @@ func keysExceedLimit(s calc.Scenario, log calc.LogConfig) bool {
 	return k.LiveBytes > log.RetentionBytes
 }
 
-// varies reports whether the throughput changes over time.
-func varies(s calc.Scenario) bool { return slices.ContainsFunc(cluster.CurveKeys, s.Input().IsSet) }
+// Varies reports whether the throughput changes over time.
+func Varies(s calc.Scenario) bool { return slices.ContainsFunc(cluster.CurveKeys, s.Input().IsSet) }
 
 // deletedEarly finds a size limit that ends the retention time early. It leads if it at least halves a specified one.
 func (t *Topic) deletedEarly() *Finding {
@@ -191,7 +191,7 @@ func (t *Topic) deletedEarly() *Finding {
 		return nil
 	}
 	fact := explain.DeletedEarly{Retention: retention, Replica: s.MeanBytes(retention)}
-	if varies(s) && retention <= s.Horizon() {
+	if Varies(s) && retention <= s.Horizon() {
 		fact.Replica = s.MostBytes(retention)
 	}
 	cut := CutShort(s)
@@ -199,7 +199,7 @@ func (t *Topic) deletedEarly() *Finding {
 	always := t.IsSimulated() && !t.Log.Compact && outcome.DeletionReason(t.Simulated) == calc.BySize && !ages.Empty() && ages.High < retention
 	// The local deletions do not show a limit that applies in remote storage, and their majority misses one that only busy times reach.
 	// The ages in a compacted log are those of merged segments.
-	hidden := !t.hasSteps() && (t.Log.TieredCopy() || t.Log.Compact || varies(s) && t.Counts.DeletionsBy.Of(calc.BySize) > 0)
+	hidden := !t.hasSteps() && (t.Log.TieredCopy() || t.Log.Compact || Varies(s) && t.Counts.DeletionsBy.Of(calc.BySize) > 0)
 	switch {
 	case !always && cut != nil && (!t.IsSimulated() || hidden):
 		fact.To = cut.Kept

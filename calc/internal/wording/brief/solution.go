@@ -153,6 +153,14 @@ func (n NothingFits) Phrase(w Words) Phrase {
 	return w.Say("no available disk is large enough")
 }
 
+// NoSafeSizeLimit is a question for retention.bytes without an answer, about topics that need no limit today.
+type NoSafeSizeLimit struct{}
+
+// Phrase returns the verdict.
+func (NoSafeSizeLimit) Phrase(w Words) Phrase {
+	return w.Say("no retention.bytes can keep these disks from filling up, but today's data fits without a limit")
+}
+
 // InLogDirs is the division of a broker's disk.
 type InLogDirs struct {
 	Count int
