@@ -25,10 +25,12 @@ func CompareClusters(ctx context.Context, baseline, changed *Scenario) (*Answer,
 			a.Warnings = append(slices.Clip(a.Warnings), warning)
 		}
 	}
+	a.disks.Baseline = before.disks
 	draft := a.draft
 	a.draft = func() brief.Draft {
 		d := draft()
-		a.disks.AddBaseline(&d, before.disks, len(a.shortened) > 0)
+		a.disks.AddBaseline(&d, len(a.shortened) > 0)
+		d.Unused = unusedOnBothSides(d.Unused, baseline.in, func() []string { return before.draft().Unused })
 		return d
 	}
 	return a, nil

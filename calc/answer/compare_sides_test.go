@@ -2,6 +2,8 @@ package answer_test
 
 import (
 	"fmt"
+	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -89,4 +91,115 @@ func TestComparedClustersHaveTheFiguresOfEachSide(t *testing.T) {
 func TestComparedClustersShareAssumedCounts(t *testing.T) {
 	bars := comparedClusters(t, "a:throughput=10MB/s b:throughput=5MB/s replicas=3 brokers=6", "brokers=9").Bars
 	assert.InEpsilon(t, 2.0/3, float64(bars[1].Peak)/float64(bars[0].Peak), 0.01)
+}
+
+func TestAChangeForAllTopicsIsNeverDroppedInSilence(t *testing.T) {
+	t.Parallel()
+	const shared = "orders:throughput=5MB/s clicks:throughput=2MB/s partitions=12 brokers=3 disk=20TB retention=1d replicas=3 "
+	peakOf := func(settings string) calc.Bytes {
+		return ask(t, load(settings), answer.Cluster{AnswerOnly: true}).Fullest.Peak
+	}
+	for _, c := range []struct{ key, from, to string }{
+		{"retention", "2d", "5d"}, {"replicas", "2", "3"}, {"retention.bytes", "5GB", "10GB"}, {"partitions", "6", "24"},
+	} {
+		change, own := c.key+"="+c.to, func(topic, value string) string { return fmt.Sprintf("%s:%s=%s ", topic, c.key, value) }
+		forAll := peakOf(shared + change)
+
+		b := comparedClusters(t, shared+own("orders", c.from)+own("clicks", c.from), change)
+		assert.Equal(t, forAll, b.Bars[1].Peak, "it replaces the values if it would reach no topic: "+change)
+		assert.Empty(t, b.Unused, change)
+		assert.NotContains(t, b.Headline, "own", change)
+
+		b = comparedClusters(t, shared+own("orders", c.from)+own("clicks", c.to), change)
+		assert.Equal(t, forAll, b.Bars[1].Peak, "also if one topic has the new value already: "+change)
+
+		b = comparedClusters(t, shared+own("orders", c.from), change)
+		assert.Equal(t, peakOf(shared+own("orders", c.from)+change), b.Bars[1].Peak, "otherwise it is the new default: "+change)
+		assert.Contains(t, b.Headline, "topic orders keeps its own", change)
+
+		b = comparedClusters(t, shared+own("orders", c.from)+own("clicks", c.from), own("orders", c.from)+change)
+		assert.Equal(t, peakOf(shared+own("orders", c.from)+change), b.Bars[1].Peak, "a value that the change repeats stays: "+change)
+		assert.NotContains(t, b.Headline, "own", change)
+	}
+}
+
+func TestFixesOfComparedClustersMeasureTheirLossAgainstTheBaseline(t *testing.T) {
+	t.Parallel()
+	const baseline = "orders:throughput=5MB/s clicks:throughput=6MB/s retention=7d partitions=12 replicas=3 brokers=3 "
+	for _, c := range []struct {
+		disk, change   string
+		isOffered, cut bool // about the fix with a shorter retention
+	}{
+		{"10TB", "orders:retention=30d clicks:retention=7d", true, false}, // it is still longer than today's
+		{"10TB", "retention=14d", false, false},                           // it would cut one topic so that the other keeps more
+		{"10TB", "orders:throughput=12MB/s clicks:throughput=6MB/s", true, true},
+		{"6TB", "retention=8d", true, true}, // the baseline does not fit either
+	} {
+		b := comparedClusters(t, baseline+"disk="+c.disk, c.change)
+		require.NotEmpty(t, b.Fixes, c)
+		i := slices.IndexFunc(b.Fixes, func(f answer.Fix) bool { return strings.Contains(f.Settings[0], "retention") })
+		require.Equal(t, c.isOffered, i >= 0, c)
+		assert.Equal(t, c.cut, i >= 0 && b.Fixes[i].DeletesRecords, c)
+	}
+}
+
+func TestAComparisonSaysWhenItsDisksStartEmpty(t *testing.T) {
+	t.Parallel()
+	const cluster = " retention=3d partitions=12 replicas=3 brokers=3 disk=3.5TB"
+	one := func(topic string) answer.Brief {
+		return comparedWith(t, answer.Input{Settings: pairs(topic + cluster)}, "retention=7d").Brief()
+	}
+	assert.Contains(t, one("throughput=10MB/s").Headline, "full after 4 days 1 hour, if it starts empty")
+	assert.Regexp(t, `full after 1 day[^,]*$`, one("topic.size=7.8TB oldest.record=3d").Headline)
+	assert.Contains(t, comparedClusters(t, "a:throughput=5MB/s b:throughput=5MB/s"+cluster, "retention=7d").Headline, "if it starts empty")
+	assert.NotContains(t, comparedClusters(t, "a:topic.size=4TB b:topic.size=4TB"+cluster, "retention=7d").Headline, "empty")
+}
+
+func TestAComparisonDescribesOnlyTheBaselineAsSuch(t *testing.T) {
+	t.Parallel()
+	const cluster = " retention=3d partitions=12 replicas=3 brokers=3 "
+	for _, c := range []struct {
+		baseline, change string
+		grows            bool
+	}{{"", "growth=5%/month", false}, {"growth=5%/month", "retention=2d", true}} {
+		for _, b := range []answer.Brief{
+			comparedWith(t, answer.Input{Settings: pairs("throughput=100kB/s" + cluster + c.baseline)}, c.change).Brief(),
+			comparedClusters(t, "a:throughput=100kB/s b:throughput=50kB/s"+cluster+c.baseline, c.change),
+		} {
+			assert.Equal(t, c.grows, strings.Contains(b.Question, "growing by 5% per month"), b.Question)
+		}
+	}
+}
+
+func TestComparedClustersUseWhatTheirBaselineUses(t *testing.T) {
+	t.Parallel()
+	const topics, each = "a:topic.size=2TB b:topic.size=4TB retention=7d partitions=12 replicas=3 brokers=3 ", "a:retention=9d b:retention=8d "
+	assert.Empty(t, comparedClusters(t, topics, each).Unused)
+	assert.Equal(t, []string{"retention.ms"}, comparedClusters(t, topics+each, "brokers=4").Unused)
+}
+
+func TestAShorterRetentionTimeDeletesNothingBehindASizeLimit(t *testing.T) {
+	t.Parallel()
+	rng := rand.New(rand.NewPCG(1, 2))
+	seen := map[bool]int{}
+	for range 20 {
+		hours := 1 + rng.IntN(48)
+		baseline := fmt.Sprintf("throughput=%dkB/s retention=7d retention.bytes=%dGB partitions=6 replicas=1", 200+rng.IntN(4000), 1+rng.IntN(20))
+		a := comparedWith(t, answer.Input{Settings: pairs(baseline)}, fmt.Sprintf("retention=%dh", hours))
+		oldest := a.Detail.([2]*calc.Answer)[0].Timeline.Ages().Readable.High
+		saysLoss := strings.HasPrefix(a.Brief().Headline, "The change deletes records")
+		if retention := calc.Millis(hours) * calc.Hour; oldest > retention {
+			assert.True(t, saysLoss, baseline, hours)
+		} else if oldest < retention/2 {
+			assert.False(t, saysLoss, baseline, hours)
+		}
+		seen[saysLoss]++
+	}
+	assert.Len(t, seen, 2)
+
+	// Some partitions, or some times, have less traffic than the average.
+	for _, doubt := range []string{"", "partitions=12 skew=zipf", "partitions=12 produce.weekly=100,100,100,100,100,0,0", "partitions=12 oldest.record=5d"} {
+		baseline := "throughput=20MB/s retention=7d retention.bytes=10GB replicas=3 " + doubt
+		assert.Contains(t, comparedWith(t, answer.Input{Settings: pairs(baseline)}, "retention=1d").Brief().Headline, "The change deletes records", doubt)
+	}
 }

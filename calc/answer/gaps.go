@@ -90,6 +90,11 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	if _, isMetadata := q.(Metadata); !isMetadata {
 		fit.AddCleanerOff(d, o.Description, solved || disk.Size > 0)
 	}
+	if plan.Baseline != nil {
+		fit.CompleteQuestion(d, plan.Baseline, plan.Baseline.Omissions(scenario.Plan{OneTopic: true}).Description)
+	} else {
+		fit.CompleteQuestion(d, s, o.Description)
+	}
 	o.Gaps = append(o.Gaps, fit.Qualify(d, s, o.Description, !solved && disk.Size > 0)...)
 	if r, isSized := a.Detail.(*solver.Result); isSized {
 		solver.AddStoredData(d, r, s, o.Description)

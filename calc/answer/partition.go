@@ -79,7 +79,7 @@ func (j *job) partitionAnswer(judged *fit.Topic, simulated *calc.Answer, t *scen
 }
 
 // Compare asks what changes for the selected topic in another scenario. The answer's figures are for that scenario. Detail is
-// a [2]*calc.Answer: before and after. The answer also has the format [Markdown].
+// a [2]*calc.Answer: before and after. The answer also has the format [Markdown]. To compare all topics, use [CompareClusters].
 type Compare struct {
 	With *Scenario
 }
@@ -87,7 +87,7 @@ type Compare struct {
 func (q Compare) ask(j *job) (*Answer, error) {
 	before := j.in.Topic(j.step)
 	isOpen := j.in.Selected == "" && (before.Failed() || j.in.InferredFrom() != nil)
-	if name := changedTopic(j.in.Settings, q.With.in.Settings); isOpen && name != "" && len(j.in.Files)+len(j.in.TypedTopics()) > 0 {
+	if name := changedTopic(j.in.Settings, q.With.in.Settings); isOpen && j.in.HasTopic(name) {
 		selects := func(in *scenario.Input) { in.Selected, in.SharesSettings = name, true }
 		return Compare{q.With.edited(selects)}.ask(&job{j.ctx, j.edited(selects)})
 	}

@@ -29,15 +29,23 @@ func addUnused(d *brief.Draft, j *job, q Question, o scenario.Omissions) {
 		idle := q.With.in.Idle(o, q.With.in.Offer())
 		fit.AddIdleChange(d, j.in, q.With.in, idle)
 		idle = append(idle, q.With.in.Overridden(o)...)
-		if shared := j.in.Given(idle...); shared != nil {
+		d.Unused = append(d.Unused, unusedOnBothSides(idle, j.in, func() []string {
 			before := j.in.Omissions(scenario.Plan{OneTopic: true})
-			idleBefore := append(j.in.Idle(before, j.in.Offer()), j.in.Overridden(before)...)
-			idle = slices.DeleteFunc(idle, func(key string) bool { return slices.Contains(shared, key) && !slices.Contains(idleBefore, key) })
-		}
-		d.Unused = append(d.Unused, idle...)
+			return append(j.in.Idle(before, j.in.Offer()), j.in.Overridden(before)...)
+		})...)
 		addInferredTopic(d, j.in.InferredFrom())
 		addLeftOut(d, q.With.in, o)
 	}
+}
+
+// unusedOnBothSides removes the keys that the baseline of a comparison uses from those that its changed side does not use.
+func unusedOnBothSides(unused []string, baseline *scenario.Scenario, unusedBefore func() []string) []string {
+	shared := baseline.Given(unused...)
+	if shared == nil {
+		return unused
+	}
+	before := unusedBefore()
+	return slices.DeleteFunc(unused, func(key string) bool { return slices.Contains(shared, key) && !slices.Contains(before, key) })
 }
 
 // addInferredTopic explains a topic that exists only because no named topic uses some settings.

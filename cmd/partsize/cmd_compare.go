@@ -112,15 +112,24 @@ func compareScenarios(t *terminal, args []string) error {
 	}
 	baseline, changed := t.changed(source, in, second)
 	a, err := answer.Ask(context.Background(), baseline, answer.Compare{With: changed})
-	// An added file may be a new version of the topics, which only --before can compare.
-	_, addedFiles := splitArguments(second)
-	if invalid, ok := errors.AsType[*answer.Invalid](err); ok && invalid.NeedsTopic && len(addedFiles) == 0 {
-		a, err = answer.CompareClusters(context.Background(), baseline, changed)
+	if invalid, ok := errors.AsType[*answer.Invalid](err); ok && invalid.NeedsTopic {
+		// An added file may be a new version of the topics, which only --before can compare.
+		if _, addedFiles := splitArguments(second); len(addedFiles) == 0 {
+			a, err = answer.CompareClusters(context.Background(), baseline, changed)
+		} else {
+			suggestBefore(invalid)
+		}
 	}
 	if a, err = t.answered(a, err, format); err != nil {
 		return err
 	}
 	return t.write(a, format, false)
+}
+
+// suggestBefore adds the way to compare all topics to an error that asks for one.
+func suggestBefore(invalid *answer.Invalid) {
+	last := &invalid.Problems[len(invalid.Problems)-1]
+	last.Hint = "to compare all topics, or to add some, use: partsize compare ALL_NEW_FILES --before OLD_FILES"
 }
 
 // splitAtFlag splits the arguments at the first use of a flag, and removes every use of it.

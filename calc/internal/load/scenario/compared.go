@@ -14,6 +14,9 @@ import (
 // assumes, with or without a disk. oneTopic is for a question about the selected topic.
 func Compared(before, after *Scenario, oneTopic bool) (_, _ *Scenario) {
 	isChange := after.base == before
+	if !oneTopic {
+		after = after.reachingSomeTopic()
+	}
 	before, after = withSameEdition(before, after)
 	isStored := oneTopic && (after.link != nil || after.Document != nil) // it keeps the counts of its changed side
 	// Earlier choices may be those for other brokers.
@@ -70,4 +73,10 @@ func (s *Scenario) assumedEdition() string {
 		}
 	}
 	return ""
+}
+
+// HasTopic reports whether the files or the settings name a topic.
+func (s *Scenario) HasTopic(name string) bool {
+	isNamed := func(t cluster.Topic) bool { return t.Name == name || cluster.HasMember(&t, name) }
+	return name != "" && len(s.Files)+len(s.TypedTopics()) > 0 && slices.ContainsFunc(s.mergeAll(false).Topics, isNamed)
 }

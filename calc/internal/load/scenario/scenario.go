@@ -61,6 +61,8 @@ type Input struct {
 	arguments []calc.Pair
 	// forAll are the topic settings that Document and the arguments have for all topics.
 	forAll []calc.Pair
+	// changes are the settings that [Scenario.With] has added last.
+	changes []calc.Pair
 	// FieldOfLink names the part of a link that has a problem. It is nil unless Document was read from a link.
 	FieldOfLink func(*cluster.Problem) string
 	// Defaults are set by [Input.WithLinkDefaults], and may be nil.
@@ -215,6 +217,7 @@ func (s *Scenario) With(files []cluster.File, settings []calc.Pair) *Scenario {
 	settings = in.readSettings(settings, s.Inventory.Service, true)
 	settings = in.withPeakFactors(settings)
 	in.Settings = append(slices.DeleteFunc(slices.Clone(in.Settings), s.replacedBy(settings)), settings...)
+	in.changes = settings
 	if len(files) > 0 || valueOf(settings, "kafka.version") != "" && s.Read != nil {
 		in.Files, in.Inventory = slices.Concat(in.Files, files), nil
 	}

@@ -17,8 +17,9 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// This file says which records a comparison loses. Two changes that can delete records may be shown to delete none: a size limit that
-// the throughput never reaches, and a safe retention of the remote log metadata. A printed command keeps its caution for both.
+// This file says which records a comparison loses. Three changes that can delete records may be shown to delete none: a size limit that
+// the throughput never reaches, a retention time that no record reaches because of a size limit, and a safe retention of the remote log
+// metadata. A printed command keeps its caution for all of them.
 
 // metadataTopicRetention is how [effect.MetadataRetention] is changed on a running cluster.
 const metadataTopicRetention = calc.MetadataTopicName + ":retention.ms"
@@ -26,7 +27,7 @@ const metadataTopicRetention = calc.MetadataTopicName + ":retention.ms"
 // Change is the effect of the change in a comparison, without the losses that are ruled out.
 type Change struct {
 	effect.Effect
-	UnreachedLimit, SafeMetadata bool
+	UnreachedLimit, UnreachedTime, SafeMetadata bool
 }
 
 // changedSide is a topic on one side of a comparison.
@@ -68,9 +69,13 @@ func changeOf(e effect.Effect, before, after changedSide, hasSafeMetadata func()
 		size, err := calc.ParseBytes(after.input.Get("retention.bytes"))
 		c.UnreachedLimit = err == nil && before.staysBelow(size) && after.staysBelow(size)
 	}
+	c.UnreachedTime = c.LosesBy("retention.ms") && before.staysYounger(c.Retention) && after.staysYounger(c.Retention)
 	c.SafeMetadata = c.LosesBy(effect.MetadataRetention) && hasSafeMetadata()
 	if c.UnreachedLimit {
 		c.Effect = c.Without("retention.bytes")
+	}
+	if c.UnreachedTime {
+		c.Effect = c.Without("retention.ms")
 	}
 	if c.SafeMetadata {
 		c.Effect = c.Without(effect.MetadataRetention)
@@ -117,6 +122,18 @@ func (t changedSide) staysBelow(size calc.Bytes) bool {
 	return most < size
 }
 
+// staysYounger reports whether a size limit deletes every record before it has some age, at the specified throughput. More partitions
+// than were assumed would keep their records for longer, and a measured size may be from a time with less traffic.
+func (t changedSide) staysYounger(age calc.Millis) bool {
+	s, err := calc.NewScenario(t.input)
+	countUnknown := t.countAssumed || t.input.IsSet("topic.produce") && !t.input.IsSet("partitions")
+	if err != nil || !t.input.HasThroughput() || countUnknown || t.size != nil || t.age > age {
+		return false
+	}
+	longest, known := limit.LongestAge(s)
+	return known && longest <= age
+}
+
 // Caution is [advice.Caution], with the conditions under which a loss that is ruled out would occur.
 func (c Change) Caution() string {
 	switch caution := advice.Caution(c.Effect); {
@@ -124,6 +141,8 @@ func (c Change) Caution() string {
 		return caution
 	case c.UnreachedLimit:
 		return "deletes records at a higher throughput"
+	case c.UnreachedTime:
+		return "deletes records at a lower throughput"
 	case c.SafeMetadata:
 		return "deletes old metadata"
 	}
@@ -149,6 +168,9 @@ func (c Change) addCautions(d *brief.Draft) {
 	}
 	if c.UnreachedLimit && c.Loss != effect.Retained {
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: explain.LimitNotReached, Says: explain.LimitCutsLater})
+	}
+	if c.UnreachedTime && c.Loss != effect.Retained {
+		d.Add(brief.Entry{Rank: brief.Risk, Clause: explain.TimeNotReached, Says: explain.TimeCutsLater})
 	}
 	d.Say(brief.Risk, advice.Cautions(effect.Effect{Restart: c.Restart, AtCreation: c.AtCreation})...)
 	if c.Loss == effect.Expired && c.NewLife == 0 { // no simulation shows it

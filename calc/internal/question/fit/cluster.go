@@ -27,6 +27,9 @@ type Cluster struct {
 	// AnswerOnly leaves out the fixes, and the figures of reassignments that decide nothing.
 	AnswerOnly bool
 
+	// Baseline is the running cluster that this one is a change of, or nil. Fixes measure their losses against it.
+	Baseline *Cluster
+
 	fullNow bool // a log directory was measured as full
 	input   *scenario.Cluster
 	result  *cluster.Result
@@ -214,6 +217,9 @@ func (c *Cluster) judge(d *brief.Draft) (own brief.Entry, answered bool) {
 	}
 	if outgrown, ok := c.outgrown(verdict); ok {
 		verdict = brief.Finding{Fact: outgrown}
+	}
+	if c.Baseline != nil && cluster.Sizes(c.input.Description) == nil {
+		verdict = startingEmpty(verdict)
 	}
 	if c.KeepsReplicas() {
 		verdict = c.ofRealDisk(verdict)

@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -61,6 +62,9 @@ func (c *Cluster) advise(e *brief.Entry, all *diskFixes, t *cluster.Topic, share
 			all.others = append(all.others, c.hardwareToBuyTime()...)
 		}
 		for _, found := range fixes {
+			if found.Change.Loss == effect.Retained && c.onlyRetainsTooLong() {
+				continue
+			}
 			all.add(c.describe(s.Trial, found, prefix), c.Worst, found.WorstAfter())
 			if found.ChangesKafka() {
 				e.ToTryFixes = keepThroughput(prefix, cluster.SizeOf(t), c.Units)
@@ -178,7 +182,7 @@ func (c *Cluster) searchFor(t *cluster.Topic, prefix string, hottest *why.Topic)
 	s.Hardware = c.Until(s.GrowsAfter).hardware
 	s.Topics = int64(len(c.input.Topics))
 	s.Placed = c.placed
-	s.Today = cluster.InputToday(c.input.Description, t)
+	s.Today = c.today(t)
 	if c.isBlocked(t) { // hardware only buys time, so it is a fix of its own, and must not displace a size limit
 		s.LargerDisk = func(*usage.Evaluation) []brief.Fix { return nil }
 		if cluster.HorizonAssumed(c.input.Description) {

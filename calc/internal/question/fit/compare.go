@@ -163,6 +163,15 @@ func setBars(d *brief.Draft, old, changed brief.Bar) {
 	d.Bars = []brief.Bar{old, changed}
 }
 
+// startingEmpty adds a condition to the time until a disk is full. The baseline of a comparison usually runs already, but without a
+// measured size, the simulation of the change does not have its data.
+func startingEmpty(verdict brief.Finding) brief.Finding {
+	if _, fills := verdict.Fact.(brief.FillsUp); fills {
+		verdict.Only = append(verdict.Only, explain.IfStartsEmpty{})
+	}
+	return verdict
+}
+
 // formerly returns the usage of the baseline's disk, as a condition of a verdict that has the same figure.
 func formerly(before *Topic, verdict brief.Finding) []brief.Part {
 	now, isUsage := verdict.Fact.(brief.Usage)

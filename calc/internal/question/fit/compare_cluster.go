@@ -15,11 +15,13 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// AddBaseline turns the draft of a changed cluster into a comparison. hasLoss reports that the draft already says that records are
-// deleted.
-func (c *Cluster) AddBaseline(d *brief.Draft, before *Cluster, hasLoss bool) {
+// AddBaseline turns the draft of a cluster with a [Cluster.Baseline] into a comparison. hasLoss reports that the draft already says that
+// records are deleted.
+func (c *Cluster) AddBaseline(d *brief.Draft, hasLoss bool) {
+	before := c.Baseline
 	baseline := Topics(c.Units, TypedNames(before.Scenario, before.input.Description), Inputs(before.input.Description)...) + Brokers(before.Cluster, c.Units)
 	d.Question = explain.Changed{Settings: c.changedSettings(before), Baseline: d.Words().Say("%s", baseline)}.Phrase(d.Words()).Capital()
+	CompleteQuestion(d, before.Scenario, before.input.Description)
 	d.Sum = nil
 	if len(d.Bars) > 0 && !cluster.UnknownRatesIn(before.result).NothingKnown() {
 		c.compareFullest(d, before)
@@ -28,7 +30,46 @@ func (c *Cluster) AddBaseline(d *brief.Draft, before *Cluster, hasLoss bool) {
 	if c.reassigns(before) {
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.NeedsReassignment{}})
 	}
+	for _, change := range c.Settings {
+		if topics := c.unreachedBy(change); topics != nil {
+			own := changes.KeepOwnValue{Topics: topics, Setting: change}
+			d.Add(brief.Entry{Rank: brief.Doubt, Clause: own, Says: own.HowToChange(d.Words())})
+		}
+	}
 	addSharedEdition(d, c.Scenario)
+}
+
+// today returns the settings that a topic has before any change, and so before that of a comparison.
+func (c *Cluster) today(t *cluster.Topic) calc.Input {
+	if c.Baseline != nil {
+		running := c.Baseline.input
+		if i := slices.IndexFunc(running.Topics, func(old cluster.Topic) bool { return old.Name == t.Name }); i >= 0 {
+			return cluster.InputToday(running.Description, &running.Topics[i])
+		}
+	}
+	return cluster.InputToday(c.input.Description, t)
+}
+
+// onlyRetainsTooLong reports whether a comparison raises a retention on disks that fit without the change. Raising it less is then
+// better than any fix that deletes today's records.
+func (c *Cluster) onlyRetainsTooLong() bool {
+	before := c.Baseline
+	if before == nil || before.Fails() || c.limit().Status(before.Worst.Peak, before.Worst.Size) != brief.OK {
+		return false
+	}
+	return slices.ContainsFunc(c.input.Topics, func(t cluster.Topic) bool {
+		undone := effect.Of(effect.ConfigOf(c.input.TopicInput(&t)), effect.ConfigOf(c.today(&t)))
+		return undone.Loss == effect.Retained
+	})
+}
+
+// unreachedBy returns the topics that keep their own value in spite of a change without a name.
+func (c *Cluster) unreachedBy(change calc.Pair) (topics []string) {
+	for _, own := range c.OwnValues(change) {
+		name, _, _ := strings.Cut(own.Key, ":")
+		topics = append(topics, name)
+	}
+	return topics
 }
 
 // compareFullest replaces the bars with the fullest disk of each side. With a disk size, the verdict on the changed cluster still leads.
@@ -63,14 +104,14 @@ func (c *Cluster) changedSettings(before *Cluster) (all [][3]string) {
 	for _, p := range c.Settings {
 		if !slices.Contains(before.Settings, p) {
 			key := p.Key[strings.LastIndexByte(p.Key, ':')+1:]
-			all = append(all, [3]string{p.Key, withUnit(key, before.valueOf(p.Key)), withUnit(key, p.Value)})
+			all = append(all, [3]string{p.Key, withUnit(key, before.valueOf(p.Key, c.unreachedBy(p))), withUnit(key, p.Value)})
 		}
 	}
 	return all
 }
 
-// valueOf returns the value of a setting for all topics or, with TOPIC:, for one. It is "" if the setting has none.
-func (c *Cluster) valueOf(key string) string {
+// valueOf returns the value of a setting for all topics but some or, with TOPIC:, for one. It is "" if the setting has none.
+func (c *Cluster) valueOf(key string, except []string) string {
 	name, setting, isNamed := strings.Cut(key, ":")
 	if !isNamed {
 		setting = key
@@ -83,7 +124,7 @@ func (c *Cluster) valueOf(key string) string {
 	}
 	var values []string
 	for i := range c.input.Topics {
-		if t := &c.input.Topics[i]; isNamed && t.Name == name || !isNamed && cluster.IsUserTopic(t) {
+		if t := &c.input.Topics[i]; isNamed && t.Name == name || !isNamed && cluster.IsUserTopic(t) && !slices.Contains(except, t.Name) {
 			values = append(values, cluster.InputOf(c.input.Description, t).Get(setting))
 		}
 	}
@@ -117,6 +158,7 @@ func (c *Cluster) addLosses(d *brief.Draft, before *Cluster, hasLoss bool) {
 		all.Effect = all.Or(change.Effect)
 		all.AtCreation = all.AtCreation || change.AtCreation
 		all.UnreachedLimit = all.UnreachedLimit || change.UnreachedLimit
+		all.UnreachedTime = all.UnreachedTime || change.UnreachedTime
 		all.SafeMetadata = all.SafeMetadata || change.SafeMetadata
 	}
 	all.addCautions(d)

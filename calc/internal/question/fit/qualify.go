@@ -23,23 +23,45 @@ import (
 // Qualify adds to the draft of any planning question what its topics say about the future and the present, and returns the
 // gaps that follow. judged reports that the draft is about the disks of the input as they are.
 func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, judged bool) (gaps []gap.Gap) {
-	var steps, highPeak string
-	var overhead usage.Overhead
-	var growths []int64 // in hundredths of a percent per month
+	var highPeak string
 	for i := range all.Topics {
 		t := &all.Topics[i]
 		in := cluster.InputOf(all, t)
 		highPeak = cmp.Or(highPeak, ifPeakExceedsAverage(in, t))
-		overhead = max(overhead, usage.OverheadOf(in.Given))
-		text, _ := in.Given("steps")
-		steps = cmp.Or(steps, text)
-		g := cluster.GrowthOf(in)
-		growths = append(growths, int64(g))
-		if g > 0 {
+		if cluster.GrowthOf(in) > 0 {
 			if _, limited := limit.OfReplica(cluster.LogOf(all, t)); !limited && all.Horizon == 0 {
 				gaps = []gap.Gap{HorizonGap}
 			}
 		}
+	}
+	d.Say(brief.Doubt, highPeak)
+	if slices.Contains(d.Unused, cluster.TotalKey) {
+		d.Say(brief.Doubt, "cluster.produce is shared only among topics with a measured size and no throughput. "+
+			"Add the output of kafka-log-dirs.sh, or set throughput, which applies to each topic.")
+	}
+	if stuck := cluster.Unexplained(all); stuck != nil {
+		gaps = append(gaps, UnexplainedGap(stuck[0]))
+		if disks := (Disks{Scenario: s, Cluster: cluster.BrokersOf(all), Units: d.Units}); judged && disks.Cluster.Disk() > 0 {
+			disks.addUnexplained(d, stuck[0], cluster.AsMeasured(all))
+		}
+	} else if judged {
+		addAboveSimulated(d, s, all)
+	}
+	return gaps
+}
+
+// CompleteQuestion adds the growth, the usage limit, the overhead and the steps to the words that repeat an input. In a comparison,
+// those words are about the baseline.
+func CompleteQuestion(d *brief.Draft, s *scenario.Scenario, all *cluster.Description) {
+	var steps string
+	var overhead usage.Overhead
+	var growths []int64 // in hundredths of a percent per month
+	for i := range all.Topics {
+		in := cluster.InputOf(all, &all.Topics[i])
+		overhead = max(overhead, usage.OverheadOf(in.Given))
+		text, _ := in.Given("steps")
+		steps = cmp.Or(steps, text)
+		growths = append(growths, int64(cluster.GrowthOf(in)))
 	}
 	if len(growths) > 0 && slices.Max(growths) > 0 {
 		growth := textfmt.Decimal(slices.Max(growths), 2) + "%"
@@ -54,23 +76,9 @@ func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, jud
 	if overhead > 0 {
 		d.Question += "; " + fmt.Sprintf("%s %% of overhead on the disks", textfmt.Decimal(int64(overhead), 2))
 	}
-	d.Say(brief.Doubt, highPeak)
 	if steps != "" {
 		d.Question += "; " + fmt.Sprintf("steps: %s", steps)
 	}
-	if slices.Contains(d.Unused, cluster.TotalKey) {
-		d.Say(brief.Doubt, "cluster.produce is shared only among topics with a measured size and no throughput. "+
-			"Add the output of kafka-log-dirs.sh, or set throughput, which applies to each topic.")
-	}
-	if stuck := cluster.Unexplained(all); stuck != nil {
-		gaps = append(gaps, UnexplainedGap(stuck[0]))
-		if disks := (Disks{Scenario: s, Cluster: cluster.BrokersOf(all), Units: d.Units}); judged && disks.Cluster.Disk() > 0 {
-			disks.addUnexplained(d, stuck[0], cluster.AsMeasured(all))
-		}
-	} else if judged {
-		addAboveSimulated(d, s, all)
-	}
-	return gaps
 }
 
 // addAboveSimulated judges today's usage if it is worse than the simulated one. A size that is only a little above what its throughput

@@ -118,6 +118,9 @@ func (t *Topic) draft(before *Topic, whole bool) brief.Draft {
 	given.Topic.Verdict = t.judge(&d, given.Topic)
 	if before != nil {
 		given.Before = before.Why()
+		if t.placed.Measured == nil && !t.answer.Scenario.Input().IsSet("backlog") {
+			given.Topic.Verdict = startingEmpty(given.Topic.Verdict)
+		}
 		if before.input.Age == t.input.Age && t.input.Measured == nil && !given.Before.TooOld() {
 			given.Topic.Age = 0 // it was measured with the settings of the baseline, which explain it
 		}

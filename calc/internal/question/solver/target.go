@@ -63,6 +63,8 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 		s.target = Throughput
 	case hasHardware && open:
 		s.target = Retention
+	case hasHardware && s.checkThroughput() != nil:
+		return nil // only the throughput is asked for: with it, the CLI checks whether the disks fit
 	case hasHardware && !deleting:
 		return scenario.InputError("for", "compacted topics have no retention to solve for; remove disk or brokers to solve for it")
 	case hasHardware:

@@ -142,6 +142,12 @@ func (t AfterTime) Phrase(w brief.Words) brief.Phrase {
 	return w.Say("after %s of growth", about(calc.Millis(t)))
 }
 
+// IfStartsEmpty is the condition of a time that does not count today's data.
+type IfStartsEmpty struct{}
+
+// Phrase returns the condition.
+func (IfStartsEmpty) Phrase(w brief.Words) brief.Phrase { return w.Say("if it starts empty") }
+
 // Formerly is the usage of a disk before a change.
 type Formerly brief.Amount
 
@@ -178,6 +184,8 @@ func (l Loss) Phrase(w brief.Words) brief.Phrase {
 const (
 	LimitNotReached    brief.Verdict = "at this throughput, the size limit deletes nothing"
 	LimitCutsLater     brief.Text    = "At a higher throughput, the size limit shortens the retention."
+	TimeNotReached     brief.Verdict = "at this throughput, the size limit deletes records before the new retention time ends"
+	TimeCutsLater      brief.Text    = "At a lower throughput, the new retention time deletes records sooner than before."
 	RemoteDataSafe     brief.Verdict = "the remote data stays safe"
 	LongerTieredTopics brief.Text    = "The metadata is shared by all tiered topics, so check the one with the longest retention."
 )

@@ -1,0 +1,55 @@
+package scenario
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+)
+
+// This file says which topics a change without a name reaches in a comparison of clusters. It is the new default, so a topic keeps the
+// value that was typed for it. But if every topic has such a value, the change can only be meant to replace them.
+
+// OwnValues returns the baseline's settings, as TOPIC:key, that keep a change without a name from reaching their topics. It returns nil
+// for a setting that [Scenario.With] has not added.
+func (s *Scenario) OwnValues(change calc.Pair) (own []calc.Pair) {
+	figure := figureOf(change.Key)
+	if figure == "" || cluster.IsBrokerKey(figure) || !s.isChanged(change.Key) {
+		return nil
+	}
+	for _, p := range s.Settings {
+		if _, key, isNamed := strings.Cut(p.Key, ":"); isNamed && figureOf(key) == figure && !s.isChanged(p.Key) {
+			own = append(own, p)
+		}
+	}
+	return own
+}
+
+// isChanged reports whether a key is among those that [Scenario.With] has added.
+func (s *Scenario) isChanged(key string) bool {
+	return slices.ContainsFunc(s.changes, func(p calc.Pair) bool { return KafkaKey(p.Key) == key })
+}
+
+// reachingSomeTopic returns the scenario without the values that keep a change from reaching any topic.
+func (s *Scenario) reachingSomeTopic() *Scenario {
+	for _, change := range s.Settings {
+		if own := s.OwnValues(change); own != nil && s.eachTopicHas(figureOf(change.Key)) {
+			s = s.Edited(func(in *Input) {
+				in.Settings = without(in.Settings, func(p calc.Pair) bool { return slices.Contains(own, p) })
+				in.warn("%s replaces the value of each topic; use NAME:%[1]s to change one", change.Key)
+			})
+		}
+	}
+	return s
+}
+
+// eachTopicHas reports whether a figure was typed with the name of every topic.
+func (s *Scenario) eachTopicHas(figure string) bool {
+	return !slices.ContainsFunc(s.mergeAll(false).Topics, func(t cluster.Topic) bool {
+		return cluster.IsUserTopic(&t) && !slices.ContainsFunc(s.Settings, func(p calc.Pair) bool {
+			key, isOwn := strings.CutPrefix(p.Key, t.Name+":")
+			return isOwn && figureOf(key) == figure
+		})
+	})
+}
