@@ -12,7 +12,8 @@
 //
 //   - [Load] reads an [Input], which [InputOf] makes from settings such as "retention=3d".
 //   - [Ask] answers a question: [Size], [Cluster], [Partition], [Compare], [Diff], [Scan], [Service] or [Metadata].
-//   - [Answer.Brief] has the status and the headline, and [Answer.Write] prints the CLI's text or JSON.
+//     [CompareClusters] is [Compare] for several topics.
+//   - [Answer.Brief] has the headline and the status, such as [StatusOK]. [Answer.Write] prints the CLI's text or JSON.
 //   - [Export] writes the commands for a change.
 //
 // The other names serve the CLI and the page.
