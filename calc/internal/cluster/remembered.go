@@ -27,9 +27,10 @@ type scenarioKey struct {
 // logKey identifies a [simulated] class.
 type logKey struct {
 	scenarioKey
-	until            calc.Millis // the horizon of its scenario
-	axis             usage.Axis
-	stops, peaksOnly bool
+	until    calc.Millis // the horizon of its scenario
+	axis     usage.Axis
+	stops    bool
+	isSample bool // the value is then nil if the log cannot be sampled
 }
 
 // The limits are in bytes. They suffice for all cases of some thousands of topics.
@@ -50,6 +51,9 @@ func (v *resolved) bytes() int {
 }
 
 func (s *simulated) bytes() int {
+	if s == nil {
+		return 0
+	}
 	size := 512 + 8*(cap(s.low)+cap(s.high))
 	if s.cleaning != nil {
 		size += 8 * cap(s.high)
@@ -71,7 +75,9 @@ func (r *runner) resolve(c *class) {
 func (r *runner) simulate(i int, logs *surveyor) {
 	c := &r.classes[i]
 	if c.running > 0 || r.d.changesConfig() { // the result then depends on more than its input
-		r.simulateAnew(i, logs)
+		if !r.maySample(c) || !r.simulateSampled(c, logs) {
+			r.simulateAnew(i, logs)
+		}
 		if _, borrows := r.lenders[i]; !borrows {
 			c.addOverhead()
 		}
@@ -80,11 +86,31 @@ func (r *runner) simulate(i int, logs *surveyor) {
 		}
 		return
 	}
-	key := logKey{scenarioKey{c.key, r.d.Horizon}, c.scenario.Horizon(), r.axis(), c.stops, r.noBrokers && !c.isConstant()}
+	key := logKey{scenarioKey: scenarioKey{c.key, r.d.Horizon}, until: c.scenario.Horizon(), axis: r.axis(), stops: c.stops}
+	if r.maySample(c) {
+		sampleKey := key
+		sampleKey.isSample = true
+		sample := recentLogs.GetComplete(sampleKey, func() (*simulated, bool) {
+			if !r.simulateSampled(c, logs) {
+				return nil, !logs.canceled
+			}
+			return c.toRemember(), !logs.canceled
+		})
+		if sample != nil {
+			c.simulated = *sample
+			return
+		}
+	}
+	// A log that cannot be sampled is the same in a search as in the answer, so a fix with other hardware does not simulate it again.
 	c.simulated = *recentLogs.GetComplete(key, func() (*simulated, bool) {
 		r.simulateAnew(i, logs)
-		c.addOverhead()
-		c.low, c.high = c.low.Trimmed(), c.high.Trimmed()
-		return new(c.simulated), !logs.canceled
+		return c.toRemember(), !logs.canceled
 	})
+}
+
+// toRemember completes the result of a class, and returns a copy without spare memory.
+func (c *class) toRemember() *simulated {
+	c.addOverhead()
+	c.low, c.high = c.low.Trimmed(), c.high.Trimmed()
+	return new(c.simulated)
 }

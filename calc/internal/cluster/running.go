@@ -55,9 +55,6 @@ func (r *runner) simulateAnew(i int, logs *surveyor) {
 		r.simulateConstant(c, logs)
 		return
 	}
-	if c.running == 0 && r.noBrokers && r.simulateSampled(c, logs) {
-		return
-	}
 	t := logs.survey(c.scenario.Plan())
 	r.record(c, t)
 	for _, k := range r.borrowers[i] {

@@ -31,6 +31,11 @@ func onlyGrows(in calc.Input) bool {
 	return !slices.ContainsFunc(varyingKeys, in.IsSet) && !in.IsSet("topic.peak")
 }
 
+// maySample reports whether a class is a growing log of a search. An answer shows the months between, so it simulates them.
+func (r *runner) maySample(c *class) bool {
+	return r.noBrokers && c.running == 0 && GrowthOf(c.input) > 0
+}
+
 // warmUp returns the time after which a growing log no longer depends on when it began. ok is false if it may peak before
 // the end, or is not worth sampling.
 func (r *runner) warmUp(c *class) (t calc.Millis, ok bool) {

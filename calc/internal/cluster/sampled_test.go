@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
 )
 
@@ -105,4 +106,19 @@ func TestALogThatMayPeakEarlierIsNotSampled(t *testing.T) {
 	}
 	_, sampled := sampledClass(t, 777, -8, sampledKinds[0])
 	assert.False(t, sampled, "a falling throughput")
+}
+
+func TestASearchReusesTheLogOfAnAnswerUnlessItSamplesIt(t *testing.T) {
+	for retention, reuses := range map[string]bool{"100d": true, "6h": false} {
+		memo.ClearAll()
+		topic := fmt.Sprintf(`{"name":"t","produce":"5MB/s","settings":{"retention.ms":%q,"produce.growth":"4%%"}}`, retention)
+		d, err := Decode([]byte(describe(topic, "")))
+		require.NoError(t, err)
+		d.Horizon = 365 * calc.Day
+		answer := newRunner(d, nil)
+		require.NoError(t, answer.check())
+		answer.simulateAll()
+		search := simulatedTopics(t, d.Horizon, topic)
+		assert.Equal(t, reuses, &answer.classes[0].high[0] == &search.classes[0].high[0], retention)
+	}
 }
