@@ -58,10 +58,14 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
-	if err == nil {
-		a.brief = sync.OnceValue(func() *brief.Brief { return a.decide(j, q) })
+	if err != nil {
+		return nil, err
 	}
-	return a, err
+	a.brief = sync.OnceValue(func() *brief.Brief { return a.decide(j, q) })
+	if compare, ok := q.(Compare); ok && a.changesOthers {
+		return a.withVerdictOnAll(j, compare)
+	}
+	return a, nil
 }
 
 // job is a question in progress.
@@ -140,6 +144,8 @@ type Answer struct {
 	service    *render.Service // of a [Service]
 	balanced   bool            // a [Size] or a [Cluster] is for balanced replicas
 	screenOnly bool            // Text has no details
+	// changesOthers reports that a [Compare] has selected the one topic that its change names, although the change also reaches others.
+	changesOthers bool
 }
 
 // LogDir is the peak usage of a log directory.

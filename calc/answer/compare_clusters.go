@@ -2,6 +2,7 @@ package answer
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -18,6 +19,7 @@ func CompareClusters(ctx context.Context, baseline, changed *Scenario) (*Answer,
 	}
 	a, err := Ask(ctx, changed, Cluster{})
 	if err != nil {
+		hintAtNewTopics(err, baseline)
 		return nil, err
 	}
 	for _, warning := range before.Warnings {
@@ -33,6 +35,30 @@ func CompareClusters(ctx context.Context, baseline, changed *Scenario) (*Answer,
 		d.Unused = unusedOnBothSides(d.Unused, baseline.in, func() []string { return before.draft().Unused })
 		return d
 	}
+	return a, nil
+}
+
+// hintAtNewTopics says how to add a topic, if a change names one that the baseline lacks.
+func hintAtNewTopics(err error, baseline *Scenario) {
+	if invalid, ok := errors.AsType[*Invalid](err); ok {
+		for i, p := range invalid.Problems {
+			if p.Topic != "" && !baseline.in.HasTopic(p.Topic) {
+				invalid.Problems[i].Hint = `to add a topic, run "partsize cluster" with all topics, or compare two files with --before`
+			}
+		}
+	}
+}
+
+// withVerdictOnAll gives the answer about one topic the brief and the text of [CompareClusters], which has the losses of the other
+// topics too. Detail and the JSON fields stay those of a [Compare].
+func (a *Answer) withVerdictOnAll(j *job, q Compare) (*Answer, error) {
+	all, err := CompareClusters(j.ctx, j.Scenario, q.With)
+	if err != nil {
+		return nil, err
+	}
+	a.Status, a.Summary, a.Fullest, a.Warnings = all.Status, all.Summary, all.Fullest, all.Warnings
+	a.brief, a.details = all.brief, all.details
+	delete(a.formats, Text)
 	return a, nil
 }
 

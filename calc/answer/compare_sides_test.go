@@ -117,6 +117,9 @@ func TestAChangeForAllTopicsIsNeverDroppedInSilence(t *testing.T) {
 		assert.Equal(t, peakOf(shared+own("orders", c.from)+change), b.Bars[1].Peak, "otherwise it is the new default: "+change)
 		assert.Contains(t, b.Headline, "topic orders keeps its own", change)
 
+		b = comparedClusters(t, shared+own("orders", c.from), own("clicks", c.to)+change)
+		assert.Equal(t, peakOf(shared+own("orders", c.from)+change), b.Bars[1].Peak, "a fix for the other topic does not change that: "+change)
+
 		b = comparedClusters(t, shared+own("orders", c.from)+own("clicks", c.from), own("orders", c.from)+change)
 		assert.Equal(t, peakOf(shared+own("orders", c.from)+change), b.Bars[1].Peak, "a value that the change repeats stays: "+change)
 		assert.NotContains(t, b.Headline, "own", change)
@@ -202,4 +205,60 @@ func TestAShorterRetentionTimeDeletesNothingBehindASizeLimit(t *testing.T) {
 		baseline := "throughput=20MB/s retention=7d retention.bytes=10GB replicas=3 " + doubt
 		assert.Contains(t, comparedWith(t, answer.Input{Settings: pairs(baseline)}, "retention=1d").Brief().Headline, "The change deletes records", doubt)
 	}
+}
+
+func TestAChangeThatNamesOneTopicKeepsItsEffectOnTheOthers(t *testing.T) {
+	t.Parallel()
+	const table = "Topic,Partitions,Replicas,Throughput (MB/s),Retention (days)\norders,12,3,5,3\nclicks,12,3,20,1\n"
+	const cluster = "brokers=3 disk=5TB "
+	const typed = "orders:throughput=5MB/s clicks:throughput=20MB/s partitions=12 replicas=3 clicks:retention=1d "
+	for _, baseline := range []*answer.Scenario{load(cluster, table), load(cluster + typed + "orders:retention=3d"), load(cluster + typed + "retention=3d")} {
+		for change, says := range map[string]string{
+			"retention=1d clicks:retention=2d":                   "The change deletes records of orders",
+			"retention.bytes=10GB clicks:retention.bytes=-1":     "The change deletes records of orders",
+			"retention=14d clicks:retention=2d":                  "The data does not fit",
+			"growth=20%/month horizon=365d clicks:retention=12h": "is full",
+		} {
+			a := ask(t, baseline, answer.Compare{With: baseline.With(nil, pairs(change)...)})
+			b := a.Brief()
+			assert.Contains(t, b.Headline, says, change)
+			assert.InEpsilon(t, float64(b.Bars[1].Peak), float64(a.Fullest.Peak), 0.01, change)
+			assert.IsType(t, [2]*calc.Answer{}, a.Detail, "a program still gets the figures of the named topic")
+		}
+		alone := ask(t, baseline, answer.Compare{With: baseline.With(nil, pairs("clicks:retention=12h disk=6TB")...)})
+		assert.Contains(t, alone.Brief().Question, "beside 1 other topic")
+	}
+}
+
+func TestAComparisonOfRunningTopicsSaysThatAddedBrokersStayEmpty(t *testing.T) {
+	t.Parallel()
+	var described string
+	for _, topic := range []string{"a", "b"} {
+		described += fmt.Sprintf("Topic: %s\tPartitionCount: 4\tReplicationFactor: 2\tConfigs: retention.ms=86400000\n", topic)
+		for p := range 4 {
+			described += fmt.Sprintf("\tTopic: %s\tPartition: %d\tLeader: 1\tReplicas: 1,2\tIsr: 1,2\n", topic, p)
+		}
+	}
+	s := load("throughput=1MB/s disk=1TB", described)
+	for change, staysEmpty := range map[string]bool{"brokers=4": true, "brokers=4 placement=balanced": false, "disk=2TB": false} {
+		a, err := answer.CompareClusters(t.Context(), s, s.With(nil, pairs(change)...))
+		require.NoError(t, err)
+		b := a.Brief()
+		assert.Equal(t, staysEmpty, strings.Contains(fmt.Sprint(b.Cause, b.Findings), "Kafka moves none to an added broker"), change)
+	}
+}
+
+func TestAComparisonDoesNotAdviseCreatingItsTopicsAgain(t *testing.T) {
+	t.Parallel()
+	const plan = "a:throughput=20MB/s b:throughput=1MB/s c:throughput=1MB/s retention=2d partitions=12 replicas=3 brokers=6 volumes=3 "
+	isCreation := func(f answer.Fix) bool { return strings.Contains(f.Effect, "own request") }
+	offered := 0
+	for disk := 700; disk < 1400; disk += 100 {
+		size := fmt.Sprintf("disk=%dGB", disk)
+		if slices.ContainsFunc(ask(t, load(plan+size), answer.Cluster{}).Brief().Fixes, isCreation) {
+			offered++
+			assert.False(t, slices.ContainsFunc(comparedClusters(t, plan+"disk=5TB", size).Fixes, isCreation), size)
+		}
+	}
+	assert.NotZero(t, offered, "a plan gets that fix")
 }

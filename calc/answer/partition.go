@@ -89,7 +89,13 @@ func (q Compare) ask(j *job) (*Answer, error) {
 	isOpen := j.in.Selected == "" && (before.Failed() || j.in.InferredFrom() != nil)
 	if name := changedTopic(j.in.Settings, q.With.in.Settings); isOpen && j.in.HasTopic(name) {
 		selects := func(in *scenario.Input) { in.Selected, in.SharesSettings = name, true }
-		return Compare{q.With.edited(selects)}.ask(&job{j.ctx, j.edited(selects)})
+		changed := *q.With
+		changed.in = changed.in.ReachingSomeTopic(j.in)
+		a, err := Compare{changed.edited(selects)}.ask(&job{j.ctx, j.edited(selects)})
+		if err == nil {
+			a.changesOthers = changed.in.ChangesAllTopics()
+		}
+		return a, err
 	}
 	if old, now := compared(j.Scenario, q.With, true); old.in != j.in {
 		j, q.With = &job{j.ctx, old}, now

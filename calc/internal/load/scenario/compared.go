@@ -15,7 +15,7 @@ import (
 func Compared(before, after *Scenario, oneTopic bool) (_, _ *Scenario) {
 	isChange := after.base == before
 	if !oneTopic {
-		after = after.reachingSomeTopic()
+		after = after.ReachingSomeTopic(before)
 	}
 	before, after = withSameEdition(before, after)
 	isStored := oneTopic && (after.link != nil || after.Document != nil) // it keeps the counts of its changed side

@@ -14,16 +14,23 @@ import (
 // OwnValues returns the baseline's settings, as TOPIC:key, that keep a change without a name from reaching their topics. It returns nil
 // for a setting that [Scenario.With] has not added.
 func (s *Scenario) OwnValues(change calc.Pair) (own []calc.Pair) {
-	figure := figureOf(change.Key)
-	if figure == "" || cluster.IsBrokerKey(figure) || !s.isChanged(change.Key) {
+	if !s.isChangeForAll(change) {
 		return nil
 	}
 	for _, p := range s.Settings {
-		if _, key, isNamed := strings.Cut(p.Key, ":"); isNamed && figureOf(key) == figure && !s.isChanged(p.Key) {
+		if _, key, isNamed := strings.Cut(p.Key, ":"); isNamed && figureOf(key) == figureOf(change.Key) && !s.isChanged(p.Key) {
 			own = append(own, p)
 		}
 	}
 	return own
+}
+
+// ChangesAllTopics reports whether [Scenario.With] has added a setting of the topics without a name.
+func (s *Scenario) ChangesAllTopics() bool { return slices.ContainsFunc(s.Settings, s.isChangeForAll) }
+
+func (s *Scenario) isChangeForAll(p calc.Pair) bool {
+	figure := figureOf(p.Key)
+	return figure != "" && figure != "horizon" && !cluster.IsBrokerKey(figure) && s.isChanged(p.Key)
 }
 
 // isChanged reports whether a key is among those that [Scenario.With] has added.
@@ -31,10 +38,10 @@ func (s *Scenario) isChanged(key string) bool {
 	return slices.ContainsFunc(s.changes, func(p calc.Pair) bool { return KafkaKey(p.Key) == key })
 }
 
-// reachingSomeTopic returns the scenario without the values that keep a change from reaching any topic.
-func (s *Scenario) reachingSomeTopic() *Scenario {
+// ReachingSomeTopic returns the scenario without the values of a baseline that keep a change from reaching any topic.
+func (s *Scenario) ReachingSomeTopic(baseline *Scenario) *Scenario {
 	for _, change := range s.Settings {
-		if own := s.OwnValues(change); own != nil && s.eachTopicHas(figureOf(change.Key)) {
+		if own := s.OwnValues(change); own != nil && baseline.eachTopicHas(figureOf(change.Key)) {
 			s = s.Edited(func(in *Input) {
 				in.Settings = without(in.Settings, func(p calc.Pair) bool { return slices.Contains(own, p) })
 				in.warn("%s replaces the value of each topic; use NAME:%[1]s to change one", change.Key)

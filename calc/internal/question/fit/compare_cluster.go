@@ -29,6 +29,9 @@ func (c *Cluster) AddBaseline(d *brief.Draft, hasLoss bool) {
 	c.addLosses(d, before, hasLoss)
 	if c.reassigns(before) {
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.NeedsReassignment{}})
+	} else if c.addsEmptyBrokers(before) {
+		balance := brief.Step{Type: balancedSetting, For: "see the disks after a reassignment"}
+		d.Add(brief.Entry{Rank: brief.Cause, Causes: []brief.Part{changes.StayEmpty{}}, Next: []brief.Step{balance}})
 	}
 	for _, change := range c.Settings {
 		if topics := c.unreachedBy(change); topics != nil {
@@ -191,4 +194,10 @@ func (c *Cluster) reassigns(before *Cluster) bool {
 		was, existed := replication[t.Name]
 		return existed && (was != t.Replication || t.Assignment == nil && isResized(before.Cluster, c.Cluster))
 	})
+}
+
+// addsEmptyBrokers reports whether the change adds brokers beside replicas whose brokers are known, and moves none.
+func (c *Cluster) addsEmptyBrokers(before *Cluster) bool {
+	isAssigned := func(t cluster.Topic) bool { return t.Assignment != nil }
+	return !c.Cluster.Balanced && len(c.Cluster.Brokers) > len(before.Cluster.Brokers) && slices.ContainsFunc(c.input.Topics, isAssigned)
 }

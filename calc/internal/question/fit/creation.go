@@ -30,7 +30,7 @@ func (c *Cluster) addCreation(own *brief.Entry, all *diskFixes) {
 		return
 	}
 	own.Headline.Only = append(own.Headline.Only, brief.CreatedTogether{})
-	exist := slices.ContainsFunc(apart.Topics, func(t usage.Topic) bool { return t.Assignment != nil })
+	exist := c.Baseline != nil || slices.ContainsFunc(apart.Topics, func(t usage.Topic) bool { return t.Assignment != nil })
 	if until, bounded := c.plannedTime(c.result.Growing != nil); statusApart == brief.OK && bounded && !exist && !c.AnswerOnly {
 		fix := brief.Fix{Settings: []string{}, Short: "one topic at a time"} // no setting does that
 		fix.Effect = fmt.Sprintf("create each topic in its own request; the fullest disk then %s", c.peaksAt(worst))
