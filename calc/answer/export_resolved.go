@@ -140,7 +140,11 @@ func (s *Scenario) fullDisk(ctx context.Context) []string {
 	if first == calc.Never {
 		return a.fullOtherwise()
 	}
-	return nonEmpty(fmt.Sprintf("After this change, a disk is full %s.", rollout.When(first)), a.sharedVolume)
+	sentence := "After this change, a disk is full %s."
+	if cluster.Sizes(a.disks.Description()) == nil { // the simulation starts with empty logs
+		sentence = "After this change, a disk is full %s, or sooner if it has data already."
+	}
+	return nonEmpty(fmt.Sprintf(sentence, rollout.When(first)), a.sharedVolume)
 }
 
 // fullOtherwise returns a warning if a disk of a [Cluster] answer fills up for a reason that the simulation of normal operation
