@@ -83,3 +83,15 @@ func TestAFixWithASizeLimitSaysWhatItKeepsDuringThePeak(t *testing.T) {
 	assert.Equal(t, []string{"retention.bytes=50.1GB"}, last.Settings)
 	assert.Contains(t, last.Effect, "2 h 47 min, not 6 h") // 50.1 GB at 5 MB/s per partition
 }
+
+func TestAFixWhoseAnswerShortensTheRetentionSaysSo(t *testing.T) {
+	t.Parallel()
+	const table = "Topic,Partitions,Replicas,Throughput (MB/s),Retention (hours)\na,12,3,10,168\nb,12,3,20,%d\n"
+	for today, deletes := range map[int]bool{500: true, 1: false} {
+		fixes := ask(t, load("brokers=6 disk=2TB", fmt.Sprintf(table, today)), answer.Size{For: sizing.Retention, Topic: "b"}).Brief().Fixes
+		assert.NotEmpty(t, fixes, today)
+		for _, fix := range fixes {
+			assert.Equal(t, deletes, fix.DeletesRecords, fix)
+		}
+	}
+}

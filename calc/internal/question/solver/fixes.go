@@ -90,7 +90,11 @@ func (s *solver) test(a *attempt, settings []calc.Pair) (fix testedFix, ok bool)
 	if !ok {
 		return fix, false
 	}
-	return s.fix(settings, other.answerAfter(a, found, settings)), true
+	fix = s.fix(settings, other.answerAfter(a, found, settings))
+	if other.losses(found) != nil { // the answer is part of the fix, and may be a retention below today's
+		fix.change.Loss = effect.Retained
+	}
+	return fix, true
 }
 
 // answerAfter returns the answer that some settings lead to. before is the attempt without them.
