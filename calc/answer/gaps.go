@@ -185,6 +185,7 @@ func addYoungLog(d *brief.Draft, logs []cluster.Young, disk LogDir, solved bool)
 		g.Next = gap.Set(worst.Topic, "oldest.record=AGE")
 	}
 	if slices.ContainsFunc(d.Gaps, func(other gap.Gap) bool { return other.AtMost == 0 }) { // the steady state is not known either
+		g.Aside = !solved // a younger log only needs more, so what the disks need at least can still lead
 		d.Gaps = append(d.Gaps, g)
 		return
 	}

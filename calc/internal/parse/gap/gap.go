@@ -24,7 +24,8 @@ type Gap struct {
 	AtMost units.Bytes
 	// MayExcuse reports that a failure may be due to what was assumed instead. Other gaps can only make things worse.
 	MayExcuse bool
-	// Aside reports that the gap is an output beside those that were read. It withholds an all-clear, but leaves the headline alone.
+	// Aside reports that the gap cannot contradict what is known, as with an output beside those that were read. It withholds an
+	// all-clear, but leaves the headline alone.
 	Aside bool
 	// HasFix reports that a fix of the answer has the missing value. The gap still withholds an all-clear, but nobody is asked for it.
 	HasFix bool
