@@ -53,6 +53,11 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 	if size, ok := q.(Size); ok && s.link != nil {
 		s, q = size.ofLink(s)
 	}
+	if compare, ok := q.(Compare); ok {
+		changed := *compare.With
+		changed.in = changed.in.OnlyForSelected(s.in)
+		q = Compare{&changed}
+	}
 	j := &job{ctx, s}
 	a, err := j.askInFull(q)
 	if ctx.Err() != nil {

@@ -40,10 +40,14 @@ func CompareClusters(ctx context.Context, baseline, changed *Scenario) (*Answer,
 
 // hintAtNewTopics says how to add a topic, if a change names one that the baseline lacks.
 func hintAtNewTopics(err error, baseline *Scenario) {
+	hint := `to add a topic, pass all topics to "partsize cluster"`
+	if len(baseline.in.Files) > 0 {
+		hint = "to add a topic, put it in a second file, and use: partsize compare FILE SECOND_FILE --before FILE"
+	}
 	if invalid, ok := errors.AsType[*Invalid](err); ok {
 		for i, p := range invalid.Problems {
 			if p.Topic != "" && !baseline.in.HasTopic(p.Topic) {
-				invalid.Problems[i].Hint = `to add a topic, run "partsize cluster" with all topics, or compare two files with --before`
+				invalid.Problems[i].Hint = hint
 			}
 		}
 	}

@@ -262,3 +262,24 @@ func TestAComparisonDoesNotAdviseCreatingItsTopicsAgain(t *testing.T) {
 	}
 	assert.NotZero(t, offered, "a plan gets that fix")
 }
+
+func TestAChangeOfASelectedTopicReachesNoOther(t *testing.T) {
+	t.Parallel()
+	const topics = "orders:throughput=1MB/s clicks:throughput=8MB/s partitions=12 replicas=3 brokers=6 disk=2TB "
+	for _, retention := range []string{"", "retention=5d", "retention=2d orders:retention=5d", "retention=2d clicks:retention=5d"} {
+		for _, change := range []string{"retention=3d", "retention=30d", "replicas=2", "retention.bytes=5GB", "throughput=2MB/s", "partitions=24"} {
+			in := answer.Input{Settings: pairs(topics + retention), Topic: "orders"}
+			want := ask(t, load(topics+retention+" orders:"+change), answer.Cluster{AnswerOnly: true}).Fullest.Peak
+			assert.InEpsilon(t, float64(want), float64(comparedWith(t, in, change).Fullest.Peak), 0.01, retention+" --with "+change)
+		}
+	}
+}
+
+func TestWhatTheDisksNeedAtLeastLeadsWithoutTheAgeOfALog(t *testing.T) {
+	t.Parallel()
+	const topics = "orders:topic.size=700GB users:topic.size=20GB users:cleanup.policy=compact retention=7d partitions=6 replicas=3 brokers=3 disk=500GB"
+	b := comparedWith(t, answer.Input{Settings: pairs(topics)}, "orders:retention=14d").Brief()
+	assert.Equal(t, answer.StatusUnknown, b.Status)
+	assert.Contains(t, b.Headline, "needs at least 9")
+	assert.True(t, slices.ContainsFunc(b.Gaps, func(g answer.Gap) bool { return strings.HasSuffix(g.Setting, "oldest.record") }), b.Gaps)
+}

@@ -8,8 +8,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 )
 
-// This file says which topics a change without a name reaches in a comparison of clusters. It is the new default, so a topic keeps the
-// value that was typed for it. But if every topic has such a value, the change can only be meant to replace them.
+// This file says which topics a change without a name reaches in a comparison. It is the new default, so a topic keeps the value that was
+// typed for it. But if every topic has such a value, the change can only be meant to replace them. If a topic is selected, it is for that one.
 
 // OwnValues returns the baseline's settings, as TOPIC:key, that keep a change without a name from reaching their topics. It returns nil
 // for a setting that [Scenario.With] has not added.
@@ -58,5 +58,23 @@ func (s *Scenario) eachTopicHas(figure string) bool {
 			key, isOwn := strings.CutPrefix(p.Key, t.Name+":")
 			return isOwn && figureOf(key) == figure
 		})
+	})
+}
+
+// OnlyForSelected returns the scenario in which the changes without a name apply to the topic that the user has selected, and the other
+// topics keep the defaults of the baseline. Among typed topics, they would be the default of all, which no answer about one would show.
+func (s *Scenario) OnlyForSelected(baseline *Scenario) *Scenario {
+	isMeant := func(p calc.Pair) bool {
+		return s.isChangeForAll(p) && isTopicSetting(p) && !s.isChanged(s.Selected+":"+p.Key)
+	}
+	if s.Selected == "" || s.SharesSettings || len(s.typedTopics.all()) < 2 || !slices.ContainsFunc(s.Settings, isMeant) {
+		return s
+	}
+	defaults := without(baseline.Settings, func(old calc.Pair) bool {
+		return !slices.ContainsFunc(s.Settings, func(p calc.Pair) bool { return isMeant(p) && anyScope.Replace(p.Key) == anyScope.Replace(old.Key) })
+	})
+	return s.Edited(func(in *Input) {
+		in.Settings = append(defaults, givenTo(in.Settings, isMeant, s.Selected)...)
+		in.changes = nil
 	})
 }
