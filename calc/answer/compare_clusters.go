@@ -60,9 +60,13 @@ func (a *Answer) withVerdictOnAll(j *job, q Compare) (*Answer, error) {
 	if err != nil {
 		return nil, err
 	}
-	a.Status, a.Summary, a.Fullest, a.Warnings = all.Status, all.Summary, all.Fullest, all.Warnings
-	a.brief, a.details = all.brief, all.details
-	delete(a.formats, Text)
+	a.Status = all.Status
+	a.Summary = all.Summary
+	a.Fullest = all.Fullest
+	a.Warnings = all.Warnings
+	a.brief = all.brief
+	a.details = all.details
+	delete(a.formats, Text) // it has the details of the one topic
 	return a, nil
 }
 

@@ -283,3 +283,15 @@ func TestWhatTheDisksNeedAtLeastLeadsWithoutTheAgeOfALog(t *testing.T) {
 	assert.Contains(t, b.Headline, "needs at least 9")
 	assert.True(t, slices.ContainsFunc(b.Gaps, func(g answer.Gap) bool { return strings.HasSuffix(g.Setting, "oldest.record") }), b.Gaps)
 }
+
+func TestAChangedDefaultOfTheBrokersOverridesNoTopic(t *testing.T) {
+	t.Parallel()
+	const topics = "a:throughput=5MB/s b:throughput=2MB/s partitions=12 replicas=3 brokers=3 disk=9TB "
+	b := comparedClusters(t, topics+"a:retention=7d b:retention=3d", "log.retention.hours=24")
+	assert.Equal(t, b.Bars[0].Peak, b.Bars[1].Peak)
+	assert.Equal(t, []string{"log.retention.hours"}, b.Unused)
+
+	selected := comparedWith(t, answer.Input{Settings: pairs(topics), Topic: "a"}, "log.retention.hours=24")
+	want := ask(t, load(topics+"retention=1d"), answer.Cluster{AnswerOnly: true}).Fullest.Peak
+	assert.InEpsilon(t, float64(want), float64(selected.Fullest.Peak), 0.01, "it reaches the topics that are not selected too")
+}

@@ -12,9 +12,9 @@ import (
 // typed for it. But if every topic has such a value, the change can only be meant to replace them. If a topic is selected, it is for that one.
 
 // OwnValues returns the baseline's settings, as TOPIC:key, that keep a change without a name from reaching their topics. It returns nil
-// for a setting that [Scenario.With] has not added.
+// for a setting that [Scenario.With] has not added, and for a default of the brokers, which Kafka never applies to such a topic.
 func (s *Scenario) OwnValues(change calc.Pair) (own []calc.Pair) {
-	if !s.isChangeForAll(change) {
+	if _, synonym, _ := calc.SettingOf(change.Key); synonym != nil || !s.isChangeForAll(change) {
 		return nil
 	}
 	for _, p := range s.Settings {
