@@ -99,6 +99,9 @@ func (s *Scenario) diskUse(t *Timeline, r *usage.Report) *DiskUse {
 	inStep := s.shares == nil && !r.Staggered                                 // no skew, and the replicas reach their peaks together
 	// No overhead is added, and the logs start as simulated, not from the observed logs of a running cluster.
 	asSimulated := usage.OverheadOf(s.input.Given) == 0 && s.site().Continuer == nil
+	if s.site().Stored != nil && (r.Transition == nil || r.Transition.IsJudged) {
+		asSimulated = false
+	}
 	if onlyThisTopic && inStep && asSimulated {
 		u.Most = momentTimes(measure.peak(t.Peak()), dir.Replicas)
 		if r.FullAt != Never {

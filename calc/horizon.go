@@ -107,6 +107,9 @@ func (s *Scenario) automaticHorizons(settles Millis) []Millis {
 		local = 0 // the local log settles no sooner, as without tiered storage, so it adds no horizon
 	}
 	stillGrows := settles == Never || s.work.grows()
+	if shared := s.site().Horizon; shared > 0 && stillGrows {
+		return []Millis{shared}
+	}
 	// Others are the topics that share the disks, with the horizon for which they were simulated. A log that settles shows its peak
 	// within its own horizon. A horizon that is below the default one, or ends before the local steady state, would show too little.
 	if others := s.site().Others; others != nil && others.Horizon > max(minHorizon, local) && stillGrows {

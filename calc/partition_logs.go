@@ -26,6 +26,7 @@ type logsKey struct {
 	horizon Millis
 	standIn usage.StandIn
 	running bool
+	history history
 }
 
 // recentLogs has the last four slow simulations, of a few megabytes each. A fix with larger disks or more brokers asks the whole question
@@ -42,6 +43,7 @@ func (s *Scenario) rememberedLogs(progress func(at Millis) bool) *partitionLogs 
 	in.Reset("disk")
 	in.Reset("brokers")
 	key := logsKey{settings: fmt.Sprintf("%#v %q %q", in.given, in.hidden, s.input.example), horizon: s.horizon, standIn: site.StandIn, running: site.Continuer != nil}
+	key.history = s.work.history
 	return recentLogs.GetComplete(key, func() (*partitionLogs, bool) {
 		logs := s.simulateLogs(progress)
 		return logs, progress(s.horizon)
@@ -70,12 +72,7 @@ func (s *Scenario) simulateLogs(progress func(at Millis) bool) *partitionLogs {
 			t := logs.hottest
 			if scale := classes[i].scale; scale.num != scale.den {
 				// The class with the scale 1 is simulated already. A colder class is the same scenario at a lower throughput.
-				scaled, work := *s, *s.work
-				work.scale(scale)
-				work.setUnit() // the unit and the cached runs depend on the rates
-				work.runCache = nil
-				scaled.work = &work
-				t, _ = sim.SurveyWhile(usage.Outlined(scaled.Plan()), spent, 0, nil, alive)
+				t, _ = sim.SurveyWhile(usage.Outlined(s.scaled(scale).Plan()), spent, 0, nil, alive)
 				spent = t
 			}
 			// The profile has the maximum size in each interval, the daily writes, and the second copy that a cleaning makes.
@@ -94,6 +91,16 @@ func (s *Scenario) simulateLogs(progress func(at Millis) bool) *partitionLogs {
 	}
 	logs.profiles = profiles
 	return logs
+}
+
+// scaled returns the scenario of a partition with a part of the throughput. It shares no workload with s.
+func (s *Scenario) scaled(scale fraction) *Scenario {
+	scaled, work := *s, *s.work
+	work.scale(scale)
+	work.setUnit() // the unit and the cached runs depend on the rates
+	work.runCache = nil
+	scaled.work = &work
+	return &scaled
 }
 
 // class is a group of partitions with the same throughput.

@@ -64,6 +64,8 @@ func (s *Scenario) measure(logs *partitionLogs, alive func() bool) (m measuremen
 		// The topic comes from a snapshot of a running cluster, and continues from its observed logs, not from empty ones. Follows
 		// is false for a topic that a constant throughput describes well enough, which keeps the simulated profiles.
 		own.Profiles = s.continued(site, own.Axis, profiles)
+	} else if site.Stored != nil {
+		own.Profiles = s.fromStored(site.Stored, own.Profiles, profiles, alive)
 	}
 	overhead := usage.OverheadOf(s.input.Given) // the setting overhead: a percentage on top of the data
 	for i, p := range own.Profiles {
@@ -74,6 +76,11 @@ func (s *Scenario) measure(logs *partitionLogs, alive func() bool) (m measuremen
 	if s.brokers > 0 || s.disk > 0 { // otherwise there is nothing to place the replicas on
 		m.report = s.report(own, s.site(), alive)
 		seekWhile(logs.hottest, alive, func(t *Timeline) { m.disk = s.diskUse(t, m.report) })
+	} else if s.site().Start != nil && s.site().Stored != nil {
+		m.report.Transition = s.transitionOfTopic(own)
+	}
+	if t := m.report.Transition; t != nil && !t.IsJudged {
+		own = own.Settled()
 	}
 	// Later questions read the unplaced workload and the measured size from the report.
 	m.report.Own = own
@@ -151,6 +158,10 @@ func (s *Scenario) report(own *usage.Workload, site *usage.Site, alive func() bo
 	}
 	e := usage.Evaluate(all, usage.NewPlacement(cluster, all.Topics))
 	e.Alive = alive
+	var transition *usage.Transition
+	if site.Start != nil {
+		e, transition, _ = e.Transition(*site.Start, site.Goals) // the report has the same error
+	}
 	r, err := e.Report(position, site.Goals)
 	e.Alive = nil // the report outlives the run
 	if !alive() {
@@ -163,5 +174,6 @@ func (s *Scenario) report(own *usage.Workload, site *usage.Site, alive func() bo
 	}
 	// The report passes on the topics of unknown size, which it leaves out.
 	r.Unknown = site.Unknown
+	r.Transition = transition
 	return r
 }

@@ -191,6 +191,10 @@ func (r *resolver) fillBacklog(w *workload) {
 // topicKey returns the error for a key that a scheduled change cannot set, or nil.
 func topicKey(key string) *FieldError {
 	i, ok := slotOf[key]
+	if key == "topic.produce" || key == "produce" || !ok && NearestKey(key) == "topic.produce" {
+		return bad("", fmt.Sprintf("%s cannot be changed during the simulation", textfmt.Shown(key))).
+			WithHint("add traffic for some time with burst.rate (per partition), burst.start and burst.for, or use produce.series")
+	}
 	if !ok {
 		e := bad("", fmt.Sprintf("%s is not a known setting", textfmt.Shown(key)))
 		if near := NearestKey(key); near != "" {

@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -30,7 +29,7 @@ func changing(settings ...calc.Pair) variation {
 // supposing adds settings that have been true all along, so they also explain the measured sizes.
 func supposing(settings ...calc.Pair) variation {
 	return func(s *Scenario) *Scenario {
-		return s.edited(func(in *scenario.Input) { in.Settings = slices.Concat(in.Settings, settings) })
+		return &Scenario{s.in.Supposing(settings), s.link, s.progress}
 	}
 }
 

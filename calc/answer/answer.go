@@ -57,6 +57,9 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 		changed := *compare.With
 		changed.in = changed.in.OnlyForSelected(s.in)
 		q = Compare{&changed}
+		if changed.in.AddedTopics() != nil && s.in.Selected == "" {
+			return CompareClusters(ctx, s, &changed)
+		}
 	}
 	j := &job{ctx, s}
 	a, err := j.askInFull(q)
@@ -67,8 +70,11 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 		return nil, err
 	}
 	a.brief = sync.OnceValue(func() *brief.Brief { return a.decide(j, q) })
-	if compare, ok := q.(Compare); ok && a.changesOthers {
+	if compare, ok := q.(Compare); ok && (a.isAboutAll || compare.With.in.AddDir != "") {
 		return a.withVerdictOnAll(j, compare)
+	}
+	if size, ok := q.(Size); ok && size.For == "" {
+		return a.leadingWithFit(j, size)
 	}
 	return a, nil
 }
@@ -149,8 +155,9 @@ type Answer struct {
 	service    *render.Service // of a [Service]
 	balanced   bool            // a [Size] or a [Cluster] is for balanced replicas
 	screenOnly bool            // Text has no details
-	// changesOthers reports that a [Compare] has selected the one topic that its change names, although the change also reaches others.
-	changesOthers bool
+	// isAboutAll reports that a [Compare] has selected the one topic that its change names, although the change also reaches others, or
+	// the verdict is on disks that they share.
+	isAboutAll bool
 }
 
 // LogDir is the peak usage of a log directory.

@@ -28,6 +28,8 @@ type Brief struct {
 	Fixes    []Fix    `json:"fixes"` // alternatives, the least harmful first
 	Gaps     []Gap    `json:"gaps"`
 	Unused   []string `json:"unused"` // keys that were specified, and that the question does not use
+	// Transition is nil except for a comparison with disks or brokers.
+	Transition *Transition `json:"transition,omitempty"`
 
 	// WhatIfLead and Lead are the first words of Headline, for a display that stresses them: those that name a what-if, if any, and
 	// after a space the verdict.
@@ -49,6 +51,27 @@ type Brief struct {
 	Remedy *Remedy `json:"-"`
 	// Tried is nil except for the forecast of a [Scan] with what-ifs.
 	Tried *Tried `json:"-"`
+}
+
+// Transition is the fullest disk of a comparison, from today until new records have replaced today's. Times count from today.
+type Transition struct {
+	Today     calc.Bytes  `json:"today_bytes"`
+	Highest   calc.Bytes  `json:"highest_bytes"`
+	HighestAt calc.Millis `json:"highest_t_ms"`
+	// Settled and SettlesAt are nil if the usage still grows at the end of the simulation.
+	Settled   *calc.Bytes  `json:"settled_bytes"`
+	SettlesAt *calc.Millis `json:"settled_t_ms"`
+}
+
+func transitionOf(t *brief.Transition) *Transition {
+	if t == nil {
+		return nil
+	}
+	out := &Transition{Today: t.Today.Used, Highest: t.Highest.Peak, HighestAt: t.HighestAt()}
+	if t.Settles {
+		out.Settled, out.SettlesAt = new(t.Settled.Peak), new(t.SettlesAt())
+	}
+	return out
 }
 
 // Remedy is the first thing to do about a disk that is too full. It deletes no record that has not expired. Its text is whole sentences.
@@ -155,7 +178,7 @@ func (a *Answer) Brief() Brief {
 		Cause: b.Cause, Findings: append([]string{}, b.AllFindings()...), Fixes: []Fix{}, Gaps: []Gap{}, Unused: append([]string{}, b.Unused...),
 		Shortened:  a.shortened,
 		WhatIfLead: b.WhatIfLead, Lead: b.Lead, Gist: cmp.Or(b.Gist, a.Summary), LargeCauses: b.LargeCauses, Folded: b.Folded,
-		Remarks: b.UnlistedFindings(),
+		Remarks: b.UnlistedFindings(), Transition: transitionOf(b.Transition),
 	}
 	if r := b.Remedy; r != nil {
 		out.Remedy = &Remedy{Text: r.Text, Loss: r.Loss, Note: r.Note, Balances: r.Balances, Free: r.Free, On: r.On, InFree: r.InFree, Command: r.Command, Check: r.Check}
@@ -199,7 +222,7 @@ func (a *Answer) decide(j *job, q Question) *brief.Brief {
 		asked = compare.With.in
 	}
 	d.Add(brief.Entry{Rank: brief.Doubt, Causes: []brief.Part{brief.Text(fit.MissingUnit(typed))}}) // it explains all the rest
-	if _, isScan := q.(Scan); !isScan {
+	if _, isScan := q.(Scan); !isScan && !d.UsesGrowth {
 		d.Unused = append(d.Unused, asked.Given(scenario.GrowthKey)...)
 	}
 	a.addIgnoredKeys(&d, s.in, q)

@@ -2,8 +2,9 @@ package answer
 
 import (
 	"context"
-	"errors"
 	"slices"
+
+	"github.com/partsize/partsize/calc"
 
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -12,15 +13,25 @@ import (
 // CompareClusters is [Compare] for all topics. The answer is that of [Cluster] for the changed scenario, and its brief has the
 // difference from the baseline. The errors are those of [Ask].
 func CompareClusters(ctx context.Context, baseline, changed *Scenario) (*Answer, error) {
-	baseline, changed = compared(baseline, changed, false)
-	before, err := Ask(ctx, baseline, Cluster{AnswerOnly: true})
+	baseline, changed = compared(ctx, baseline, changed, false)
+	before, err := Ask(ctx, baseline.forRetry(), Cluster{AnswerOnly: true})
 	if err != nil {
 		return nil, err
 	}
 	a, err := Ask(ctx, changed, Cluster{})
 	if err != nil {
-		hintAtNewTopics(err, baseline)
 		return nil, err
+	}
+	if horizon, grows := a.disks.GrowsAfter(); grows {
+		if own, growsToo := before.disks.GrowsAfter(); growsToo && own != horizon { // each has ended when its own disks are full
+			asLong := baseline.edited(func(in *scenario.Input) {
+				in.Settings = append(slices.Clip(in.Settings), calc.Pair{Key: "horizon", Value: horizon.Text()})
+			})
+			if again, err := Ask(ctx, asLong.forRetry(), Cluster{AnswerOnly: true}); err == nil {
+				again.disks.Scenario = baseline.in // the horizon is no setting of the user
+				before = again
+			}
+		}
 	}
 	for _, warning := range before.Warnings {
 		if !slices.Contains(a.Warnings, warning) {
@@ -36,21 +47,6 @@ func CompareClusters(ctx context.Context, baseline, changed *Scenario) (*Answer,
 		return d
 	}
 	return a, nil
-}
-
-// hintAtNewTopics says how to add a topic, if a change names one that the baseline lacks.
-func hintAtNewTopics(err error, baseline *Scenario) {
-	hint := `to add a topic, pass all topics to "partsize cluster"`
-	if len(baseline.in.Files) > 0 {
-		hint = "to add a topic, put it in a second file, and use: partsize compare FILE SECOND_FILE --before FILE"
-	}
-	if invalid, ok := errors.AsType[*Invalid](err); ok {
-		for i, p := range invalid.Problems {
-			if p.Topic != "" && !baseline.in.HasTopic(p.Topic) {
-				invalid.Problems[i].Hint = hint
-			}
-		}
-	}
 }
 
 // withVerdictOnAll gives the answer about one topic the brief and the text of [CompareClusters], which has the losses of the other
@@ -71,8 +67,8 @@ func (a *Answer) withVerdictOnAll(j *job, q Compare) (*Answer, error) {
 }
 
 // compared is [scenario.Compared].
-func compared(baseline, changed *Scenario, oneTopic bool) (_, _ *Scenario) {
+func compared(ctx context.Context, baseline, changed *Scenario, oneTopic bool) (_, _ *Scenario) {
 	before, after := *baseline, *changed
-	before.in, after.in = scenario.Compared(baseline.in, changed.in, oneTopic)
+	before.in, after.in = scenario.Compared(baseline.in, changed.in, oneTopic, (&job{ctx, baseline}).step)
 	return &before, &after
 }

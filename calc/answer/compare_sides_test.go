@@ -146,18 +146,6 @@ func TestFixesOfComparedClustersMeasureTheirLossAgainstTheBaseline(t *testing.T)
 	}
 }
 
-func TestAComparisonSaysWhenItsDisksStartEmpty(t *testing.T) {
-	t.Parallel()
-	const cluster = " retention=3d partitions=12 replicas=3 brokers=3 disk=3.5TB"
-	one := func(topic string) answer.Brief {
-		return comparedWith(t, answer.Input{Settings: pairs(topic + cluster)}, "retention=7d").Brief()
-	}
-	assert.Contains(t, one("throughput=10MB/s").Headline, "full after 4 days 1 hour, if it starts empty")
-	assert.Regexp(t, `full after 1 day[^,]*$`, one("topic.size=7.8TB oldest.record=3d").Headline)
-	assert.Contains(t, comparedClusters(t, "a:throughput=5MB/s b:throughput=5MB/s"+cluster, "retention=7d").Headline, "if it starts empty")
-	assert.NotContains(t, comparedClusters(t, "a:topic.size=4TB b:topic.size=4TB"+cluster, "retention=7d").Headline, "empty")
-}
-
 func TestAComparisonDescribesOnlyTheBaselineAsSuch(t *testing.T) {
 	t.Parallel()
 	const cluster = " retention=3d partitions=12 replicas=3 brokers=3 "

@@ -85,7 +85,6 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	}
 	addCompressed(d, j, q, o.Description)
 	addDividedDisk(d, j, q, o.Description)
-	addTodaysNeed(d, j)
 	addToleratedOutage(d, j, q, o.Description)
 	if _, isMetadata := q.(Metadata); !isMetadata {
 		fit.AddCleanerOff(d, o.Description, solved || disk.Size > 0)

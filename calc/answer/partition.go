@@ -80,6 +80,7 @@ func (j *job) partitionAnswer(judged *fit.Topic, simulated *calc.Answer, t *scen
 
 // Compare asks what changes for the selected topic in another scenario. The answer's figures are for that scenario. Detail is
 // a [2]*calc.Answer: before and after. The answer also has the format [Markdown]. To compare all topics, use [CompareClusters].
+// That is also the answer if the change adds a topic, and none is selected.
 type Compare struct {
 	With *Scenario
 }
@@ -93,12 +94,13 @@ func (q Compare) ask(j *job) (*Answer, error) {
 		changed.in = changed.in.ReachingSomeTopic(j.in)
 		a, err := Compare{changed.edited(selects)}.ask(&job{j.ctx, j.edited(selects)})
 		if err == nil {
-			a.changesOthers = changed.in.ChangesAllTopics()
+			a.isAboutAll = changed.in.ChangesAllTopics() || a.judged.SharesDisks()
 		}
 		return a, err
 	}
-	if old, now := compared(j.Scenario, q.With, true); old.in != j.in {
-		j, q.With = &job{j.ctx, old}, now
+	today, now := compared(j.ctx, j.Scenario, q.With, true)
+	if q.With = now; today.in != j.in {
+		j = &job{j.ctx, today}
 		before = j.in.Topic(j.step)
 	}
 	overlay := q.With.in.Overlay(j.in, before.Read)
@@ -108,9 +110,7 @@ func (q Compare) ask(j *job) (*Answer, error) {
 	if err := invalidTopics(&both, calc.Input{}, report.CompareProblemsJSON); err != nil {
 		return nil, err
 	}
-	if rate, keeps := after.SameRecordsAs(before); keeps {
-		return Compare{q.With.With(nil, rate)}.ask(j)
-	}
+	before.FollowAsLong(after)
 	old, changed := j.simulate(before), j.simulate(after)
 	if j.ctx.Err() != nil {
 		return nil, j.ctx.Err()

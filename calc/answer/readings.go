@@ -81,27 +81,36 @@ func (j *job) weighReadings(q Question, a *Answer) {
 	if draft == nil {
 		return
 	}
+	var sum brief.Sum // of the solution that leads in place of the answer's own
 	entries := sync.OnceValue(func() (all []brief.Entry) {
 		readings := slices.Concat(separateDisksOf(s, a), atSpecifiedTotal(s), withScheduledChanges(s, q))
+		weigh := func(r reading) {
+			entry, solved := j.weigh(r, q, a, draft())
+			if all = append(all, entry); sum == nil {
+				sum = solved
+			}
+		}
 		for _, r := range readings {
-			all = append(all, j.weigh(r, q, a, draft()))
+			weigh(r)
 		}
 		// Guesses that decide nothing one at a time may still be wrong together.
 		if len(readings) > 1 && !slices.ContainsFunc(all, func(e brief.Entry) bool { return e.Despite != nil }) {
-			all = append(all, j.weigh(together(readings), q, a, draft()))
+			weigh(together(readings))
 		}
 		return append(all, aboutSeries(s)...)
 	})
 	a.draft = func() brief.Draft {
 		d := draft()
-		d.Add(entries()...)
+		if d.Add(entries()...); sum != nil {
+			d.Sum = sum
+		}
 		return d
 	}
 }
 
-// weigh returns the entry for a reading. d is the draft of the answer.
-func (j *job) weigh(r reading, q Question, a *Answer, d brief.Draft) brief.Entry {
-	entry := brief.Entry{Rank: brief.Doubt}
+// weigh returns the entry for a reading. d is the draft of the answer. If the entry has another solution, sum is its sum.
+func (j *job) weigh(r reading, q Question, a *Answer, d brief.Draft) (entry brief.Entry, sum brief.Sum) {
+	entry = brief.Entry{Rank: brief.Doubt}
 	w := d.Words()
 	own := d.Brief()
 	var other *brief.Brief
@@ -119,7 +128,7 @@ func (j *job) weigh(r reading, q Question, a *Answer, d brief.Draft) brief.Entry
 		if r.always {
 			entry.Says = brief.Text(w.Sentences(r.guess...))
 		}
-		return entry
+		return entry, nil
 	}
 	entry.Despite, entry.Causes = []brief.Open{{Gap: r.gap}}, r.guess
 	if other != nil && other.Deciding == 0 && other.Leading().Fact != nil {
@@ -128,8 +137,11 @@ func (j *job) weigh(r reading, q Question, a *Answer, d brief.Draft) brief.Entry
 	if solves && isSolved(a) { // no bar shows the solution that the figures are for
 		entry.Causes = append(slices.Clip(entry.Causes), w.Say("by these figures, %s", own.Leading().Fact))
 		entry.Refutes = brief.ItsFixes
+		if entry.Holds.Fact != nil {
+			sum = other.Sum
+		}
 	}
-	return entry
+	return entry, sum
 }
 
 // isSolved reports whether the answer to a [Size] is a value, and not only whether the disks fit.

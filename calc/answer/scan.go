@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/markup/quote"
+
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/observe"
@@ -33,6 +35,9 @@ type Scan struct {
 	// Remedy adds the first step to the result, and also as [Brief.Remedy] unless Free is set. With Earlier, nothing else waits
 	// for it, so balancing is planned and not only estimated. That can take longer than the forecast.
 	Remedy bool
+	// Unsaved reports that the last file is a snapshot which was just collected from BootstrapServer, and not saved.
+	Unsaved         bool
+	BootstrapServer string
 	// Earlier is an answer to a Scan of the same scenario. If it is set, its forecast is used again.
 	Earlier *Answer
 	// Memo, if not nil, makes further scans of the same files with other what-ifs faster. The answers are the same.
@@ -193,13 +198,31 @@ func (j *job) balanced() *scan.Balanced {
 	return b
 }
 
+// comparison returns the command for the what-ifs that a scan does not simulate.
+func (q Scan) comparison(s *scenario.Scenario) string {
+	if !q.Unsaved || len(s.Files) == 0 {
+		return s.AsComparison(nil)
+	}
+	const saved = "snapshot.json"
+	files := slices.Clone(s.Files)
+	files[len(files)-1].Name = saved
+	command := "partsize scan" //text:no
+	for _, flag := range [][2]string{{"--bootstrap-server", q.BootstrapServer}, {"--command-config", q.CommandConfig}, {"--save", saved}} {
+		if flag[1] != "" {
+			command += " " + flag[0] + " " + quote.Shell(flag[1])
+		}
+	}
+	return command + "; " + s.AsComparison(files)
+}
+
 func (q Scan) scan(j *job) (*scan.Result, error) {
 	in, problems := j.scanInput(q.SkipUnreadable)
 	if in.Cluster == nil {
 		return nil, invalidScan(problems, in.Warnings, in.Reading.Outputs)
 	}
 	in.CommandConfig = q.CommandConfig
-	in.Gaps = append(in.Gaps, scan.UnusedTraffic(in.Settings)...)
+	in.Comparison = q.comparison(j.in)
+	in.Gaps = append(in.Gaps, scan.UnusedTraffic(in.Settings, gap.Run(in.Comparison))...)
 	in.Free = q.Free
 	in.Now = q.Now
 	if q.Memo != nil {

@@ -51,7 +51,7 @@ func TestTodaysThroughputIsJudgedByTheUploadQuota(t *testing.T) {
 	measured := strings.Replace(withQuota, "topic.produce=400kB/s ", "topic.size=1500MB oldest.record=1h ", 1)
 	b := ask(t, load(measured+"brokers=2 disk=200GB"), answer.Size{}).Brief()
 	assert.Equal(t, "fails", b.Status)
-	assert.Contains(t, b.Headline, "The upload quota allows up to")
+	assert.Contains(t, b.Headline, "Uploads fall behind")
 }
 
 func TestSolvedBrokersAreTheFewestThatUpload(t *testing.T) {

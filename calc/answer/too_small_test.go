@@ -15,7 +15,7 @@ func TestDisksTooSmallTodayHaveATimeAndAFix(t *testing.T) {
 	const growing = "topic.size=2.4TB partitions=10 replicas=3 brokers=4 oldest.record=3d retention=7d "
 	a := ask(t, load(growing+"disk=1TB"), answer.Size{})
 	assert.Equal(t, sizing.Target("throughput"), a.Detail.(*sizing.Result).SolvedFor)
-	assert.Regexp(t, "full after 1.day 16.hours", a.Brief().Cause)
+	assert.Regexp(t, "full after 1.day 16.hours", a.Brief().Headline)
 	require.NotEmpty(t, a.Brief().Fixes)
 	assert.Equal(t, []string{"disk=1.89TB"}, a.Brief().Fixes[0].Settings)
 	assert.Equal(t, "ok", ask(t, load(growing+"disk=1.89TB"), answer.Cluster{}).Brief().Status)

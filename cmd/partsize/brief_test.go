@@ -18,9 +18,9 @@ import (
 func TestBriefIsAsDocumented(t *testing.T) {
 	manual, err := os.ReadFile("../../docs/json/brief.md")
 	require.NoError(t, err)
-	for _, part := range []any{answer.Brief{}, answer.Bar{}, answer.Fix{}, answer.Gap{}} {
+	for _, part := range []any{answer.Brief{}, answer.Bar{}, answer.Fix{}, answer.Gap{}, answer.Transition{}} {
 		for field := range reflect.TypeOf(part).Fields() {
-			if name := field.Tag.Get("json"); name != "-" {
+			if name := strings.TrimSuffix(field.Tag.Get("json"), ",omitempty"); name != "-" {
 				assert.Regexp(t, "`"+name+`(\[\])?`+"`", string(manual))
 			}
 		}

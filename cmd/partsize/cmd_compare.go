@@ -16,17 +16,17 @@ const compareHelp = `usage: partsize compare [FILE …] [key=value …] --with k
        partsize compare NEW … --before OLD … [SNAPSHOT] [key=value …] [FLAGS]
        partsize compare TERRAFORM_PLAN [SNAPSHOT] [key=value …] [FLAGS]
 
-With --with: simulates a baseline and a changed scenario. For one topic, prints
-the changed settings, the difference in every figure, and the findings that
-appear or disappear. For several topics without --topic, compares the fullest
-disk of their cluster. The arguments before --with are the baseline, and the
-settings and files after it are applied on top. Both sides have the same
-assumptions, which are those of "partsize size".
+With --with: simulates a change to a running cluster. The arguments before
+--with are the cluster today, and the settings and files after it are the
+change. It starts from the measured sizes, or else from the steady state.
+The answer has the fullest disk today, at its highest, and once it has settled.
+For one topic, --details has every figure and finding that differs.
+See ` + manualSite + `changes.html
 
   partsize compare throughput=5MB/s retention.ms=7d --with retention.ms=3d
-  partsize compare topics.txt --topic orders throughput=1MB/s \
-      --with segment.bytes=128MiB segment.ms=1h
-  partsize compare topics.csv brokers=6 --with brokers=9
+  partsize compare topics.csv brokers=6 disk=2TB --with throughput=2x
+  partsize compare brokers=6 disk=2TB disk.used=60% replicas=3 \
+      --with fraud:throughput=2MB/s fraud:retention=3d
 
   --with key=value  Start of the changes
   --topic NAME      Topic to simulate, if the files contain several

@@ -133,6 +133,7 @@ func scan(t *terminal, args []string) error {
 			in.Problems = append(in.Problems, &calc.FieldError{Problem: err.Error()})
 		} else {
 			in.Files = append(in.Files, inventory.Source{Name: cmp.Or(*save, "snapshot"), Data: data})
+			q.Unsaved, q.BootstrapServer = *save == "", options.BootstrapServer
 		}
 	}
 	a, err := t.ask(answer.Load(in), q, format)

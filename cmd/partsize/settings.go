@@ -134,8 +134,10 @@ func clusterSettings() (infos []settingInfo) {
 	for _, o := range append(sizing.Options(), sizing.Option{Key: volumes.Key, Label: volumes.Label, Default: volumes.Default, Doc: volumes.Doc},
 		sizing.Option{Key: "cluster.produce", Label: "Write throughput (all topics)",
 			Doc: "Total throughput before replication. The topics with a measured size and no throughput of their own share it."},
+		sizing.Option{Key: "disk.used", Label: "Disk usage today",
+			Doc: "Share of each disk that is in use, such as 60%. It stands for one topic of that size, and needs brokers and disk."},
 		sizing.Option{Key: "disk.growth", Label: "Disk growth",
-			Doc: "How fast the used space of each disk grows, such as 40GB/day. Only a scan uses it, for the time until a disk is full."}) {
+			Doc: "How fast the used space of each disk grows, such as 40GB/day. With measured sizes, it gives the time until a disk is full."}) {
 		infos = append(infos, settingInfo{
 			Key: o.Key, Label: o.Label, Group: "Cluster", Type: "setting of the cluster", Default: o.Default, Description: o.Doc,
 			Source: "model", Own: o.Key != "log.dirs",

@@ -15,29 +15,6 @@ import (
 // AddDirKey is the step add_dir as a setting. Its value is PATH or PATH:SIZE, and applies to every broker.
 const AddDirKey = "add_dir"
 
-// newTopics returns the topics that only a setting such as NAME:partitions=12 has. They are created after [Edits.AddDir].
-func (l *loader) newTopics(settings []calc.Pair) (names []string) {
-	if l.Edits.AddDir == "" {
-		return nil
-	}
-	for _, p := range settings {
-		name, isCount := strings.CutSuffix(p.Key, ":partitions")
-		isNew := isCount && !slices.ContainsFunc(l.Topics, func(t Topic) bool { return t.Name == name })
-		if isNew && calc.CheckTopicName(name) == nil && !slices.Contains(names, name) {
-			names = append(names, name)
-		}
-	}
-	return names
-}
-
-func (l *loader) addNewTopics(settings []calc.Pair) {
-	known := l.numbers()
-	l.Edits.created = l.newTopics(settings)
-	for _, name := range l.Edits.created {
-		l.topic(known, name).Partitions = 1
-	}
-}
-
 // scheduleAddedDir starts the steps with [Edits.AddDir], and the creation of the new topics. With placement=balanced, the brokers have
 // that log directory from the start, because nobody balances before adding it.
 func (l *loader) scheduleAddedDir() {

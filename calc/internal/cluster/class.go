@@ -26,8 +26,10 @@ type class struct {
 	running int         // as in [partition]
 	start   calc.Millis // when the partition is created
 	stops   bool        // see [runner.chooseStops]
+	stored  usage.Stored
 	resolved
 	simulated
+	settled *simulated // without stored; nil unless new records replace that data
 }
 
 // resolved is what the settings of a class say without a simulation.
@@ -81,7 +83,7 @@ func (r *runner) classOf(t *Topic, config string, p partition) int {
 		key.topic = t.Name
 	}
 	key.standIn = StandIn(r.d, t)
-	if at, ok := r.index[key]; ok {
+	if at, ok := r.index[startKey{key, p.stored, t.isSteady}]; ok {
 		return at
 	}
 	if len(r.classes) == MaxClasses {
@@ -93,10 +95,10 @@ func (r *runner) classOf(t *Topic, config string, p partition) int {
 	for _, u := range slices.Concat(r.d.unknown, t.unknown) {
 		hidden += u.Key + "=" + u.Why + "\n"
 	}
-	r.index[key] = len(r.classes)
+	r.index[startKey{key, p.stored, t.isSteady}] = len(r.classes)
 	r.classes = append(r.classes, class{
 		topic: t, key: inputKey{key, r.defaults, hidden, t.at}, start: t.at, own: own, rates: rates, unknown: p.unknown, running: p.running,
-		series: p.rate.Zero() && hasKey(r.d.settingsOf(t), "produce.series"),
+		stored: p.stored, series: p.rate.Zero() && hasKey(r.d.settingsOf(t), "produce.series"),
 	})
 	return len(r.classes) - 1
 }
@@ -122,6 +124,13 @@ type classKey struct {
 	topic       string // of a running partition
 	running     int
 	standIn     usage.StandIn
+}
+
+// startKey identifies a class within a run.
+type startKey struct {
+	classKey
+	stored   usage.Stored
+	isSteady bool
 }
 
 func pairsKey(pairs []calc.Pair) string {
@@ -286,6 +295,8 @@ func meanOfBursts(in calc.Input, rate string) calc.Rate {
 func (r *runner) ageOf(t *Topic, present calc.Bytes, rate calc.Rate) calc.Millis {
 	amount, per := rate.Ratio()
 	switch {
+	case t.age > 0:
+		return t.age
 	case amount == 0:
 		return 0
 	case t.size != nil && t.size.Age > 0:

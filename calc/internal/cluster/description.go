@@ -59,7 +59,9 @@ type Description struct {
 	dirSizes        map[string]calc.Bytes   // by path, from the setting log.dirs
 	products        map[usage.DirID]dirSize // see [DescribedProduct]
 	series          SeriesEnd
-	racked          bool // the racks were specified, even as one
+	racked          bool   // the racks were specified, even as one
+	onlyFullest     bool   // see [OnlyFullest]
+	change          *Delta // nil unless it is the new side of a comparison
 }
 
 // SetUnits selects the units of the sentences and tables about a description.
@@ -130,6 +132,11 @@ type Topic struct {
 	origins      origins
 	unknown      []inventory.Unknown // settings that the topic's source does not show
 	size         *measured.Size      // what Present says; nil if there is none
+	age          calc.Millis         // of Present, if other traffic has written it; otherwise 0
+	stored       []usage.Stored      // in a comparison, today's data of each partition; it takes the place of Present
+	isSteady     bool                // stored is the steady state of its own settings
+	rescaled     bool                // a comparison has derived its throughput from today's
+	isNew        bool                // the user's settings add it to existing topics
 	observed     *estimate.Topic     // what a snapshot shows; nil without one
 	inferred     []calc.Pair         // see [Configured]
 	defaults     []calc.Pair         // those of Settings that a service has supplied

@@ -104,6 +104,9 @@ func RunWorst(d *Description, n int, progress func(done, all int) bool) (*Result
 			seeds[len(seeds)-1] = last
 		}
 	}
+	if d.onlyFullest && chosen != nil {
+		seeds = slices.DeleteFunc(seeds, func(seed int64) bool { return !slices.Contains(chosen, seed) })
+	}
 	seed, err := r.draw(seeds, chosen, progress)
 	if err != nil || seed == r.Seed || d.selectsPlacement() {
 		return r, err
@@ -115,6 +118,9 @@ func RunWorst(d *Description, n int, progress func(done, all int) bool) (*Result
 	return worst, err
 }
 
+// OnlyFullest leaves the other placements and policies out of the result of a description.
+func OnlyFullest(d *Description) { d.onlyFullest = true }
+
 // Evaluate returns what [EvaluationOf] does for [RunWorst], without the cost of a whole result. It does not follow steps that move replicas.
 func Evaluate(d *Description, n int, progress func(done, all int) bool) (*Workload, *usage.Evaluation, error) {
 	w, sizes, err := SimulateSizes(d, progress)
@@ -125,7 +131,11 @@ func Evaluate(d *Description, n int, progress func(done, all int) bool) (*Worklo
 	if n != 0 {
 		brokers.Seeds = cmp.Or(brokers.Seeds, min(max(n, 1), MaxDraws))
 	}
-	return w, usage.Evaluate(sizes, usage.NewPlacement(brokers, sizes.Topics)), nil
+	e := usage.Evaluate(sizes, usage.NewPlacement(brokers, sizes.Topics))
+	if d.change != nil {
+		e, _, err = e.Transition(d.change.Start, d.change.goals)
+	}
+	return w, e, err
 }
 
 // oddsText returns a sentence that says which of the random placements a result shows.

@@ -70,6 +70,8 @@ type Options struct {
 	// Earlier has the measured sizes of the scenario that this one is a change of, by topic. They were measured with its
 	// settings, so its inferred throughputs apply.
 	Earlier map[string]*measured.Size
+	// Baseline, if not nil, is the cluster that a comparison starts from.
+	Baseline *Baseline
 
 	Rules
 	// NeedsDisk applies the zero Rules if no disk size is known. AsEntered assumes neither partition counts nor a horizon.
@@ -139,9 +141,11 @@ func Merge(in Input, o Options) *Merged {
 		l.applyDefaults()
 	}
 	l.addSeries()
+	l.keepTodaysCounts()
 	if !o.ForScan {
 		l.addMeasured(in.Settings)
 	}
+	l.scaleThroughputs()
 	l.weighTotalRate()
 	l.assumePurges()
 	l.addLive(in.Settings)
@@ -156,6 +160,9 @@ func Merge(in Input, o Options) *Merged {
 		}
 	}
 	l.resolve(in.Files)
+	if o.Baseline != nil && !l.incomplete {
+		o.Baseline.HandOver(l.Description)
+	}
 	return l.Merged
 }
 
@@ -186,7 +193,9 @@ type loader struct {
 	*Merged
 	Options
 	zones func(brokers int) (int, calc.Assumption)
-	filed map[string]calc.Input // see [loader.rememberSettings]
+	filed map[string]filedTopic // see [loader.rememberSettings]
+	// typedCounts are the counts that replace those of measured topics; see [loader.keepTodaysCounts].
+	typedCounts map[string]Counts
 }
 
 // applyDefaults applies [Options.Defaults], and notes the keys that it adds.

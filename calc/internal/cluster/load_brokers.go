@@ -442,13 +442,15 @@ func VolumeDirs(volumes int) []placement.DirSpec {
 	return dirs
 }
 
-// resize changes the number of brokers. New brokers are empty. Topics that lose a broker are placed anew.
+// resize changes the number of brokers. New brokers are empty. Of a measured topic, only the replicas of the removed brokers move. Other topics
+// that lose a broker are placed anew.
 func (l *loader) resize(count int) {
 	d := l.Description
 	removed := map[int32]bool{}
 	for _, b := range d.Brokers[min(count, len(d.Brokers)):] {
 		removed[b.ID] = true
 	}
+	d.replaceReplicas(removed)
 	d.Brokers = BrokersOf(d).Resized(count).Brokers
 	var moved []string
 	for i := range d.Topics {

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -20,6 +21,11 @@ type Edits struct {
 
 	// Later are topics that are created after the others, if the brokers have several log directories to choose from.
 	Later []string
+
+	// Factors multiply the throughputs of existing topics, by name. That of "" is for all others.
+	Factors map[string]Factor
+	// New are topics that the settings add to those of a baseline.
+	New []string
 
 	created []string // the topics that are created after AddDir, or those of Later
 }
@@ -76,51 +82,123 @@ func hasDir(b *placement.BrokerSpec, path string) bool {
 	return slices.ContainsFunc(b.Dirs, func(d placement.DirSpec) bool { return d.Path == path })
 }
 
-// editCounts applies [Edits.Counts], after the measured sizes have been explained with today's counts.
-func (l *loader) editCounts() {
+// keepTodaysCounts postpones the partition count and the replication factor that the user has typed in place of those of a measured topic. Its
+// size was measured with today's counts, and its replicas stay where they are. [loader.editCounts] applies the new ones.
+func (l *loader) keepTodaysCounts() {
+	l.typedCounts = map[string]Counts{}
 	for i := range l.Topics {
 		t := &l.Topics[i]
-		reject := func(key string, value int, problem, hint string) {
-			l.reject(t.Name, &calc.FieldError{Key: key, Value: strconv.Itoa(value), Problem: problem, Hint: hint})
+		today, typed := l.countsToday(t), Counts{t.Partitions, t.Replication}
+		if t.unset.replication {
+			today.Replication = typed.Replication // the question has left out a default
 		}
-		switch count := l.Edits.Counts[t.Name].Partitions; {
-		case count == 0 || count == t.Partitions:
-		case count < t.Partitions && t.Present != nil:
-			reject("partitions", count, "is below today's count, which Kafka cannot lower", fmt.Sprintf("use at least %d", t.Partitions))
-		case count < t.Partitions || t.Assignment == nil:
-			_ = t.Set("partitions", strconv.Itoa(count)) // it has been validated
-			Redistribute(t)
-		case l.reserve(t.Name, count, Place{}, &l.problems):
-			t.addPartitions(count)
-			l.assume(t.Name+":partitions", strconv.Itoa(count), "The new partitions start empty, on the same brokers as the existing ones.")
+		if today == typed || typed.Partitions < today.Partitions || t.Skew.Kind == Weights {
+			continue
 		}
-		switch count := l.Edits.Counts[t.Name].Replication; {
-		case count == 0:
-		case count > len(l.Brokers):
-			reject("replication.factor", count, fmt.Sprintf("exceeds the number of brokers, %d", len(l.Brokers)), "lower it, or add brokers")
-		default:
-			t.setReplication(count, l.Brokers)
-			l.assume(t.Name+":replication.factor", strconv.Itoa(count), "A reassignment adds or removes replicas, and moves no others.")
+		l.typedCounts[t.Name] = typed
+		t.Partitions, t.Replication = today.Partitions, today.Replication
+		if filed := l.filed[t.Name]; len(filed.Assignment) == t.Partitions {
+			t.Assignment, t.Dirs = slices.Clone(filed.Assignment), slices.Clone(filed.Dirs)
 		}
 	}
 }
 
-// addPartitions raises the partition count of a placed topic. All partitions then share its throughput.
-func (t *Topic) addPartitions(count int) {
-	for n := t.Partitions; n < count; n++ {
-		like := n % t.Partitions
-		t.Assignment = append(t.Assignment, t.Assignment[like])
-		if t.Dirs != nil {
-			t.Dirs = append(t.Dirs, make([]string, len(t.Assignment[like])))
+// countsToday returns the counts with which the size of a topic was measured. They are its present ones unless the input shows others.
+func (l *loader) countsToday(t *Topic) Counts {
+	today := Counts{t.Partitions, t.Replication}
+	if size := l.Earlier[t.Name]; size != nil && size.Settings == l.sizeSettings(t) && size.Counted {
+		return Counts{len(size.Sizes), int(size.Replicas)}
+	}
+	if filed, isMeasured := l.measuredInFile(t); isMeasured {
+		hasPartitions, hasReplicas := Specified(&filed.Topic)
+		if hasPartitions {
+			today.Partitions = filed.Partitions
 		}
-		if t.Present != nil {
-			t.Present = append(t.Present, 0)
-		}
-		if t.Skew.Kind == Weights { // a hot key stays in one partition
-			t.Skew.Weights = append(t.Skew.Weights, slices.Min(t.Skew.Weights[:t.Partitions]))
+		if hasReplicas {
+			today.Replication = filed.Replication
 		}
 	}
+	return today
+}
+
+// editCounts applies [Edits.Counts] and the typed counts, after the measured sizes have been explained with today's.
+func (l *loader) editCounts() {
+	for i := range l.Topics {
+		t := &l.Topics[i]
+		planned := l.Edits.Counts[t.Name]
+		counts := cmp.Or(planned, l.typedCounts[t.Name])
+		reject := func(key string, value int, problem, hint string) {
+			l.reject(t.Name, &calc.FieldError{Key: key, Value: strconv.Itoa(value), Problem: problem, Hint: hint})
+		}
+		switch count := counts.Partitions; {
+		case count == 0 || count == t.Partitions:
+		case count < t.Partitions && t.Present != nil:
+			reject("partitions", count, "is below today's count, which Kafka cannot lower", fmt.Sprintf("use at least %d", t.Partitions))
+		case count < t.Partitions || t.Assignment == nil && t.Present == nil:
+			_ = t.Set("partitions", strconv.Itoa(count)) // it has been validated
+			Redistribute(t)
+		case l.reserve(t.Name, count, Place{}, &l.problems):
+			t.addPartitions(count, l.Brokers)
+			if planned.Partitions > 0 {
+				l.assume(t.Name+":partitions", strconv.Itoa(count), "The new partitions start empty, and the existing records stay where they are.")
+			}
+		}
+		switch count := counts.Replication; {
+		case count == 0 || count == t.Replication && planned.Replication == 0:
+		case count > len(l.Brokers) && planned.Replication == 0: // the placement reports it, as for any topic
+			_ = t.Set("replication.factor", strconv.Itoa(count)) // it has been validated
+		case count > len(l.Brokers):
+			reject("replication.factor", count, fmt.Sprintf("exceeds the number of brokers, %d", len(l.Brokers)), "lower it, or add brokers")
+		default:
+			t.setReplication(count, l.Brokers)
+			if planned.Replication > 0 {
+				l.assume(t.Name+":replication.factor", strconv.Itoa(count), "A reassignment adds or removes replicas, and moves no others.")
+			}
+		}
+	}
+}
+
+// addPartitions raises the partition count of an existing topic. The new partitions are empty, and all partitions then share its throughput.
+func (t *Topic) addPartitions(count int, brokers []placement.BrokerSpec) {
+	if t.Assignment != nil {
+		t.assignAdded(count, brokers)
+	}
+	if t.size != nil && t.Present != nil {
+		t.Present = slices.Concat(t.Present, make([]calc.Bytes, count-len(t.Present)))
+		t.age = t.size.DataAge()
+	}
+	if t.Skew.Kind == Weights { // a hot key stays in one partition
+		t.Skew.Weights = slices.Concat(t.Skew.Weights, slices.Repeat([]int64{slices.Min(t.Skew.Weights)}, count-t.Partitions))
+	}
 	t.Partitions = count
+	t.shareSeries()
+}
+
+// assignAdded places new partitions in stripes over all brokers, as the controller does. It starts at a random broker. Here, the last
+// stripe is incomplete where it hurts most: at the broker that has the most of the topic's records.
+func (t *Topic) assignAdded(count int, brokers []placement.BrokerSpec) {
+	stored := map[int32]calc.Bytes{}
+	for n, ids := range t.Assignment {
+		for _, id := range ids {
+			stored[id]++
+			if n < len(t.Present) {
+				stored[id] += t.Present[n]
+			}
+		}
+	}
+	order := convert(brokers, func(b placement.BrokerSpec) int32 { return b.ID })
+	slices.SortStableFunc(order, func(a, b int32) int { return cmp.Compare(stored[b], stored[a]) })
+	replicas := min(t.Replication, len(order))
+	for added := range count - t.Partitions {
+		ids := make([]int32, replicas)
+		for k := range ids {
+			ids[k] = order[(added+len(order)-k)%len(order)]
+		}
+		t.Assignment = append(t.Assignment, ids)
+		if t.Dirs != nil {
+			t.Dirs = append(t.Dirs, make([]string, replicas))
+		}
+	}
 }
 
 // setReplication drops the last replicas of each partition, or adds some on the brokers in turn.

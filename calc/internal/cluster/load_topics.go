@@ -311,7 +311,7 @@ func (l *loader) warnMissingSizes() {
 func (l *loader) addTopics(names []string, settings []calc.Pair) {
 	d := l.Description
 	definesTopic := hasKey(settings, "topic.produce", "produce", "produce.series", "partitions", "topic.size", "partition.size", TotalKey)
-	if l.newTopics(settings) == nil { // otherwise these are only their defaults
+	if l.createdAfterDir(settings) == nil { // otherwise these are only their defaults
 		definesTopic = definesTopic || hasKey(settings, "retention.ms", "retention.bytes", "topic.keys", "record.keys")
 	}
 	definesTopic = definesTopic || l.Series != nil || len(l.Inventory.Series) > 0
@@ -330,14 +330,15 @@ func (l *loader) addTopics(names []string, settings []calc.Pair) {
 		t := d.topic(known, name)
 		t.Partitions = max(t.Partitions, 1)
 	}
-	l.addNewTopics(settings)
-	if l.Select == nil {
-		return
+	l.addNewTopics(l.typedNew(settings))
+	if l.Select != nil {
+		if l.Selected = l.Select(d); l.Selected < 0 {
+			known = d.numbers()
+			t := d.topic(known, mainName)
+			t.Partitions, l.Selected = max(t.Partitions, 1), known[mainName]
+		}
 	}
-	if l.Selected = l.Select(d); l.Selected < 0 {
-		t := d.topic(known, mainName)
-		t.Partitions, l.Selected = max(t.Partitions, 1), known[mainName]
-	}
+	l.addNewTopics(l.Edits.New) // after the selection, because the topic of a comparison is one of its baseline
 }
 
 // override applies the user's settings: first those for all topics, then those for one.
@@ -372,11 +373,11 @@ func (l *loader) override(settings []calc.Pair) {
 		l.warn(inventory.Place{}, "topic.produce applies to each topic; use NAME:topic.produce for one, or %s for the total of measured topics", TotalKey)
 	}
 	for _, key := range SizeKeys {
-		if len(d.Topics) > 1 && hasKey(shared, key) {
+		if len(d.Topics)-len(NewTopics(d)) > 1 && hasKey(shared, key) {
 			l.warn(inventory.Place{}, "%s applies to each topic; use NAME:%s to set it for one", key, key)
 		}
 	}
-	isNamed := len(d.Topics) == 1 && !hasFiles // the user has entered its name, so the settings are for it
+	isNamed := len(d.Topics)-len(NewTopics(d)) == 1 && !hasFiles // the user has entered its name, so the settings are for it
 	names := convert(d.Topics, func(t Topic) string { return t.Name })
 	if warning := SharedWithNone(names, shared); warning != "" && !isNamed {
 		l.warn(inventory.Place{}, "%s", warning)
@@ -386,7 +387,9 @@ func (l *loader) override(settings []calc.Pair) {
 		if t.isStray() {
 			continue
 		}
-		if isNamed {
+		if t.isNew {
+			l.overrideTopic(t, forNewTopic(shared), "")
+		} else if isNamed {
 			l.overrideTopic(t, shared, "")
 		} else {
 			l.overrideTopic(t, SharedWith(t.Name, shared), "")
@@ -395,9 +398,9 @@ func (l *loader) override(settings []calc.Pair) {
 	}
 	d.Changes = slices.Clone(d.Changes)
 	for i, c := range d.Changes {
-		if create, ok := c.Do.(Create); ok { // a new topic has no measured size
+		if create, ok := c.Do.(Create); ok {
 			t := &create.Topic
-			l.overrideTopic(t, slices.DeleteFunc(slices.Clone(shared), func(p calc.Pair) bool { return slices.Contains(SizeKeys, p.Key) }), "")
+			l.overrideTopic(t, forNewTopic(shared), "")
 			l.overrideOwn(t, own[t.Name])
 			d.Changes[i].Do, names = create, append(names, t.Name)
 		}
@@ -408,7 +411,7 @@ func (l *loader) override(settings []calc.Pair) {
 		case name == calc.MetadataTopicName:
 			l.checkMetadataLimits(own[name])
 		default:
-			l.problems.put(&Problem{Text: fmt.Sprintf("unknown topic %q; %s", name, unknownTopicHint(name, names)), Topic: name})
+			l.rejectUnknownTopic(name, names)
 		}
 	}
 }
@@ -424,15 +427,19 @@ func (l *loader) overrideOwn(t *Topic, settings []calc.Pair) {
 	}
 }
 
+func (l *loader) rejectUnknownTopic(name string, known []string) {
+	l.problems.put(&Problem{Text: fmt.Sprintf("unknown topic %q; %s", name, unknownTopicHint(name, known)), Topic: name})
+}
+
 // unknownTopicHint says what to write in place of a name that is not among the known ones.
 func unknownTopicHint(name string, known []string) string {
 	switch meant := MeantInternal(name); {
 	case meant != "":
 		return fmt.Sprintf("did you mean %s?", meant)
 	case slices.Equal(known, []string{DefaultTopic}):
-		return "the input has one topic, without a name"
+		return fmt.Sprintf("the input has one topic, without a name; to add one, set %[1]s:throughput and %[1]s:partitions", textfmt.Shown(name))
 	}
-	return fmt.Sprintf("the input has %s", TopicList(known))
+	return fmt.Sprintf("the input has %s; to add a topic, set %[2]s:throughput and %[2]s:partitions", TopicList(known), textfmt.Shown(name))
 }
 
 // checkMetadataLimits validates the settings of the metadata topic if no file describes it. The topic is then not simulated, but

@@ -61,16 +61,22 @@ func (t *Topic) isOfPlatform() bool {
 	return strings.HasPrefix(t.Name, "__") && (IsCreatedByKafka(t.Name) || !isPlanned && total(t.Present) < 10*calc.GiB)
 }
 
+// filedTopic is a topic as the files show it.
+type filedTopic struct {
+	Topic
+	input calc.Input
+}
+
 // rememberSettings notes the settings that the files give the measured topics, before the user's settings override them.
 func (l *loader) rememberSettings(settings []calc.Pair) {
-	l.filed = map[string]calc.Input{}
+	l.filed = map[string]filedTopic{}
 	isSize := func(p calc.Pair) bool {
 		return strings.HasSuffix(p.Key, "topic.size") || strings.HasSuffix(p.Key, "partition.size")
 	}
 	all := slices.ContainsFunc(settings, isSize) || slices.ContainsFunc(l.Settings, isSize)
 	for i := range l.Topics {
 		if t := &l.Topics[i]; t.Present != nil || all || slices.ContainsFunc(t.Settings, isSize) {
-			l.filed[t.Name] = l.TopicInput(t)
+			l.filed[t.Name] = filedTopic{*t, l.TopicInput(t)}
 		}
 	}
 }
@@ -78,12 +84,15 @@ func (l *loader) rememberSettings(settings []calc.Pair) {
 // settingsWhenMeasured returns the settings that explain a size. A setting of the user is a change to try if the files show
 // the real value, and otherwise it is the real value.
 func (l *loader) settingsWhenMeasured(t *Topic, now calc.Input) calc.Input {
-	in, known := l.filed[t.Name]
+	topic, known := l.filed[t.Name]
 	if !known {
 		return now
 	}
-	filed := in
+	in, filed := topic.input, topic.input
 	for key, value := range now.Changed() {
+		if key == "retention.bytes" && hasKey(t.defaults, key) {
+			continue // the topic may be about to move to this service, whose limit has then never applied to it
+		}
 		row, _, _ := calc.SettingOf(key)
 		typed := hasKey(l.Use.Overrides, key) || hasKey(l.Use.Overrides, t.Name+":"+key)
 		_, shown := filed.Given(key) // without the topic's own configs, the brokers' value may not be the real one
@@ -127,9 +136,45 @@ func (l *loader) withRunningConfigs(t *Topic, in calc.Input) calc.Input {
 	return in
 }
 
+// sizeSettings returns [measured.Size.Settings].
+func (d *Description) sizeSettings(t *Topic) string {
+	settings := d.settingsOf(t)
+	if !hasKey(settings, SizeKeys...) {
+		return ""
+	}
+	return strings.Join(convert(SizeKeys, func(key string) string { return valueOf(settings, key) }), " ")
+}
+
+// measuredInFile returns a topic as the files show it, if its size is from them. A typed size corrects the measurement, so the typed settings
+// explain it.
+func (l *loader) measuredInFile(t *Topic) (filed filedTopic, ok bool) {
+	filed = l.filed[t.Name]
+	isSame := func(key string) bool { return valueOf(filed.Settings, key) == valueOf(t.Settings, key) }
+	return filed, (filed.Present != nil || hasKey(filed.Settings, SizeKeys[:2]...)) && isSame(SizeKeys[0]) && isSame(SizeKeys[1])
+}
+
+// sizeToday returns what the size of a topic says under today's traffic, if the settings may change that. They do in a change of another
+// scenario, and if they replace a throughput of the files that explains the size. Otherwise it returns nil.
+func (l *loader) sizeToday(t *Topic) *measured.Size {
+	if before := l.Earlier[t.Name]; before != nil && before.Settings == l.sizeSettings(t) && (t.sizeTyped || total(t.completeSizes()) == before.Bytes) {
+		return before
+	}
+	filed, isMeasured := l.measuredInFile(t)
+	if !isMeasured || filed.Produce.Zero() || filed.Produce == t.Produce || t.observed != nil {
+		return nil
+	}
+	today := *t
+	today.Produce = filed.Produce
+	size := l.explain(cmp.Or(l.cache, new(infer.Cache)), &today, l.settingsWhenMeasured(t, l.TopicInput(t)), l.specifiedRates(&today))
+	if size == nil || isUnexplained(size) { // the typed throughput may correct that of the files
+		return nil
+	}
+	return size
+}
+
 // addMeasured infers the throughputs, and applies the user's total.
 func (l *loader) addMeasured(settings []calc.Pair) {
-	l.inferThroughputs(l.Earlier, l.settingsWhenMeasured)
+	l.inferThroughputs(l.sizeToday, l.settingsWhenMeasured)
 	for i := 0; i < len(l.Topics) && !l.incomplete; i++ {
 		for _, p := range sizeProblems(l.Description, &l.Topics[i]) {
 			l.reject(l.Topics[i].Name, p)
@@ -180,9 +225,8 @@ func ParseTotal(text string) (calc.Rate, error) {
 	return total, nil
 }
 
-// inferThroughputs explains all measured sizes, once. earlier has the results for the scenario that this one is a change of,
-// by topic. past may be nil.
-func (d *Description) inferThroughputs(earlier map[string]*measured.Size, past func(t *Topic, now calc.Input) calc.Input) {
+// inferThroughputs explains all measured sizes, once. earlier is as [loader.sizeToday]. Both functions may be nil.
+func (d *Description) inferThroughputs(earlier func(*Topic) *measured.Size, past func(t *Topic, now calc.Input) calc.Input) {
 	if d.inferred {
 		return
 	}
@@ -199,12 +243,12 @@ func (l *loader) inferAgain() {
 	cache := cmp.Or(l.cache, new(infer.Cache))
 	for i := range l.Topics {
 		if t := &l.Topics[i]; t.countAssumed && t.size != nil && len(t.size.Sizes) != t.Partitions && !t.size.Applies() && !t.shared {
-			l.inferThroughput(cache, t, l.Earlier, l.settingsWhenMeasured)
+			l.inferThroughput(cache, t, l.sizeToday, l.settingsWhenMeasured)
 		}
 	}
 }
 
-func (d *Description) inferThroughput(cache *infer.Cache, t *Topic, earlier map[string]*measured.Size, past func(t *Topic, now calc.Input) calc.Input) {
+func (d *Description) inferThroughput(cache *infer.Cache, t *Topic, earlier func(*Topic) *measured.Size, past func(t *Topic, now calc.Input) calc.Input) {
 	typed := hasKey(d.settingsOf(t), SizeKeys[:2]...)
 	if t.Present == nil && !typed || t.isStray() || t.partial || t.Partitions < 1 || t.Partitions > maxPartitions {
 		return
@@ -213,19 +257,26 @@ func (d *Description) inferThroughput(cache *infer.Cache, t *Topic, earlier map[
 	if t.sizeTyped = typed; typed && !t.spread(in) {
 		return
 	}
-	before, changed := earlier[t.Name]
-	changed = changed && (typed || total(t.completeSizes()) == before.Bytes)
-	if changed && typed { // the same data, in partitions and replicas that may differ
+	var before *measured.Size
+	if earlier != nil {
+		before = earlier(t)
+	}
+	if before != nil && typed { // the same data, in partitions and replicas that may differ
 		t.distribute(before.Bytes)
 	}
-	if past != nil {
-		in = past(t, in)
-	}
 	switch {
-	case changed && !t.HasThroughput():
+	case before != nil && !t.HasThroughput():
 		t.size = before
-	case changed:
-		t.size = &measured.Size{Throughput: before.Throughput, Bytes: before.Bytes, Sizes: before.Sizes, Replicas: before.Replicas, Age: before.Age, Specified: true, Retained: -1}
+	case before != nil:
+		t.size = &measured.Size{
+			Throughput: before.Throughput, Bytes: before.Bytes, Sizes: before.Sizes, Replicas: before.Replicas, Age: before.Age,
+			Written: before.Written, Settings: before.Settings, Counted: before.Counted, Specified: true, Retained: -1,
+		}
+		if before.Written != sumOf(d.specifiedRates(t)) {
+			t.age = before.DataAge()
+		}
+	case past != nil:
+		t.size = d.explain(cache, t, past(t, in), d.specifiedRates(t))
 	default:
 		t.size = d.explain(cache, t, in, d.specifiedRates(t))
 	}
@@ -242,7 +293,19 @@ func (d *Description) inferThroughput(cache *infer.Cache, t *Topic, earlier map[
 
 // explain returns what a topic's size says under some settings. rates are the specified throughputs, or nil.
 func (d *Description) explain(cache *infer.Cache, t *Topic, in calc.Input, rates []measured.PerDay) *measured.Size {
-	in = whenMeasured(in)
+	size := d.explainWith(cache, t, whenMeasured(in), rates)
+	if size == nil {
+		return nil
+	}
+	size.Settings, size.Written = d.sizeSettings(t), sumOf(rates)
+	size.Counted = !t.unset.partitions && len(size.Sizes) == t.Partitions
+	if size.Applies() {
+		size.Written = size.Rate
+	}
+	return size
+}
+
+func (d *Description) explainWith(cache *infer.Cache, t *Topic, in calc.Input, rates []measured.PerDay) *measured.Size {
 	evidence := append([]string{"retention.ms", "retention.bytes", "cleanup.policy"}, SizeKeys...)
 	if !t.declared && t.Place.Path == "" && !d.hasBrokerConfig && !slices.ContainsFunc(evidence, in.IsSet) {
 		// Only a list of sizes names the topic, and Kafka's default retention is no evidence.
@@ -327,9 +390,11 @@ func (t *Topic) completeSizes() []calc.Bytes {
 	return sizes
 }
 
-func total(sizes []calc.Bytes) (sum calc.Bytes) {
-	for _, size := range sizes {
-		sum = intmath.Add(sum, size)
+func total(sizes []calc.Bytes) calc.Bytes { return sumOf(sizes) }
+
+func sumOf[T ~int64](amounts []T) (sum T) {
+	for _, amount := range amounts {
+		sum = intmath.Add(sum, amount)
 	}
 	return sum
 }

@@ -207,11 +207,15 @@ func (d *Description) busiestRate(t *Topic, window calc.Millis) (rate measured.P
 // Unexplained returns the topics whose measured size or age shows that retention may not work. A scan finds that out itself.
 func Unexplained(d *Description) (names []string) {
 	for i := range d.Topics {
-		if t, s := &d.Topics[i], d.Topics[i].size; s != nil && t.observed == nil && (s.MaxAge > 0 || s.Limit > 0 || s.Agreement == measured.Larger) {
+		if t, s := &d.Topics[i], d.Topics[i].size; s != nil && t.observed == nil && isUnexplained(s) {
 			names = append(names, t.Name)
 		}
 	}
 	return names
+}
+
+func isUnexplained(s *measured.Size) bool {
+	return s.MaxAge > 0 || s.Limit > 0 || s.Agreement == measured.Larger
 }
 
 // AsMeasured returns the topics at their measured sizes, without a simulation. The others are empty.

@@ -11,7 +11,7 @@ func (c *class) addOverhead() {
 	if overhead == 0 {
 		return
 	}
-	p := overhead.OnProfile(usage.Profile{High: c.high, Peak: c.load.Bytes, Daily: c.daily, Margin: c.margin, Cleaning: c.cleaning})
+	p := overhead.OnProfile(c.profile())
 	c.low, c.high = overhead.OnSeries(c.low), p.High
 	c.load.Bytes, c.daily, c.margin = p.Peak, p.Daily, p.Margin
 	c.cleaning = p.Cleaning

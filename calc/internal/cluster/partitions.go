@@ -16,8 +16,9 @@ import (
 type partition struct {
 	rate    calc.Rate
 	present calc.Bytes
-	unknown bool // its throughput is unknown, and rate is zero
-	running int  // its number plus 1, if a [usage.Continuer] follows it
+	stored  usage.Stored // in place of present; see [runner.startFromStored]
+	unknown bool         // its throughput is unknown, and rate is zero
+	running int          // its number plus 1, if a [usage.Continuer] follows it
 	// share is its throughput relative to the average partition, if a series or bursts are skewed; otherwise it is zero.
 	share struct{ num, den int64 }
 }
@@ -34,7 +35,7 @@ func (r *runner) partitionsOf(t *Topic) (partitions []partition, key string, err
 	running := ContinuerOf(r.d, t) != nil
 	for i, w := range shares {
 		p := &partitions[i]
-		if i > 0 && w == shares[i-1] && !unknown && t.Present == nil {
+		if i > 0 && w == shares[i-1] && !unknown && t.Present == nil && t.stored == nil {
 			*p = partitions[i-1]
 			continue
 		}
@@ -45,7 +46,9 @@ func (r *runner) partitionsOf(t *Topic) (partitions []partition, key string, err
 		if p.rate, ok = scale(t.Produce, w, sum); !ok {
 			return nil, "produce", fmt.Errorf("produce=%s: the share of partition %d (%d/%d) is out of range; specify the rate per second", t.Produce.Text(), i, w, sum)
 		}
-		if i < len(t.Present) {
+		if i < len(t.stored) {
+			p.stored = usage.Stored{Bytes: t.stored[i].Bytes, Age: t.stored[i].Age} // the simulation rolls its own segments
+		} else if i < len(t.Present) {
 			p.present = t.Present[i]
 		}
 		if p.unknown = unknown; unknown && t.size != nil && i < len(t.size.Rates) && t.size.Rates[i] != measured.Unbounded {
@@ -53,6 +56,7 @@ func (r *runner) partitionsOf(t *Topic) (partitions []partition, key string, err
 		}
 		if r.grouped {
 			p.rate, p.present, w = groupRate(p.rate), calc.Bytes(usage.Group(int64(p.present))), usage.Group(w)
+			p.stored.Bytes = calc.Bytes(usage.Group(int64(p.stored.Bytes)))
 		}
 		if scaled {
 			p.share.num, p.share.den = w*int64(t.Partitions), sum

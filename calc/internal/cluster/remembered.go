@@ -31,6 +31,7 @@ type logKey struct {
 	axis     usage.Axis
 	stops    bool
 	isSample bool // the value is then nil if the log cannot be sampled
+	stored   usage.Stored
 }
 
 // The limits are in bytes. They suffice for all cases of some thousands of topics.

@@ -20,7 +20,7 @@ type runner struct {
 	byName       map[string]int32
 	classes      []class
 	defaults     string // identifies the settings of the description
-	index        map[classKey]int
+	index        map[startKey]int
 	added        map[int]int     // the class of added partitions, by change
 	lenders      map[int]int     // the class whose timeline a class uses; see [runner.groupRunning]
 	borrowers    map[int][]int   // the reverse
@@ -35,6 +35,7 @@ type runner struct {
 	large        bool            // see [largeVaryingWork]
 	huge         bool            // more replicas than are placed
 	lacksClass   bool            // the steps of some topic are invalid, so its partitions have no class
+	transition   *usage.Transition
 	problems     Problems
 
 	progress  func(done, all int) bool
@@ -79,7 +80,7 @@ func newRunner(d *Description, progress func(done, all int) bool) *runner {
 	own.separateNumbered()
 	return &runner{
 		d: &own, defaults: pairsKey(own.Settings), cluster: BrokersOf(d), version: d.Version, horizon: d.Horizon,
-		index: map[classKey]int{}, added: map[int]int{}, byName: map[string]int32{}, progress: progress,
+		index: map[startKey]int{}, added: map[int]int{}, byName: map[string]int32{}, progress: progress,
 	}
 }
 
@@ -108,6 +109,9 @@ func (r *runner) run() (*Result, error) {
 	// A simulation takes about as long as placing and adding up 200 replicas.
 	r.all = len(r.classes) + len(placement.Policies())*len(r.topics) + len(r.d.Brokers)
 	if r.simulateAll(); r.stopped {
+		return nil, ErrStopped
+	}
+	if r.followTransition(); r.stopped {
 		return nil, ErrStopped
 	}
 	r.stagger()
@@ -216,6 +220,9 @@ func (r *runner) loads() {
 func (r *runner) simulateAll() {
 	parallel.While(len(r.classes), func(finished int) bool { r.tick(finished); return !r.stopped }, func(alive func() bool) func(int) {
 		logs := &surveyor{alive: alive}
-		return func(i int) { r.simulate(i, logs) }
+		return func(i int) {
+			r.simulate(i, logs)
+			r.startFromStored(&r.classes[i], logs)
+		}
 	})
 }

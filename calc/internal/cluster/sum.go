@@ -147,6 +147,8 @@ func (r *runner) compare(result *Result) {
 	for _, policy := range placement.Policies() {
 		if policy == result.Policy {
 			result.Choices = append(result.Choices, choiceOf(result).Choice)
+		} else if r.d.onlyFullest {
+			continue
 		} else if choice, ok := r.choice(policy, r.d.Seed, result.Span); ok {
 			result.Choices = append(result.Choices, choice.Choice)
 		}

@@ -237,14 +237,7 @@ func WithThroughput(d *Description, topics []*Topic, rate measured.PerDay) *Desc
 // [Description.lastingData].
 func WithFactor(d *Description, num, den int64) *Description {
 	scaled := func(pairs []calc.Pair) []calc.Pair {
-		return convert(pairs, func(p calc.Pair) calc.Pair {
-			if rate, err := calc.ParseRate(p.Value); (p.Key == "burst.rate" || p.Key == "topic.peak") && err == nil {
-				p.Value = rate.Scaled(num, den).Text()
-			} else if p.Key == "produce.series" {
-				p.Value = scaleSeries(p.Value, num, den)
-			}
-			return p
-		})
+		return convert(pairs, func(p calc.Pair) calc.Pair { return scaledRate(p, num, den) })
 	}
 	with := *d
 	with.Settings, with.Topics = scaled(d.Settings), slices.Clone(d.Topics)

@@ -87,7 +87,11 @@ func (r *runner) workload() *Workload {
 // sizes returns the simulated topics without the internal ones.
 func (r *runner) sizes() *usage.Workload {
 	w := &usage.Workload{Axis: r.axis(), Profiles: convert(r.classes, func(c class) usage.Profile {
-		return usage.Profile{High: c.high, Peak: c.load.Bytes, Daily: c.daily, Margin: c.margin, Cleaning: c.cleaning}
+		p := c.profile()
+		if c.settled != nil {
+			p.Settled = new(c.settled.profile())
+		}
+		return p
 	})}
 	for _, t := range r.topics {
 		if t.internal() {
@@ -107,6 +111,10 @@ func (r *runner) sizes() *usage.Workload {
 		w.Topics = append(w.Topics, topic)
 	}
 	return w
+}
+
+func (s *simulated) profile() usage.Profile {
+	return usage.Profile{High: s.high, Peak: s.load.Bytes, Daily: s.daily, Margin: s.margin, Cleaning: s.cleaning}
 }
 
 // GrowthOf returns produce.growth of a validated input.

@@ -27,6 +27,12 @@ func RoundedDown(t units.Millis) string {
 	return fmt.Sprintf("%d %s", t/unit, name)
 }
 
+// About formats a time to the nearest of the unit that [RoundedDown] uses.
+func About(t units.Millis) string {
+	unit, _ := unitOf(t)
+	return RoundedDown(t + unit/2)
+}
+
 // RoundedUp formats a time in one unit, rounded up.
 func RoundedUp(t units.Millis) string {
 	unit, name := unitOf(t)

@@ -3,17 +3,75 @@ package scenario
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 )
 
-// This file gives both sides of a comparison the same assumptions, so that only the change makes a difference.
+// This file makes one scenario a change of another. It starts from the data of that baseline, and both have the same assumptions, so that
+// only the change makes a difference.
+
+// comparison is what the new side of a comparison starts from.
+type comparison struct {
+	scenario *Scenario
+	// baselines are nil if the scenario is invalid, or if the question is canceled.
+	baselines byView[*cluster.Baseline]
+	progress  func(done, all int) bool
+}
+
+// startingFrom returns the scenario as a change of a running cluster.
+func (s *Scenario) startingFrom(before *Scenario, progress func(done, all int) bool) *Scenario {
+	c := &comparison{scenario: before, progress: progress}
+	c.baselines = onceByView(func(oneTopic bool) *cluster.Baseline {
+		today := &Cluster{Description: before.mergeAll(oneTopic).Description}
+		if !oneTopic {
+			today, _ = before.Cluster() // the baseline's own question reports the problems
+			if today.Description == nil {
+				return nil
+			}
+			today.ShareStorage()
+		}
+		baseline, err := cluster.NewBaseline(today.Description, before.Goals.OfDisks(), s.Goals.OfDisks(), progress)
+		if err != nil {
+			return nil
+		}
+		return baseline
+	})
+	changed := s.Edited(func(in *Input) { in.comparison = c })
+	changed.base = before
+	return changed
+}
+
+// IsCompared reports whether the scenario is the new side of a comparison.
+func (in *Input) IsCompared() bool { return in.comparison != nil }
+
+// Supposing returns the scenario with settings that have been true all along, so that they also explain the measured sizes and today's data.
+func (s *Scenario) Supposing(settings []calc.Pair) *Scenario {
+	other := s.Edited(func(in *Input) { in.Settings = slices.Concat(in.Settings, settings) })
+	switch {
+	case s.comparison != nil:
+		return other.startingFrom(s.comparison.scenario.Supposing(other.ofBaseline(settings)), s.comparison.progress)
+	case s.base != nil:
+		other.base = s.base.Supposing(other.ofBaseline(settings))
+	}
+	return other
+}
+
+// ofBaseline returns the settings that are not for a topic which a change has added.
+func (s *Scenario) ofBaseline(settings []calc.Pair) []calc.Pair {
+	return without(settings, func(p calc.Pair) bool {
+		name, _, isNamed := strings.Cut(p.Key, ":")
+		return isNamed && slices.Contains(s.added, name)
+	})
+}
 
 // Compared returns a baseline and a change of it with the same edition, horizon and partition counts. These are the ones that a sizing
-// assumes, with or without a disk. oneTopic is for a question about the selected topic.
-func Compared(before, after *Scenario, oneTopic bool) (_, _ *Scenario) {
-	isChange := after.base == before
+// assumes, with or without a disk. oneTopic is for a question about the selected topic. progress is as in [cluster.Run].
+func Compared(before, after *Scenario, oneTopic bool, progress func(done, all int) bool) (_, _ *Scenario) {
+	if after.comparison != nil { // it is asked again, and the counts of its baseline may differ
+		after = after.Edited(func(in *Input) { in.comparison = nil })
+	}
 	if !oneTopic {
 		after = after.ReachingSomeTopic(before)
 	}
@@ -34,10 +92,7 @@ func Compared(before, after *Scenario, oneTopic bool) (_, _ *Scenario) {
 		shared := func(r *cluster.Rules) { r.Like = like }
 		before, after = before.WithRules(shared), after.WithRules(shared)
 	}
-	if isChange && after.base != before { // a measured size is explained with the shared assumptions too
-		after.base = before
-	}
-	return before, after
+	return before, after.startingFrom(before, progress) // a measured size is explained with the shared assumptions too
 }
 
 // SharedEdition is assumed for both sides of a comparison if only one of them needs it.

@@ -21,7 +21,7 @@ type Goals struct {
 	MaxUsage int64      // hundredths of a percent
 	Survive  string     // none, broker or rack
 	Price    int64      // billionths per GiB-month
-	Growth   calc.Bytes // of each disk, per day; only a scan uses it
+	Growth   calc.Bytes // of each disk, per day
 }
 
 // UsageLimit returns max.disk.usage or its default, in hundredths of a percent.

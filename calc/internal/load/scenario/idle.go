@@ -5,10 +5,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/provider"
-	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds the settings that the user has typed in vain.
@@ -115,28 +113,4 @@ func isIdle(s *calc.Scenario, offer *provider.Service, key string) bool {
 		return !log.RemoteStorage
 	}
 	return slices.ContainsFunc(s.NotFollowed(), func(n calc.NotFollowed) bool { return n.Key == key })
-}
-
-// SameRecordsAs returns the throughput of a baseline in records, if the topic has another compression ratio at the same throughput
-// in bytes. Those bytes are already compressed, so the new ratio would otherwise change nothing.
-func (t *Topic) SameRecordsAs(before *Topic) (throughput calc.Pair, ok bool) {
-	was, _ := calc.ParseRatio(before.Input.Get("compression.ratio"))
-	now, _ := calc.ParseRatio(t.Input.Get("compression.ratio"))
-	rate := before.Scenario.TopicRate()
-	if was == now || !before.HasThroughput() || rate.Zero() || rate.Records() || rate != t.Scenario.TopicRate() ||
-		slices.ContainsFunc([]string{"produce.series", "burst.rate", "topic.peak", "steps"}, t.Input.IsSet) {
-		return throughput, false
-	}
-	records := rate.Scaled(1000, before.Scenario.Batch().MilliBytesPerRecord)
-	period := calc.Second
-	if records.PerSecond() < 1000 {
-		period = calc.Day
-	}
-	count := intmath.MulDivUp(records.Amount(), int64(period), int64(records.Per()))
-	key := "topic.produce"
-	if hasKey(t.merged.Use.Overrides, t.Name+":topic.produce", t.Name+":produce") {
-		key = t.Name + ":" + key
-	}
-	throughput = calc.Pair{Key: key, Value: units.RecordRateOf(count, period).Text()}
-	return throughput, !slices.Contains(t.merged.Use.Overrides, throughput)
 }

@@ -2,38 +2,62 @@ package scenario
 
 import (
 	"slices"
+	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 )
 
 // setsSize reports whether some settings contain a measured size.
 func setsSize(settings []calc.Pair) bool {
 	return slices.ContainsFunc(settings, func(p calc.Pair) bool {
-		return slices.Contains(cluster.SizeKeys, withoutTopic(p.Key))
+		return slices.Contains(cluster.SizeKeys, withoutTopic(p.Key)) || p.Key == UsedKey
 	})
+}
+
+// byView is a value for a question about all topics, and for one about the selected topic. Each is calculated once.
+type byView[T any] [2]func() T
+
+func onceByView[T any](calculate func(oneTopic bool) T) byView[T] {
+	return byView[T]{sync.OnceValue(func() T { return calculate(false) }), sync.OnceValue(func() T { return calculate(true) })}
+}
+
+func (v byView[T]) of(oneTopic bool) T {
+	if oneTopic {
+		return v[1]()
+	}
+	return v[0]()
 }
 
 // measuredSizes returns what the scenario's measured sizes say, by topic. With oneTopic, topic settings without a name apply
 // to the selected topic alone.
 func (s *Scenario) measuredSizes(oneTopic bool) map[string]*measured.Size {
-	if s.base != nil {
+	if s.base != nil && !setsSize(s.changes) {
 		return s.base.measuredSizes(oneTopic)
 	}
-	if len(s.Inventory.Sizes) == 0 && !s.hasDescription() && !setsSize(s.Settings) {
+	return s.sizes.of(oneTopic)
+}
+
+func (s *Scenario) explainSizes(oneTopic bool) map[string]*measured.Size {
+	if !s.HasMeasuredSizes() && !s.hasDescription() {
 		return nil
-	}
-	if sizes, known := s.sizes[oneTopic]; known {
-		return sizes
 	}
 	sizes := map[string]*measured.Size{}
 	for _, size := range cluster.Sizes(s.mergeAll(oneTopic).Description) {
 		sizes[size.Topic] = size
 	}
-	s.sizes[oneTopic] = sizes
 	return sizes
+}
+
+// HasMeasuredSizes reports whether a listing, a table or a setting has a measured size.
+func (s *Scenario) HasMeasuredSizes() bool {
+	inTable := func(t inventory.Topic) bool {
+		return slices.ContainsFunc(t.Settings, func(v inventory.Setting) bool { return slices.Contains(cluster.SizeKeys, v.Key) })
+	}
+	return len(s.Inventory.Sizes) > 0 || setsSize(s.Settings) || slices.ContainsFunc(s.Inventory.Topics, inTable)
 }
 
 // mergeAll merges all settings as a question about one topic or about all does, without reviewing them.

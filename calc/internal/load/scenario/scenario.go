@@ -63,6 +63,11 @@ type Input struct {
 	forAll []calc.Pair
 	// changes are the settings that [Scenario.With] has added last.
 	changes []calc.Pair
+	// added and factors are the new topics and the multiples of today's throughput among all changes; see [Input.readChanges].
+	added   []string
+	factors map[string]cluster.Factor
+	// comparison is nil unless the input is the new side of one.
+	comparison *comparison
 	// FieldOfLink names the part of a link that has a problem. It is nil unless Document was read from a link.
 	FieldOfLink func(*cluster.Problem) string
 	// Defaults are set by [Input.WithLinkDefaults], and may be nil.
@@ -107,9 +112,9 @@ type Scenario struct {
 
 	// base is the scenario that this one is a change of, or nil. Sizes were measured with its settings.
 	base  *Scenario
-	sizes map[bool]map[string]*measured.Size // see [Scenario.measuredSizes]
-	today func(topic string) Today           // see [TodayIn]
-	typed []calc.Pair                        // the settings before their keys were normalized
+	sizes byView[map[string]*measured.Size] // see [Scenario.measuredSizes]
+	today func(topic string) Today          // see [TodayIn]
+	typed []calc.Pair                       // the settings before their keys were normalized
 
 	bareListing func() *estimate.Cluster // see [Scenario.readBareListing]
 }
@@ -121,7 +126,8 @@ func Load(in Input) *Scenario {
 	if offer, err := provider.ServiceOf(in.ServiceID); err == nil {
 		in.ServiceID = offer.ID
 	}
-	s := &Scenario{Input: in, typed: in.Settings, sizes: map[bool]map[string]*measured.Size{}}
+	s := &Scenario{Input: in, typed: in.Settings}
+	s.sizes = onceByView(s.explainSizes)
 	s.cache = cmp.Or(in.cache, new(infer.Cache))
 	s.Problems, s.Warnings, s.Settings = slices.Clone(in.Problems), slices.Clone(in.Warnings), nil
 	if s.Inventory == nil {
@@ -159,12 +165,13 @@ func Load(in Input) *Scenario {
 			s.InvalidGoals = append(s.InvalidGoals, err)
 		}
 	}
-	s.Units = format.Choose(s.written)
 	if !in.loaded {
 		s.warnOfReplacedCells()
 	}
 	s.today = TodayIn(s.Inventory)
 	s.bareListing = sync.OnceValue(s.readBareListing)
+	s.readDiskUsed()
+	s.Units = format.Choose(s.written)
 	s.useDiskAsStorage()
 	return s
 }
@@ -187,6 +194,16 @@ func (s *Scenario) written(key string) (string, bool) {
 		}
 	}
 	return "", false
+}
+
+// UnitsOf returns the units of an answer about a topic. A size that was derived from a typed one has no units of its own.
+func (s *Scenario) UnitsOf(topic calc.Input, disk calc.Bytes) format.Units {
+	return format.SizesOf(disk, func(key string) (string, bool) {
+		if typed, isTyped := s.written(key); isTyped && key == "topic.size" {
+			return typed, true
+		}
+		return topic.Given(key)
+	}).Units
 }
 
 // withoutTopic returns the key of "topic:key".
@@ -214,17 +231,17 @@ func withoutGoals(settings []calc.Pair) []calc.Pair {
 // or a measured size replaces one of the other scope. Inferred throughputs stay as they are.
 func (s *Scenario) With(files []cluster.File, settings []calc.Pair) *Scenario {
 	in := s.Input
+	settings, factors := cutFactors(settings)
 	settings = in.readSettings(settings, s.Inventory.Service, true)
 	settings = in.withPeakFactors(settings)
+	in.readChanges(s, settings, factors)
 	in.Settings = append(slices.DeleteFunc(slices.Clone(in.Settings), s.replacedBy(settings)), settings...)
 	in.changes = settings
 	if len(files) > 0 || valueOf(settings, "kafka.version") != "" && s.Read != nil {
 		in.Files, in.Inventory = slices.Concat(in.Files, files), nil
 	}
 	changed := Load(in)
-	if !setsSize(settings) {
-		changed.base = s
-	}
+	changed.base = s
 	return changed
 }
 
@@ -268,7 +285,7 @@ func IsStorageKey(key string) bool {
 	key = withoutTopic(key)
 	_, _, setting := calc.SettingOf(key)
 	_, option := provider.OptionOf(key)
-	return setting || option || IsGoal(key) || cluster.IsBrokerKey(key) || key == cluster.AddDirKey
+	return setting || option || IsGoal(key) || cluster.IsBrokerKey(key) || key == cluster.AddDirKey || key == UsedKey
 }
 
 // ReadOptions returns the options for reading files. kafka.version among the settings selects the bounds that values are
@@ -303,6 +320,9 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 	if s.base != nil && o.Earlier == nil {
 		o.Earlier = s.base.measuredSizes(o.Select != nil)
 	}
+	if s.comparison != nil {
+		o.Baseline = s.comparison.baselines.of(o.Select != nil)
+	}
 	if s.Document != nil {
 		o.Edits, in.Settings = s.editsOf(in.Settings)
 		o.Complete = func(d *cluster.Description) []*cluster.Problem { return s.completeDocument(d, o.Defaults != nil) }
@@ -316,6 +336,7 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 	o.Forecast = s.Forecast
 	o.Edits.AddDir = s.AddDir
 	o.Edits.Later = s.createdLater
+	o.Edits.New, o.Edits.Factors = s.added, s.factors
 	if ofTopic := o.OfTopic; ofTopic != nil {
 		in.Settings = defaultsFirst(in.Settings) // both kinds then go to the selected topic, where the last one wins
 		o.OfTopic = func(key string) bool { return ofTopic(key) && s.isOfSelected(key) }

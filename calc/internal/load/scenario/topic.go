@@ -86,6 +86,7 @@ func (s *Scenario) Topic(progress func(done, all int) bool) *Topic {
 	t.place(s, progress)
 	standIn := cluster.StandIn(m.Description, own)
 	cluster.SetStandIn(&t.Input, standIn)
+	cluster.SetStored(&t.Input, m.Description, own)
 	if standIn.Size > 0 {
 		t.Warnings = append(t.Warnings, "the storage of this topic is not simulated, so it is assumed to keep its size")
 	}
@@ -99,6 +100,34 @@ func (s *Scenario) Topic(progress func(done, all int) bool) *Topic {
 	t.addService(s, svc)
 	t.warnFirst(notices)
 	return t
+}
+
+// FollowAsLong gives a baseline the horizon of its change if neither settles. Each would otherwise end when its own disks are full.
+func (t *Topic) FollowAsLong(changed *Topic) {
+	_, settles := t.Scenario.SteadyHorizon()
+	_, changeSettles := changed.Scenario.SteadyHorizon()
+	if settles || changeSettles || changed.Scenario.HorizonGiven() || t.Scenario.Horizon() == changed.Scenario.Horizon() {
+		return
+	}
+	in, site := t.Input, *cmp.Or(*private.Of(&t.Input), usage.DefaultSite())
+	site.Horizon = changed.Scenario.Horizon()
+	*private.Of(&in) = &site
+	if s, err := calc.NewScenario(in); err == nil { // otherwise it has too many events
+		t.Input, t.Scenario = in, s
+	}
+}
+
+// IsRescaled is [cluster.IsRescaled] for the topic.
+func (t *Topic) IsRescaled() bool {
+	return t.merged != nil && cluster.IsRescaled(&t.merged.Topics[t.merged.Selected])
+}
+
+// Delta returns how the topic's cluster starts from today. It is nil outside a comparison.
+func (t *Topic) Delta() *cluster.Delta {
+	if t.merged == nil {
+		return nil
+	}
+	return cluster.DeltaOf(t.merged.Description)
 }
 
 // Configured returns the input without the settings that were inferred from the topic's logs. See [cluster.Configured].
@@ -209,6 +238,7 @@ func (t *Topic) applySettings(s *Scenario, svc *Service, name string) (problems 
 	}
 	if problems == nil {
 		restoreSteps(t.merged.Description, &t.Input, merged)
+		restoreRates(t.merged.Description, &t.merged.Topics[t.merged.Selected], &t.Input)
 	}
 	t.warnIfShadowed()
 	return problems

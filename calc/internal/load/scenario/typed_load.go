@@ -36,6 +36,20 @@ func restoreSteps(d *cluster.Description, in *calc.Input, merged calc.Input) {
 	}
 }
 
+// restoreRates gives a topic back the throughputs that a comparison has derived from the typed ones.
+func restoreRates(d *cluster.Description, t *cluster.Topic, in *calc.Input) {
+	if !cluster.IsRescaled(t) {
+		return
+	}
+	merged := cluster.InputOf(d, t)
+	in.Reset("produce")
+	for _, key := range append([]string{"topic.produce"}, cluster.RateKeys...) {
+		if value, given := merged.Given(key); given {
+			_ = in.Set(key, value) // calc.NewScenario reports one that is out of range
+		}
+	}
+}
+
 // groupsOf returns, for each numbered topic of a description, the name by which the settings address all of its group.
 func groupsOf(d *cluster.Description) map[string]string {
 	groups := map[string]string{}

@@ -123,6 +123,12 @@ type Size struct {
 	Sizes []units.Bytes // of each partition
 	// Bursts is the average throughput of the bursts, which come on top of the inferred one.
 	Bursts PerDay
+	// Written is the throughput that has written the data, without bursts. It is specified or inferred, and 0 if it is unknown.
+	Written PerDay
+	// Settings identifies the settings that state the size and its age. It is "" if only a listing does.
+	Settings string
+	// Counted reports that the number of partitions is known. Otherwise Sizes has an assumed one.
+	Counted bool
 
 	Bytes    units.Bytes
 	Replicas int64        // per partition
@@ -205,6 +211,16 @@ func (s *Size) SteadyAge() units.Millis {
 		return age / units.Hour * units.Hour
 	}
 	return max(age/units.Minute*units.Minute, units.Second)
+}
+
+// DataAge returns the age of the oldest record: the measured one, or else the time in which the data was written. It is 0 if neither is known.
+func (s *Size) DataAge() units.Millis {
+	const oldest = 50 * 365 * units.Day // so that all timestamps are after 1970
+	rate := intmath.Add(s.Written, s.Bursts)
+	if s.Age > 0 || rate == 0 {
+		return min(s.Age, oldest)
+	}
+	return min(units.Millis(intmath.MulDiv(int64(s.Bytes), int64(units.Day), int64(rate))), oldest)
 }
 
 // Weights returns the relative throughput of each partition, or nil if they differ by less than 1 %.

@@ -1,6 +1,7 @@
 package outcome
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -33,19 +34,38 @@ func TopicPeak(a *calc.Answer) calc.Bytes {
 
 // PartitionsPeak returns the peak of all partitions together, with one replica each. With skew, their own peaks do not coincide.
 func PartitionsPeak(a *calc.Answer) calc.Bytes {
+	if own := onTheWay(a); own != nil {
+		return withoutOverhead(a, slices.Max(own.Total())/calc.Bytes(a.Scenario.ReplicationFactor()))
+	}
 	if !a.Scenario.SparseFiles() {
 		return a.AllPartitions.Apparent.Bytes
 	}
 	sum := a.AllPartitions.Allocated.Bytes
 	if own := Placed(a).Own; own != nil && a.Scenario.Skewed() && !own.Overflows() {
-		sum = slices.Max(own.Total()) / calc.Bytes(a.Scenario.ReplicationFactor())
-		sum -= usage.OverheadOf(a.Scenario.Input().Given).In(sum) // it counts only on the disks
+		sum = withoutOverhead(a, slices.Max(own.Total())/calc.Bytes(a.Scenario.ReplicationFactor()))
 	}
 	return sum
 }
 
+// withoutOverhead removes the setting overhead from a size, because it counts only on the disks.
+func withoutOverhead(a *calc.Answer, size calc.Bytes) calc.Bytes {
+	return size - usage.OverheadOf(a.Scenario.Input().Given).In(size)
+}
+
+// onTheWay returns the sizes of a changed topic if it is larger on the way than in the steady state of its timeline. Otherwise it returns nil.
+func onTheWay(a *calc.Answer) *usage.Workload {
+	r := Placed(a)
+	if t := r.Transition; t == nil || !t.IsJudged || !t.Overshoots() || r.Own.Settled() == r.Own || r.Own.Overflows() {
+		return nil
+	}
+	return r.Own
+}
+
 // ReplicaPeak returns the disk space that one replica needs at its peak.
 func ReplicaPeak(a *calc.Answer) calc.Bytes {
+	if own := onTheWay(a); own != nil {
+		return withoutOverhead(a, slices.MaxFunc(own.Profiles, func(p, q usage.Profile) int { return cmp.Compare(p.Peak, q.Peak) }).Peak)
+	}
 	if a.Scenario.SparseFiles() {
 		return a.Timeline.Peak().Allocated.Bytes
 	}

@@ -51,6 +51,9 @@ func (o Overhead) OnProfile(p Profile) Profile {
 	}
 	p.High = o.OnSeries(p.High)
 	p.Peak, p.Daily, p.Margin = o.On(p.Peak), o.On(p.Daily), o.On(p.Margin)
+	if p.Settled != nil {
+		p.Settled = new(o.OnProfile(*p.Settled))
+	}
 	if c := p.Cleaning; c != nil {
 		p.Cleaning = &Cleaning{without: o.OnSeries(c.without), copy: o.On(c.copy), most: o.On(c.most)}
 	}

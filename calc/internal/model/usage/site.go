@@ -34,6 +34,12 @@ type Site struct {
 	Continuer Continuer
 	// StandIn limits that topic in the simulation.
 	StandIn StandIn
+	// Stored is the data of each of its partitions, if it was written with other settings. Further partitions are empty.
+	Stored []Stored
+	// Horizon, if not 0, is the time for which a log that never settles is simulated, unless the input sets one.
+	Horizon units.Millis
+	// Start is not nil in a comparison. It is the fullest disk of the baseline.
+	Start *Start
 }
 
 // DefaultSite returns the site of input that describes none: brokers without racks, with one log directory each.
@@ -80,6 +86,8 @@ type Report struct {
 	Balanced    bool
 	Staggered   bool           // the replicas do not reach their peaks together; see [Workload.Staggered]
 	Measured    *measured.Size // of the topic; may be nil
+	// Transition is nil outside a comparison. The other figures are for the level that it is judged by.
+	Transition *Transition
 
 	own     int // the topic's number
 	highest atomic.Pointer[measured.PerDay]

@@ -35,6 +35,12 @@ func mayApply(o pullrequest.Outcome) bool {
 	return o == pullrequest.MayReplace || o == pullrequest.ConfigsStay
 }
 
+// hasLowerLimit reports whether the time or the size for which the disks keep records is below that of another state.
+func (s *state) hasLowerLimit(other *state) bool {
+	return s.hasTimeLimit && (!other.hasTimeLimit || s.retention < other.retention) ||
+		s.hasSizeLimit && (!other.hasSizeLimit || s.sizeLimit < other.sizeLimit)
+}
+
 // dropUncertainSavings gives each topic that may stay as it was its old settings, unless the change makes it grow. It returns
 // the topics whose change would free space.
 func dropUncertainSavings(topics []Topic) map[string]bool {

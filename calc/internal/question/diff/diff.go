@@ -99,6 +99,9 @@ type Result struct {
 	defaults                          Topic             // one without settings of its own
 	brokers                           usage.Cluster     // after the change
 	placed                            *usage.Evaluation // likewise; nil without a disk
+	baseline                          *cluster.Baseline
+	delta                             *cluster.Delta
+	transition                        *usage.Transition // nil without a disk
 	oneReplicaAssumed                 map[string]bool
 	growsAfter                        calc.Millis // the simulated time, if the new logs still grow at its end
 	uncounted                         []*state    // as in [tally], also without a disk

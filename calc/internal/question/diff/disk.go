@@ -89,26 +89,39 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 			return err
 		}
 	}
-	r.placed = l.evaluate(now, newTopics, progress)
 	r.oneReplicaAssumed = cluster.AssumesOneReplica(after.Description)
-	newDirs, err := peaks(r.placed, d.survives)
+	settled := layout{Workload: l.Settled()}
+	oldPlaced := settled.evaluate(old, oldTopics, progress)
+	today, err := r.baseline.StartOn(oldPlaced.Workload, old, d.survives, oldPlaced.Alive)
 	if err != nil {
-		return err
+		return placementError(err)
 	}
+	if today.IsFull() { // the cluster cannot have reached such a steady state
+		l.Workload = settled.Workload
+	}
+	layouts := [][]usage.Topic{newTopics}
 	if kept != nil && !now.Balanced {
-		placed := l.evaluate(now, kept, progress)
+		layouts = append(layouts, kept)
+	}
+	var newDirs []Dir
+	for _, topics := range layouts {
+		placed, transition, err := l.evaluate(now, topics, progress).Transition(today, after.OfDisks())
+		if err != nil {
+			return placementError(err)
+		}
 		dirs, err := peaks(placed, d.survives)
 		if err != nil {
 			return err
 		}
-		if fullest(dirs).share() > fullest(newDirs).share() {
-			r.placed, newDirs = placed, dirs
+		if newDirs == nil || fullest(dirs).share() > fullest(newDirs).share() {
+			r.placed, r.transition, newDirs = placed, transition, dirs
 		}
 	}
-	oldDirs, err := peaks(l.evaluate(old, oldTopics, progress), d.survives)
+	oldDirs, err := peaks(oldPlaced, d.survives)
 	if err != nil {
 		return err
 	}
+	l.grows = l.grows || r.transition.IsJudged && r.transition.Overshoots()
 	d.tally = l.tally
 	d.severalDirs = len(newDirs) > len(now.Brokers) || now.FewestDirs() > 1
 	d.Located = !now.Balanced && d.survives == usage.NoFailure && located
@@ -129,6 +142,9 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 	d.Exceeded = d.Exceeded || d.Filling != nil
 	r.Disk = d
 	r.Assumed = cluster.MergeAssumptions(r.Assumed, cluster.Assumed(after.Description))
+	if r.delta != nil && r.delta.AssumesSteadyState && !today.IsFull() {
+		r.Assumed = append(r.Assumed, cluster.SteadyToday)
+	}
 	return nil
 }
 

@@ -54,7 +54,7 @@ func (r *Result) tryHotPartitions(before, after *side, even *usage.Workload, pro
 	if skewed == nil {
 		return nil
 	}
-	trial := Result{change: r.change}
+	trial := Result{change: r.change, baseline: r.baseline}
 	states, sizes, err := trial.simulateGroup(&hot, skewed, true, progress)
 	if err != nil {
 		return err

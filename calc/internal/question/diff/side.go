@@ -190,8 +190,12 @@ func shareThroughput(before, after *state) {
 	}
 }
 
-// shareMeasured gives a topic whose partition count changes the data that it had. Added partitions are empty.
+// shareMeasured gives a topic whose partition count changes the data that it had. Added partitions are empty. A size that only the
+// new files have was measured before the change too.
 func shareMeasured(before, after *state) {
+	if before.measured == nil && len(after.measured) == before.Partitions {
+		before.measured, before.Present = after.measured, after.measured
+	}
 	if after.measured != nil || before.measured == nil {
 		return
 	}

@@ -1,6 +1,7 @@
 package diff
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -14,20 +15,12 @@ import (
 // simulate simulates the topics that have a throughput, and returns the profiles of their partitions. An unchanged topic is
 // simulated once, so that it has the same size on both sides.
 func (r *Result) simulate(before, after *side, topics []Topic, progress func(done, all int) bool) (*usage.Workload, error) {
+	r.handOver(before, after, topics, progress)
 	var same, old, now []*state
 	for _, t := range topics {
 		if t.unchanged() {
 			same = append(same, t.after)
 			continue
-		}
-		for _, s := range []*state{t.before, t.after} {
-			switch {
-			case s == nil || s.Produce.Zero():
-			case t.onlyRaisesLimits() || !s.hasSizeLimit && !s.hasTimeLimit && !s.log.Compact || !s.turnsOverWithin(after.Horizon):
-				s.Present = s.measured
-			default:
-				s.Present = nil // today's data would hide a lower steady state
-			}
 		}
 		old = append(old, t.before)
 		now = append(now, t.after)
@@ -50,11 +43,12 @@ func (r *Result) simulate(before, after *side, topics []Topic, progress func(don
 		workloads = append(workloads, sizes)
 	}
 	all := usage.Join(workloads...)
+	settled := all.Settled()
 	for i, s := range states {
 		if t := all.Topics[i]; !s.grows {
 			s.simulation = simulation{profiles: t.Profiles, peak: sizeOf(all, t.Profiles, s.Replication), remote: t.Remote}
-			if 0 < len(s.Present) && len(s.Present) < s.Partitions { // the old partitions shrink while the added ones fill
-				alone := usage.Workload{Axis: all.Axis, Profiles: all.Profiles, Topics: all.Topics[i : i+1]}
+			if s.was != nil && s.was.Partitions < s.Partitions { // the old partitions shrink while the added ones fill
+				alone := usage.Workload{Axis: all.Axis, Profiles: settled.Profiles, Topics: all.Topics[i : i+1]}
 				s.peak = min(s.peak, slices.Max(alone.Total()))
 			}
 		}
@@ -65,33 +59,49 @@ func (r *Result) simulate(before, after *side, topics []Topic, progress func(don
 	return all, nil
 }
 
-// onlyRaisesLimits reports whether the change raises a limit of a topic, and lowers none. The stored records then stay.
-func (t *Topic) onlyRaisesLimits() bool {
-	if t.before == nil || t.after == nil || t.before.Partitions != t.after.Partitions {
-		return false
+// handOver starts the topics that have a throughput from the data that they have before the change. Without it, they start empty.
+func (r *Result) handOver(before, after *side, topics []Topic, progress func(done, all int) bool) {
+	var old, now []*state
+	for _, t := range topics {
+		if t.before != nil && t.before.isSimulated(before) {
+			old = append(old, t.before)
+		}
+		if t.before != nil && t.after != nil && t.after.HasThroughput() && (!t.unchanged() || t.after.Present == nil) {
+			now = append(now, t.after)
+		}
 	}
-	return t.before.hasLowerLimit(t.after) && !t.after.hasLowerLimit(t.before)
+	var err error
+	if r.baseline, err = cluster.NewBaseline(before.describing(old), usage.Goals{}, usage.Goals{}, progress); err != nil {
+		r.baseline = new(cluster.Baseline) // there are no such topics, or their simulation reports the error
+	}
+	changed := after.describing(now)
+	changed.Brokers = after.Brokers
+	r.baseline.HandOver(changed)
+	for i, s := range now {
+		s.Topic = changed.Topics[i]
+	}
+	r.delta = cluster.DeltaOf(changed)
 }
 
-// hasLowerLimit reports whether the time or the size for which the disks keep records is below that of another state.
-func (s *state) hasLowerLimit(other *state) bool {
-	return s.hasTimeLimit && (!other.hasTimeLimit || s.retention < other.retention) ||
-		s.hasSizeLimit && (!other.hasSizeLimit || s.sizeLimit < other.sizeLimit)
+// describing returns the description of some topics of a side, without brokers and steps.
+func (s *side) describing(topics []*state) *cluster.Description {
+	d := *s.Description
+	d.Brokers, d.Changes, d.Topics = nil, nil, nil
+	for _, t := range topics {
+		d.Topics = append(d.Topics, t.Topic)
+	}
+	return &d
 }
 
-// turnsOverWithin reports whether retention deletes all of today's records within the simulated time. Otherwise, a log that starts
-// empty stays too small. A horizon of 0 lasts until the steady state.
-func (s *state) turnsOverWithin(horizon calc.Millis) bool {
-	shift, _ := calc.ParseMillis(s.input.Get("timestamp.shift"))                                      // 0 without one
-	written := calc.Bytes(intmath.MulDiv(s.Produce.Amount(), int64(horizon), int64(s.Produce.Per()))) // less, for a rate in records
-	return horizon == 0 || s.hasTimeLimit && intmath.Add(s.retention, max(shift, 0)) < horizon ||
-		s.hasSizeLimit && times(s.sizeLimit, s.Partitions) < written
+// isSimulated reports whether a topic has a throughput, and either a horizon or a steady state to simulate.
+func (s *state) isSimulated(on *side) bool {
+	return s.HasThroughput() && (on.Horizon > 0 || !s.receivesData() || s.hasSizeLimit || s.hasTimeLimit || s.input.IsSet("record.keys"))
 }
 
-// sizeOf adds up the peaks of all replicas of some partitions. The result leaves room for differences.
+// sizeOf adds up the settled peaks of all replicas of some partitions. The result leaves room for differences.
 func sizeOf(w *usage.Workload, profiles []int, replication int) (sum calc.Bytes) {
 	for _, p := range profiles {
-		sum = intmath.Add(sum, times(w.Profiles[p].Peak, replication))
+		sum = intmath.Add(sum, times(cmp.Or(w.Profiles[p].Settled, &w.Profiles[p]).Peak, replication))
 	}
 	return min(sum, unlimitedSize)
 }
@@ -99,25 +109,21 @@ func sizeOf(w *usage.Workload, profiles []int, replication int) (sum calc.Bytes)
 // simulateGroup simulates some topics of a side, which may be nil. It returns those that have a throughput and may reach a
 // steady state, and their sizes. Only the new side warns, because the change may give a setting its effect.
 func (r *Result) simulateGroup(s *side, topics []*state, isNew bool, progress func(done, all int) bool) ([]*state, *usage.Workload, error) {
-	d := *s.Description
-	d.Brokers = nil
-	d.Changes = nil
-	d.Topics = nil
 	var states []*state
 	for _, t := range topics {
 		switch {
 		case t == nil || !t.HasThroughput():
-		case d.Horizon == 0 && t.receivesData() && !t.hasSizeLimit && !t.hasTimeLimit && !t.input.IsSet("record.keys"):
+		case !t.isSimulated(s):
 			t.grows = true
 		default:
 			states = append(states, t)
-			d.Topics = append(d.Topics, t.Topic)
 		}
 	}
+	d := s.describing(states)
 	if states == nil {
 		return nil, &usage.Workload{}, nil
 	}
-	w, sizes, err := cluster.SimulateSizes(&d, progress)
+	w, sizes, err := cluster.SimulateSizes(d, progress)
 	if err != nil {
 		return nil, nil, err
 	}

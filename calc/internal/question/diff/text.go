@@ -31,6 +31,10 @@ func (r *Result) Draft(s *scenario.Scenario, again fit.Again) brief.Draft {
 		total = nil // to make room for the cost
 	}
 	own := brief.Entry{Rank: brief.Answer, Alerts: r.alerts(q), Headline: r.finding(q, total)}
+	change := r.fromToday()
+	if r.Disk != nil {
+		own.Headline = change.Qualify(own.Headline)
+	}
 	d.Say(brief.Risk, r.findings(q, append(slices.Clone(own.Alerts), own.Headline.Fact)...)...)
 	d.Figures = r.topicTable(4)
 	d.IsInFigures = r.isInFigures
@@ -58,7 +62,7 @@ func (r *Result) Draft(s *scenario.Scenario, again fit.Again) brief.Draft {
 	if r.Disk != nil && !r.Disk.unknown() {
 		r.addBars(&d, &own, disks)
 	}
-	if r.Disk != nil && r.Disk.Exceeded && r.Disk.Filling == nil && !r.isRefused() && !s.IsRetry {
+	if r.Disk != nil && r.Disk.Exceeded && r.Disk.Filling == nil && !r.isRefused() && !s.IsRetry && !change.WaitingIsEnough() {
 		own.Fixes = r.fixes(disks)
 	}
 	d.Price = disks.Price()
@@ -71,6 +75,9 @@ func (r *Result) Draft(s *scenario.Scenario, again fit.Again) brief.Draft {
 		own.Holds.Also = slices.Concat([]brief.Part{brief.UnknownWithout(open...)}, own.Holds.Also)
 	}
 	d.Add(own)
+	if r.Disk != nil && !r.Disk.unknown() {
+		change.AddTo(&d)
+	}
 	d.Add(r.faults()...)
 	if r.hotTopics != nil {
 		fit.AddHotPartitions(&d, r.hotTopics, r.Disk.Fullest.amount(), r.hotDir.amount(), false)
@@ -84,6 +91,14 @@ func (r *Result) Draft(s *scenario.Scenario, again fit.Again) brief.Draft {
 		}
 	}
 	return d
+}
+
+// fromToday returns how the disks get from today's data to the new state. The flags of the topics report fewer partitions.
+func (r *Result) fromToday() fit.FromToday {
+	delta := *r.delta
+	delta.Shrunk = nil
+	settles := r.growsAfter == 0 && r.Disk != nil && r.Disk.Filling == nil
+	return fit.FromToday{Delta: &delta, Way: r.transition, Settles: settles, SeveralTopics: len(r.Topics)+r.Unchanged > 1}
 }
 
 // question counts the topics.

@@ -115,6 +115,7 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	var fixes diskFixes
 	needsFix := unknown.Open == nil && !answered && (c.Fails() || c.limit().Status(c.Worst.Peak, c.Worst.Size) != brief.OK)
+	needsFix = needsFix && (c.Baseline == nil || !c.fromToday().WaitingIsEnough())
 	if needsFix && c.AddDir != "" && c.placed == nil && !c.AnswerOnly {
 		c.fixAddedDir(&fixes)
 	}
@@ -124,6 +125,7 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	c.addEndless(&d, &own, &fixes)
 	c.addRelief(&d)
+	c.addObservedGrowth(&d)
 	if c.Cluster.Balanced && !c.Fails() && !isLevel && cluster.NamesBrokers(c.input.Description) {
 		own.Next = append(own.Next, c.exportStep())
 	}
@@ -149,7 +151,8 @@ func (c *Cluster) Draft() brief.Draft {
 	for i := range suspects {
 		suspects[i].GrowthNamed = endless
 	}
-	d.Add(c.withProcessLimits(AtService(c.input.Service.Offer, Faults(suspects, len(c.Cluster.Brokers), c.Units)), d.Words())...)
+	faults := c.withoutUnchanged(Faults(suspects, len(c.Cluster.Brokers), c.Units), d.Words())
+	d.Add(c.withProcessLimits(AtService(c.input.Service.Offer, faults), d.Words())...)
 	d.Say(brief.Note, limits)
 	return d
 }
@@ -218,8 +221,8 @@ func (c *Cluster) judge(d *brief.Draft) (own brief.Entry, answered bool) {
 	if outgrown, ok := c.outgrown(verdict); ok {
 		verdict = brief.Finding{Fact: outgrown}
 	}
-	if c.Baseline != nil && cluster.Sizes(c.input.Description) == nil {
-		verdict = startingEmpty(verdict)
+	if c.Baseline != nil {
+		verdict = c.fromToday().Qualify(verdict)
 	}
 	if c.KeepsReplicas() {
 		verdict = c.ofRealDisk(verdict)

@@ -66,7 +66,7 @@ func (c *Cluster) advise(e *brief.Entry, all *diskFixes, t *cluster.Topic, share
 				continue
 			}
 			all.add(c.describe(s.Trial, found, prefix), c.Worst, found.WorstAfter())
-			if found.ChangesKafka() {
+			if found.ChangesKafka() && c.Baseline == nil { // after --with, a setting explains no size
 				e.ToTryFixes = keepThroughput(prefix, cluster.SizeOf(t), c.Units)
 			}
 		}

@@ -23,33 +23,42 @@ import (
 // Compare returns the draft for a changed topic, beside its baseline.
 func Compare(before, after *Topic) brief.Draft {
 	after.baseline = before.input
-	d := after.draft(before, true)
-	question := explain.Changed{Baseline: before.question()}
-	for _, s := range outcome.ChangedSettings(before.answer, after.answer) {
-		question.Settings = append(question.Settings, [3]string{s.Key, withUnit(s.Key, s.Before), withUnit(s.Key, s.After)})
+	for _, f := range before.Why().Findings() {
+		after.unchanged = append(after.unchanged, brief.Words{Units: after.Units}.Sentences(f.Note))
 	}
-	for _, key := range [...]string{"log.dirs", "racks", "placement", "survive", "max.disk.usage", metadataTopicRetention} { // the topic does not have these
+	after.waits = after.fromToday(before).WaitingIsEnough()
+	d := after.draft(before, true)
+	question := explain.Changed{Baseline: before.question(), Settings: after.relativeChanges(before.Disks)}
+	for _, s := range outcome.ChangedSettings(before.answer, after.answer) {
+		// The topic has the disk of a whole broker, and the throughput that results from a factor or from another compression.
+		isDerived := s.Key == "disk" && after.Given("disk") != nil && link.Pairs(before.Settings).Get("disk") == link.Pairs(after.Settings).Get("disk") ||
+			after.input.IsRescaled() && (s.Key == "topic.produce" || s.Key == "produce" || slices.Contains(cluster.RateKeys, s.Key))
+		if !isDerived {
+			question.Settings = append(question.Settings, [3]string{s.Key, withUnit(s.Key, s.Before), withUnit(s.Key, s.After)})
+		}
+	}
+	for _, key := range [...]string{"volumes", "log.dirs", "racks", "placement", "survive", "max.disk.usage", metadataTopicRetention} { // the topic does not have these
 		old := link.Pairs(before.Settings).Get(key)
 		now := link.Pairs(after.Settings).Get(key)
 		if old != now {
 			question.Settings = append(question.Settings, [3]string{key, old, now})
 		}
 	}
+	if added := after.AddedTopics(); added != nil {
+		question.Added = cluster.TopicList(added)
+	}
 	d.Question = question.Phrase(d.Words()).Capital()
 	d.Extra = ""
-	d.Next[len(d.Next)-1].For = "all settings, figures and findings that change"
+	d.Next[len(d.Next)-1].For = "all figures and findings"
 	switch had, has := before.input.HasThroughput(), after.input.HasThroughput(); {
 	case had && has:
-		d.Figures = changedFigures(d.Words(), before.answer, after.answer)
+		d.Figures = changedFigures(d.Words(), before.answer, after.answer, after.Worst.Size > 0)
 		d.IsInFigures = repeatsComparison(question)
 	case !had && !has:
 		d.Figures = layout.Table{Indented: true, Rows: explain.BoundsTable(d.Words(), before.Why().Bounds(), after.Why().Bounds())}
 	}
 	after.changeFrom(before).addTo(&d)
 	addSharedEdition(&d, after.Scenario)
-	if after.reassigns(before) {
-		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.NeedsReassignment{}})
-	}
 	if cost, priced := d.Price.(brief.Cost); priced && after.Worst.Size == 0 && before.input.HasThroughput() {
 		old, _ := before.storage().Price(cmp.Or(before.Goals.Price, after.Goals.Price)).(brief.Cost)
 		cost.Before = old.Cents
@@ -58,25 +67,44 @@ func Compare(before, after *Topic) brief.Draft {
 	if before.Worst.Peak > 0 && after.Worst.Peak > 0 {
 		compareBars(&d, before, after)
 	}
-	after.addUnexplainedBaseline(&d, before)
+	after.fromToday(before).AddTo(&d)
+	if after.Cluster.Disk() > 0 && before.Why().TooOld() && !after.Why().TooOld() {
+		d.Gaps = append(d.Gaps, UnexplainedGap(before.input.Name))
+	}
+	plan := scenario.Plan{OneTopic: true}
+	after.addUnexplainedBaseline(&d, before.Omissions(plan).Description, after.Omissions(plan).Description)
 	return d
+}
+
+// fromToday returns how a changed topic continues from its baseline.
+func (t *Topic) fromToday(before *Topic) FromToday {
+	return FromToday{
+		Delta: t.input.Delta(), Way: t.placed.Transition, Reassigns: t.reassigns(before), SeveralTopics: t.placed.OtherTopics > 0,
+		Settles: t.input.HasThroughput() && t.Why().Settles() && t.input.OthersGrowUntil == 0,
+	}
 }
 
 // addUnexplainedBaseline leaves the verdict open if the baseline keeps more than its settings explain. No change explains what was measured
 // before it.
-func (t *Topic) addUnexplainedBaseline(d *brief.Draft, before *Topic) {
-	if t.Cluster.Disk() == 0 {
-		return
+func (d Disks) addUnexplainedBaseline(draft *brief.Draft, old, now *cluster.Description) {
+	if stuck := cluster.Unexplained(old); stuck != nil && d.Cluster.Disk() > 0 && cluster.Unexplained(now) == nil { // otherwise [Qualify] adds it
+		draft.Gaps = append(draft.Gaps, UnexplainedGap(stuck[0]))
+		d.addUnexplained(draft, stuck[0], cluster.AsMeasured(old))
 	}
-	if before.Why().TooOld() && !t.Why().TooOld() {
-		d.Gaps = append(d.Gaps, UnexplainedGap(before.input.Name))
+}
+
+// SharesDisks reports whether the topic is judged on disks that other topics use too.
+func (t *Topic) SharesDisks() bool { return t.Worst.Size > 0 && t.placed.OtherTopics > 0 }
+
+// relativeChanges returns the changes that replace no setting: a multiple of today's throughput, and an added log directory.
+func (d Disks) relativeChanges(before Disks) (all [][3]string) {
+	for _, p := range d.Factors() {
+		all = append(all, [3]string{p.Key, "1x", p.Value}) //text:no
 	}
-	plan := scenario.Plan{OneTopic: true}
-	old := before.Omissions(plan).Description
-	if stuck := cluster.Unexplained(old); stuck != nil && cluster.Unexplained(t.Omissions(plan).Description) == nil { // otherwise [Qualify] adds it
-		d.Gaps = append(d.Gaps, UnexplainedGap(stuck[0]))
-		t.addUnexplained(d, stuck[0], cluster.AsMeasured(old))
+	if d.AddDir != before.AddDir {
+		all = append(all, [3]string{cluster.AddDirKey, before.AddDir, d.AddDir})
 	}
+	return all
 }
 
 // withUnit makes a time readable that is written as in Kafka's files.
@@ -98,7 +126,7 @@ func (t *Topic) reassigns(before *Topic) bool {
 	switch {
 	case now.Balanced:
 		return false
-	case before.answer.Scenario.ReplicationFactor() != t.answer.Scenario.ReplicationFactor():
+	case before.answer.Scenario.ReplicationFactor() != t.answer.Scenario.ReplicationFactor(), len(now.Brokers) > 0 && len(now.Brokers) < len(old.Brokers):
 		return true
 	}
 	placedAnew := func(t usage.Topic) bool {
@@ -113,14 +141,25 @@ func isResized(old, now usage.Cluster) bool {
 	return differs && old.Brokers != nil && now.Brokers != nil
 }
 
-// changedFigures returns the figures of two simulations that a first screen compares.
-func changedFigures(w brief.Words, before, after *calc.Answer) layout.Table {
-	figures := func(a *calc.Answer) explain.Simulated {
-		peak := a.Timeline.Peak()
-		return explain.Simulated{
-			Replica: outcome.ReplicaPeak(a), Topic: outcome.TopicPeak(a), Remote: peak.Remote.Bytes, Age: effect.Life(a),
-			Record: calc.Bytes(a.Scenario.Batch().MilliBytesPerRecord+500) / 1000, Segments: a.Timeline.Counts().Segments,
+// changedFigures returns the figures of two simulations that a first screen compares. It leaves out those that only repeat a changed setting, and
+// beside a verdict on the disks those that only explain their usage.
+func changedFigures(w brief.Words, before, after *calc.Answer, hasVerdict bool) layout.Table {
+	old, now := before.Scenario.Log(), after.Scenario.Log()
+	rollsChange := old.SegmentBytes != now.SegmentBytes || old.SegmentMs != now.SegmentMs
+	showsAge := usage.Differ(effect.Life(before), effect.Life(after)) && (old.RetentionMs == now.RetentionMs || usage.Differ(effect.Life(after), now.RetentionMs))
+	figures := func(a *calc.Answer) (shown explain.Simulated) {
+		shown.Remote = a.Timeline.Peak().Remote.Bytes
+		if showsAge {
+			shown.Age = effect.Life(a)
 		}
+		if rollsChange {
+			shown.Segments = a.Timeline.Counts().Segments
+		}
+		if !hasVerdict {
+			shown.Replica, shown.Topic = outcome.ReplicaPeak(a), outcome.TopicPeak(a)
+			shown.Record = calc.Bytes(a.Scenario.Batch().MilliBytesPerRecord+500) / 1000
+		}
+		return shown
 	}
 	return layout.Table{Indented: true, Rows: explain.SimulatedTable(w, figures(before), figures(after))}
 }
@@ -153,7 +192,13 @@ func compareBars(d *brief.Draft, before, after *Topic) {
 		changed = d.Bars[0] // it says when the disk is full
 	}
 	setBars(d, before.Bar(before.Worst, calc.Never), changed)
+	if after.Why().AssumesKeys() {
+		d.Bars[1].Note = ifKeysAreUnique
+	}
 }
+
+// ifKeysAreUnique is the note of a bar that is the worst case of a compacted topic.
+const ifKeysAreUnique = "if no key repeats" //text:yes
 
 func setBars(d *brief.Draft, old, changed brief.Bar) {
 	d.BarsTitle = changed.Label
@@ -161,15 +206,6 @@ func setBars(d *brief.Draft, old, changed brief.Bar) {
 	old.Aside = true
 	changed.Label = "After"
 	d.Bars = []brief.Bar{old, changed}
-}
-
-// startingEmpty adds a condition to the time until a disk is full. The baseline of a comparison usually runs already, but without a
-// measured size, the simulation of the change does not have its data.
-func startingEmpty(verdict brief.Finding) brief.Finding {
-	if _, fills := verdict.Fact.(brief.FillsUp); fills {
-		verdict.Only = append(verdict.Only, explain.IfStartsEmpty{})
-	}
-	return verdict
 }
 
 // formerly returns the usage of the baseline's disk, as a condition of a verdict that has the same figure.

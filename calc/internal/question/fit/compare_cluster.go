@@ -1,10 +1,13 @@
 package fit
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 	"sync"
+
+	"github.com/partsize/partsize/calc/internal/question/why"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -20,16 +23,17 @@ import (
 func (c *Cluster) AddBaseline(d *brief.Draft, hasLoss bool) {
 	before := c.Baseline
 	baseline := Topics(c.Units, TypedNames(before.Scenario, before.input.Description), Inputs(before.input.Description)...) + Brokers(before.Cluster, c.Units)
-	d.Question = explain.Changed{Settings: c.changedSettings(before), Baseline: d.Words().Say("%s", baseline)}.Phrase(d.Words()).Capital()
+	question := explain.Changed{Added: c.addedTopics(before), Settings: c.changedSettings(before), Baseline: d.Words().Say("%s", baseline)}
+	d.Question = question.Phrase(d.Words()).Capital()
 	CompleteQuestion(d, before.Scenario, before.input.Description)
 	d.Sum = nil
 	if len(d.Bars) > 0 && !cluster.UnknownRatesIn(before.result).NothingKnown() {
 		c.compareFullest(d, before)
 	}
+	c.fromToday().AddTo(d)
+	c.addUnexplainedBaseline(d, before.input.Description, c.input.Description)
 	c.addLosses(d, before, hasLoss)
-	if c.reassigns(before) {
-		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.NeedsReassignment{}})
-	} else if c.addsEmptyBrokers(before) {
+	if !c.reassigns(before) && c.addsEmptyBrokers(before) {
 		balance := brief.Step{Type: balancedSetting, For: "see the disks after a reassignment"}
 		d.Add(brief.Entry{Rank: brief.Cause, Causes: []brief.Part{changes.StayEmpty{}}, Next: []brief.Step{balance}})
 	}
@@ -40,6 +44,34 @@ func (c *Cluster) AddBaseline(d *brief.Draft, hasLoss bool) {
 		}
 	}
 	addSharedEdition(d, c.Scenario)
+}
+
+// GrowsAfter returns the simulated time, and whether the usage still grows at its end.
+func (c *Cluster) GrowsAfter() (horizon calc.Millis, grows bool) {
+	return c.result.Horizon, c.result.Growing != nil
+}
+
+// fromToday returns how the cluster continues from its [Cluster.Baseline].
+func (c *Cluster) fromToday() FromToday {
+	return FromToday{
+		Delta: cluster.DeltaOf(c.input.Description), Way: cluster.TransitionOf(c.result), Reassigns: c.reassigns(c.Baseline), SeveralTopics: len(c.input.Topics) > 1,
+		Settles: c.result.Growing == nil && !slices.ContainsFunc(c.input.Topics, c.throughputGrows),
+	}
+}
+
+// withoutUnchanged moves the warnings that the baseline has too to the details.
+func (c *Cluster) withoutUnchanged(faults []brief.Entry, w brief.Words) []brief.Entry {
+	isWarning := func(e brief.Entry) bool { return e.Rank >= brief.Warning && e.Rank != brief.Detail }
+	if c.Baseline == nil || !slices.ContainsFunc(faults, isWarning) {
+		return faults
+	}
+	old := Faults(Suspects(c.Baseline.input.Description), len(c.Baseline.Cluster.Brokers), c.Units)
+	for i, e := range faults {
+		if isWarning(e) && slices.ContainsFunc(old, func(other brief.Entry) bool { return w.Sentences(other.Says) == w.Sentences(e.Says) }) {
+			faults[i].Rank, faults[i].Fixes = brief.Detail, nil
+		}
+	}
+	return faults
 }
 
 // today returns the settings that a topic has before any change, and so before that of a comparison.
@@ -84,10 +116,10 @@ func (c *Cluster) compareFullest(d *brief.Draft, before *Cluster) {
 		}
 	}
 	setBars(d, before.Bar(before.Worst, calc.Never), changed)
-	size := explain.SizeChange{Figure: explain.BrokerPeak, From: before.Worst.Peak, To: c.Worst.Peak}
-	if c.Fullest() == brief.FullestLogDir || before.Fullest() == brief.FullestLogDir {
-		size.Figure = explain.LogDirPeak
+	if cluster.KeysAssumed(c.result) && !cluster.KeysAssumed(before.result) {
+		d.Bars[1].Note = ifKeysAreUnique
 	}
+	size := why.DiskChange(before.forWhy(before.Worst), c.forWhy(c.Worst))
 	hasFigures := !cluster.UnknownRatesIn(c.result).Any() && !cluster.UnknownRatesIn(before.result).Any() && !cluster.KeysAssumed(c.result)
 	if c.Worst.Size > 0 || !hasFigures {
 		return
@@ -102,10 +134,28 @@ func (c *Cluster) compareFullest(d *brief.Draft, before *Cluster) {
 	d.Add(entry)
 }
 
+// addedTopics describes the topics that the baseline lacks, or returns "".
+func (c *Cluster) addedTopics(before *Cluster) string {
+	names := slices.DeleteFunc(cluster.NewTopics(c.input.Description), func(name string) bool {
+		return slices.Contains(cluster.NewTopics(before.input.Description), name)
+	})
+	if len(names) == 0 {
+		return ""
+	}
+	added := *c.input.Description
+	added.Topics = slices.DeleteFunc(slices.Clone(added.Topics), func(t cluster.Topic) bool { return t.Name != names[0] })
+	if len(names) > 1 || len(added.Topics) == 0 { // a step creates it
+		return cluster.TopicList(names)
+	}
+	return fmt.Sprintf("%s (%s)", cluster.TopicList(names), Topics(c.Units, nil, Inputs(&added)...))
+}
+
 // changedSettings returns the typed settings that differ from the baseline, each with both values.
 func (c *Cluster) changedSettings(before *Cluster) (all [][3]string) {
+	all = c.relativeChanges(before.Disks)
 	for _, p := range c.Settings {
-		if !slices.Contains(before.Settings, p) {
+		name, _, _ := strings.Cut(p.Key, ":")
+		if !slices.Contains(before.Settings, p) && !slices.Contains(c.AddedTopics(), name) {
 			key := p.Key[strings.LastIndexByte(p.Key, ':')+1:]
 			all = append(all, [3]string{p.Key, withUnit(key, before.valueOf(p.Key, c.unreachedBy(p))), withUnit(key, p.Value)})
 		}
@@ -192,7 +242,8 @@ func (c *Cluster) reassigns(before *Cluster) bool {
 	}
 	return !c.Cluster.Balanced && slices.ContainsFunc(c.input.Topics, func(t cluster.Topic) bool {
 		was, existed := replication[t.Name]
-		return existed && (was != t.Replication || t.Assignment == nil && isResized(before.Cluster, c.Cluster))
+		losesBrokers := len(c.Cluster.Brokers) < len(before.Cluster.Brokers)
+		return existed && (was != t.Replication || losesBrokers || t.Assignment == nil && isResized(before.Cluster, c.Cluster))
 	})
 }
 

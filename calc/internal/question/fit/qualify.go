@@ -63,6 +63,12 @@ func CompleteQuestion(d *brief.Draft, s *scenario.Scenario, all *cluster.Descrip
 		steps = cmp.Or(steps, text)
 		growths = append(growths, int64(cluster.GrowthOf(in)))
 	}
+	if added := cluster.NewTopics(all); added != nil && s.AddDir == "" { // it may be a misspelling
+		d.Question += "; " + fmt.Sprintf("new %s", cluster.TopicList(added))
+	}
+	if used := s.DiskUsed(); used != "" {
+		d.Question += "; " + fmt.Sprintf("%s used today", strings.Replace(used, "%", " %", 1))
+	}
 	if len(growths) > 0 && slices.Max(growths) > 0 {
 		growth := textfmt.Decimal(slices.Max(growths), 2) + "%"
 		if slices.Min(growths) < slices.Max(growths) {

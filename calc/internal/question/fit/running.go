@@ -3,6 +3,8 @@ package fit
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -28,6 +30,52 @@ func (c *Cluster) addRelief(d *brief.Draft) {
 	if drop.To.IsBelow(drop.From) && drop.Shows(d.Words()) {
 		d.Add(brief.Entry{Rank: brief.Risk, Holds: brief.Finding{Fact: drop}})
 	}
+}
+
+// observedFill returns when disk.growth fills the first of the measured disks, or Never. decides reports that this is before the simulation fills
+// one, and within the time to plan for.
+func (c *Cluster) observedFill() (at calc.Millis, decides bool) {
+	at = calc.Never
+	if c.Goals.Growth == 0 || c.IsCompared() || cluster.Sizes(c.input.Description) == nil {
+		return at, false
+	}
+	simulated := calc.Never
+	for i, used := range cluster.Present(c.result) {
+		if dir := &c.result.Dirs[i]; dir.Size > 0 {
+			at = min(at, calc.Millis(intmath.MulDiv(int64(max(dir.Size-used, 0)), int64(calc.Day), int64(c.Goals.Growth))))
+			simulated = min(simulated, dir.Crosses[len(cluster.Levels)-1])
+		}
+	}
+	planned := c.result.Horizon
+	if !cluster.HorizonChosen(c.input.Description) {
+		planned = max(planned, cluster.PlannedTime)
+	}
+	return at, at < simulated && at <= planned
+}
+
+// FillsAsObserved reports whether disk.growth fills a disk that the simulation does not fill as soon.
+func (c *Cluster) FillsAsObserved() bool {
+	_, decides := c.observedFill()
+	return decides
+}
+
+// addObservedGrowth says when disk.growth fills a disk.
+func (c *Cluster) addObservedGrowth(d *brief.Draft) {
+	at, decides := c.observedFill()
+	if d.UsesGrowth = at != calc.Never; !d.UsesGrowth {
+		return
+	}
+	full := brief.FillsUp{Disk: c.Fullest(), FullAt: brief.FullAt{At: at}}
+	fact := d.Words().Say("at the observed growth, %s", full)
+	if !decides {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: fact})
+		return
+	}
+	// The simulation does not explain that growth, so its peaks and fixes do not hold.
+	_, today := cluster.FullestToday(c.result)
+	bar := brief.Bar{Label: c.Fullest().Label(), Used: today.Used, Peak: today.Size, Size: today.Size, Note: full.FullAt.Phrase(d.Words()).String()}
+	verdict := brief.Finding{Verdict: brief.Fit{Status: brief.Fails}, Fact: fact}
+	d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Fails, Headline: verdict, Bars: []brief.Bar{bar}, Refutes: brief.ItsCause | brief.ItsFixes | brief.ItsFigures})
 }
 
 func levelOf(l cluster.Level) brief.Level { return brief.Level{Bytes: l.Used, Size: l.Size} }

@@ -150,7 +150,7 @@ func (t *Topic) confirm(found *remedy.Fix) bool {
 
 // addFixes adds the fixes of a finding to its entry. Settings alone name no problem, so their fix is only something to compare.
 func (t *Topic) addFixes(e *brief.Entry, f *why.Finding) {
-	if t.IsRetry {
+	if t.IsRetry || t.waits && f.Problem().Kind.IsOfDisk() {
 		return
 	}
 	s := t.Search()

@@ -34,6 +34,8 @@ type Topic struct {
 	placed     *usage.Report
 	run        outcome.Runner
 	baseline   *scenario.Topic // of a comparison, or nil
+	unchanged  []string        // the findings of the baseline
+	waits      bool            // see [FromToday.WaitingIsEnough]
 	change     *Change         // see [Topic.changeFrom]
 	neighbours func() neighbours
 	why        *why.Topic               // see [Topic.Why]
@@ -44,7 +46,7 @@ type Topic struct {
 func OfTopic(s *scenario.Scenario, input *scenario.Topic, a *calc.Answer) *Topic {
 	placed := outcome.Placed(a)
 	disk, _ := a.Scenario.Disk()
-	t := &Topic{Disks: Disks{Scenario: s, Goals: s.Goals, Units: format.SizesOf(disk, a.Scenario.Input().Given).Units}, input: input, answer: a, placed: placed, Unknown: placed.Unknown}
+	t := &Topic{Disks: Disks{Scenario: s, Goals: s.Goals, Units: s.UnitsOf(a.Scenario.Input(), disk)}, input: input, answer: a, placed: placed, Unknown: placed.Unknown}
 	t.neighbours = sync.OnceValue(t.findNeighbours)
 	t.trials = map[string]*remedy.Trial{}
 	t.run = func(s calc.Scenario) (calc.Answer, bool) {
@@ -118,9 +120,7 @@ func (t *Topic) draft(before *Topic, whole bool) brief.Draft {
 	given.Topic.Verdict = t.judge(&d, given.Topic)
 	if before != nil {
 		given.Before = before.Why()
-		if t.placed.Measured == nil && !t.answer.Scenario.Input().IsSet("backlog") {
-			given.Topic.Verdict = startingEmpty(given.Topic.Verdict)
-		}
+		given.Topic.Verdict = t.fromToday(before).Qualify(given.Topic.Verdict)
 		if before.input.Age == t.input.Age && t.input.Measured == nil && !given.Before.TooOld() {
 			given.Topic.Age = 0 // it was measured with the settings of the baseline, which explain it
 		}
@@ -316,7 +316,9 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 		if _, isLarge := f.Fault.(explain.SegmentAboveLimit); isLarge && slices.ContainsFunc(causes, blamesSegments) {
 			entry.Rank = brief.Detail
 		}
-		if f == toFix {
+		if entry.Rank >= brief.Warning && slices.Contains(t.unchanged, d.Words().Sentences(f.Note)) { // the change does not affect it
+			entry.Rank = brief.Detail
+		} else if f == toFix {
 			t.addFixes(&entry, f)
 		}
 		d.Add(entry)

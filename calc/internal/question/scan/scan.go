@@ -42,6 +42,8 @@ type Input struct {
 	Memo *Memo // may be nil
 	// CommandConfig is the path that printed commands pass as --command-config, or "".
 	CommandConfig string
+	// Comparison is the command for the what-ifs that a scan does not simulate.
+	Comparison string
 	// WhatIfHorizon, which may be nil, returns the horizon for settings that replace measured ones, or 0 to keep that of a scan.
 	WhatIfHorizon func() calc.Millis
 	// Metadata runs the check of __remote_log_metadata. It is called only if a topic is tiered.

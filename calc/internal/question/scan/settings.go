@@ -60,21 +60,20 @@ func Unused(settings []calc.Pair) (keys []string) {
 }
 
 // raisingUsage are the keys outside the traffic's group that can raise the usage.
-var raisingUsage = []string{"overhead", "steps", "timestamp.shift"}
+var raisingUsage = []string{"overhead", "steps", "timestamp.shift", "replication.factor"}
+
+func mayRaiseUsage(key string) bool {
+	row, _, _ := calc.SettingOf(key)
+	return row.Group == calc.Traffic || slices.Contains(raisingUsage, key)
+}
 
 // UnusedTraffic returns a gap for the settings that a scan ignores although its forecast may be too low without them, such as a growth.
-func UnusedTraffic(settings []calc.Pair) []gap.Gap {
-	keys := slices.DeleteFunc(Unused(settings), func(key string) bool {
-		row, _, _ := calc.SettingOf(key)
-		return row.Group != calc.Traffic && !slices.Contains(raisingUsage, key)
-	})
+func UnusedTraffic(settings []calc.Pair, next gap.Next) []gap.Gap {
+	keys := slices.DeleteFunc(Unused(settings), func(key string) bool { return !mayRaiseUsage(key) })
 	if len(keys) == 0 {
 		return nil
 	}
-	return []gap.Gap{{
-		Missing: fmt.Sprintf("a simulation of %s", firstOf(keys, 2)),
-		Next:    gap.Do("pass the same settings and a snapshot to partsize cluster"),
-	}}
+	return []gap.Gap{{Missing: fmt.Sprintf("a simulation of %s", firstOf(keys, 2)), Next: next}}
 }
 
 // readSettings sorts the what-ifs by topic, and returns the problems that do not depend on a topic's config.
@@ -105,8 +104,10 @@ func (m *model) readSettings() (problems []error) {
 			}
 		// An invalid value is an error even for an unused key. A key that is not known here is one of "partsize cluster", for which err
 		// says only that the key is unknown.
+		case isUnused(key) && (err == nil || !known) && mayRaiseUsage(key): // a gap has the command
+			m.warnings = append(m.warnings, fmt.Sprintf("%s is not used by a scan", p.Key))
 		case isUnused(key) && (err == nil || !known):
-			m.warnings = append(m.warnings, p.Key+` is not used by a scan; to try it, save a snapshot, and use "partsize cluster SNAPSHOT"`)
+			m.warnings = append(m.warnings, fmt.Sprintf("%s is not used by a scan; to try it, run: %s", p.Key, m.in.Comparison))
 		case err != nil:
 			for _, e := range calc.Problems(err) {
 				e.Key = p.Key
@@ -116,6 +117,8 @@ func (m *model) readSettings() (problems []error) {
 			refuse("is in records", "specify bytes, such as 5MB/s")
 		case colon >= 0 && isOfCluster:
 			refuse("applies to the whole cluster", "remove the topic name")
+		case colon >= 0 && m.Topic(topic) == nil && key == "topic.produce":
+			refuse("unknown topic "+textfmt.Shown(topic), fmt.Sprintf("to add a topic, set its throughput and partitions in: %s", m.in.Comparison))
 		case colon >= 0 && m.Topic(topic) == nil:
 			refuse("unknown topic "+textfmt.Shown(topic), "use the name of a topic in the snapshot")
 		case colon >= 0:

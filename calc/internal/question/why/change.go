@@ -5,6 +5,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
@@ -19,15 +20,24 @@ func change(g Given) *Finding {
 	case after.hasRate():
 		return simulatedChange(before, after)
 	}
-	from := before.highest()
-	to := after.highest()
-	if from > 0 && to > 0 && differ(from, to, 50) {
-		return headlineOnly(Disk, explain.HoldsChange{From: from, To: to})
-	}
 	if fact := boundChange(before, after); fact != nil && !after.hasDisk() {
 		return headlineOnly(Size, fact).about(sizeLimit)
 	}
 	return nil
+}
+
+// Settles reports whether the simulation has reached a steady state.
+func (t *Topic) Settles() bool {
+	return t.growth() == explain.Settled && !outcome.ThroughputGrows(t.Simulated.Scenario)
+}
+
+// DiskChange returns the peaks of the fullest disk before and after a change, each in the worst case that it must survive.
+func DiskChange(before, after Disks) explain.SizeChange {
+	size := explain.SizeChange{Figure: explain.BrokerPeak, From: before.Worst.Peak, To: after.Worst.Peak, Lost: after.Worst.Failure}
+	if before.Fullest == brief.FullestLogDir || after.Fullest == brief.FullestLogDir {
+		size.Figure = explain.LogDirPeak
+	}
+	return size
 }
 
 // differ reports whether two figures differ by more than one part in some.
@@ -47,8 +57,8 @@ func simulatedChange(before, after *Topic) *Finding {
 	size := explain.SizeChange{Figure: explain.TopicPeak, From: old.Topic, To: now.Topic}
 	remote := explain.SizeChange{Figure: explain.RemotePeak, From: before.Simulated.AllPartitions.Remote.Bytes, To: after.Simulated.AllPartitions.Remote.Bytes}
 	switch {
-	case old.Broker > 0 && now.Broker > 0 && differ(old.Broker, now.Broker, 100):
-		size = explain.SizeChange{Figure: explain.BrokerPeak, From: old.Broker, To: now.Broker}
+	case old.Broker > 0 && now.Broker > 0 && differ(before.Worst.Peak, after.Worst.Peak, 100):
+		size = DiskChange(before.Disks, after.Disks)
 	case !differ(old.Topic, now.Topic, 100) && differ(remote.From, remote.To, 100):
 		size = remote
 	case before.replicas() == 1 && after.replicas() == 1:

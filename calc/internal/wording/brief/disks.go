@@ -137,6 +137,7 @@ const (
 	Measured                  // today's usage
 	AtLimits                  // the topics count at their size limits
 	WithinLimits              // likewise, and that is below max.disk.usage
+	Settles                   // the peak once new records have replaced today's
 )
 
 // Usage is how full a disk gets.
@@ -156,6 +157,7 @@ func (u Usage) Phrase(w Words) Phrase {
 		Measured:     "%s is at %s now",
 		AtLimits:     "the size limits let %s reach %s",
 		WithinLimits: "the size limits keep %s at %s",
+		Settles:      "%s settles at %s",
 	}[u.Basis], u.Disk, u.Amount)
 	if u.Lost != usage.NoFailure {
 		return w.Say("after %s, %s", Lost(u.Lost), p)
@@ -165,9 +167,10 @@ func (u Usage) Phrase(w Words) Phrase {
 
 // FullAt is the time at which a disk is full.
 type FullAt struct {
-	At     calc.Millis
-	Within bool // At is only the end of the interval in which it fills up
-	Now    bool // it was full when it was measured
+	At          calc.Millis
+	Within      bool // At is only the end of the interval in which it fills up
+	Now         bool // it was full when it was measured
+	Reassigning bool // At is 0, because the disk receives replicas
 }
 
 // Phrase returns words such as "full after 22 h".
@@ -175,6 +178,8 @@ func (f FullAt) Phrase(w Words) Phrase {
 	switch {
 	case f.Now:
 		return w.Say("full now")
+	case f.Reassigning:
+		return w.Say("full during the reassignment")
 	case f.Within:
 		return w.Say("full within %s", f.At)
 	case f.At == 0:

@@ -25,6 +25,8 @@ type Draft struct {
 	BarsTitle string
 	Bars      []Bar // those of the answer, the most urgent first
 
+	Transition *Transition // nil outside a comparison
+
 	When   Part    // as in [Finding], for whichever fact leads
 	Remedy *Remedy // may be nil
 	Tried  *Tried  // may be nil
@@ -35,6 +37,8 @@ type Draft struct {
 	// Ignores are the subjects that the verdict does not depend on, such as the capacity if the question is to find it.
 	Ignores gap.Subject
 	Unused  []string // keys that were specified, and that the question does not use
+	// UsesGrowth reports that the answer counts disk.growth.
+	UsesGrowth bool
 
 	// The rest is only for the first screen of a terminal.
 	BarsInDetails bool // the first screen leaves out the bars

@@ -257,7 +257,7 @@ func (h *headline) trim() bool {
 	return true
 }
 
-// shownBelow is a count that the bars or the table of a screen have too, so a headline can simply leave it out.
+// shownBelow is a figure that the bars or the table of a screen have too, so a headline can simply leave it out.
 type shownBelow interface{ ShownBelow() }
 
 func (h *headline) moveLastFact() {
@@ -286,7 +286,7 @@ func (h *headline) moveBelow(p Part) { h.below = slices.Insert(h.below, 0, p) }
 // moveCondition leaves out the last condition. A condition cannot stand alone, so the fact is repeated below with all of them.
 func (h *headline) moveCondition() {
 	f := &h.finding
-	if !slices.ContainsFunc(h.below, isRepeated) {
+	if _, isShown := f.Only[len(f.Only)-1].(shownBelow); !isShown && !slices.ContainsFunc(h.below, isRepeated) {
 		h.moveBelow(repeated{Finding{Fact: f.Fact, Only: f.Only}})
 	}
 	f.Only = f.Only[:len(f.Only)-1]

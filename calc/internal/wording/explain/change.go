@@ -6,7 +6,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
-	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -31,6 +31,7 @@ const (
 type SizeChange struct {
 	Figure   Figure
 	From, To calc.Bytes
+	Lost     usage.Failure // the case that To is for
 
 	short bool
 }
@@ -46,11 +47,15 @@ func (c SizeChange) Abridged() brief.Part {
 
 // Phrase returns words such as "the topic grows by 108 GiB, from 24.2 GiB to 132 GiB".
 func (c SizeChange) Phrase(w brief.Words) brief.Phrase {
+	if lost := brief.Lost(c.Lost); c.Lost != usage.NoFailure {
+		c.Lost = usage.NoFailure
+		return w.Say("after %s, %s", lost, c)
+	}
 	messages := [...]struct{ same, up, down string }{
 		TopicPeak:     {"the topic stays at %s", "the topic grows by %s", "the topic shrinks by %s"},
 		PartitionPeak: {"peak disk usage stays at %s per partition", "peak disk usage rises by %s per partition", "peak disk usage falls by %s per partition"},
-		BrokerPeak:    {"the fullest broker stays at %s", "the fullest broker needs %s more", "the fullest broker needs %s less"},
-		LogDirPeak:    {"the fullest log directory stays at %s", "the fullest log directory needs %s more", "the fullest log directory needs %s less"},
+		BrokerPeak:    {"the fullest broker stays at %s", "the fullest broker's peak rises by %s", "the fullest broker's peak falls by %s"},
+		LogDirPeak:    {"the fullest log directory stays at %s", "the fullest log directory's peak rises by %s", "the fullest log directory's peak falls by %s"},
 		RemotePeak:    {"remote storage stays at %s", "remote storage grows by %s", "remote storage shrinks by %s"},
 		TopicLimit:    {"the topic can still reach %s", "the topic can grow by %s", "the size limits allow the topic %s less"},
 		BrokerLimit:   {"a broker can still reach %s", "a broker can grow by %s", "the size limits allow a broker %s less"},
@@ -118,14 +123,6 @@ func (c RatioChange) Phrase(w brief.Words) brief.Phrase {
 	return p
 }
 
-// HoldsChange is the throughput that fills the disks before and after a change.
-type HoldsChange struct{ From, To measured.PerDay }
-
-// Phrase returns both throughputs.
-func (c HoldsChange) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("the disks fill up above %s for the topic, instead of %s", rate(c.To), rate(c.From))
-}
-
 // StopsGrowing is a change that limits a topic.
 type StopsGrowing struct{ Peak Peak }
 
@@ -142,14 +139,11 @@ func (t AfterTime) Phrase(w brief.Words) brief.Phrase {
 	return w.Say("after %s of growth", about(calc.Millis(t)))
 }
 
-// IfStartsEmpty is the condition of a time that does not count today's data.
-type IfStartsEmpty struct{}
-
-// Phrase returns the condition.
-func (IfStartsEmpty) Phrase(w brief.Words) brief.Phrase { return w.Say("if it starts empty") }
-
 // Formerly is the usage of a disk before a change.
 type Formerly brief.Amount
+
+// ShownBelow marks it as a figure that the bars have.
+func (Formerly) ShownBelow() {}
 
 // Phrase returns words such as "instead of 72 %".
 func (f Formerly) Phrase(w brief.Words) brief.Phrase {

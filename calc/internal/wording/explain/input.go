@@ -179,6 +179,7 @@ func (b Beside) Phrase(w brief.Words) brief.Phrase {
 
 // Changed is the input of a comparison.
 type Changed struct {
+	Added    string      // the new topics, such as "topic a"; "" without any
 	Settings [][3]string // the key, and its values before and after; "" if it is not set
 	Baseline brief.Part
 }
@@ -196,11 +197,14 @@ func (c Changed) Phrase(w brief.Words) brief.Phrase {
 		return w.Say("%s", text)
 	}
 	var changes []brief.Part
+	if c.Added != "" {
+		changes = append(changes, w.Say("new %s", c.Added))
+	}
 	for _, s := range c.Settings[:min(len(c.Settings), most)] {
 		changes = append(changes, w.Say("%s %s → %s", s[0], value(s[0], s[1]), value(s[0], s[2])))
 	}
 	list := w.Join(", ", changes...)
-	if len(c.Settings) == 0 {
+	if len(changes) == 0 {
 		list = w.Say("no setting changes")
 	} else if len(c.Settings) > most {
 		list = w.Say("%s and %d more", list, len(c.Settings)-most)

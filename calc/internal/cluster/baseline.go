@@ -1,0 +1,211 @@
+package cluster
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// This file settles what a cluster stores today, under today's settings. No change alters that.
+
+// Baseline is the cluster that a comparison starts from.
+type Baseline struct {
+	d      *Description
+	topics map[string]*baselineTopic
+	start  usage.Start
+	goals  usage.Goals // of the changed cluster
+}
+
+// baselineTopic is a topic of a [Baseline].
+type baselineTopic struct {
+	*Topic
+	// stored is its data, by partition. It is nil if the topic has no measured size, and no steady state to stand for one.
+	stored []usage.Stored
+	// outlastsHorizon reports that it has no stored data only because the baseline is not simulated until its steady state.
+	outlastsHorizon bool
+	levels          []level      // of each partition
+	peaks           []calc.Bytes // likewise
+}
+
+// level is the space that a replica uses today, and by how much it swings.
+type level struct{ used, swing calc.Bytes }
+
+// NewBaseline returns what the topics of a description store. today and changed are the goals before and after the change. progress and the
+// error are as in [Run].
+func NewBaseline(d *Description, today, changed usage.Goals, progress func(done, all int) bool) (*Baseline, error) {
+	r := newRunner(d, progress)
+	r.noBrokers = true
+	if err := r.check(); err != nil {
+		return nil, err
+	}
+	r.all = len(r.classes)
+	if r.simulateAll(); r.stopped {
+		return nil, ErrStopped
+	}
+	b := &Baseline{d: r.d, topics: map[string]*baselineTopic{}, goals: changed}
+	steady := map[int]*usage.Stored{} // by class
+	for i := range r.d.Topics {
+		if t := &r.d.Topics[i]; t.born == 0 && !t.internal() {
+			past := &baselineTopic{Topic: t, stored: r.storedBy(t, steady)}
+			if t.Present == nil && slices.ContainsFunc(past.stored, func(s usage.Stored) bool { return s.Age > r.horizon }) {
+				past.stored, past.outlastsHorizon = nil, true // the change would seem to add what the baseline lacks
+			}
+			for n, class := range t.classes {
+				past.levels = append(past.levels, r.classes[class].levelToday(past.stored, n))
+				past.peaks = append(past.peaks, r.classes[class].load.Bytes)
+			}
+			b.topics[t.Name] = past
+		}
+	}
+	for _, t := range r.topics {
+		if t.group != "" {
+			b.topics[t.Name] = b.topics[t.group]
+		}
+	}
+	if len(d.Brokers) == 0 {
+		return b, nil
+	}
+	return b, b.place(r, today.Survive)
+}
+
+// storedBy returns [baselineTopic.stored]. steady remembers the steady state of each class.
+func (r *runner) storedBy(t *Topic, steady map[int]*usage.Stored) (stored []usage.Stored) {
+	if t.Present != nil {
+		var age calc.Millis
+		if t.size != nil {
+			age = t.size.DataAge()
+		}
+		return r.d.presentAt(t, age)
+	}
+	for _, i := range t.classes {
+		if _, known := steady[i]; !known {
+			steady[i] = r.classes[i].steadyState()
+		}
+		if steady[i] == nil {
+			return nil
+		}
+		stored = append(stored, *steady[i])
+	}
+	return stored
+}
+
+// presentAt returns the measured data of a topic, with some age.
+func (d *Description) presentAt(t *Topic, age calc.Millis) []usage.Stored {
+	log := LogOf(d, t)
+	return convert(t.Present, func(size calc.Bytes) usage.Stored { return usage.StoredBy(log, size, age) })
+}
+
+// steadyState returns what a log stores on average at today's throughput. It returns nil unless retention alone limits the log, and its traffic
+// has always been the same.
+func (c *class) steadyState() *usage.Stored {
+	s, log := c.scenario, c.scenario.Log()
+	_, hasSizeLimit := limit.OfReplica(log)
+	isPlain := (limit.Expires(log) || hasSizeLimit) && !log.Compact && !log.RemoteStorage
+	switch {
+	case c.idle() && !c.unknown && !c.input.IsSet("backlog"):
+		return &usage.Stored{}
+	case c.unknown || !isPlain || len(s.Steps()) > 0 || c.input.IsSet("backlog") || s.MostAhead() > 0 || s.MostBehind() > 0:
+		return nil
+	}
+	if slices.ContainsFunc(CurveKeys, c.input.IsSet) { // the average is that of whole weeks, before any growth
+		in := c.input
+		in.Reset("produce.growth")
+		var err error
+		if s, err = scenarioFor(in, 4*7*calc.Day); err != nil {
+			return nil
+		}
+		if from, period, repeats := s.Steady(); !repeats || from > period {
+			return nil
+		}
+	}
+	const oldest = calc.Millis(century / 2)
+	daily := s.MeanBytes(calc.Day)
+	written := func(age calc.Millis) usage.Stored {
+		return usage.StoredBy(log, calc.Bytes(intmath.MulDiv(int64(daily), int64(age), int64(calc.Day))), age)
+	}
+	// Half a check interval has passed on average since Kafka has deleted anything.
+	wait := s.Broker().RetentionCheckInterval / 2
+	kept := written(oldest).Kept(log)
+	if kept.Age == oldest {
+		return nil // it never reaches its size limit
+	}
+	return new(written(min(kept.Age+wait, oldest)))
+}
+
+// place finds the fullest disk of today. If a disk could not hold the steady state, the cluster has not reached it.
+func (b *Baseline) place(r *runner, survive usage.Failure) (err error) {
+	sizes, alive := r.sizes(), func() bool { r.tick(0); return !r.stopped }
+	if b.start, err = b.StartOn(sizes, r.cluster, survive, alive); err != nil {
+		return err
+	}
+	normal := b.start
+	if survive != usage.NoFailure {
+		normal, err = b.StartOn(sizes, r.cluster, usage.NoFailure, alive)
+	}
+	for _, past := range b.topics {
+		if normal.IsFull() && past.Present == nil {
+			past.stored = nil
+		}
+	}
+	return err
+}
+
+// StartOn returns the fullest disk of today, for the topics of a workload. Those that the baseline lacks count at their peak.
+func (b *Baseline) StartOn(w *usage.Workload, c usage.Cluster, survive usage.Failure, alive func() bool) (usage.Start, error) {
+	today := &usage.Workload{Axis: w.Axis, Topics: slices.Clone(w.Topics)}
+	var swings []calc.Bytes // by profile
+	profiles := map[level]int{}
+	for i, t := range w.Topics {
+		past := b.topics[t.Name]
+		today.Topics[i].Profiles = make([]int, len(t.Profiles))
+		for n, profile := range t.Profiles {
+			l := level{used: w.Profiles[profile].Peak}
+			if past != nil && n < len(past.levels) {
+				l = past.levels[n]
+			}
+			if _, known := profiles[l]; !known {
+				profiles[l] = len(swings)
+				today.Profiles, swings = append(today.Profiles, usage.Profile{Peak: l.used}), append(swings, l.swing)
+			}
+			today.Topics[i].Profiles[n] = profiles[l]
+		}
+	}
+	e := usage.Evaluate(today, usage.NewPlacement(c, today.Topics))
+	e.Alive = alive
+	worst, err := e.Worst(usage.LogDir, survive)
+	if err != nil {
+		return usage.Start{}, err
+	}
+	return usage.Start{Used: worst.Peak, Size: worst.Size, Capacity: c.Capacity(), Swing: e.SumOn(worst.Fullest, swings)}, nil
+}
+
+// of returns a topic as it is in the baseline, or nil if it is new.
+func (b *Baseline) of(t *Topic) *baselineTopic { return b.topics[t.Name] }
+
+// levelToday returns the level of a partition in this class. A log whose data is unknown counts at its peak, as it does after the change.
+func (c *class) levelToday(all []usage.Stored, partition int) level {
+	switch {
+	case all == nil && c.growing:
+		return level{}
+	case c.unknown || partition >= len(all):
+		return level{used: c.load.Bytes}
+	}
+	overhead, stored := usage.OverheadOf(c.input.Given), all[partition]
+	indexes := max(c.load.Bytes-overhead.On(c.atPeak.Log+c.atPeak.AwaitingLog), 0)
+	wait := intmath.Add(c.scenario.Broker().RetentionCheckInterval, c.scenario.Log().FileDeleteDelayMs)
+	untilDeleted := calc.Bytes(intmath.MulDiv(int64(stored.Bytes), int64(min(wait, stored.Age)), int64(max(stored.Age, 1))))
+	// The rest of what its peak has beside the records, such as the copy of a cleaning, comes and goes.
+	ofStored := min(indexes, calc.Bytes(intmath.MulDiv(int64(indexes), int64(stored.Bytes), int64(max(c.atPeak.Log, 1)))), stored.Bytes/100)
+	return level{overhead.On(stored.Bytes) + ofStored, intmath.Add(overhead.On(stored.Segment+untilDeleted), indexes-ofStored)}
+}
+
+// mostInOneDir returns the sum of the largest replicas of the topic that Kafka can place in one log directory.
+func (t *baselineTopic) mostInOneDir(c usage.Cluster) calc.Bytes {
+	peaks := slices.Sorted(slices.Values(t.peaks))
+	onBroker := calc.MostReplicasPerBroker(int64(len(peaks)), int64(t.Replication), int64(max(len(c.Brokers), 1)))
+	inDir := min(intmath.MulDivUp(onBroker, 1, int64(max(c.FewestDirs(), 1))), int64(len(peaks)))
+	return calc.Bytes(intmath.Mul(int64(total(peaks[int64(len(peaks))-inDir:])), int64(max(t.Count, 1))))
+}

@@ -1,0 +1,92 @@
+package cluster
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file derives the throughput of a changed topic from today's.
+
+// Factor is a multiple of today's throughput.
+type Factor struct{ Num, Den int64 }
+
+// scaleThroughputs applies [Edits.Factors]. If a comparison changes the compression, a topic receives the same records as today, and not the same
+// bytes.
+func (l *loader) scaleThroughputs() {
+	for i := range l.Topics {
+		t := &l.Topics[i]
+		if l.Baseline != nil {
+			l.keepRecordRate(t)
+		}
+		factor, isOwn := l.Edits.Factors[t.Name]
+		if !isOwn {
+			factor = l.Edits.Factors[""]
+		}
+		if factor.Num == factor.Den || t.isNew || t.isStray() || !l.isWritten(t) {
+			continue
+		}
+		if t.size != nil {
+			t.age = t.size.DataAge()
+		}
+		t.Produce, t.rescaled = t.Produce.Scaled(factor.Num, factor.Den), true
+		for _, key := range RateKeys {
+			if value, given := lastValue(l.settingsOf(t), key); given {
+				t.Settings = append(slices.Clip(t.Settings), scaledRate(calc.Pair{Key: key, Value: value}, factor.Num, factor.Den))
+			}
+		}
+		if t.wholeSeries != "" {
+			t.wholeSeries = scaleSeries(t.wholeSeries, factor.Num, factor.Den)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(l.Edits.Factors)) {
+		if name != "" && !l.incomplete && !slices.ContainsFunc(l.Topics, func(t Topic) bool { return t.Name == name }) {
+			l.rejectUnknownTopic(name, convert(l.Topics, func(t Topic) string { return t.Name }))
+		}
+	}
+}
+
+// RateKeys are the settings with a throughput, apart from that of the topic itself.
+var RateKeys = []string{"burst.rate", "topic.peak", "produce.series"}
+
+// scaledRate multiplies one of [RateKeys]. It returns any other setting as it is.
+func scaledRate(p calc.Pair, num, den int64) calc.Pair {
+	if p.Key == "produce.series" {
+		p.Value = scaleSeries(p.Value, num, den)
+	} else if rate, err := calc.ParseRate(p.Value); slices.Contains(RateKeys, p.Key) && err == nil {
+		p.Value = rate.Scaled(num, den).Text()
+	}
+	return p
+}
+
+// keepRecordRate turns a topic's throughput into records, if only its compression ratio differs from the baseline.
+func (l *loader) keepRecordRate(t *Topic) {
+	past := l.Baseline.of(t)
+	if past == nil || t.Produce.Zero() || t.Produce.Records() || t.Produce != past.Produce {
+		return
+	}
+	ratioOf := func(d *Description, t *Topic) calc.Ratio {
+		ratio, _ := calc.ParseRatio(d.TopicInput(t).Get("compression.ratio")) // the run reports an invalid one
+		return ratio
+	}
+	if !hasKey(slices.Concat(l.settingsOf(t), l.Baseline.d.settingsOf(past.Topic)), "compression.ratio") || ratioOf(l.Baseline.d, past.Topic) == ratioOf(l.Description, t) ||
+		hasKey(l.settingsOf(t), append([]string{"steps"}, RateKeys...)...) {
+		return
+	}
+	today, err := calc.NewScenario(InputOf(l.Baseline.d, past.Topic))
+	if err != nil {
+		return
+	}
+	records := t.Produce.Scaled(1000, today.Batch().MilliBytesPerRecord)
+	period := calc.Second
+	if records.PerSecond() < 1000 {
+		period = calc.Day
+	}
+	t.Produce, t.rescaled = units.RecordRateOf(intmath.MulDivUp(records.Amount(), int64(period), int64(records.Per())), period), true
+}
+
+// IsRescaled reports whether a comparison has derived a topic's throughput from today's, so that it differs from the user's settings.
+func IsRescaled(t *Topic) bool { return t.rescaled }

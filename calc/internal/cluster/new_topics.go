@@ -1,0 +1,73 @@
+package cluster
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+)
+
+// This file adds the topics that only the user's settings have to those that exist.
+
+// NewTopics returns the topics that the user's settings add to existing ones.
+func NewTopics(d *Description) (names []string) {
+	for i := range d.Topics {
+		if d.Topics[i].isNew {
+			names = append(names, d.Topics[i].Name)
+		}
+	}
+	for _, c := range d.Changes {
+		if do, creates := c.Do.(Create); creates && do.Topic.isNew {
+			names = append(names, do.Topic.Name)
+		}
+	}
+	return names
+}
+
+// withOwnCount returns the names in settings such as NAME:partitions=12 that no topic has.
+func (l *loader) withOwnCount(settings []calc.Pair) (names []string) {
+	for _, p := range settings {
+		name, isCount := strings.CutSuffix(p.Key, ":partitions")
+		isNew := isCount && !slices.ContainsFunc(l.Topics, func(t Topic) bool { return t.Name == name })
+		if isNew && calc.CheckTopicName(name) == nil && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// createdAfterDir returns the topics that are created after [Edits.AddDir].
+func (l *loader) createdAfterDir(settings []calc.Pair) []string {
+	if l.Edits.AddDir == "" {
+		return nil
+	}
+	return l.withOwnCount(settings)
+}
+
+// typedNew returns the unknown names that have their own throughput and partition count. With less, a name is more likely a misspelling.
+func (l *loader) typedNew(settings []calc.Pair) []string {
+	names := slices.DeleteFunc(l.withOwnCount(settings), func(name string) bool {
+		return l.ForScan || ResemblesInternal(name) || slices.Contains(l.Edits.New, name) || !hasKey(settings, name+":topic.produce", name+":produce")
+	})
+	return slices.Concat(names, l.createdAfterDir(settings))
+}
+
+// addNewTopics adds empty topics to those that exist.
+func (l *loader) addNewTopics(names []string) {
+	known := l.numbers()
+	for _, name := range names {
+		if _, exists := known[name]; exists {
+			continue
+		}
+		t := l.topic(known, name)
+		t.Partitions, t.isNew = 1, true
+		if l.Edits.AddDir != "" {
+			l.Edits.created = append(l.Edits.created, name)
+		}
+	}
+}
+
+// forNewTopic returns the settings for all topics without those that describe existing data.
+func forNewTopic(shared []calc.Pair) []calc.Pair {
+	return slices.DeleteFunc(slices.Clone(shared), func(p calc.Pair) bool { return slices.Contains(SizeKeys, p.Key) })
+}

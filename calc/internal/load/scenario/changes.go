@@ -1,0 +1,97 @@
+package scenario
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
+)
+
+// This file reads what only a change can say: a multiple of today's throughput, and a topic that the baseline lacks.
+
+// cutFactors separates the settings such as throughput=2x from the others. The result has them by topic, and that for all topics under "".
+func cutFactors(settings []calc.Pair) (rest []calc.Pair, factors map[string]cluster.Factor) {
+	factors = map[string]cluster.Factor{}
+	for _, p := range settings {
+		name := withoutTopic(p.Key)
+		if num, den, isFactor := notation.ThroughputFactor(name, p.Value); isFactor {
+			factors[strings.TrimSuffix(strings.TrimSuffix(p.Key, name), ":")] = cluster.Factor{Num: num, Den: den}
+		} else {
+			rest = append(rest, p)
+		}
+	}
+	return rest, factors
+}
+
+// readChanges notes the factors of a change, and the topics that it adds to a baseline. A throughput of its own replaces a topic's factor.
+func (in *Input) readChanges(baseline *Scenario, settings []calc.Pair, factors map[string]cluster.Factor) {
+	all := map[string]cluster.Factor{}
+	maps.Copy(all, in.factors)
+	var named []string
+	for _, p := range settings {
+		name, key, isNamed := strings.Cut(p.Key, ":")
+		if !isNamed && figureOf(p.Key) == "topic.produce" {
+			clear(all)
+		} else if isNamed && figureOf(key) == "topic.produce" {
+			named = append(named, name)
+		}
+	}
+	maps.Copy(all, factors)
+	for _, name := range named {
+		if len(all) > 0 {
+			all[name] = cluster.Factor{Num: 1, Den: 1}
+		}
+	}
+	if in.factors = all; named == nil {
+		return
+	}
+	today := baseline.mergeAll(false).Topics
+	for _, name := range named {
+		exists := slices.ContainsFunc(today, func(t cluster.Topic) bool { return t.Name == name || cluster.HasMember(&t, name) })
+		isMeant := !baseline.filesMayHaveTopics() || hasKey(settings, name+":partitions") // beside listed topics, it may be a misspelling
+		if !exists && isMeant && calc.CheckTopicName(name) == nil && !cluster.ResemblesInternal(name) && !slices.Contains(in.added, name) {
+			in.added = append(slices.Clip(in.added), name)
+		}
+	}
+}
+
+// AddedTopics returns the topics that the changes of a scenario add.
+func (in *Input) AddedTopics() []string { return in.added }
+
+// Factors returns the multiples of today's throughput among the changes, as settings such as orders:throughput=2x.
+func (in *Input) Factors() (settings []calc.Pair) {
+	for _, name := range slices.Sorted(maps.Keys(in.factors)) {
+		if f := in.factors[name]; f.Num != f.Den {
+			settings = append(settings, calc.Pair{Key: strings.TrimPrefix(name+":throughput", ":"), Value: notation.FactorText(f.Num, f.Den)})
+		}
+	}
+	return settings
+}
+
+// describingToday are the settings of a scan that say how the cluster is, or what to judge it by.
+var describingToday = []string{"disk", "horizon", "kafka.version", "topic.keys", "record.keys", "record.value", cluster.TotalKey}
+
+// AsComparison returns the command that compares the files of a scan with its what-ifs. files replaces those of the scenario, unless it is nil.
+func (s *Scenario) AsComparison(files []cluster.File) string {
+	var today, changes []calc.Pair
+	for _, p := range s.typed {
+		key := withoutTopic(p.Key)
+		if r, _ := notation.Read(key, p.Value); r.Key != "" {
+			key = r.Key
+		}
+		switch {
+		case key == "move" || key == GrowthKey: // only a scan has them
+		case IsGoal(key) || slices.Contains(describingToday, key):
+			today = append(today, p)
+		default:
+			changes = append(changes, p)
+		}
+	}
+	if files == nil {
+		files = s.Files
+	}
+	return commandLine("compare", files, today, changes)
+}

@@ -1,0 +1,146 @@
+package usage
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file decides which level a change to a running cluster is judged by.
+
+// Start is the fullest disk of a cluster before a change.
+type Start struct {
+	Used, Size units.Bytes // Size is 0 if it is unknown
+	// Swing is by how much that disk gets fuller without any change, while its segments fill up.
+	Swing units.Bytes
+	// Capacity is that of all disks.
+	Capacity units.Bytes
+}
+
+// IsFull reports whether the data does not fit on that disk.
+func (s Start) IsFull() bool { return s.Size > 0 && s.Used >= s.Size }
+
+// Transition is the fullest disk after a change, from today until new records have replaced today's.
+type Transition struct {
+	Today            Start
+	Highest, Settled Case
+	Span             units.Millis // of their series
+	// IsJudged reports that the answer is for Highest, because the usage rises, or does not fit. Otherwise it is for Settled.
+	IsJudged bool
+	// AboveUntil is the time from which all disks stay within the maximum usage. It is 0 if they always do, and Never if they settle above it.
+	AboveUntil units.Millis
+}
+
+// Transition follows a change whose workload starts with today's data. It returns the evaluation that the change is judged by.
+func (e *Evaluation) Transition(today Start, goals Goals) (*Evaluation, *Transition, error) {
+	t := &Transition{Today: today, Span: e.Span}
+	var err error
+	if t.Highest, err = e.Worst(LogDir, goals.Survive); err != nil {
+		return e, nil, err
+	}
+	t.Settled = t.Highest
+	settled := e
+	if w := e.Workload.Settled(); w != e.Workload {
+		settled = Evaluate(w, e.Placement)
+		settled.Alive = e.Alive
+		if t.Settled, err = settled.Worst(LogDir, goals.Survive); err != nil {
+			return e, nil, err
+		}
+	}
+	if t.AboveUntil, err = e.aboveUntil(t, goals); err != nil {
+		return e, nil, err
+	}
+	isFull := t.Highest.Size > 0 && t.Highest.Peak >= t.Highest.Size
+	if t.IsJudged = isFull || t.rises(e.Capacity()); t.IsJudged {
+		return e, t, nil
+	}
+	return settled, t, nil
+}
+
+// rises reports whether a disk gets fuller than the fullest is today. Other disks of the same cluster may have other sizes, so their shares
+// count. If the change replaces the disks, only their bytes can be compared.
+func (t *Transition) rises(capacity units.Bytes) bool {
+	ceiling := intmath.Add(t.Today.Used, t.Today.Swing)
+	if t.Today.Size > 0 && capacity == t.Today.Capacity && t.Highest.Size > 0 {
+		ceiling = units.Bytes(intmath.MulDiv(int64(ceiling), int64(t.Highest.Size), int64(t.Today.Size)))
+	}
+	return t.Highest.Peak > ceiling
+}
+
+// aboveUntil returns [Transition.AboveUntil].
+func (e *Evaluation) aboveUntil(t *Transition, goals Goals) (units.Millis, error) {
+	limitOf := func(size units.Bytes) units.Bytes {
+		return units.Bytes(intmath.MulDiv(int64(size), goals.Limit(), 100*100))
+	}
+	switch {
+	case t.Highest.Size == 0 || t.Highest.Peak <= limitOf(t.Highest.Size):
+		return 0, nil
+	case t.Settled.Peak > limitOf(t.Settled.Size):
+		return units.Never, nil
+	}
+	until := intervalsUntilWithin(t.Highest.Series, 0, limitOf(t.Highest.Size))
+	layouts, err := e.chosenLayouts()
+	for _, l := range layouts { // a disk with a lower peak may need longer
+		for i, partitions := range l.partitionsOf {
+			if dir := e.Dirs[i]; dir.Size > 0 && intmath.Add(e.bound(partitions), dir.Other) > limitOf(dir.Size) {
+				until = max(until, intervalsUntilWithin(e.Sum(nil, partitions), 0, limitOf(dir.Size)-dir.Other))
+			}
+		}
+	}
+	return units.Millis(until) * e.Span, err
+}
+
+// intervalsUntilWithin returns the number of intervals after which a series stays within a range.
+func intervalsUntilWithin(series []units.Bytes, least, most units.Bytes) int {
+	for i, size := range slices.Backward(series) {
+		if size < least || size > most {
+			return i + 1
+		}
+	}
+	return 0
+}
+
+// SumOn adds up an amount by profile for the replicas of a disk. Those that it receives after a failure count as its average one.
+func (e *Evaluation) SumOn(disk Fullest, amounts []units.Bytes) (sum units.Bytes) {
+	for _, p := range disk.Partitions {
+		sum = intmath.Add(sum, amounts[e.profileOf[p]])
+	}
+	own := int64(max(len(disk.Partitions), 1))
+	return units.Bytes(intmath.MulDiv(int64(sum), own+int64(disk.Received), own))
+}
+
+// After returns the case that the change is judged by.
+func (t *Transition) After() Case {
+	if t.IsJudged {
+		return t.Highest
+	}
+	return t.Settled
+}
+
+// tolerance is the difference between two levels that the segments alone can cause.
+func (t *Transition) tolerance() units.Bytes { return max(t.Today.Swing, t.Settled.Peak/100) }
+
+// Overshoots reports whether the usage is clearly higher on the way than where it settles.
+func (t *Transition) Overshoots() bool { return t.Highest.Peak-t.tolerance() > t.Settled.Peak }
+
+// HighestAt returns when the usage is highest, to within the swing of the segments.
+func (t *Transition) HighestAt() units.Millis {
+	return FirstAt(t.Highest.Series, t.Highest.Peak-t.Highest.Peak/500, t.Span)
+}
+
+// SettlesAt returns when the usage reaches the settled level. It means nothing for logs that keep growing.
+func (t *Transition) SettlesAt() units.Millis {
+	series := t.Highest.Series
+	level := t.Settled.Peak
+	if t.Highest.Broker != t.Settled.Broker || t.Highest.Path != t.Settled.Path || t.Highest.Seed != t.Settled.Seed {
+		level = min(level, slices.Max(series[len(series)*9/10:])) // another disk is the fullest in the end
+	}
+	if t.Overshoots() {
+		return units.Millis(intervalsUntilWithin(series, 0, intmath.Add(level, level/100))) * t.Span
+	}
+	if series[0] >= level-t.tolerance() {
+		return 0
+	}
+	return FirstAt(series, min(level-level/200, t.Highest.Peak), t.Span)
+}

@@ -1,0 +1,147 @@
+package fit
+
+import (
+	"fmt"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file says what happens to the disks between a change and its new steady state. One topic and a cluster share it.
+
+// FromToday is how the new side of a comparison continues from its baseline.
+type FromToday struct {
+	Delta *cluster.Delta    // nil if nothing is known about today's data
+	Way   *usage.Transition // nil without disks, and with steps that move replicas
+	// Settles reports that the logs reach a steady state, and Reassigns that the change moves or copies replicas.
+	Settles, Reassigns bool
+	SeveralTopics      bool
+}
+
+// WaitingIsEnough reports whether the usage falls below the maximum by itself, and fills no disk before that.
+func (f FromToday) WaitingIsEnough() bool {
+	return f.Way != nil && f.Settles && f.Way.Overshoots() && f.Way.AboveUntil != calc.Never && f.Way.Highest.Peak < f.Way.Highest.Size
+}
+
+// Qualify returns the verdict on the disks in the words of a change.
+func (f FromToday) Qualify(verdict brief.Finding) brief.Finding {
+	full, fills := verdict.Fact.(brief.FillsUp)
+	if fills && full.At == 0 && !full.Now && f.Reassigns {
+		full.Reassigning = true
+		verdict.Fact = full
+	}
+	if level, isUsage := verdict.Fact.(brief.Usage); isUsage && level.Basis == brief.Peak && f.Way != nil && f.Settles && !f.Way.IsJudged && f.Way.Overshoots() {
+		level.Basis = brief.Settles
+		verdict.Fact = level
+	}
+	switch {
+	case f.Delta == nil && fills:
+		verdict.Only = append(verdict.Only, brief.IfStartsEmpty{})
+	case f.Delta != nil && f.Delta.Unknown != nil && (fills || f.Delta.DependsOnToday):
+		verdict.Only = append(verdict.Only, f.startsEmpty())
+	}
+	return verdict
+}
+
+func (f FromToday) startsEmpty() brief.IfStartsEmpty {
+	if !f.SeveralTopics {
+		return brief.IfStartsEmpty{}
+	}
+	return brief.IfStartsEmpty{Topics: cluster.TopicList(f.Delta.Unknown), Several: len(f.Delta.Unknown) > 1}
+}
+
+// AddTo adds the other levels to a draft whose bars are those before and after the change.
+func (f FromToday) AddTo(d *brief.Draft) {
+	f.addDelta(d)
+	if full, _ := d.Answer().Headline.Fact.(brief.FillsUp); full.Reassigning && len(d.Bars) == 2 {
+		d.Bars[1].Note = "full" //text:yes
+	} else if f.Reassigns {
+		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.NeedsReassignment{}})
+	}
+	way := f.Way
+	if way == nil {
+		return
+	}
+	if len(d.Bars) > 0 { // otherwise its sizes are not those of a disk
+		d.Transition = &brief.Transition{Transition: way, Settles: f.Settles}
+	}
+	if way.IsJudged && way.Overshoots() {
+		d.Add(brief.Entry{Rank: brief.Cause, Causes: []brief.Part{brief.OldRecordsStay{HighestAt: way.HighestAt()}}, Refutes: brief.ItsCause})
+	}
+	if f.WaitingIsEnough() && way.AboveUntil > 0 {
+		from := usage.FirstAt(way.Highest.Series, d.Limit.Of(way.Highest.Size)+1, way.Span)
+		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.AboveFor{Limit: d.Limit, From: from, Until: way.AboveUntil}})
+	}
+	if len(d.Bars) == 2 {
+		f.addBars(d)
+	} else if f.Settles && way.Overshoots() {
+		d.Say(brief.Note, fmt.Sprintf("The size settles after about %s.", format.About(way.SettlesAt())))
+	}
+}
+
+// addDelta adds what follows from the topics alone.
+func (f FromToday) addDelta(d *brief.Draft) {
+	if f.Delta == nil {
+		return
+	}
+	if f.Delta.Shrunk != nil {
+		d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Fails, Unconditional: true, Alerts: []brief.Part{brief.FewerPartitions{Topics: cluster.TopicList(f.Delta.Shrunk)}}})
+	}
+	if f.Delta.AtMost > 0 {
+		d.Gaps = append(d.Gaps, todaysDataGap(f.Delta, f.SeveralTopics))
+	}
+}
+
+// todaysDataGap is the gap for the topics of a baseline whose data is not known.
+func todaysDataGap(delta *cluster.Delta, severalTopics bool) gap.Gap {
+	g := gap.Gap{Missing: "today's size", Next: gap.Set("", "topic.size=SIZE"), About: gap.Usage, AtMost: delta.AtMost}
+	if severalTopics {
+		g.Missing, g.Next = fmt.Sprintf("today's size of %s", cluster.TopicList(delta.Unknown)), gap.Set(delta.Unknown[0], "topic.size=SIZE")
+	}
+	return g
+}
+
+// addBars says when the level after the change is reached, and adds the levels that differ from both bars.
+func (f FromToday) addBars(d *brief.Draft) {
+	way, before, after := f.Way, d.Bars[0], d.Bars[1]
+	aside := func(label string, c usage.Case, at calc.Millis) brief.Bar {
+		return brief.Bar{Label: label, Peak: c.Peak, Size: c.Size, Aside: true, Note: f.noteOfTime(at)}
+	}
+	today := usage.Case{Fullest: usage.Fullest{Peak: way.Today.Used, Size: way.Today.Size}}
+	bars := []brief.Bar{before, after}
+	// A baseline that still fills up, or whose throughput grows, peaks far above today's level.
+	if ceiling := today.Peak + way.Today.Swing; f.Delta.Unknown == nil && today.Peak > 0 && before.Peak > ceiling && usage.Differ(before.Peak, ceiling) {
+		bars = []brief.Bar{aside("Today", today, 0), before, after}
+	}
+	reached := way.SettlesAt()
+	switch {
+	case way.IsJudged && way.Overshoots():
+		reached = way.HighestAt()
+		if f.Settles {
+			bars = append(bars, aside("Settled", way.Settled, way.SettlesAt()))
+		}
+	case way.Overshoots() && (way.Highest.Size != today.Size || usage.Differ(way.Highest.Peak, today.Peak)):
+		bars = append(bars, aside("Highest", way.Highest, way.HighestAt()))
+	}
+	for i := range bars {
+		if bar := &bars[i]; !bar.Aside && bar.Note == "" && f.Settles && f.Delta.Unknown == nil {
+			bar.Note = f.noteOfTime(reached)
+		}
+	}
+	d.Bars = bars
+}
+
+// noteOfTime returns the note of a bar for a time, or "" if that is at once.
+func (f FromToday) noteOfTime(at calc.Millis) string {
+	switch {
+	case at == 0:
+		return ""
+	case at <= f.Way.Span: // the series shows no shorter time
+		return fmt.Sprintf("within %s", format.RoundedUp(at))
+	}
+	return fmt.Sprintf("after %s", format.About(at))
+}
