@@ -72,7 +72,7 @@ func TestComparisonAssumesOneEdition(t *testing.T) {
 func TestComparedClustersHaveTheFiguresOfEachSide(t *testing.T) {
 	const baseline = "topics=4 partitions=6 throughput=20KB/s retention=7d replicas=3 brokers=3"
 	for change, says := range map[string]string{
-		"segment.bytes=128MB":    "The fullest broker needs 22.",
+		"segment.bytes=128MB":    "The fullest broker's peak falls by 22.",
 		"brokers=6":              "this needs a reassignment",
 		"retention=3d":           "The change deletes records of topic-1",
 		"topic-2:retention=3d":   "The change deletes records of topic-2.",
@@ -214,7 +214,7 @@ func TestAChangeThatNamesOneTopicKeepsItsEffectOnTheOthers(t *testing.T) {
 			assert.IsType(t, [2]*calc.Answer{}, a.Detail, "a program still gets the figures of the named topic")
 		}
 		alone := ask(t, baseline, answer.Compare{With: baseline.With(nil, pairs("clicks:retention=12h disk=6TB")...)})
-		assert.Contains(t, alone.Brief().Question, "beside 1 other topic")
+		assert.Contains(t, alone.Brief().Headline, "The change deletes records of clicks. The data fits")
 	}
 }
 

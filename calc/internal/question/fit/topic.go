@@ -316,9 +316,11 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 		if _, isLarge := f.Fault.(explain.SegmentAboveLimit); isLarge && slices.ContainsFunc(causes, blamesSegments) {
 			entry.Rank = brief.Detail
 		}
-		if entry.Rank >= brief.Warning && slices.Contains(t.unchanged, d.Words().Sentences(f.Note)) { // the change does not affect it
+		isUnaffected := f.Note != nil && entry.Rank >= brief.Warning && slices.Contains(t.unchanged, d.Words().Sentences(f.Note))
+		if isUnaffected {
 			entry.Rank = brief.Detail
-		} else if f == toFix {
+		}
+		if f == toFix && (!isUnaffected || f.Problem().Kind.IsOfDisk()) { // the verdict still needs its fixes
 			t.addFixes(&entry, f)
 		}
 		d.Add(entry)
