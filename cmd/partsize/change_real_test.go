@@ -1,0 +1,110 @@
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/cmd/partsize/internal/kafkatest"
+)
+
+// Before each change, a topic has one partition, on the first of two brokers. Its segments are small beside its data, so that the
+// tolerance cannot hide the difference between the highest usage and the settled one.
+const (
+	oldThroughput, oldRetention, newRetention = 600_000, time.Minute, 3 * time.Minute
+	changedSegment                            = 1 << 20
+)
+
+// realChange lengthens the retention of a topic, and sets its throughput and its number of partitions.
+type realChange struct {
+	topic                  string
+	throughput, partitions int
+}
+
+func TestRealBrokersFollowAChange(t *testing.T) {
+	c := kafkatest.Start(t, kafkatest.Options{
+		Brokers: 2, Properties: []string{"log.retention.check.interval.ms=1000", "log.segment.delete.delay.ms=1000"},
+	})
+	for _, change := range []realChange{{"less-throughput", oldThroughput / 4, 1}, {"more-partitions", oldThroughput, 2}} {
+		t.Run(change.topic, func(t *testing.T) {
+			t.Parallel()
+			predicted := change.predict(t)
+			kafkatest.CreateTopic(t, c.Client, change.topic, [][]int32{{1}}, smallSegments, fmt.Sprint("retention.ms=", oldRetention.Milliseconds()))
+			change.write(t, c, oldThroughput, 1, oldRetention+15*time.Second)
+			change.apply(t, c)
+			highest := change.write(t, c, change.throughput, change.partitions, newRetention+20*time.Second)
+			settled := change.write(t, c, change.throughput, change.partitions, 20*time.Second)
+
+			t.Logf("highest: %d bytes, predicted %d; settled: %d bytes, predicted %d", highest, predicted.Highest, settled, *predicted.Settled)
+			tolerance := func(size calc.Bytes) float64 { return float64(size/20 + 2*changedSegment) }
+			assert.InDelta(t, int64(predicted.Highest), int64(highest), tolerance(predicted.Highest))
+			assert.InDelta(t, int64(*predicted.Settled), int64(settled), tolerance(*predicted.Settled))
+			assert.Greater(t, float64(highest-*predicted.Settled), 2*tolerance(highest), "the settled size alone must be a wrong answer")
+		})
+	}
+}
+
+func (change realChange) predict(t *testing.T) *answer.Transition {
+	exit, stdout, stderr := runIn(t, strings.Fields(fmt.Sprintf(
+		"compare --json brokers=2 disk=1GB partitions=1 replicas=1 %s log.retention.check.interval.ms=1s file.delete.delay.ms=1s "+
+			"throughput=%dB/s retention.ms=%d --with throughput=%dB/s retention.ms=%d partitions=%d",
+		smallSegments, oldThroughput, oldRetention.Milliseconds(), change.throughput, newRetention.Milliseconds(), change.partitions))...)
+	require.Zero(t, exit, stderr)
+	var result struct{ Brief answer.Brief }
+	require.NoError(t, json.Unmarshal([]byte(stdout), &result))
+	require.NotNil(t, result.Brief.Transition)
+	require.NotNil(t, result.Brief.Transition.Settled)
+	return result.Brief.Transition
+}
+
+// apply uses the protocol, because Kafka's tools take seconds to start, during which nothing would be written.
+func (change realChange) apply(t *testing.T, c *kafkatest.Cluster) {
+	alter := kmsg.NewPtrIncrementalAlterConfigsRequest()
+	alter.Resources = []kmsg.IncrementalAlterConfigsRequestResource{{
+		ResourceType: kmsg.ConfigResourceTypeTopic, ResourceName: change.topic,
+		Configs: []kmsg.IncrementalAlterConfigsRequestResourceConfig{{Name: "retention.ms", Value: kmsg.StringPtr(fmt.Sprint(newRetention.Milliseconds()))}},
+	}}
+	altered, err := alter.RequestWith(t.Context(), c.Client)
+	require.NoError(t, err)
+	require.NoError(t, kerr.ErrorForCode(altered.Resources[0].ErrorCode))
+	if change.partitions == 1 {
+		return
+	}
+	add := kmsg.NewPtrCreatePartitionsRequest()
+	add.Topics = []kmsg.CreatePartitionsRequestTopic{{
+		Topic: change.topic, Count: int32(change.partitions), Assignment: []kmsg.CreatePartitionsRequestTopicAssignment{{Replicas: []int32{2}}},
+	}}
+	added, err := add.RequestWith(t.Context(), c.Client)
+	require.NoError(t, err)
+	require.NoError(t, kerr.ErrorForCode(added.Topics[0].ErrorCode))
+}
+
+// write produces to the partitions in turn for a period, and returns the highest size of the topic on the first broker.
+// Each record has the timestamp at which it was due, so a busy machine does not change the throughput.
+func (change realChange) write(t *testing.T, c *kafkatest.Cluster, throughput, partitions int, period time.Duration) (highest calc.Bytes) {
+	const interval = 100 * time.Millisecond
+	client, err := kafkatest.NewClient(c.Address(1, kafkatest.Plaintext))
+	require.NoError(t, err)
+	defer client.Close()
+	began := time.Now()
+	for i := range int(period / interval) {
+		due := began.Add(time.Duration(i) * interval)
+		time.Sleep(time.Until(due))
+		kafkatest.Produce(t, client, change.topic, int32(i%partitions), 1, throughput/int(time.Second/interval), due, 0)
+		var size calc.Bytes
+		for _, dir := range c.LogDirs(1) {
+			size += logBytes(dir, []string{change.topic})
+		}
+		highest = max(highest, size)
+	}
+	return highest
+}
