@@ -119,6 +119,52 @@ func (l *loader) createAfter(steps []Change) {
 	l.Changes = append(steps, l.Changes...)
 }
 
+// firstAddedDirs returns the number of steps that add a log directory before anything else happens.
+func (d *Description) firstAddedDirs() int {
+	for i, c := range d.Changes {
+		if _, addsDir := c.Do.(placement.AddDir); !addsDir || c.At > 0 {
+			return i
+		}
+	}
+	return len(d.Changes)
+}
+
+// addedLater returns the number of a topic's partitions that wait for those steps. Kafka prefers the empty log directories for them.
+func (r *runner) addedLater(t *Topic) int {
+	if t.added == 0 || t.partial || r.d.firstAddedDirs() == 0 {
+		return 0
+	}
+	return t.added
+}
+
+func withoutLast(spec placement.TopicSpec, partitions int) placement.TopicSpec {
+	n := len(spec.Partitions) - partitions
+	spec.Partitions = slices.Clip(spec.Partitions[:n])
+	if spec.Assignment != nil {
+		spec.Assignment = spec.Assignment[:n]
+	}
+	if spec.Dirs != nil {
+		spec.Dirs = spec.Dirs[:n]
+	}
+	return spec
+}
+
+// createAdded creates the partitions of [runner.addedLater], and reports whether it could.
+func (p *layout) createAdded() bool {
+	before := slices.Clone(p.cluster.Dirs())
+	for i, spec := range p.specs {
+		if n := p.addedLater(p.topics[i]); n > 0 {
+			if err := p.cluster.Apply(placement.AddPartitions{Topic: spec.Name, Partitions: spec.Partitions[len(spec.Partitions)-n:]}); err != nil {
+				p.problem(p.topics[i].Place, "%v", err)
+				return false
+			}
+		}
+	}
+	p.note(0)
+	p.noteCreated(before)
+	return true
+}
+
 func parseAddedDir(text string) (placement.DirSpec, *calc.FieldError) {
 	path, size, isSized := strings.Cut(text, ":")
 	dir := placement.DirSpec{Path: strings.TrimSuffix(path, "/")}

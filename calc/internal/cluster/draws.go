@@ -37,7 +37,7 @@ func (r *Result) Drawn() bool {
 		return true
 	}
 	for _, t := range p.topics {
-		if t.Assignment == nil && (len(t.classes) == 0 || t.classes[0] != internalClass) {
+		if p.addedLater(t) > 0 || t.Assignment == nil && (len(t.classes) == 0 || t.classes[0] != internalClass) {
 			return true
 		}
 	}

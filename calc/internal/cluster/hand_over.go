@@ -55,7 +55,9 @@ func (b *Baseline) HandOver(d *Description) {
 			d.change.DependsOnToday = true
 			mayOvershoot = mayOvershoot || !b.onlyGrows(past.Topic, d, t)
 		}
-		if counted, _ := Specified(past.Topic); counted && past.Present != nil && t.Partitions < past.Partitions {
+		if counted, _ := Specified(past.Topic); counted && t.Partitions > past.Partitions {
+			t.added = t.Partitions - past.Partitions
+		} else if counted && past.Present != nil && t.Partitions < past.Partitions {
 			d.change.Shrunk = append(d.change.Shrunk, t.Name)
 		}
 		switch isOwn := t.size != nil && (past.size == nil || t.size.Settings != past.size.Settings); {

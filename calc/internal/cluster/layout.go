@@ -169,6 +169,9 @@ func (r *runner) layOut(policy placement.Policy, result *Result) (*layout, bool)
 		if _, creates := change.Do.(AddPartitions); creates {
 			p.noteCreated(dirs)
 		}
+		if i+1 == r.d.firstAddedDirs() && !p.createAdded() {
+			return nil, false
+		}
 		started := slices.DeleteFunc(p.transfers(), func(t transfer) bool { return before[t] })
 		if len(started) == 0 {
 			continue

@@ -170,7 +170,7 @@ func (t *Topic) addPartitions(count int, brokers []placement.BrokerSpec) {
 	if t.Skew.Kind == Weights { // a hot key stays in one partition
 		t.Skew.Weights = slices.Concat(t.Skew.Weights, slices.Repeat([]int64{slices.Min(t.Skew.Weights)}, count-t.Partitions))
 	}
-	t.Partitions = count
+	t.added, t.Partitions = count-t.Partitions, count
 	t.shareSeries()
 }
 

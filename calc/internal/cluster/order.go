@@ -68,7 +68,7 @@ func (r *runner) create(c *placement.Cluster, first, last int) error {
 	var specs []placement.TopicSpec
 	for i, spec := range r.specs {
 		if t := r.topics[i]; first <= t.born && t.born <= last && !t.partial {
-			specs = append(specs, spec)
+			specs = append(specs, withoutLast(spec, r.addedLater(t)))
 		}
 	}
 	r.tick(len(specs))
