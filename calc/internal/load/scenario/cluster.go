@@ -54,7 +54,7 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 			c.Typed = append(c.Typed, p)
 		case p.Key == "for":
 			errs = append(errs, Invalid(p, "is not a setting", "use the flag --for"))
-		case isOption && notation.NeedsReading(p.Key) && s.ServiceID == "" && s.Inventory.Service == "":
+		case s.isUnreadOption(p):
 			errs = append(errs, InputError(p.Key, "%v", optionProblem(p)))
 		case isOption && s.ServiceID == "" && s.Inventory.Service == "":
 			errs = append(errs, Invalid(p, "applies only to a managed service", "select a service, or remove it"))

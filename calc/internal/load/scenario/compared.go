@@ -72,6 +72,11 @@ func Compared(before, after *Scenario, oneTopic bool, progress func(done, all in
 	if after.comparison != nil { // it is asked again, and the counts of its baseline may differ
 		after = after.Edited(func(in *Input) { in.comparison = nil })
 	}
+	if ages := after.agesOfToday(); len(ages) > 0 {
+		before = before.Supposing(ages)
+		after = after.Edited(func(in *Input) { in.changes = without(in.changes, isAge) })
+		after.base = before
+	}
 	if !oneTopic {
 		after = after.ReachingSomeTopic(before)
 	}
@@ -94,6 +99,17 @@ func Compared(before, after *Scenario, oneTopic bool, progress func(done, all in
 	}
 	return before, after.startingFrom(before, progress) // a measured size is explained with the shared assumptions too
 }
+
+// agesOfToday returns the ages of the oldest records among the changes. No change can alter them, so they describe the baseline, unless
+// they belong to another size.
+func (s *Scenario) agesOfToday() []calc.Pair {
+	if setsSize(without(s.changes, isAge)) {
+		return nil
+	}
+	return s.ofBaseline(without(s.changes, func(p calc.Pair) bool { return !isAge(p) }))
+}
+
+func isAge(p calc.Pair) bool { return withoutTopic(p.Key) == "oldest.record" }
 
 // SharedEdition is assumed for both sides of a comparison if only one of them needs it.
 var SharedEdition = calc.Assumption{

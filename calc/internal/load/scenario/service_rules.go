@@ -38,7 +38,7 @@ func (s *Scenario) serviceOptions() []calc.Pair {
 func (s *Scenario) withoutInstance() []calc.Pair {
 	offer := s.Offer()
 	if offer == nil {
-		return s.Settings
+		return without(s.Settings, s.isUnreadOption)
 	}
 	return without(s.Settings, func(p calc.Pair) bool {
 		return isServiceOption(p.Key) || p.Key == "disk" && offer.Cleans && !s.KafkaDefaults

@@ -45,6 +45,11 @@ type Topic struct {
 // [cluster.Run], for the simulation of the other topics.
 func (s *Scenario) Topic(progress func(done, all int) bool) *Topic {
 	t := &Topic{Review: s.review()}
+	for _, p := range s.Settings {
+		if s.isUnreadOption(p) {
+			t.Problems = append(t.Problems, optionProblem(p))
+		}
+	}
 	svc := &Service{}
 	o := cluster.Options{OfTopic: link.IsTopicSetting, Select: func(d *cluster.Description) int { return t.choose(s, d) }}
 	if !s.KafkaDefaults {
