@@ -29,6 +29,7 @@ type Evaluation struct {
 	rankings *[BrokerReturned + 1]ranking
 
 	overflows bool
+	isSettled bool // see [Fullest.IsSettled]
 }
 
 // Evaluate prepares the sums of a workload on a placement.
@@ -143,6 +144,8 @@ type Fullest struct {
 	Received int         // replicas that it receives after a failure
 	Lost     int         // index of a lost broker
 	Moved    bool        // some failure moves replicas, in some placement
+	// IsSettled reports that Peak is where the usage settles after a change, and that it is higher until then.
+	IsSettled bool
 
 	refilled *layout // see [Fullest.Returned]
 }
@@ -201,6 +204,7 @@ func (e *Evaluation) fullestOf(numbers []int, scope Scope, failure Failure) (Ful
 			break
 		}
 	}
+	best.IsSettled = e.isSettled
 	return best, nil
 }
 

@@ -55,6 +55,7 @@ func (e *Evaluation) Transition(today Start, goals Goals) (*Evaluation, *Transit
 	if t.IsJudged = isFull || t.rises(e.Capacity()); t.IsJudged {
 		return e, t, nil
 	}
+	settled.isSettled = t.Overshoots()
 	return settled, t, nil
 }
 

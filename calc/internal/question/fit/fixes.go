@@ -18,6 +18,9 @@ func (d Disks) peaksAt(c usage.Case) string {
 	if d.limited {
 		return fmt.Sprintf("the limits allow %s", format.Share(c.Peak, c.Size))
 	}
+	if c.IsSettled {
+		return fmt.Sprintf("settles at %s", format.Share(c.Peak, c.Size))
+	}
 	return fmt.Sprintf("peaks at %s", format.Share(c.Peak, c.Size))
 }
 
