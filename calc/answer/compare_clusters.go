@@ -42,7 +42,7 @@ func CompareClusters(ctx context.Context, baseline, changed *Scenario) (*Answer,
 	draft := a.draft
 	a.draft = func() brief.Draft {
 		d := draft()
-		a.disks.AddBaseline(&d, len(a.shortened) > 0)
+		a.disks.AddBaseline(&d, a.shortened)
 		d.Unused = unusedOnBothSides(d.Unused, baseline.in, func() []string { return before.draft().Unused })
 		return d
 	}

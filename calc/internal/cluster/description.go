@@ -133,6 +133,7 @@ type Topic struct {
 	unknown      []inventory.Unknown // settings that the topic's source does not show
 	size         *measured.Size      // what Present says; nil if there is none
 	age          calc.Millis         // of Present, if other traffic has written it; otherwise 0
+	replaced     []calc.Pair         // see [loader.noteReplaced]
 	added        int                 // the last partitions, which a change adds to those of today
 	stored       []usage.Stored      // in a comparison, today's data of each partition; it takes the place of Present
 	isSteady     bool                // stored is the steady state of its own settings

@@ -142,6 +142,7 @@ func Merge(in Input, o Options) *Merged {
 	}
 	l.addSeries()
 	l.keepTodaysCounts()
+	l.noteReplaced()
 	if !o.ForScan {
 		l.addMeasured(in.Settings)
 	}

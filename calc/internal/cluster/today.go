@@ -17,6 +17,9 @@ type Shown func(topic string) (values calc.Input, complete bool)
 // planned ones.
 func InputToday(d *Description, t *Topic) calc.Input {
 	in := d.TopicInput(t)
+	for _, p := range t.replaced {
+		_ = in.Set(p.Key, p.Value) // the file's reader has validated it
+	}
 	if d.shown != nil {
 		if shown, complete := d.shown(t.Name); complete || t.size != nil {
 			for _, key := range effect.DeletingKeys() {
@@ -35,6 +38,24 @@ func InputToday(d *Description, t *Topic) calc.Input {
 		_ = in.Set(measuredKey(d, t, retention), retention) // the run reports an invalid one
 	}
 	return in
+}
+
+// noteReplaced remembers the values of a file that can delete records, if the user has typed others for a topic with a measured size.
+// The topic has them today, even if the file is a spreadsheet, which is otherwise a plan.
+func (l *loader) noteReplaced() {
+	for i := range l.Topics {
+		t := &l.Topics[i]
+		filed, isMeasured := l.measuredInFile(t)
+		if !isMeasured {
+			continue
+		}
+		for _, key := range effect.DeletingKeys() {
+			old, isFiled := lastValue(filed.Settings, key)
+			if isFiled && (hasKey(l.Use.Overrides, key) || hasKey(l.Use.Overrides, t.Name+":"+key)) {
+				t.replaced = append(t.replaced, calc.Pair{Key: key, Value: old})
+			}
+		}
+	}
 }
 
 // measuredKey returns the setting that had the value of [MeasuredRetention]. Only the local log of a tiered topic is measured.

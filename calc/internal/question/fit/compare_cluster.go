@@ -18,9 +18,9 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// AddBaseline turns the draft of a cluster with a [Cluster.Baseline] into a comparison. hasLoss reports that the draft already says that
-// records are deleted.
-func (c *Cluster) AddBaseline(d *brief.Draft, hasLoss bool) {
+// AddBaseline turns the draft of a cluster with a [Cluster.Baseline] into a comparison. said is [Cut.Today] for the losses that the
+// draft already names.
+func (c *Cluster) AddBaseline(d *brief.Draft, said []calc.Pair) {
 	before := c.Baseline
 	baseline := Topics(c.Units, TypedNames(before.Scenario, before.input.Description), Inputs(before.input.Description)...) + Brokers(before.Cluster, c.Units)
 	question := explain.Changed{Added: c.addedTopics(before), Settings: c.changedSettings(before), Baseline: d.Words().Say("%s", baseline)}
@@ -32,7 +32,7 @@ func (c *Cluster) AddBaseline(d *brief.Draft, hasLoss bool) {
 	}
 	c.fromToday().AddTo(d)
 	c.addUnexplainedBaseline(d, before.input.Description, c.input.Description)
-	c.addLosses(d, before, hasLoss)
+	c.addLosses(d, before, said)
 	if !c.reassigns(before) && c.addsEmptyBrokers(before) {
 		balance := brief.Step{Type: balancedSetting, For: "see the disks after a reassignment"}
 		d.Add(brief.Entry{Rank: brief.Cause, Causes: []brief.Part{changes.StayEmpty{}}, Next: []brief.Step{balance}})
@@ -189,7 +189,7 @@ func (c *Cluster) valueOf(key string, except []string) string {
 }
 
 // addLosses names the topics that lose records, and adds the cautions of all.
-func (c *Cluster) addLosses(d *brief.Draft, before *Cluster, hasLoss bool) {
+func (c *Cluster) addLosses(d *brief.Draft, before *Cluster, said []calc.Pair) {
 	old := before.sides()
 	now := c.sides()
 	hasSafeMetadata := sync.OnceValue(c.hasSafeMetadata)
@@ -202,7 +202,8 @@ func (c *Cluster) addLosses(d *brief.Draft, before *Cluster, hasLoss bool) {
 			continue
 		}
 		change := changeOf(effect.Of(effect.ConfigOf(was.input), effect.ConfigOf(now[name].input)), was, now[name], hasSafeMetadata)
-		if change.Loss == effect.Retained {
+		isSaid := slices.ContainsFunc(said, func(p calc.Pair) bool { return strings.HasPrefix(p.Key, name+":") })
+		if change.Loss == effect.Retained && !isSaid {
 			losers = append(losers, calc.Printable(name))
 		}
 		if all.Loss == change.Loss && all.Policy != change.Policy {
@@ -217,7 +218,7 @@ func (c *Cluster) addLosses(d *brief.Draft, before *Cluster, hasLoss bool) {
 	all.addCautions(d)
 	switch loss := (changes.Deletes{Partly: losers}); {
 	case losers == nil:
-	case hasLoss:
+	case len(said) > 0:
 		d.Add(brief.Entry{Rank: brief.Loss, Says: loss})
 	default:
 		d.Add(brief.Entry{Rank: brief.Loss, Alerts: []brief.Part{loss}})
