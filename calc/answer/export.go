@@ -72,6 +72,9 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 		if metadata != nil && link.Pairs(metadata.Typed).Get("retention.ms") != "" { // that replaces the broker property
 			copySetting(&topic.After, topic.Before, effect.MetadataRetention)
 		}
+		if topic.today.Complete && format != export.Properties && topic.today.Overrides.Get("remote.storage.enable") == "" {
+			topic.today.Add("remote.storage.enable", "false") // no default of the brokers turns it on
+		}
 		topic.today.Complete = topic.today.Complete || format == export.Properties // they replace the brokers' values
 		o.join(write(topic), format)
 		o.addUndo(topic, format)

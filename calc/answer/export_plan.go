@@ -244,7 +244,9 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts link.Pairs) {
 	if t.Origin("partitions") == scenario.Assumed {
 		p.assumedPartitions = append(p.assumedPartitions, t.Name)
 	}
-	if t.Origin("replication.factor") == scenario.Assumed {
+	if isAssumed, replicas := t.Origin("replication.factor") == scenario.Assumed, p.source.in.ServiceReplicas(); isAssumed && replicas != "" {
+		counts = counts.With("replication.factor", replicas)
+	} else if isAssumed {
 		p.assumedReplicas = append(p.assumedReplicas, t.Name)
 	}
 	shared := slices.DeleteFunc(slices.Clone(t.Shared), func(s calc.Pair) bool {

@@ -141,9 +141,8 @@ func (c Change) ofTopic(ctx context.Context, isResource bool) (*TopicChange, err
 	case c.FromDefaults:
 	case c.Before != nil:
 		t.today = c.today(t.Name, c.Before.in.Settings)
-		old, err := c.Before.edited(scenario.WithoutMetadataSettings).Topic(ctx)
-		t.Before = old.topic.Exportable()
-		return t, err
+		old, invalid := c.Before.edited(scenario.WithoutMetadataSettings).Topic(ctx)
+		t.Before, err = old.topic.Exportable(), invalid
 	case len(c.After.in.Files) > 0:
 		files, invalid := c.After.edited(func(in *scenario.Input) { in.Settings = nil }).Topic(ctx)
 		t.Before = revertToFiles(t.After, files.topic.Exportable(), invalid)
@@ -151,7 +150,11 @@ func (c Change) ofTopic(ctx context.Context, isResource bool) (*TopicChange, err
 			t.ignoreBrokerDefaults()
 		}
 	}
-	return t, nil
+	if replicas := c.After.in.ServiceReplicas(); isResource && t.Read == nil && replicas != "" && !t.After.IsSet("replication.factor") {
+		_ = t.Before.Set("replication.factor", replicas) // a resource needs it, but it is no change
+		_ = t.After.Set("replication.factor", replicas)
+	}
+	return t, err
 }
 
 // revertToFiles returns in with the Kafka settings of the files alone. It keeps the workload, which is not a change.

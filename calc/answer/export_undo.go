@@ -5,6 +5,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/export"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 )
@@ -69,13 +70,21 @@ func (e *Exported) addUndo(t *TopicChange, format export.Format) {
 		}
 	}
 	isFile := format == export.Properties || t.Name != calc.MetadataTopicName && (format == export.Strimzi || format == export.Terraform)
+	var loss, revert string
 	if isFile || advice.CanUndo(settings) {
-		e.warn(advice.UndoLoss(known, settings))
+		loss = advice.UndoLoss(known, settings)
+	}
+	if e.Text != "" && (format == export.Properties || settings != nil && len(t.today.Overrides) > 0) { // otherwise it may have no file yet
+		revert = advice.RevertFile
 	}
 	title, command := advice.ExportUndo(t.Name, settings)
+	if isFile {
+		e.warn(textfmt.Sentences(revert, loss))
+	}
 	if isFile || command == "" {
 		return
 	}
+	title = textfmt.Sentences(loss, title)
 	if i := slices.IndexFunc(e.Undo, func(u Undo) bool { return u.Title == title }); i >= 0 {
 		e.Undo[i].Commands = append(e.Undo[i].Commands, command)
 	} else {

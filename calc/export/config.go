@@ -32,7 +32,7 @@ const (
 // JSONFormat identifies the JSON of a change.
 const JSONFormat = "partsize-change/1"
 
-// Write returns the change in a format. Only answer.Export adds a command that undoes it, because that needs the topic's files.
+// Write returns the change in a format. Only answer.Export says how to undo it, because that needs the topic's files.
 func (c *Change) Write(format Format) Output {
 	if c.Topic == calc.MetadataTopicName && (format == Strimzi || format == Terraform) {
 		return c.refuseResource()
@@ -88,18 +88,7 @@ func (c *Change) write(format Format) (o Output) {
 	if o.Text != "" && c.Topic == calc.MetadataTopicName && format != Properties {
 		o.warn("%s", advice.MetadataBeforeRestart)
 	}
-	if o.Text != "" && (format == Properties || c.showsTopic() && (format == Strimzi || format == Terraform)) {
-		o.warn("%s", advice.RevertFile)
-	}
 	return o
-}
-
-// showsTopic reports whether the topic has a count or a config of its own before the change. Otherwise it may have no file yet.
-func (c *Change) showsTopic() bool {
-	return c.count(partitionsKey).before > 0 || slices.ContainsFunc(calc.Settings(), func(row calc.Setting) bool {
-		_, given := c.before.Given(row.Key)
-		return given && !row.Own && !row.Broker
-	})
 }
 
 // advised returns settings for package advice. An old value that is only Kafka's default is unknown, because the brokers
@@ -125,13 +114,16 @@ func (c *Change) effect() effect.Effect {
 // consequences returns what the change deletes, and its side effects.
 func (c *Change) consequences() []string {
 	e := c.effect()
+	loss, others := advice.Consequences(e)
 	if e.Loss == effect.Retained && estimate.IsRepartition(c.Topic) {
-		return append([]string{advice.LosesUnprocessed}, advice.Consequences(e)...)
+		loss = textfmt.Sentences(advice.LosesUnprocessed, loss)
+	} else if e.Loss == effect.Retained && slices.Contains(usage.InternalTopics, c.Topic) {
+		loss = textfmt.Sentences(advice.LosesCoordinatorState, loss)
 	}
-	if e.Loss == effect.Retained && slices.Contains(usage.InternalTopics, c.Topic) {
-		return append([]string{advice.LosesCoordinatorState}, advice.Consequences(e)...)
+	if loss == "" {
+		return others
 	}
-	return advice.Consequences(e)
+	return append([]string{loss}, others...)
 }
 
 // reviewUnknownCounts names the counts that the scenario sets and that cannot be written as a change, because their

@@ -96,10 +96,6 @@ func (e *configExport) edit(d *declaration.Declaration) export.Output {
 	ofTopic.Settings = slices.DeleteFunc(slices.Clone(change.Settings), isMetadataRetention)
 	ofMetadata.Settings = slices.DeleteFunc(slices.Clone(change.Settings), func(s export.Setting) bool { return !isMetadataRetention(s) })
 	o := ofTopic.Write(export.KafkaConfigs) // for its warnings, which apply to every way of making the change
-	// Added partitions cannot be removed, so only configs can be restored.
-	if o.Text != "" && slices.ContainsFunc(ofTopic.Settings, func(s export.Setting) bool { return s.Scope == export.TopicScope }) {
-		o.Warnings = append(o.Warnings, fmt.Sprintf("To undo the config changes, restore the old values in %s.", d.Name))
-	}
 	o.Text = ""
 	if len(ofMetadata.Settings) > 0 {
 		o.Incomplete = true

@@ -82,6 +82,20 @@ func (s *Scenario) requestFor(in calc.Input) provider.Request {
 	return r
 }
 
+// ServiceReplicas returns the replication factor that the scenario's service gives a new topic, or "".
+func (s *Scenario) ServiceReplicas() string {
+	if s.Offer() == nil {
+		return ""
+	}
+	r := s.requestFor(calc.Input{})
+	if brokers := s.brokerCount(); brokers != "" {
+		_ = r.Set("brokers", brokers) // the merge reports an invalid value
+	}
+	in := r.Input(0)
+	replicas, _ := in.Given("replication.factor")
+	return replicas
+}
+
 // ServiceRefuses reports whether the scenario's service rejects, overrides or ignores a change of a topic's settings. It is false
 // without a service. Nothing is simulated.
 func (s *Scenario) ServiceRefuses(in calc.Input, change []calc.Pair) bool {

@@ -165,7 +165,7 @@ func ExportUndo(topic string, settings []Setting) (title, command string) {
 		return UndoTitle(true), strings.Join(exported(topic, back), " ")
 	}
 	command = "kafka-configs.sh" + exportedServer + " --describe --entity-type topics --entity-name " + quote.Shell(topic) //text:no
-	return "Kafka keeps no old values. To be able to undo the change, first save the output of this command:", command
+	return "To be able to undo the change, first save the output of this command:", command
 }
 
 // CreateKeepsExisting is the condition of [ExportCreate].

@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 )
 
@@ -56,26 +57,47 @@ func expiry(p effect.Policy) string {
 	return "they are beyond the retention time or size, or superseded"
 }
 
-// Consequences returns what a change deletes, and its side effects. It is for a change that the user has specified.
-func Consequences(e effect.Effect) (sentences []string) {
+// Consequences returns one text with all that a change deletes, and its other side effects. It is for a change that the user has specified.
+func Consequences(e effect.Effect) (loss string, others []string) {
+	var losses []string
 	for _, c := range e.Changes {
-		if c.Loss != effect.NoLoss {
-			sentences = append(sentences, deletion(c, e.Policy))
+		if text := deletion(c, e); c.Loss != effect.NoLoss && !slices.Contains(losses, text) {
+			losses = append(losses, text)
 		}
 	}
-	return append(sentences, SideEffects(e)...)
+	for _, text := range SideEffects(e) {
+		if slices.ContainsFunc(e.Changes, func(c effect.Change) bool { return c.Side.Loses() && sideEffects[c.Side] == text }) {
+			losses = append(losses, text)
+		} else {
+			others = append(others, text)
+		}
+	}
+	return strings.Join(losses, " "), others
 }
 
-// deletion says which records a change deletes.
-func deletion(c effect.Change, policy effect.Policy) string {
+// deletion says which records one change of an effect deletes. Changes that delete the same kind of records get the same sentence.
+func deletion(c effect.Change, e effect.Effect) string {
+	keysLike := func(same func(effect.Change) bool) (keys []string) {
+		for _, other := range e.Changes {
+			if other.Loss == c.Loss && same(other) {
+				keys = append(keys, other.Key)
+			}
+		}
+		return keys
+	}
 	switch c.Key {
 	case "retention.ms", "retention.bytes":
-		if c.Before == effect.Unknown {
-			return fmt.Sprintf("If the topic has a higher %s today, Kafka permanently deletes the records beyond the new one at the next "+
-				"retention check, also from remote storage.", c.Key)
+		keys := textfmt.Or(keysLike(func(other effect.Change) bool {
+			return strings.HasPrefix(other.Key, "retention.") && (other.Before == effect.Unknown) == (c.Before == effect.Unknown)
+		}))
+		when := "at the next retention check, also from remote storage"
+		if e.Untiered {
+			when = "at the next retention check"
 		}
-		return fmt.Sprintf("Kafka permanently deletes the records beyond the new %s at the next retention check, "+
-			"also from remote storage.", c.Key)
+		if c.Before == effect.Unknown {
+			return fmt.Sprintf("If the topic has a higher %s today, Kafka permanently deletes the records beyond the new one %s.", keys, when)
+		}
+		return fmt.Sprintf("Kafka permanently deletes the records beyond the new %s %s.", keys, when)
 	case effect.MetadataRetention:
 		return fmt.Sprintf("If %s has a longer retention today, Kafka permanently deletes its events that are older than the new one. "+
 			"Remote segments without their events become unreadable after a restart.", calc.MetadataTopicName)
@@ -92,7 +114,11 @@ func deletion(c effect.Change, policy effect.Policy) string {
 	case "log.cleaner.enable":
 		return "The log cleaner then deletes the superseded records of compacted topics."
 	}
-	return fmt.Sprintf("With a lower %s, Kafka deletes records sooner, once %s.", c.Key, expiry(policy))
+	keys := textfmt.Or(keysLike(func(other effect.Change) bool { return other.Key != "log.cleaner.enable" }))
+	if e.Loss == effect.Retained {
+		return fmt.Sprintf("A lower %s also deletes records sooner.", keys)
+	}
+	return fmt.Sprintf("With a lower %s, Kafka deletes records sooner, once %s.", keys, expiry(e.Policy))
 }
 
 //text:no
@@ -130,7 +156,7 @@ func LossClause(e effect.Effect) string {
 // LossSentence is [LossClause] as a sentence, for a text that has already said that records are deleted and which settings change.
 func LossSentence(e effect.Effect) string {
 	if e.Loss == effect.Retained && e.Changes[0].Key != "retention.bytes" {
-		return deletion(e.Changes[0], e.Policy)
+		return deletion(e.Changes[0], e)
 	}
 	return format.Sentence(LossClause(e))
 }

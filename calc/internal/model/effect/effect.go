@@ -70,6 +70,11 @@ const (
 	KeysRequired            // records without a key are rejected, and the stored ones are deleted
 )
 
+// Loses reports whether a side effect can cost records.
+func (s Side) Loses() bool {
+	return s == SizeLimitCuts || s == UncleanElection || s == TieringStays || s == KeysRequired
+}
+
 // Change is a change of one setting, in Kafka's units, with what it does.
 type Change struct {
 	Key, Before, After string // a value may be [Unknown]
@@ -85,6 +90,7 @@ type Effect struct {
 	AtCreation bool
 	Changes    []Change // those with a loss or a side effect, the worst loss first
 	Policy     Policy
+	Untiered   bool // the topic is known to have no remote records
 	// Retention is the new retention.ms. It is negative if that is unlimited or unknown.
 	Retention calc.Millis
 	// OldLife and NewLife are how long records stay readable. They are 0 unless a simulation shows a shorter time.
@@ -116,6 +122,7 @@ func (e Effect) Without(key string) Effect {
 // unknown, the answer is for the worse case.
 func Of(before, after Config) (e Effect) {
 	result := before.with(after)
+	e.Untiered = before["remote.storage.enable"] == "false" || !mayBeTiered(before, result)
 	e.Retention = calc.Unlimited
 	if ms, known := limitOf(result.value("retention.ms")); known && ms.whole != noLimit {
 		e.Retention = calc.Millis(ms.whole)
