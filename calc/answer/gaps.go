@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -77,6 +78,9 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	if disk.Size > 0 {
 		concerns |= gap.Usage
 	}
+	if concerns&gap.Usage != 0 {
+		addSmallTopics(d, s, o)
+	}
 	if _, isCluster := q.(Cluster); !isCluster && !solved && disk.Peak < disk.Size {
 		fit.AddOverrun(d, o.Description, usage.Fullest{Peak: disk.Peak, Size: disk.Size})
 	}
@@ -121,6 +125,17 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	if disk.Peak < disk.Size {
 		addYoungLog(d, o.Young, disk, solved)
 	}
+}
+
+// addSmallTopics adds the gap for the small topics of unknown throughput, which every question counts at their measured size.
+func addSmallTopics(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions) {
+	names := cluster.NamesOf(cluster.UnknownRatesOf(o.Description).Small)
+	if len(names) == 0 || o.Selected >= 0 && slices.Contains(names, o.Topics[o.Selected].Name) {
+		return
+	}
+	g, counted := fit.ThroughputGap(names, true), brief.AtTodaysSize(cluster.TopicList(names))
+	g.Small = s.Given(scenario.GrowthKey) == nil // they may be what grows
+	d.Add(brief.Entry{Rank: brief.Detail, Says: counted, Despite: []brief.Open{{Gap: g, Tells: counted.Phrase(d.Words()).String()}}})
 }
 
 // addLostReplicas makes a draft fail if the failure that must be survived takes all replicas of a partition.
@@ -183,28 +198,35 @@ func addYoungLog(d *brief.Draft, logs []cluster.Young, disk LogDir, solved bool)
 	if len(logs) > 1 {
 		g.Next = gap.Set(worst.Topic, "oldest.record=AGE")
 	}
-	if slices.ContainsFunc(d.Gaps, func(other gap.Gap) bool { return other.AtMost == 0 }) { // the steady state is not known either
+	if slices.ContainsFunc(d.Gaps, func(other gap.Gap) bool { return other.AtMost == 0 && !other.Small }) { // the steady state is not known either
 		g.Aside = !solved // a younger log only needs more, so what the disks need at least can still lead
 		d.Gaps = append(d.Gaps, g)
 		return
 	}
-	fact := explain.FillsIfYoung{Topic: cluster.TopicList([]string{worst.Topic}), Younger: (age + unit - 1) / unit * unit}
-	fact.Amount = brief.Amount{Bytes: disk.Peak, Size: disk.Size}
-	young := brief.Entry{Rank: brief.Risk, Despite: []brief.Open{{Gap: g, Tells: explain.TellsAge}}}
-	if own := d.Answer().Headline; solved {
-		fact.Solution = own.Fact
-		for _, condition := range own.Only {
-			switch condition.(type) {
-			case brief.WithRoomFor:
-				fact.Room = condition
-			case brief.InLogDirs: // it does not limit the solution
-			default:
-				young.Holds.Only = append(young.Holds.Only, condition)
-			}
+	risk := explain.FillsIfYoung{Topic: cluster.TopicList([]string{worst.Topic}), Younger: (age + unit - 1) / unit * unit}
+	young := brief.Entry{Rank: brief.Risk, Causes: []brief.Part{risk}}
+	young.Despite = []brief.Open{{Gap: g, Tells: format.SpellOut(risk.Phrase(d.Words()).String())}}
+	own, settled := d.Answer().Headline, explain.IfSettled{Several: len(logs) > 1}
+	fact := brief.Finding{Fact: own.Fact}
+	if _, isUsage := own.Fact.(brief.Usage); !isUsage && !solved {
+		fact.Fact = brief.Usage{Disk: brief.FullestLogDir, Amount: brief.Amount{Bytes: disk.Peak, Size: disk.Size}, Basis: brief.Peak}
+		if own.Verdict == nil { // the risk comes before the answer to another question
+			young.Says = own
 		}
-	} else if own.Verdict == nil { // the risk comes before the answer to another question
-		young.Says = own
+		own.Only = nil
 	}
+	for _, condition := range own.Only {
+		switch condition.(type) {
+		case brief.WithRoomFor:
+			fact.Only = append(fact.Only, condition)
+		case brief.InLogDirs: // it does not limit the solution
+		case brief.OnlyUntil: // the line below the headline has that time
+			settled.Grows = true
+		default:
+			young.Holds.Only = append(young.Holds.Only, condition)
+		}
+	}
+	fact.Only = append(fact.Only, settled)
 	young.Holds.Fact = fact
 	d.Add(young)
 }

@@ -28,14 +28,15 @@ func (a *Answer) weighRunningGaps(d *brief.Draft, j *job, q Question) {
 	if observed == nil {
 		return
 	}
-	names := cluster.NamesOf(cluster.UnknownRatesOf(all).Open)
+	unknown := cluster.UnknownRatesOf(all)
+	names := cluster.NamesOf(slices.Concat(unknown.Open, unknown.Small))
 	if len(names) == 0 {
 		return
 	}
 	most, quiet := new(scan.Lender).Logs(observed, s.Inventory, s.Settings).QuietGrowth(names, max(all.Horizon, 30*calc.Day))
 	if disk := a.tightest(d); quiet && most < disk.Size-disk.Peak {
 		missing := fit.ThroughputGap(names, len(all.Topics) > 1)
-		d.Gaps = slices.DeleteFunc(d.Gaps, func(g gap.Gap) bool { return g == missing })
+		d.Gaps = slices.DeleteFunc(d.Gaps, func(g gap.Gap) bool { return g.Missing == missing.Missing })
 		d.Add(brief.Entry{Rank: brief.Detail, Says: brief.QuietTopics(cluster.TopicList(names))})
 	}
 }

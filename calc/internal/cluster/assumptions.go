@@ -94,14 +94,12 @@ func (r *runner) topicAssumptions() []calc.Assumption {
 func (c *class) staysEmpty(t *Topic) bool { return c.idle() && t.Present == nil && !c.unknown }
 
 // KeysAssumed reports whether a result treats every key of some compacted topic as unique, because no key count was specified.
+// Topics that are too small to matter do not count.
 func KeysAssumed(r *Result) bool {
 	return slices.ContainsFunc(r.layout.d.Topics, func(t Topic) bool {
 		return slices.ContainsFunc(t.classes, func(i int) bool {
-			if i == internalClass || r.layout.classes[i].staysEmpty(&t) {
-				return false
-			}
-			c, compacts := r.layout.classes[i].scenario.Compaction()
-			return compacts && c.Enabled && c.KeysAssumed
+			classes := r.layout.classes
+			return i != internalClass && !classes[i].staysEmpty(&t) && !classes[i].keysBounded && assumesKeys(&classes[i].scenario)
 		})
 	})
 }

@@ -54,6 +54,7 @@ type simulated struct {
 	maps          int64      // maximum memory maps
 	returns       []Return
 	growing       bool // no steady state at the horizon
+	keysBounded   bool // see [runner.boundKeyless]
 }
 
 // Return is the time until a config change frees space in one partition.

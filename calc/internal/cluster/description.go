@@ -36,6 +36,7 @@ type Description struct {
 	horizonAssumed  bool
 	leastHorizon    calc.Millis // of an automatic horizon
 	wantedHorizon   calc.Millis // the assumed horizon before the limits of the simulation shortened it
+	expectedPeak    calc.Bytes  // see [ExpectPeak]
 	scanned         bool        // a snapshot shows the running cluster
 	survives        bool        // the disks must have room for lost replicas
 	awaitsLoad      bool        // see [AwaitLoad]

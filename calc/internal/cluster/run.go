@@ -225,4 +225,5 @@ func (r *runner) simulateAll() {
 			r.startFromStored(&r.classes[i], logs)
 		}
 	})
+	r.boundKeyless()
 }

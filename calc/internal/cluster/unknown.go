@@ -41,6 +41,7 @@ func (c *class) raiseToLimit(axis usage.Axis) {
 type UnknownRates struct {
 	Limited []*Topic // they count at their size limit
 	Open    []*Topic // they count at their measured size, or not at all
+	Small   []*Topic // they would be Open, but are too small to hide a figure; see [areSmall]
 	Others  bool     // some topic has a throughput
 
 	d *Description
@@ -65,7 +66,26 @@ func UnknownRatesOf(d *Description) UnknownRates {
 			u.Open = append(u.Open, t)
 		}
 	}
+	if u.Open != nil && areSmall(d, u.Open) {
+		u.Small, u.Open = u.Open, nil
+	}
 	return u
+}
+
+// areSmall reports whether some topics were measured in full, and have under 1 % of the measured data. A throughput that their sizes prove
+// counts for a year.
+func areSmall(d *Description, topics []*Topic) bool {
+	var own, all calc.Bytes
+	for _, t := range topics {
+		if t.size == nil || t.Present == nil || t.unmeasured != nil {
+			return false
+		}
+		own = intmath.Add(own, intmath.Add(t.size.AllReplicas(), outcome.Times(t.size.Low.In(PlannedTime), t.size.Replicas)))
+	}
+	for _, size := range Sizes(d) {
+		all = intmath.Add(all, size.AllReplicas())
+	}
+	return own < all/100 && !d.partial
 }
 
 // isWritten reports whether a topic has a throughput above zero, a series or bursts.
@@ -103,7 +123,7 @@ func CheckInterval(d *Description, t *Topic) calc.Millis {
 	return interval
 }
 
-// Any reports whether any throughput is unknown.
+// Any reports whether the throughput of any topic is unknown, apart from the small ones.
 func (u UnknownRates) Any() bool { return len(u.Limited)+len(u.Open) > 0 }
 
 // NothingKnown reports whether no topic has a throughput, a size limit or a measured size.
@@ -112,7 +132,7 @@ func (u UnknownRates) NothingKnown() bool {
 }
 
 // Names returns the names of all topics. The result is never nil.
-func (u UnknownRates) Names() []string { return NamesOf(slices.Concat(u.Open, u.Limited)) }
+func (u UnknownRates) Names() []string { return NamesOf(slices.Concat(u.Open, u.Small, u.Limited)) }
 
 // NamesOf returns the names of some topics.
 func NamesOf(topics []*Topic) []string {

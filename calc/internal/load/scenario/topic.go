@@ -318,9 +318,10 @@ func (t *Topic) addOthers(site *usage.Site, progress func(done, all int) bool) {
 	}
 	selected := d.Topics[t.merged.Selected].Name
 	var known []string
+	small := cluster.UnknownRatesOf(&d).Small // every question has one gap for them
 	d.Topics = slices.DeleteFunc(slices.Clone(d.Topics), func(topic cluster.Topic) bool {
 		unknown := cluster.Unknown(&d, &topic)
-		if _, limited := limit.OfReplica(cluster.LogOf(&d, &topic)); unknown && topic.Present != nil && !limited && topic.Name != selected {
+		if _, limited := limit.OfReplica(cluster.LogOf(&d, &topic)); unknown && topic.Present != nil && !limited && topic.Name != selected && small == nil {
 			site.Unknown = append(site.Unknown, topic.Name) // it counts as it is today
 		}
 		switch {

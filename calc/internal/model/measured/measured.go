@@ -180,6 +180,11 @@ func (t *Throughput) Range(u format.Units) string {
 	return "unknown" //text:yes
 }
 
+// Implies returns a sentence with the inferred throughput.
+func (t *Throughput) Implies(u format.Units) string {
+	return fmt.Sprintf("The measured size implies %s.", t.Range(u))
+}
+
 // WhyUnknown returns a clause that says why a size gives no throughput, and a sentence that says what would. prefix is the
 // topic's name with a colon, or "".
 func (s *Size) WhyUnknown(prefix string) (why, remedy string) {

@@ -27,6 +27,8 @@ type Gap struct {
 	// Aside reports that the gap cannot contradict what is known, as with an output beside those that were read. It withholds an
 	// all-clear, but leaves the headline alone.
 	Aside bool
+	// Small reports that the gap is about a small part of the data. It withholds an all-clear, but the figure leads as it is.
+	Small bool
 	// HasFix reports that a fix of the answer has the missing value. The gap still withholds an all-clear, but nobody is asked for it.
 	HasFix bool
 	// Says, if not empty, is a sentence that names the gap below the headline, whatever the status is.

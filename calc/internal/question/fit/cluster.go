@@ -114,6 +114,7 @@ func (c *Cluster) Draft() brief.Draft {
 		d.Price = c.priceAfterSteps()
 	}
 	var fixes diskFixes
+	held, keyless := cluster.Keyless(c.input.Description, cluster.WorkloadOf(r))
 	needsFix := unknown.Open == nil && !answered && (c.Fails() || c.limit().Status(c.Worst.Peak, c.Worst.Size) != brief.OK)
 	needsFix = needsFix && (c.Baseline == nil || !c.fromToday().WaitingIsEnough())
 	if needsFix && c.AddDir != "" && c.placed == nil && !c.AnswerOnly {
@@ -129,7 +130,9 @@ func (c *Cluster) Draft() brief.Draft {
 	if c.Cluster.Balanced && !c.Fails() && !isLevel && cluster.NamesBrokers(c.input.Description) {
 		own.Next = append(own.Next, c.exportStep())
 	}
-	own.Fixes = fixes.inOrder()
+	if held == nil && keyless == nil { // unique keys are only a bound, which is worth neither a purchase nor a deletion
+		own.Fixes = fixes.inOrder()
+	}
 	d.Add(own)
 	c.addNewReplicas(&d)
 	if c.AnswerOnly {

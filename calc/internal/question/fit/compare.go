@@ -172,7 +172,7 @@ func repeatsComparison(question explain.Changed) func(brief.Part) bool {
 		case explain.AgeChange, shorterLife:
 			return true
 		case explain.MostlyRetained:
-			return !fact.WouldFit && slices.ContainsFunc(question.Settings, func(changed [3]string) bool { return changed[0] == fact.Key })
+			return slices.ContainsFunc(question.Settings, func(changed [3]string) bool { return changed[0] == fact.Key })
 		}
 		return false
 	}

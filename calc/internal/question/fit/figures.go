@@ -54,9 +54,6 @@ func (t *Topic) figures(answer *why.Answer) layout.Table {
 		}
 		t.addStay(&table)
 	}
-	if m := t.placed.Measured; m.Applies() && m.Bytes > 0 {
-		table.Rows = append(table.Rows, []string{"Measured", size(m.AllReplicas()), fmt.Sprintf("implies %s", m.Range(t.Units))})
-	}
 	return table
 }
 

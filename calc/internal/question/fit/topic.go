@@ -295,6 +295,9 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 		d.Figures = t.figures(answer)
 		d.Extra = chart(t.answer, t.Units)
 	}
+	if m := t.placed.Measured; m.Applies() && m.Bytes > 0 {
+		d.Add(brief.Entry{Rank: brief.Detail, Says: brief.Text(m.Implies(t.Units))})
+	}
 	toFix := answer.ToFix()
 	if outcome.KeysAssumed(t.answer) { // no simulation can verify a fix
 		toFix = nil

@@ -43,9 +43,6 @@ func (c *Cluster) answer(d *brief.Draft, verdict brief.Finding, topics int) (own
 		own.Holds.Premise = brief.Assuming{Values: values, OnlyWhere: ofTopics && topics > 1}
 	case unknown.Open == nil:
 		own.Holds.Fact = atLeast
-		if unknown.Limited != nil && c.Worst.Peak < c.Worst.Size && !c.Fails() {
-			own.Headline.Only = append(own.Headline.Only, given.UpTo())
-		}
 	default:
 		missing := ThroughputGap(cluster.NamesOf(unknown.Open), topics > 1)
 		if isMeasured(d) && !unknown.NothingKnown() { // the next line names the gap
@@ -89,17 +86,24 @@ func (c *Cluster) addUnknownKeys(own *brief.Entry, mayExcuse bool) {
 	if all := c.input.Description; isUsage || slices.ContainsFunc(all.Topics, func(t cluster.Topic) bool { return cluster.LogOf(all, &t).Compact && !cluster.Unknown(all, &t) }) {
 		holds.Fact = brief.IfKeysUnique{Fact: holds.Fact}
 	}
-	keys := gap.Gap{Missing: "the number of keys", Next: gap.Set("", "topic.keys=N"), About: gap.Usage, MayExcuse: mayExcuse}
-	keys.AtMost = c.mostOfNewKeys()
-	if all := c.input.Description; len(all.Topics) > 1 { // other topics may have their own count
-		lacksKeys := func(t cluster.Topic) bool {
-			return cluster.LogOf(all, &t).Compact && !all.TopicInput(&t).IsSet("record.keys")
-		}
-		if i := slices.IndexFunc(all.Topics, lacksKeys); i >= 0 {
-			keys.Next = gap.Set(all.Topics[i].Name, "topic.keys=N")
-		}
+	all, name := c.input.Description, ""
+	if held, keyless := cluster.Keyless(all, cluster.WorkloadOf(c.result)); held != nil || keyless != nil {
+		name = slices.Concat(keyless, held)[0]
+	} else if i := slices.IndexFunc(all.Topics, func(t cluster.Topic) bool { return cluster.LacksKeys(all, &t) }); i >= 0 {
+		name = all.Topics[i].Name
 	}
-	own.Despite = append(own.Despite, brief.Open{Gap: keys, Tells: "the topic's distinct keys, for the size after compaction"})
+	keys := TopicKeysGap(name, len(all.Topics) > 1 && name != "")
+	keys.Gap.MayExcuse, keys.Gap.AtMost = mayExcuse, c.mostOfNewKeys()
+	own.Despite = append(own.Despite, keys)
+}
+
+// TopicKeysGap asks for the key count of a topic. With several, it names the topic, because the others may have their own count.
+func TopicKeysGap(name string, several bool) brief.Open {
+	if !several {
+		name = ""
+	}
+	keys := gap.Gap{Missing: "the number of keys", Next: gap.Set(name, "topic.keys=N"), About: gap.Usage}
+	return brief.Open{Gap: keys, Tells: "the topic's distinct keys, for the size after compaction"}
 }
 
 // mostOfNewKeys returns what the compacted topics without a key count receive in the year after an assumed horizon. It is 0 unless
@@ -112,7 +116,7 @@ func (c *Cluster) mostOfNewKeys() (most calc.Bytes) {
 	}
 	for i := range all.Topics {
 		t := &all.Topics[i]
-		if observed == nil || !cluster.LogOf(all, t).Compact || all.TopicInput(t).IsSet("record.keys") {
+		if observed == nil || !cluster.LacksKeys(all, t) {
 			continue
 		}
 		if e := observed.Estimate(t.Name); e == nil || e.Keys == nil || !e.Throughput.Known() || t.Produce.Records() {

@@ -93,7 +93,7 @@ func (m *model) logDirResults() []LogDir {
 			full.Earliest = new(min(*full.Earliest, *m.reach(v.room(), func(i int) calc.Bytes { return v.lasting[i] })))
 		}
 		partial := m.isPartial(v) // it may have replicas that no file shows
-		knowsAllRates := v.unmeasured == nil && !partial
+		knowsAllRates := (v.unmeasured == nil || m.areSmall(v)) && !partial
 		// A peak needs a simulation of every replica: its throughput must be known, and its storage must follow Apache Kafka's rules.
 		forecast := m.times != nil && !mayHaveStopped && knowsAllRates && v.topicsWhere((*topic).isUnmodeled) == nil
 		for _, d := range v.dirs {

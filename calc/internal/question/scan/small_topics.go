@@ -72,3 +72,26 @@ func (m *model) smallAssumptions() []calc.Assumption {
 	return []calc.Assumption{{Key: "topic.produce", Why: fmt.Sprintf(
 		"The segment dates do not show the throughput of %s. So little data is assumed not to change the verdict.", list)}}
 }
+
+// areSmall reports whether a volume's topics without a throughput have under 1 % of its replicas' data, and nothing suggests that they grow.
+// The forecast then has a peak, in which they keep their size. It still has no verdict.
+func (m *model) areSmall(v *volume) bool {
+	_, sizes := m.largestIn(v.dirs)
+	var own calc.Bytes
+	for _, name := range v.unmeasured {
+		i, _ := m.TopicIndex(name)
+		own = sum(own, sizes[m.topics[i]])
+	}
+	return own < v.replicas/100 && m.growth == 0 && len(m.brokersWithoutSizes()) == 0
+}
+
+// smallTopics returns the topics that keep their size in a peak, because of [model.areSmall].
+func (r *Result) smallTopics() (names []string) {
+	for _, d := range r.LogDirs {
+		if d.Peak != nil {
+			names = append(names, d.Unmeasured...)
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}

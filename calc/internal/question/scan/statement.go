@@ -206,6 +206,9 @@ func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st stat
 	default:
 		st = r.today(s, now)
 	}
+	if small := r.smallTopics(); small != nil && shifts {
+		st.next = append(st.next, brief.AtTodaysSize(topicList(small)))
+	}
 	if r.blamesFinding() && st.finding == nil { // the headline does not name the cause, so the next line begins with it
 		st.finding = r.causes[0].finding
 		st.next = slices.Concat([]brief.Part{brief.Text(st.finding.Title)}, r.explanation(st.finding), st.next)

@@ -4,10 +4,14 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
 )
 
 // This file has the sum for services that sell the storage of a whole instance.
+
+const serviceReserve = "a reserve, up to a size that the service accepts"
 
 // instanceLines leads from the topics to the storage of a solution.
 func (s *solver) instanceLines(r *Solution, a *attempt, topics int) []Line {
@@ -27,6 +31,10 @@ func (s *solver) instanceLines(r *Solution, a *attempt, topics int) []Line {
 	used, _ := r.request.DiskUsage() // every topic has been simulated
 	// The service's own simulation gives the usage. Cleanup is all of it that the lines above do not explain.
 	lines = append(lines, termLine(sum, "Cleanup", "the service deletes data by its own rules", used.Used-sum.Bytes))
-	lines = append(lines, termLine(sum, "Headroom", "for the limits and sizes of the service", storage-sum.Bytes))
+	note := fmt.Sprintf("to stay below %s", brief.Limit(s.maxUsage()))
+	if usage.Differ(storage, brief.Limit(s.maxUsage()).Disk(used.Used)) {
+		note = serviceReserve
+	}
+	lines = append(lines, termLine(sum, "Headroom", note, storage-sum.Bytes))
 	return append(lines, Line{"disk", "=", "Storage needed", "", sum.String(), storage})
 }

@@ -4,12 +4,16 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
-// This file sizes compacted topics of which only the keys are known. Their throughput hardly changes their size, so it is not asked for.
+// This file sizes compacted topics of which only the keys are known, or only the throughput. The throughput hardly changes their size, so it
+// is not asked for.
 
 // assumedWrites is 1 MB/s.
 const assumedWrites measured.PerDay = 86_400_000_000
@@ -36,4 +40,39 @@ func (s *solver) assumeWrites() {
 		fmt.Sprintf("No throughput was specified for %s. The keys decide the size of a compacted topic.", cluster.TopicList(cluster.NamesOf(topics))))
 	s.topics = cluster.WithThroughput(s.topics, topics, assumedWrites)
 	s.unknownRates = cluster.UnknownRatesOf(s.topics)
+}
+
+// weighKeys finds the compacted topics whose missing key count matters. Those with a measured size are held at that size. The others
+// need a horizon, until which they count with unique keys.
+func (s *solver) weighKeys() {
+	if s.target != Disk {
+		cluster.ExpectPeak(s.topics, s.usageLimit(s.disk)/calc.Bytes(s.template.FewestDirs()))
+	}
+	if s.ordersReservation() || !slices.ContainsFunc(s.topics.Topics, func(t cluster.Topic) bool { return s.written(&t) && cluster.LacksKeys(s.topics, &t) }) {
+		return
+	}
+	if w, err := s.simulateAny(s.topics); err == nil { // otherwise the search reports it
+		s.held, s.keyless = cluster.Keyless(s.topics, w.Workload)
+		s.topics = cluster.WithoutWrites(s.topics, s.held)
+	}
+}
+
+// addKeys adds the gap for the topics of [solver.weighKeys].
+func (s *solver) addKeys(own *brief.Entry) {
+	if names := slices.Concat(s.keyless, s.held); names != nil {
+		own.Despite = append(own.Despite, fit.TopicKeysGap(names[0], len(s.topics.Topics) > 1))
+	}
+	if s.keyless != nil {
+		own.Holds.Fact = brief.IfKeysUnique{Fact: own.Holds.Fact}
+	}
+}
+
+// askForKeys returns the problem of a compacted topic that nothing else bounds.
+func (s *solver) askForKeys(topic string) *cluster.Problem {
+	key := "topic.keys"
+	if len(s.topics.Topics) > 1 {
+		key = topic + ":" + key
+	}
+	return &cluster.Problem{Topic: topic, Setting: "record.keys", Text: fmt.Sprintf("topic %q is compacted, so its size depends on the number "+
+		"of distinct keys; set %s (or record.keys per partition), or set horizon to size for a fixed time", topic, key)}
 }

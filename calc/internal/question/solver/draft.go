@@ -206,6 +206,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		own.Headline.Fact = brief.InTotal{Data: r.ClusterBytes, Brokers: a.brokers, Fact: own.Headline.Fact}
 	}
 	own.Holds = own.Headline
+	s.addKeys(&own)
 	if !r.noDisks { // these describe the disk of a broker, which some services do not sell
 		s.addBars(&d, r, a)
 		s.addTodaysDisks(&d, a)

@@ -12,7 +12,7 @@ import (
 )
 
 // This file says whether the size limits of topics without a throughput fit. Nobody has asked for the throughput that is solved for,
-// so it comes second, and no warning rests on it.
+// so it is a detail, and no warning rests on it.
 
 // givenLimits is the cluster with every partition at its size limit.
 type givenLimits struct {
@@ -93,7 +93,7 @@ func (s *solver) addLimits(d *brief.Draft, r *Solution) {
 		own.Headline.Only = []brief.Part{brief.Assuming{Values: assumed}}
 	}
 	if r.Fits {
-		own.Causes = []brief.Part{r.finding()}
+		d.Add(brief.Entry{Rank: brief.Detail, Says: r.finding()})
 	}
 	if l.status != brief.OK {
 		own.Says = brief.Text(s.unknownRates.LimitText())

@@ -30,13 +30,14 @@ type solver struct {
 
 	internalMayOverlap bool // no retention fits beside the bound of the internal topics, so only max.disk.usage limits the disk
 
-	topics       *cluster.Description // without brokers, and without the steps that change them
-	template     usage.Cluster        // the brokers of the input; at least one
-	service      scenario.Service
-	varied       []int  // the topics whose retention is solved for
-	running      []bool // by topic: it may exist already
-	unknownRates cluster.UnknownRates
-	finalDirs    []cluster.Dir // the log directories that a cluster's steps leave; nil if no step changes them
+	topics        *cluster.Description // without brokers, and without the steps that change them
+	template      usage.Cluster        // the brokers of the input; at least one
+	service       scenario.Service
+	varied        []int  // the topics whose retention is solved for
+	running       []bool // by topic: it may exist already
+	unknownRates  cluster.UnknownRates
+	held, keyless []string      // see [solver.weighKeys]
+	finalDirs     []cluster.Dir // the log directories that a cluster's steps leave; nil if no step changes them
 
 	brokers, racks   int        // 0: not specified
 	disk             calc.Bytes // per broker; 0: not specified
@@ -164,6 +165,7 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 	}
 	s.applyDefaults()
 	s.simplifyTopics(c.Typed)
+	s.weighKeys()
 	return s, errors.Join(s.checkCluster(), s.checkService())
 }
 

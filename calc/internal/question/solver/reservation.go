@@ -21,7 +21,7 @@ import (
 
 // omitUnreserved completes the input that a reservation does not depend on, so that nobody is asked for it.
 func (s *solver) omitUnreserved() {
-	s.topics = cluster.WithThroughput(s.topics, s.unknownRates.Open, 0)
+	s.topics = cluster.WithThroughput(s.topics, slices.Concat(s.unknownRates.Open, s.unknownRates.Small), 0)
 	s.unknownRates = cluster.UnknownRatesOf(s.topics)
 	// A compacted topic without a number of keys never settles, and the solver would ask for a horizon. Any horizon will do for the
 	// reservation, and the service's rules ask for the keys if the data may not fit.

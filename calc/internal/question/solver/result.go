@@ -152,12 +152,8 @@ func (r *Solution) say(text string) {
 	}
 }
 
-// sayOrFold is [Solution.say], but if fold is set, no first screen shows the sentence.
-func (r *Solution) sayOrFold(fold bool, text string) {
-	if !fold {
-		r.say(text)
-		return
-	}
+// fold is [Solution.say] for a sentence that no first screen shows.
+func (r *Solution) fold(text string) {
 	r.Sentence = r.Sentence + " " + text
 	r.folded = append(r.folded, text)
 }

@@ -67,9 +67,8 @@ func (t *Topic) peakCause() []brief.Part {
 		room = remedy.Room(t.placed().Goals, t.placed().Worst, dir.Peak)
 	}
 	fact := explain.MostlyRetained{Key: key, Bytes: t.onDisk(outcome.Times(retained, u.Replicas)), Replicas: u.Replicas}
-	fact.WouldFit = fact.Bytes < room-dir.Others
-	if fact.WouldFit {
-		return []brief.Part{fact, top}
+	if fact.Bytes < room-dir.Others { // the retained data would fit
+		return []brief.Part{top}
 	}
 	return []brief.Part{fact}
 }

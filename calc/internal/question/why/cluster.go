@@ -64,9 +64,6 @@ func (c *Cluster) highest() explain.Throughput {
 
 func (c *Cluster) isCompacted(t *cluster.Topic) bool { return cluster.LogOf(c.Description, t).Compact }
 
-// UpTo returns the condition under which the disks hold the size limits.
-func (c *Cluster) UpTo() brief.Part { return c.upTo(c.window) }
-
 // overruns is [Topic.Overruns] for the topics of a cluster that have a size limit and no throughput.
 func (c *Cluster) overruns() bool {
 	if c.Unknown.Limited == nil {
@@ -84,9 +81,7 @@ func (c *Cluster) overrun() *Finding {
 	if c.Worst.Failure != usage.NoFailure {
 		found.Rate = 0
 	}
-	fact := c.Disks.overrun(found, c.window)
-	fact.Others = c.Unknown.Others
-	return headlineOnly(Disk, fact)
+	return headlineOnly(Disk, c.Disks.overrun(found, c.window))
 }
 
 func (c *Cluster) holds() *Finding {

@@ -36,17 +36,7 @@ func (t *Topic) verdict() *Finding {
 	if t.Worst.Size == 0 || t.Overruns() {
 		return nil
 	}
-	a := &Finding{Headline: t.Verdict, Subject: Disk}
-	if l, _ := t.sizeLimits(); !t.hasRate() {
-		a.Headline.Only = append([]brief.Part{t.upTo(l.Window)}, a.Headline.Only...)
-	}
-	return a
-}
-
-// upTo returns the condition under which the disks hold the size limits.
-func (d Disks) upTo(window calc.Millis) brief.Part {
-	rate, _ := d.overrunRate(window)
-	return explain.UpTo(rate.Down(d.Units))
+	return &Finding{Headline: t.Verdict, Subject: Disk}
 }
 
 // Overruns reports whether the topic has no throughput, and a plausible one fills a disk that holds its size limits.
@@ -75,7 +65,10 @@ func (d Disks) overrun(found explain.Throughput, window calc.Millis) explain.Ove
 		found.Rate, _ = d.overrunRate(window)
 		found.Rate = found.Rate.Down(d.Units)
 	}
-	return explain.Overrun{Disk: d.Fullest, Throughput: found, Amount: brief.Amount{Bytes: d.Worst.Peak, Size: d.Worst.Size}, Lost: d.Worst.Failure, Window: window}
+	return explain.Overrun{
+		AtLimits: brief.Usage{Disk: d.Fullest, Amount: brief.Amount{Bytes: d.Worst.Peak, Size: d.Worst.Size}, Basis: brief.AtLimits, Lost: d.Worst.Failure},
+		Holds:    explain.Holds{Throughput: found, Limit: d.Limit, Several: d.Fullest != brief.TheDisk, Lost: d.Worst.Failure}, Window: window,
+	}
 }
 
 // highest returns the throughput of the topic that fills a disk in the worst case, or 0 if none was found.
@@ -118,21 +111,14 @@ func (t *Topic) overrun() *Finding {
 	}
 	l, _ := t.sizeLimits()
 	fact := t.Disks.overrun(explain.Throughput{Rate: t.highest()}, l.Window)
-	fact.Others = t.placed().OtherTopics > 0
-	if !t.isSet("partitions") && t.Worst.Peak < t.Worst.Size/2 {
+	if fact.Scope == explain.OfTopic && !t.tooFull() {
+		fact.Within = t.highestWithin(fact.Rate)
+	}
+	if !t.isSet("partitions") && t.Worst.Peak < t.Worst.Size/2 && t.placed().OtherTopics == 0 && t.Worst.Failure == usage.NoFailure {
 		fact.Partitions = intmath.MulDivUp(int64(t.Worst.Size), 1, int64(t.onDisk(l.Replica)))
 	}
 	a := say(Disk, fact).about(sizeLimit)
-	a.Bars = func(w brief.Words) []brief.Bar {
-		bars := []brief.Bar{{Label: explain.LimitsLabel, Peak: t.Worst.Peak, Size: t.Worst.Size}}
-		if fact.Scope != explain.OfTopic || t.tooFull() {
-			return bars
-		}
-		if within := t.highestWithin(fact.Rate); within > 0 {
-			return append(bars, brief.Bar{Label: explain.AtRate(w, within), Peak: t.Limit.Of(t.Worst.Size), Size: t.Worst.Size, Aside: true})
-		}
-		return bars
-	}
+	a.Bars = []brief.Bar{{Label: explain.LimitsLabel, Peak: t.Worst.Peak, Size: t.Worst.Size}}
 	return a
 }
 

@@ -137,7 +137,7 @@ func (t *Topic) endlessGrowth() *Finding {
 	}
 	_, slow := t.SlowGrowth()
 	return warningIf(!slow, explain.EndlessGrowth{
-		Reason: t.Growth, Limits: outcome.LocalRetention(t.Log), UploadKey: outcome.UploadLimit(a), Daily: t.dailyGrowth(), Until: a.Timeline.Until(),
+		Reason: t.Growth, Limits: outcome.LocalRetention(t.Log), UploadKey: outcome.UploadLimit(a), Daily: t.dailyGrowth(),
 	})
 }
 

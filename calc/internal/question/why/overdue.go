@@ -37,6 +37,6 @@ func (t *Topic) overdue() *Finding {
 		return &Finding{Note: fact}
 	}
 	f := say(Doubt, fact)
-	f.Bars = func(brief.Words) []brief.Bar { return nil } // the simulation assumes that retention works
+	f.Bars = []brief.Bar{} // the simulation assumes that retention works
 	return f
 }

@@ -117,7 +117,7 @@ func (t *Topic) peakAsMeasured(a *calc.Answer) calc.Bytes {
 	return outcome.TopicPeak(a)
 }
 
-// young answers for a size without an age. With a disk, [explain.FillsIfYoung] is added to the verdict of every question.
+// young answers for a size without an age. With a disk, [explain.IfSettled] is added to the verdict of every question.
 func (t *Topic) young() *Finding {
 	s := t.sizeAlone()
 	ages, expires := t.ages()

@@ -68,7 +68,7 @@ type Finding struct {
 	// Note says the same below another headline. It is nil if that adds nothing.
 	Note brief.Part
 	// Bars replace the bars of a draft; may be nil.
-	Bars func(brief.Words) []brief.Bar
+	Bars []brief.Bar
 	// Fixes are the candidates for package remedy; nil if there is nothing to fix.
 	Fixes remedy.Candidates
 
@@ -180,7 +180,7 @@ func (a *Answer) Lead(d *brief.Draft) (entry brief.Entry, tells string) {
 	w := d.Words()
 	entry = brief.Entry{Rank: brief.Answer, Headline: a.Headline, Covers: a.Covers}
 	if a.Bars != nil {
-		d.Bars = a.Bars(w)
+		d.Bars = a.Bars
 	}
 	explainer, explains := a.Headline.Fact.(explain.Explainer)
 	if a.explainer != nil {
@@ -190,6 +190,7 @@ func (a *Answer) Lead(d *brief.Draft) (entry brief.Entry, tells string) {
 		return entry, ""
 	}
 	e := explainer.Explain(w)
+	d.Add(brief.Entry{Rank: brief.Detail, Says: e.Detail})
 	entry.Causes = e.Causes
 	entry.Hypotheses = e.Hypotheses
 	entry.Wants = e.Add

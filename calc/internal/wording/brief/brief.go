@@ -117,9 +117,8 @@ type Brief struct {
 	premises []string // the assumed settings that the headline names
 	leader   int      // the index of the entry whose Headline leads, unless a gap can turn the verdict
 
-	causeIsInSum bool // Cause only names the largest topic, which is also the first row of the sum
-
-	causeBesideFigures string // Cause without the sentences that [Draft.IsInFigures] selects
+	causeIsInSum bool   // Cause only names the largest topic, which is also the first row of the sum
+	causes       []Part // the sentences of Cause
 }
 
 // Brief ranks the entries, decides the status, and writes the headline. If a gap can turn the verdict, the status is Unknown.

@@ -1,12 +1,26 @@
 package brief
 
-import "github.com/partsize/partsize/calc"
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+)
 
 // OnlyUntil limits the effect of a fix to the simulated time, after which usage keeps rising. 0 changes nothing.
 func (f Fix) OnlyUntil(end calc.Millis) Fix {
 	if end > 0 && f.Effect != "" {
 		f.Until = end
-		f.Effect = Words{}.Join(": ", OnlyUntil(end), Text(f.Effect)).String()
+		f.Effect = untilPrefix(end) + f.Effect
 	}
 	return f
+}
+
+func untilPrefix(end calc.Millis) string { return Words{}.Say("%s: ", OnlyUntil(end)).String() }
+
+// sharedUntil returns the time that each of several fixes buys, or 0 if they differ.
+func sharedUntil(fixes []Fix) calc.Millis {
+	if len(fixes) < 2 || slices.ContainsFunc(fixes, func(f Fix) bool { return f.Until != fixes[0].Until }) {
+		return 0
+	}
+	return fixes[0].Until
 }

@@ -75,12 +75,8 @@ func (b *Brief) writeHeadline(causes []Part) {
 	if _, isPartial := caveat.(Partial); !isPartial || len(caveats) == 0 { // the sentence of a gap says that already
 		sentences = append(sentences, caveat)
 	}
-	sentences = append(sentences, h.costLeftOut(b.Price))
-	b.Cause = format.SpellOut(h.Sentences(sentences...))
-	b.causeBesideFigures = b.Cause
-	if b.IsInFigures != nil {
-		b.causeBesideFigures = format.SpellOut(h.Sentences(slices.DeleteFunc(sentences, b.IsInFigures)...))
-	}
+	b.causes = append(sentences, h.costLeftOut(b.Price))
+	b.Cause = format.SpellOut(b.Words().Sentences(b.causes...))
 	if isAlone := len(causes) == 1 && len(h.below)+len(caveats) == 0 && caveat == nil && b.Price == nil; isAlone {
 		largest, _ := causes[0].(LargestTopic)
 		b.causeIsInSum = largest.OnEveryDisk
@@ -90,6 +86,10 @@ func (b *Brief) writeHeadline(causes []Part) {
 // undecided returns the finding for input with a gap that can turn the verdict. If the disks were measured, a fact leads, and
 // caveat says that the answer is partial. Only a gap that may contradict the fact then stays in the headline. A skipped output never does.
 func (b *Brief) undecided() (_ Finding, caveat Part) {
+	if own := b.Leading(); own.Fact != nil && !slices.ContainsFunc(b.Gaps[:b.Deciding], func(g gap.Gap) bool { return !g.Small }) {
+		own.Verdict = nil
+		return own, nil
+	}
 	holder := b.holder()
 	open := slices.DeleteFunc(slices.Clone(b.Gaps[:b.Deciding]), func(g gap.Gap) bool {
 		return slices.ContainsFunc(holder.Despite, func(o Open) bool { return o.Gap == g })

@@ -64,14 +64,14 @@ func (b *Brief) covers(key string) bool {
 func (b *Brief) Leading() Finding { return b.entries[b.leader].Headline }
 
 // holder returns the entry that leads if a gap can turn the verdict. It is empty if nothing is known to hold. Its fact, but not its verdict,
-// also holds despite the gaps that a fix closes.
+// also holds despite the gaps that a fix closes, and the small ones.
 func (b *Brief) holder() Entry {
 	for _, e := range b.entries {
 		if e.Holds.Fact == nil {
 			continue
 		}
 		for _, g := range b.Gaps {
-			if g.HasFix {
+			if g.HasFix || g.Small {
 				e.Despite = append(slices.Clip(e.Despite), Open{Gap: g})
 				e.Holds.Verdict = nil
 			}

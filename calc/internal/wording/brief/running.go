@@ -16,6 +16,14 @@ func (q QuietTopics) Phrase(w Words) Phrase {
 	return w.Say("the forecast uses today's size of %s: compacted, and too small to fill a disk", string(q))
 }
 
+// AtTodaysSize names topics whose growth is unknown.
+type AtTodaysSize string
+
+// Phrase says how they are counted.
+func (a AtTodaysSize) Phrase(w Words) Phrase {
+	return w.Say("the figures use today's size of %s", string(a))
+}
+
 // OnlySizeLimit is a fault that blocks the retention time of a topic which also has a size limit.
 type OnlySizeLimit struct{ Fault Part }
 

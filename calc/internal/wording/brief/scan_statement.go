@@ -260,6 +260,9 @@ func (Partial) Phrase(w Words) Phrase {
 	return w.Say("this answer is partial, because the input is incomplete")
 }
 
+// OfGap lets a step replace the sentence.
+func (Partial) OfGap() {}
+
 // Unchecked is the brokers whose disks have no verdict, beside some that have one.
 type Unchecked Some
 

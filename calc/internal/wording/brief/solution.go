@@ -197,14 +197,6 @@ func (k KeptBySize) Phrase(w Words) Phrase {
 	return w.Say("but the size limit keeps %s of data", k.Time)
 }
 
-// WhileWritesBelow is the throughput up to which a size limit keeps a disk from filling up.
-type WhileWritesBelow calc.ByteRate
-
-// Phrase returns the condition.
-func (rate WhileWritesBelow) Phrase(w Words) Phrase {
-	return w.Say("but a disk fills up if it receives %s", w.Units.Rate(calc.ByteRate(w.Units.Down(calc.Bytes(rate)))))
-}
-
 // InRecords is a solved throughput in records per day.
 type InRecords int64
 

@@ -20,6 +20,7 @@ type Explanation struct {
 	Figures    [][]string // a label, a figure and perhaps a remark
 	Columns    bool       // the last column of Figures is a figure too
 	Causes     []brief.Part
+	Detail     brief.Part // no first screen shows it; may be nil
 	Hypotheses []brief.Item
 	Tells      string       // what a throughput would add, if there is none
 	Add        []brief.Step // other input that would tell more

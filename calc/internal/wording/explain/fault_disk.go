@@ -176,7 +176,6 @@ type EndlessGrowth struct {
 	Limits    outcome.RetentionLimits
 	UploadKey string
 	Daily     DailyGrowth
-	Until     calc.Millis
 }
 
 // Phrase implements [brief.Part].
@@ -217,7 +216,7 @@ func (f EndlessGrowth) Describe(w brief.Words) Description {
 	case outcome.GrowthHighWatermark:
 		return describe(title, "", RuleDeletable, f.Daily)
 	case outcome.GrowthThroughput:
-		return describe(title, f.Limits.BytesKey, RuleDeletable, w.Say("the peak applies only to the simulated %s", about(f.Until)))
+		return describe(title, f.Limits.BytesKey, RuleDeletable)
 	}
 	return describe(title, f.Limits.MsKey, RuleDeletable, f.Daily)
 }

@@ -65,16 +65,12 @@ type MostlyRetained struct {
 	Key      string
 	Bytes    calc.Bytes // of all Replicas; 0 if they differ
 	Replicas int64
-	WouldFit bool
 }
 
 // Phrase implements [brief.Part].
 func (p MostlyRetained) Phrase(w brief.Words) brief.Phrase {
-	switch {
-	case p.Bytes == 0:
+	if p.Bytes == 0 {
 		return w.Say("most of the peak is data that %s retains", p.Key)
-	case p.WouldFit:
-		return w.Say("the data that %s retains would fit, but Kafka stores more than that", p.Key)
 	}
 	return w.Say("%s alone retains %s for %s on one disk", p.Key, p.Bytes, textfmt.Count(p.Replicas, "partition", "partitions"))
 }

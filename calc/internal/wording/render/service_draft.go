@@ -332,7 +332,7 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 				note(kept.Phrase(d.Words()).String())
 			}
 		}
-		if ownTarget {
+		if ownTarget && f.Key == "disk" { // it follows a smaller disk
 			fix.Effect += ", " + fmt.Sprintf("for the service's %d %% threshold", threshold)
 		}
 		if c.Decides.Effect != provider.Unknown && (fix.Change.Loss < effect.Retained || c.Decides.Effect < provider.Noted || tooFull) { // a note is not worth any records

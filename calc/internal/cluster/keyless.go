@@ -1,0 +1,90 @@
+package cluster
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+)
+
+// This file handles compacted topics without a key count. The simulation takes every key as unique, so they never stop growing.
+
+// ExpectPeak says how full a solver is going to make the fullest log directory, whatever the topics of an attempt store.
+func ExpectPeak(d *Description, peak calc.Bytes) { d.expectedPeak = peak }
+
+// LacksKeys reports whether a topic is compacted, and has no key count.
+func LacksKeys(d *Description, t *Topic) bool {
+	return LogOf(d, t).Compact && !d.TopicInput(t).IsSet("record.keys")
+}
+
+func assumesKeys(s *calc.Scenario) bool {
+	c, compacts := s.Compaction()
+	return compacts && c.Enabled && c.KeysAssumed
+}
+
+// isKeyless reports whether a class grows only because its keys are taken as unique. A scan has its own forecast of them.
+func (c *class) isKeyless() bool { return c.growing && c.running == 0 && assumesKeys(&c.scenario) }
+
+// boundKeyless counts the keyless topics as settled if their writes of a year, or of a longer horizon, are under 1 % of the fullest log
+// directory. Unless a horizon was specified, they then have their size at the end of that year.
+func (r *runner) boundKeyless() {
+	if !slices.ContainsFunc(r.classes, func(c class) bool { return c.isKeyless() }) {
+		return
+	}
+	dirs, until := int64(max(BrokersOf(r.d).DirCount(), 1)), max(PlannedTime, r.d.Horizon)
+	var added, stored calc.Bytes
+	for _, t := range r.topics {
+		var hottest calc.Bytes
+		for n, i := range t.classes {
+			if i != internalClass && r.classes[i].isKeyless() {
+				hottest = max(hottest, r.classes[i].scenario.MostBytes(until))
+			} else if i != internalClass {
+				stored = intmath.Add(stored, calc.Bytes(intmath.Mul(int64(r.classes[i].load.Bytes), int64(t.replicasOf(n)))))
+			}
+		}
+		onOneDir := intmath.MulDivUp(int64(len(t.classes)), min(int64(t.mostReplicas()), dirs), dirs)
+		added = intmath.Add(added, calc.Bytes(intmath.Mul(int64(hottest), onOneDir)))
+	}
+	if added >= cmp.Or(r.d.expectedPeak, stored/calc.Bytes(dirs))/100 {
+		return
+	}
+	for i := range r.classes {
+		c := &r.classes[i]
+		if !c.isKeyless() {
+			continue
+		}
+		c.growing, c.keysBounded = false, true
+		if r.horizon < until && !HorizonChosen(r.d) {
+			c.load.Bytes += c.scenario.MostBytes(until - r.horizon)
+			c.high = convert(c.high, func(calc.Bytes) calc.Bytes { return c.load.Bytes })
+		}
+	}
+}
+
+// Keyless returns the topics of a simulated description whose missing key count matters, by whether they have a measured size.
+func Keyless(d *Description, w *Workload) (measured, others []string) {
+	for _, t := range w.Topics {
+		if !slices.ContainsFunc(t.Profiles, func(i int) bool { return w.Profiles[i].Keyless }) {
+			continue
+		}
+		if slices.ContainsFunc(d.Topics, func(own Topic) bool { return own.Name == t.Name && own.Present != nil }) {
+			measured = append(measured, t.Name)
+		} else {
+			others = append(others, t.Name)
+		}
+	}
+	return measured, others
+}
+
+// WithoutWrites returns a copy of a description in which some topics keep their measured size.
+func WithoutWrites(d *Description, names []string) *Description {
+	with := *d
+	with.Topics = slices.Clone(d.Topics)
+	for i := range with.Topics {
+		if t := &with.Topics[i]; slices.Contains(names, t.Name) {
+			t.Produce, t.unset.produce = calc.Rate{}, false
+		}
+	}
+	return &with
+}
