@@ -26,8 +26,10 @@ func (j *job) planned(q Question, a *Answer) *Answer {
 	}
 	draft := a.draft
 	a.draft = func() brief.Draft {
-		d := draft()
-		a.addOmissions(&d, j, q)
+		d, isOfOutage := j.sizedForOutage(q, draft())
+		if !isOfOutage { // that draft has them already
+			a.addOmissions(&d, j, q)
+		}
 		return d
 	}
 	return a
@@ -89,7 +91,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	}
 	addCompressed(d, j, q, o.Description)
 	addDividedDisk(d, j, q, o.Description)
-	addToleratedOutage(d, j, q, o.Description)
+	addToleratedOutage(d, j, q)
 	if _, isMetadata := q.(Metadata); !isMetadata {
 		fit.AddCleanerOff(d, o.Description, solved || disk.Size > 0)
 	}

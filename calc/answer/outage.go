@@ -6,35 +6,64 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/quote"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 const toleratedOutage = "remote.outage.tolerated"
 
-// addToleratedOutage answers a user who has set remote.outage.tolerated to leave room on the disks. Only the retention of
+// outageStep returns the step for a user who has set remote.outage.tolerated to leave room on the disks. Only the retention of
 // __remote_log_metadata depends on that key, and stored links rely on that. A remote-down step is what counts for the disks.
-func addToleratedOutage(d *brief.Draft, j *job, q Question, all *cluster.Description) {
+func (j *job) outageStep() (step calc.Pair, start, length calc.Millis) {
+	if j.link != nil || j.in.Given(toleratedOutage) == nil || j.in.Given("steps") != nil { // a further value of steps would replace the user's
+		return step, 0, 0
+	}
+	all := j.in.Omissions(scenario.Plan{}).Description
+	tiered := slices.IndexFunc(all.Topics, func(t cluster.Topic) bool { return cluster.LogOf(all, &t).RemoteStorage })
+	if tiered < 0 {
+		return step, 0, 0
+	}
+	in := all.TopicInput(&all.Topics[tiered])
+	length, err := calc.ParseMillis(in.Get(toleratedOutage))
+	if err != nil || length <= 0 || length > cluster.PlannedTime {
+		return step, 0, 0
+	}
+	start = 2 * calc.Day
+	if in.IsSet("produce.growth") { // the last outage is the worst
+		start = max(start, all.Horizon-length)
+	}
+	return calc.Pair{Key: "steps", Value: fmt.Sprintf("%s remote-down %s", start.Text(), length.Text())}, start, length //text:no
+}
+
+// sizedForOutage returns the draft of a [Size] question with room for the tolerated outage. plain is its draft without that room.
+func (j *job) sizedForOutage(q Question, plain brief.Draft) (_ brief.Draft, ok bool) {
+	step, _, length := j.outageStep()
+	if _, isSize := q.(Size); !isSize || length == 0 || j.in.IsRetry || plain.Answer().Status == brief.Fails {
+		return plain, false
+	}
+	a, err := q.ask(&job{j.ctx, j.With(nil, step)})
+	if err != nil || a.Status == Fails {
+		return plain, false
+	}
+	d := a.draft()
+	d.When = d.Words().Say("with an outage of %s", length)
+	d.Add(brief.Entry{Rank: brief.Note, Says: d.Words().Say("without an outage, %s", plain.Answer().Headline.Fact), Covers: []string{toleratedOutage}})
+	return d, true
+}
+
+// addToleratedOutage adds what the tolerated outage does to the disks.
+func addToleratedOutage(d *brief.Draft, j *job, q Question) {
 	if _, isMetadata := q.(Metadata); isMetadata || j.link != nil || j.in.Given(toleratedOutage) == nil {
 		return
 	}
 	if j.in.MetadataRisk(func() bool { return j.ctx.Err() == nil }) == nil {
 		d.Unused = append(d.Unused, toleratedOutage)
 	}
-	tiered := slices.IndexFunc(all.Topics, func(t cluster.Topic) bool { return cluster.LogOf(all, &t).RemoteStorage })
-	if tiered < 0 || j.in.Given("steps") != nil { // a further value of steps would replace the user's
+	step, start, length := j.outageStep()
+	if length == 0 {
 		return
 	}
-	in := all.TopicInput(&all.Topics[tiered])
-	length, err := calc.ParseMillis(in.Get(toleratedOutage))
-	if err != nil || length <= 0 || length > cluster.PlannedTime {
-		return
-	}
-	start := 2 * calc.Day
-	if in.IsSet("produce.growth") { // the last outage is the worst
-		start = max(start, all.Horizon-length)
-	}
-	step := calc.Pair{Key: "steps", Value: fmt.Sprintf("%s remote-down %s", start.Text(), length.Text())} //text:no
 	entry := brief.Entry{Rank: brief.Doubt}
 	entry.Next = []brief.Step{{Type: quote.Shell(arguments([]calc.Pair{step})), For: "count the outage"}}
 	result := j.resultWith(q, step)
@@ -42,6 +71,9 @@ func addToleratedOutage(d *brief.Draft, j *job, q Question, all *cluster.Descrip
 		entry.Clause = d.Words().Say("an outage of %s fills %s after %s", length, full.Disk, full.At-start)
 	} else if result != nil {
 		entry.Clause = d.Words().Say("with an outage of %s, %s", length, result)
+	}
+	if result != nil {
+		entry.Covers = []string{toleratedOutage}
 	}
 	d.Add(entry)
 }

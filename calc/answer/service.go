@@ -41,14 +41,18 @@ func (q Service) check(j *job, c *scenario.ServiceCheck) (*Answer, error) {
 	lenient := q.Lenient && len(c.Request.Topics) > 0
 	if lenient || !c.Failed() {
 		c.Request.Yield = func() bool { return j.advance(0, 1) }
+		j.boundKeyless(&c.Request)
 		c.Problems = append(c.Problems, calc.Problems(c.Request.Measure())...)
 	}
 	if err := invalidTopics(&c.Review, calc.Input{}, report.ProblemsJSON); err != nil && !lenient {
 		return nil, err
 	}
-	r := &render.Service{Request: c.Request, Internal: c.Internal, Warnings: c.Warnings, WithDisk: j.in.PathsWithoutSizes()}
+	r := &render.Service{Request: c.Request, Internal: c.Internal, Warnings: c.Warnings}
 	a := &Answer{Warnings: c.Warnings, formats: map[Format]func(io.Writer) error{JSON: writing(r.JSON)}, details: r.WriteDetails}
 	a.draft = func() brief.Draft {
+		if r.Rows == nil && r.TooFull(brief.Limit(j.in.Goals.UsageLimit())) && !j.in.IsRetry {
+			j.shareDisks(r)
+		}
 		d := fit.Service(j.in, c, r)
 		j.addTimeOfPeak(&d, a)
 		if r.Rows == nil {
@@ -93,6 +97,46 @@ func (q Service) check(j *job, c *scenario.ServiceCheck) (*Answer, error) {
 		a.Status = InputNeeded
 	}
 	return j.planned(q, a), nil
+}
+
+// boundKeyless replaces the throughput of the topics whose missing key count hardly matters by their size in the other questions. The
+// rules of a service would ask for the keys.
+func (j *job) boundKeyless(r *provider.Request) {
+	if r.Service == nil || len(r.Topics) < 2 || r.Limits().Scope != provider.BrokerStorage {
+		return
+	}
+	c, err := j.in.Cluster()
+	if err != nil || !slices.ContainsFunc(c.Topics, func(t cluster.Topic) bool { return t.HasThroughput() && cluster.LacksKeys(c.Description, &t) }) {
+		return
+	}
+	w, _, err := cluster.SimulateSizes(c.Description, func(int, int) bool { return r.Yield() })
+	if err != nil {
+		return
+	}
+	for _, t := range w.Topics {
+		i := slices.IndexFunc(r.Topics, func(own provider.Topic) bool { return own.Name == t.Name })
+		if p := &w.Profiles[t.Profiles[0]]; p.KeysBounded && i >= 0 {
+			r.Topics[i].Config.Reset("produce")
+			_ = r.Topics[i].Set("topic.produce", "0") // both values are valid
+			_ = r.Topics[i].Set("partition.size", p.Peak.Text())
+		}
+	}
+}
+
+// shareDisks gives a check the conditions, the cause and the fixes of the question [Cluster].
+func (j *job) shareDisks(r *render.Service) {
+	a, err := Cluster{}.ask(&job{j.ctx, j.edited(func(in *scenario.Input) { in.ServiceID = r.Request.Service.ID })})
+	if err != nil {
+		return
+	}
+	d := a.disks.Draft()
+	r.Disks = d.Answer()
+	r.Disks.Causes = slices.DeleteFunc(slices.Clone(r.Disks.Causes), func(p brief.Part) bool { return p != brief.UnevenDisks{} })
+	for _, assumed := range a.Assumed {
+		if assumed.Key == "racks" && !slices.Contains(r.Assumed, assumed) {
+			r.Assumed = append(r.Assumed, assumed)
+		}
+	}
 }
 
 // sumAt returns how the disks or the storage of a service add up, or nil if the input does not say.

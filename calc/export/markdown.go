@@ -152,6 +152,9 @@ func PartitionReport(a, baseline *calc.Answer) *Report {
 		}
 	}
 	for _, f := range c.Figures {
+		if f.ID == "fullest_broker" { // the headline may be about a failure
+			f.Label = "Fullest broker in normal operation"
+		}
 		switch {
 		case !slices.Contains(mainFigures, f.ID), outcome.IsExample(a), baseline != nil && outcome.IsExample(baseline):
 		case len(c.Settings) > 0:

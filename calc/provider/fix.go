@@ -262,6 +262,9 @@ func (t *trial) caused(v Verdict) bool {
 	if slices.ContainsFunc(t.before, func(old Verdict) bool { return old.sameFinding(&v) && old.Effect <= v.Effect }) {
 		return false // the finding was there before, and is no worse: a lower Effect is more severe
 	}
+	if slices.Contains(v.Missing, "record.keys") && t.request.Limits().Scope == ReservedStorage {
+		return false // a reservation ignores keys, and the question for them only follows once it fits
+	}
 	// A new finding rules the fix out if it is a violation, or could be one once its input is known (decisive). Milder findings do so
 	// only if they are at least as severe as the one under test, and a note never does.
 	asSevere := v.Effect < Noted && v.Effect <= t.finding.Effect

@@ -78,7 +78,7 @@ func (r *Request) reserve(rule *Rule) *Verdict {
 			// This reservation covers only the active segments, so the verdict also says what the data needs.
 			says.Sentence = fmt.Sprintf("%s requires %s for the active segments of all replicas. To check this limit, specify the disk size per broker (disk).", r.who(), r.size(account.Reserved))
 			if u := r.usage(&Ladder{Whose: "broker"}); u.known && u.growing == nil { // otherwise the data has no peak to state
-				says.explain(fmt.Sprintf("The fullest broker %s %s for its data. This is %s.", u.verb(), r.size(u.bytes), u.basis))
+				says.explain(fmt.Sprintf("The fullest broker %s %s with its data. This is %s.", u.verb(), r.size(u.bytes), u.basis))
 			}
 		}
 		return says

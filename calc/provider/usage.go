@@ -205,9 +205,9 @@ type load struct {
 // verb tells a prediction from a limit.
 func (u load) verb() string {
 	if u.limited {
-		return "can need up to"
+		return "can reach"
 	}
-	return "needs" //text:yes
+	return "peaks at"
 }
 
 // caveat returns a sentence, with a leading space, about what a size limit leaves out, or "".

@@ -59,6 +59,9 @@ func (t *terminal) exportReport(source *inputFlags, baseArgs, changes []string, 
 	}
 	state = state.With(link.Unknown, strings.Join(unknown, ","))
 	r := a.Report()
+	typed, _ := splitArguments(changes)
+	r.Inputs = slices.DeleteFunc(r.Inputs, func(p calc.Pair) bool { return !changed.FromFile(p.Key) })
+	r.Inputs = slices.Concat(inputsOf(in), typed, r.Inputs)
 	if changed.Read != nil && changed.Read.Name != "" {
 		r.Title = "Disk usage of topic " + changed.Read.Name
 	}
@@ -127,9 +130,17 @@ func (t *terminal) exportCluster(source *inputFlags, args []string, hasChanges b
 		return err
 	}
 	r := a.Report()
-	for _, f := range in.Files {
-		r.Inputs = append(r.Inputs, calc.Pair{Key: "file", Value: f.Name})
-	}
-	r.Inputs = append(r.Inputs, in.Settings...)
+	r.Inputs = inputsOf(in)
 	return t.writeExport(export.Output{Text: r.Markdown()})
+}
+
+// inputsOf lists the files, the service and the settings of a report as they were typed.
+func inputsOf(in answer.Input) (all []calc.Pair) {
+	for _, f := range in.Files {
+		all = append(all, calc.Pair{Key: "file", Value: f.Name})
+	}
+	if in.Service != "" {
+		all = append(all, calc.Pair{Key: "service", Value: in.Service})
+	}
+	return append(all, in.Settings...)
 }

@@ -77,13 +77,13 @@ func Keyless(d *Description, w *Workload) (measured, others []string) {
 	return measured, others
 }
 
-// WithoutWrites returns a copy of a description in which some topics keep their measured size.
+// WithoutWrites returns a copy of a description in which some topics have no throughput, and so keep their measured size.
 func WithoutWrites(d *Description, names []string) *Description {
 	with := *d
 	with.Topics = slices.Clone(d.Topics)
 	for i := range with.Topics {
 		if t := &with.Topics[i]; slices.Contains(names, t.Name) {
-			t.Produce, t.unset.produce = calc.Rate{}, false
+			t.Produce, t.unset.produce = calc.Rate{}, true
 		}
 	}
 	return &with

@@ -38,6 +38,8 @@ type Profile struct {
 	Settles  calc.Millis   // when the log has been through a cycle of retention; Never
 	Growing  bool          // there is no steady state at the horizon
 	Keyless  bool          // it is growing because no key count was specified
+	// KeysBounded reports that it has no key count either, but is too small for that to matter.
+	KeysBounded bool
 }
 
 // Simulate simulates the topics of a description, with its [Traffic] and [Set] changes. It ignores
@@ -79,7 +81,7 @@ func (r *runner) workload() *Workload {
 		Horizon: r.horizon, Span: r.span(), Preallocated: r.preallocated(), Assumed: r.topicAssumptions(), Warnings: r.warnings(),
 		Topics: convert(topics, func(t *Topic) WorkloadTopic { return WorkloadTopic{t.Name, t.Replication, t.classes} }),
 		Profiles: convert(r.classes, func(c class) Profile {
-			return Profile{c.scenario, nil, c.load.Bytes, c.atPeak, c.remote, c.load.Rate, c.settles, c.growing, c.isKeyless()}
+			return Profile{c.scenario, nil, c.load.Bytes, c.atPeak, c.remote, c.load.Rate, c.settles, c.growing, c.isKeyless(), c.keysBounded}
 		}),
 	}
 	return w

@@ -87,11 +87,18 @@ func BrokersOfLink(options link.Pairs) link.Pairs {
 	return pairs
 }
 
-// LinkOptions is the inverse of [BrokersOfLink] for the brokers of a topic. It describes the first broker.
-func (t *Topic) LinkOptions() (options link.Pairs) {
+// LinkOptions is the inverse of [OfLink] for the goals, the service and the brokers of a topic. It describes the first broker.
+func (s *Scenario) LinkOptions(t *Topic) link.Pairs {
+	options := link.Pairs(s.Settings).Only(link.MaxUsage, link.Survive, link.DiskPrice)
+	if offer := s.Offer(); offer != nil && s.ServiceID != "" {
+		options = append(options.With(link.Service, offer.ID), s.serviceOptions()...)
+		if disk := valueOf(s.Settings, "disk"); disk != "" && offer.Cleans { // it is not among the settings of the topic
+			options = options.With("storage", disk)
+		}
+	}
 	d := t.merged.Description
 	if len(d.Brokers) == 0 {
-		return nil
+		return options
 	}
 	if d.Racks() > 1 {
 		options = options.With(link.Racks, strconv.Itoa(d.Racks()))

@@ -172,7 +172,7 @@ func Load(in Input) *Scenario {
 	s.bareListing = sync.OnceValue(s.readBareListing)
 	s.readDiskUsed()
 	s.Units = format.Choose(s.written)
-	s.useDiskAsStorage()
+	s.useStorageKey()
 	return s
 }
 

@@ -141,7 +141,7 @@ func (s *Scenario) requestOf(m *cluster.Merged, service *provider.Service) (r pr
 		read[inv.Topics[i].Name] = &inv.Topics[i]
 	}
 	var topics []provider.Topic
-	unknown, named := UnknownConfigs(inv), s.namedTopics()
+	unknown, named, small := UnknownConfigs(inv), s.namedTopics(), cluster.UnknownRatesOf(m.Description).Small
 	for i := range m.Topics {
 		source := &m.Topics[i]
 		t := provider.Topic{Name: source.Name, Config: cluster.InputOf(m.Description, source)}
@@ -156,6 +156,9 @@ func (s *Scenario) requestOf(m *cluster.Merged, service *provider.Service) (r pr
 				m.Use.Parts |= inventory.Rates
 			}
 			continue
+		}
+		if slices.Contains(small, source) { // it keeps its measured size, as in every question
+			_ = t.Config.Set("topic.produce", "0")
 		}
 		partitions, replication := cluster.Specified(source)
 		if partitions {

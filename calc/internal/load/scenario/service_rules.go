@@ -135,14 +135,17 @@ func brokenRules(r provider.Request) (rules []*provider.Rule) {
 	return rules
 }
 
-// useDiskAsStorage renames disk at a service that sells only the storage of an instance, unless that is specified too.
-func (s *Scenario) useDiskAsStorage() {
-	i := slices.IndexFunc(s.Settings, func(p calc.Pair) bool { return p.Key == "disk" })
-	offer := s.Offer()
-	if i < 0 || offer == nil || s.KafkaDefaults || hasKey(s.serviceOptions(), "storage") {
+// useStorageKey gives the size of an instance the key that its service uses, which is disk or storage, unless both are specified.
+func (s *Scenario) useStorageKey() {
+	isSize := func(p calc.Pair) bool { return p.Key == "disk" || p.Key == "storage" }
+	i := slices.IndexFunc(s.Settings, isSize)
+	if i < 0 || s.Offer() == nil || s.KafkaDefaults || hasKey(s.Settings, "disk") && hasKey(s.serviceOptions(), "storage") {
 		return
 	}
-	if r := s.requestFor(calc.Input{}); r.Limits().Scope == provider.ReservedStorage {
+	switch r := s.requestFor(calc.Input{}); r.Limits().Scope {
+	case provider.ReservedStorage:
 		s.Settings[i].Key = "storage"
+	case provider.InstanceStorage:
+		s.Settings[i].Key = "disk"
 	}
 }

@@ -90,6 +90,9 @@ func (c *Cluster) Draft() brief.Draft {
 		d.Question = Topics(c.Units, c.TypedTopics(), Inputs(created)...) + Brokers(c.Cluster, c.Units)
 	} else if cluster.MovesReplicas(c.input.Description) {
 		d.Question += stepsText(r.Changes)
+		if c.AddDir != "" && len(c.input.Topics) == 0 {
+			d.When = d.Words().Join(", ", d.Words().Say("if all topics are new"), d.When)
+		}
 	}
 	if fulls, _, _ := cluster.Fulls(r.Draws); r.Full() && 0 < fulls && fulls < len(r.Draws) {
 		d.Question += "; " + fmt.Sprintf("a disk fills up in %d of %d placements", fulls, len(r.Draws))

@@ -86,14 +86,9 @@ func (d Disks) Finding(c usage.Case) brief.Finding {
 	fact := d.Usage(c, brief.Peak)
 	verdict := brief.Fit{Status: d.limit().Status(c.Peak, c.Size), Lost: c.Failure, Limit: d.limit()}
 	switch {
-	case c.Size == 0 && c.Failure != usage.NoFailure:
-		fact.Basis = brief.Needed
+	case c.Size == 0:
 		fact.Lost = c.Failure
 		return brief.Finding{Fact: fact}
-	case c.Size == 0:
-		return brief.Finding{Fact: fact}
-	case verdict.Status == brief.Fails:
-		fact.Basis = brief.Needed
 	case verdict.Status == brief.OK:
 		verdict.Lost = d.Goals.OfDisks().Survive
 	}

@@ -78,7 +78,7 @@ func (c *Cluster) addUnknownKeys(own *brief.Entry, mayExcuse bool) {
 	holds := &own.Holds
 	_, isUsage := holds.Fact.(brief.Usage)
 	if isUsage && cluster.UnknownRatesIn(c.result).Open == nil { // otherwise it stays a lower bound
-		holds.Fact = c.Usage(c.Worst, brief.Needed)
+		holds.Fact = c.Usage(c.Worst, brief.Peak)
 		if full, fills := own.Headline.Fact.(brief.FillsUp); fills && !cluster.HorizonChosen(c.input.Description) {
 			holds.Fact = full // the peak is only that of a time which nobody has chosen
 		}

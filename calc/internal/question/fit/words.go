@@ -189,7 +189,7 @@ func retentionOf(in calc.Input) (compacted bool, settings []string) {
 		settings = append(settings, "retention.ms="+value)
 	}
 	if limited {
-		settings = append(settings, "retention.bytes="+size.ShortText())
+		settings = append(settings, sizeSetting(in, "retention.bytes", size))
 	}
 	if !strings.EqualFold(in.Get("remote.storage.enable"), "true") {
 		return compacted, settings
@@ -199,7 +199,7 @@ func retentionOf(in calc.Input) (compacted bool, settings []string) {
 		settings = append(settings, "local.retention.ms="+ms.Text())
 	}
 	if size, err := calc.ParseBytes(in.Get("local.retention.bytes")); err == nil && size >= 0 {
-		settings = append(settings, "local.retention.bytes="+size.ShortText())
+		settings = append(settings, sizeSetting(in, "local.retention.bytes", size))
 	}
 	if len(settings) == total {
 		settings = append(settings, "remote.storage.enable=true")
@@ -250,4 +250,12 @@ func Between(from, to calc.Millis) string {
 		return fmt.Sprintf("about %d %s", max((from+to+unit)/2/unit, 1), name)
 	}
 	return fmt.Sprintf("%d to %d %s", from/unit, (to+unit-1)/unit, name)
+}
+
+// sizeSetting writes a setting as it was typed if that has a fraction, such as 18.7GB, and otherwise in its largest whole unit.
+func sizeSetting(in calc.Input, key string, size calc.Bytes) string {
+	if typed, _ := in.Given(key); strings.Contains(typed, ".") {
+		return key + "=" + typed
+	}
+	return key + "=" + size.ShortText()
 }

@@ -57,6 +57,15 @@ func (s *solver) weighKeys() {
 	}
 }
 
+// unknownRatesOf returns the topics of an attempt that lack a throughput. Those that are held have one.
+func (s *solver) unknownRatesOf(a *attempt) cluster.UnknownRates {
+	u := cluster.UnknownRatesOf(a.topics)
+	if u.Open = slices.DeleteFunc(u.Open, func(t *cluster.Topic) bool { return slices.Contains(s.held, t.Name) }); len(u.Open) == 0 {
+		u.Open = nil
+	}
+	return u
+}
+
 // addKeys adds the gap for the topics of [solver.weighKeys].
 func (s *solver) addKeys(own *brief.Entry) {
 	if names := slices.Concat(s.keyless, s.held); names != nil {

@@ -159,7 +159,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if r.Paused != nil { // topics with a moving replica, which a lower retention would not shrink, so no step sets it
 		d.Say(brief.Loss, PausedWarning(r.Paused))
 	}
-	if open := cluster.UnknownRatesOf(a.topics).Open; open != nil {
+	if open := s.unknownRatesOf(a).Open; open != nil {
 		d.Gaps = []gap.Gap{fit.ThroughputGap(cluster.NamesOf(open), len(topics) > 1)}
 	}
 	if s.orderRepeatsHeadline(r) {
@@ -335,6 +335,9 @@ func (r *Solution) finding() brief.Finding {
 
 // nothingFits returns the verdict for a question without a solution.
 func (s *solver) nothingFits(r *Solution, a *attempt) brief.Part {
+	if typed, err := calc.ParseBytes(s.service.Option(r.StorageKey)); err == nil && r.StorageBytes != nil && typed < *r.StorageBytes {
+		return brief.Words{}.Say("the instance needs %s of storage, not %s", s.storageText(*r.StorageBytes), s.storageText(typed))
+	}
 	if r.Problems[0].Key == "service" {
 		return brief.NothingFits{Service: s.service.Offer.Name}
 	}

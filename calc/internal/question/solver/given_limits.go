@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -124,11 +125,19 @@ func (s *solver) limitsFixes(l *givenLimits) (fixes []brief.Fix) {
 		return fixes
 	}
 	solved, ok := o.usefulAnswer()
+	var settings []calc.Pair
+	if !ok { // the segments alone may fill the disk, so each gets a quarter of a replica's share
+		share := intmath.MulDiv(int64(s.limit(l.attempt)), int64(l.largestOf(s.unknownRates.Limited)), int64(max(l.needs, 1)))
+		settings = s.forAll("segment.bytes", s.segmentFor(l.attempt, calc.Bytes(share)).Text())
+		if o, err = o.with(settings...); err == nil {
+			solved, ok = o.usefulAnswer()
+		}
+	}
 	if !ok || len(o.varied) < len(s.topics.Topics) { // the setting is for all topics, so a fix must be allowed to cut each
 		return fixes
 	}
 	key, value, _ := strings.Cut(o.limitSetting(solved), "=")
-	settings := s.forAll(key, value)
+	settings = append(s.forAll(key, value), settings...)
 	if _, a := s.limitsWith(l, settings); a != nil && a.fits {
 		fixes = append(fixes, briefFix(settings, fmt.Sprintf("the limits allow %s", format.Share(a.limiting.Scaled, a.disk)), s.effectOf(settings)))
 	}

@@ -131,8 +131,7 @@ type Basis uint8
 
 // The kinds of figures.
 const (
-	Needed       Basis = iota // a simulated peak that may not fit
-	Peak                      // a simulated peak that fits
+	Peak         Basis = iota // simulated
 	LowerBound                // without the topics of unknown size
 	Measured                  // today's usage
 	AtLimits                  // the topics count at their size limits
@@ -151,7 +150,6 @@ type Usage struct {
 // Phrase returns words such as "the fullest broker peaks at 90 % (626 GiB of 700 GiB)".
 func (u Usage) Phrase(w Words) Phrase {
 	p := w.Say([...]string{
-		Needed:       "%s needs %s",
 		Peak:         "%s peaks at %s",
 		LowerBound:   "%s needs at least %s",
 		Measured:     "%s is at %s now",

@@ -212,7 +212,7 @@ func (h *headline) shorten() bool {
 	case isOpen:
 		h.moveBelow(Finding{Fact: open.fact, Only: f.Only})
 		*f = Finding{Fact: open.unknown}
-	case len(f.Only) > 0 && (len(h.clauses) < 2 || !slices.ContainsFunc(f.Only, isTimeLimit)):
+	case len(f.Only) > 0 && !h.conditionOutlastsClause():
 		h.moveCondition()
 	case isOutline:
 		h.moveBelow(outline.Long)
@@ -377,8 +377,11 @@ func (d despite) first() Part {
 // UnknownWithout returns the verdict for some gaps, of which there is at least one.
 func UnknownWithout(gaps ...gap.Gap) Part { return unknownWithout(gaps) }
 
-// isTimeLimit reports whether a condition says for how long a figure holds. It outlasts all clauses but the first.
-func isTimeLimit(p Part) bool {
-	_, is := p.(OnlyUntil)
-	return is
+// conditionOutlastsClause reports whether the last clause must leave the headline before any condition. A time limit outlasts all clauses
+// but the first, and a condition that turns the verdict outlasts all.
+func (h *headline) conditionOutlastsClause() bool {
+	return slices.ContainsFunc(h.finding.Only, func(p Part) bool {
+		_, isTimeLimit := p.(OnlyUntil)
+		return isTimeLimit && len(h.clauses) > 1 || p == Part(CreatedTogether{}) && len(h.clauses) > 0
+	})
 }

@@ -17,7 +17,6 @@ type Service struct {
 	PerBroker brief.Usage // the conditions of a broker's usage, such as a lost broker; it has no amount
 	Assumed   []calc.Assumption
 	Warnings  []string
-	WithDisk  []calc.Pair // the settings that a new disk size needs to take effect
 
 	// Rows is the result for all services. The fields below it are for one.
 	Rows     []provider.Row
@@ -26,6 +25,10 @@ type Service struct {
 	Account  *provider.Account   // nil if the plan reserves no storage
 	Usage    *provider.DiskUsage // nil if the plan has no disk or the usage is unknown
 	Disk     *provider.Disk      // nil unless the service's cleanup was simulated
+
+	// Disks is the answer of the question about the disks, with the conditions and the fixes that a check shares. It is empty unless
+	// they are too full.
+	Disks brief.Entry
 
 	// KeptAfter returns for how long records stay if a fix leaves less than the retention time, or else nil. It may be nil.
 	KeptAfter func(provider.Fix) brief.Part

@@ -40,6 +40,8 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 	d.Next = append(d.Next, brief.Step{Type: "--details", For: "all findings, with links to the sources"})
 	c.addBars(&d)
 	c.addHeadline(&own, d.Limit, disk)
+	own.Headline.Only = append(own.Headline.Only, c.Disks.Headline.Only...)
+	own.Causes = append(own.Causes, c.Disks.Causes...)
 	if decides.Rule != "" && decides.Effect < provider.Noted {
 		d.Source = fmt.Sprintf("%s, checked %s", decides.Source.Title, decides.Source.Read)
 	}
@@ -299,24 +301,34 @@ func (c *Service) addBars(d *brief.Draft) {
 	}
 }
 
-// fixes returns the fixes of the deciding verdict. If the service has a threshold below max.disk.usage, they aim at that, so
-// the disk for max.disk.usage comes first.
+// TooFull reports whether a disk is above a max.disk.usage that applies.
+func (c *Service) TooFull(limit brief.Limit) bool {
+	return c.Judged() && limit.Status(c.Usage.Used, c.Usage.Size) != brief.OK
+}
+
+// accepts reports whether the service has no objection to the input with some settings.
+func (c *Service) accepts(settings []string) bool {
+	var f provider.Fix
+	for _, setting := range settings {
+		key, value, _ := strings.Cut(setting, "=")
+		f.Also = append(f.Also, calc.Pair{Key: key, Value: value})
+	}
+	changed := c.Request
+	return f.Also == nil || changed.Apply(f) == nil && provider.Decide(provider.Check(changed)).Effect >= provider.Noted
+}
+
+// fixes returns the fixes for the disks that the service accepts, and those of the deciding verdict that change another setting.
 func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
-	fixes, threshold := c.Decides.Fixes, int64(0)
-	if rungs := c.Request.Limits().Thresholds; len(rungs) > 0 {
-		threshold = rungs[0].Percent
+	tooFull := c.TooFull(d.Limit)
+	if c.aboutDisk(c.Decides) || c.Decides.Effect >= provider.Noted {
+		all = slices.DeleteFunc(slices.Clone(c.Disks.Fixes), func(f brief.Fix) bool { return !c.accepts(f.Settings) })
 	}
-	tooFull := c.Judged() && d.Limit.Status(c.Usage.Used, c.Usage.Size) != brief.OK
-	ownTarget := c.aboutDisk(c.Decides) && 0 < threshold && threshold*100 < int64(d.Limit)
-	hasDisk := c.Decides.Effect != provider.Unknown && slices.ContainsFunc(fixes, func(f provider.Fix) bool { return f.Key == "disk" })
-	if tooFull && (ownTarget || c.Decides.Effect >= provider.Noted && !hasDisk) {
-		size, sold := c.Request.Limits().Purchasable(d.Limit.Disk(c.Usage.Used))
-		disk, changed := provider.Fix{Key: "disk", Value: d.Units.SettingUp(size), Also: c.WithDisk}, c.Request
-		if sold && changed.Apply(disk) == nil && !provider.Decide(provider.Check(changed)).Breach() {
-			all = append(all, c.fix(disk))
+	shared := all
+	for _, f := range c.Decides.Fixes {
+		hasKey := func(other brief.Fix) bool { return strings.HasPrefix(strings.Join(other.Settings, " "), f.Key+"=") }
+		if len(shared) > 0 && f.Loses || slices.ContainsFunc(shared, hasKey) { // it would aim at a lower threshold, and delete more
+			continue
 		}
-	}
-	for _, f := range fixes {
 		fix := c.fix(f)
 		note := func(text string) { fix.Effect = strings.TrimPrefix(fix.Effect+"; "+text, "; ") }
 		if c.Decides.Breach() && !c.aboutDisk(c.Decides) {
@@ -331,9 +343,6 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 			if kept := c.KeptAfter(f); kept != nil {
 				note(kept.Phrase(d.Words()).String())
 			}
-		}
-		if ownTarget && f.Key == "disk" { // it follows a smaller disk
-			fix.Effect += ", " + fmt.Sprintf("for the service's %d %% threshold", threshold)
 		}
 		if c.Decides.Effect != provider.Unknown && (fix.Change.Loss < effect.Retained || c.Decides.Effect < provider.Noted || tooFull) { // a note is not worth any records
 			all = append(all, fix)
