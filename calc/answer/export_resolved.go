@@ -157,9 +157,9 @@ func (a *Answer) fullOtherwise() []string {
 	if worst.Failure == usage.NoFailure || worst.Size == 0 || worst.Peak < worst.Size {
 		return nil
 	}
-	sentence := "After this change, the data does not fit if a broker is lost: the fullest disk would need %s."
+	sentence := "After this change, the data does not fit if a broker is lost: the fullest disk would peak at %s."
 	if worst.Failure == usage.RackLost {
-		sentence = "After this change, the data does not fit if a rack is lost: the fullest disk would need %s."
+		sentence = "After this change, the data does not fit if a rack is lost: the fullest disk would peak at %s."
 	}
 	return []string{fmt.Sprintf(sentence, Percent(worst.Peak, worst.Size))}
 }

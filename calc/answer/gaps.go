@@ -206,7 +206,7 @@ func addYoungLog(d *brief.Draft, logs []cluster.Young, disk LogDir, solved bool)
 		return
 	}
 	risk := explain.FillsIfYoung{Topic: cluster.TopicList([]string{worst.Topic}), Younger: (age + unit - 1) / unit * unit}
-	young := brief.Entry{Rank: brief.Risk, Causes: []brief.Part{risk}}
+	young := brief.Entry{Rank: brief.Risk, Caveat: risk}
 	young.Despite = []brief.Open{{Gap: g, Tells: format.SpellOut(risk.Phrase(d.Words()).String())}}
 	own, settled := d.Answer().Headline, explain.IfSettled{Several: len(logs) > 1}
 	fact := brief.Finding{Fact: own.Fact}

@@ -107,7 +107,8 @@ func TestMeasuredSizeWithoutAnAgeHasTwoCases(t *testing.T) {
 		}
 	}
 	b := ask(t, load(topic+"disk=300GB"), answer.Partition{}).Brief()
-	assert.Regexp(t, `^The disk peaks at 6\d %, but can fill up if the topic is younger than 15 h`, b.Headline)
+	assert.Regexp(t, `^The disk peaks at 6\d % .*, if the topic has stopped growing$`, b.Headline)
+	assert.Contains(t, b.Cause, "can fill up if the topic is younger than 15 h")
 	assert.Equal(t, "fails", ask(t, load(topic+"disk=300GB oldest.record=14h"), answer.Partition{}).Brief().Status)
 	assert.NotEqual(t, "fails", ask(t, load(topic+"disk=300GB oldest.record=15h"), answer.Partition{}).Brief().Status)
 

@@ -59,7 +59,7 @@ func TestAnEvenSpreadDoesNotHideAMeasuredHotPartition(t *testing.T) {
 		hot := logDirsOfOrders(600, 30, 30)
 		b := askWith("oldest.record=1d disk=1.5TB", hot).Brief()
 		assert.Equal(t, "unknown", b.Status, name)
-		assert.Regexp(t, `needs 1[12]\d %.*hot partitions`, b.Headline, name)
+		assert.Regexp(t, `peaks at 1[12]\d %.*hot partitions`, b.Headline, name)
 		assert.Equal(t, "ok", askWith("oldest.record=1d disk=1.5TB "+b.Gaps[0].Next, hot).Brief().Status, name)
 		assert.Equal(t, "ok", askWith("oldest.record=1d disk=3TB", hot).Brief().Status, "%s: the hot partition fits", name)
 		assert.Equal(t, "ok", askWith("oldest.record=1d disk=1.5TB", logDirsOfOrders(230, 220, 210)).Brief().Status, "%s: none is hot", name)

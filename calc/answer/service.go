@@ -50,6 +50,7 @@ func (q Service) check(j *job, c *scenario.ServiceCheck) (*Answer, error) {
 	r := &render.Service{Request: c.Request, Internal: c.Internal, Warnings: c.Warnings}
 	a := &Answer{Warnings: c.Warnings, formats: map[Format]func(io.Writer) error{JSON: writing(r.JSON)}, details: r.WriteDetails}
 	a.draft = func() brief.Draft {
+		r.PerBroker.Lost = j.in.Goals.OfDisks().Survive
 		if r.Rows == nil && r.TooFull(brief.Limit(j.in.Goals.UsageLimit())) && !j.in.IsRetry {
 			j.shareDisks(r)
 		}
@@ -130,7 +131,7 @@ func (j *job) shareDisks(r *render.Service) {
 		return
 	}
 	d := a.disks.Draft()
-	r.Disks = d.Answer()
+	r.Disks, r.PerBroker.Lost = d.Answer(), a.disks.Worst.Failure
 	r.Disks.Causes = slices.DeleteFunc(slices.Clone(r.Disks.Causes), func(p brief.Part) bool { return p != brief.UnevenDisks{} })
 	for _, assumed := range a.Assumed {
 		if assumed.Key == "racks" && !slices.Contains(r.Assumed, assumed) {

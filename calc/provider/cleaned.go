@@ -150,7 +150,7 @@ func (r *Request) askForDisk(target *Rung) *Verdict {
 	}
 	least := target.least(d.Peak.Bytes)
 	return &Verdict{Effect: Unknown, Missing: []string{"disk"}, Fixes: r.largerDisk(least), Sentence: fmt.Sprintf(
-		"The instance needs %s, and the disk size (disk) is not specified. %s, %s. A disk of %s stays below that.",
+		"The instance peaks at %s, and the disk size (disk) is not specified. %s, %s. A disk of %s stays below that.",
 		r.size(d.Peak.Bytes), textfmt.Capital(r.when(target)), target.Action, r.sizeUp(least))}
 }
 

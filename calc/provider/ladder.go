@@ -181,7 +181,7 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 	}
 	switch {
 	case !u.known && hasDisk && r.measuredOn(l) >= disk:
-		v := stating(fmt.Sprintf("%s needs %s of %s for the measured sizes alone.", r.subject(l), r.size(r.measuredOn(l)), r.size(disk)),
+		v := stating(fmt.Sprintf("%s reaches %s of %s with the measured sizes alone.", r.subject(l), r.size(r.measuredOn(l)), r.size(disk)),
 			fmt.Sprintf("Specify the write throughput%s (topic.produce) to see how much it needs.", r.without()))
 		v.Effect, v.Missing = Blocked, []string{"produce"}
 		return v

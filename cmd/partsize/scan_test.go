@@ -132,7 +132,7 @@ func TestScanAndClusterGiveOneStatus(t *testing.T) {
 			want = "unknown"
 		}
 		// Without any throughput, scan has no forecast. cluster says up to which throughput the size limits hold.
-		if want == "unknown" && strings.Contains(planned.Brief().Headline, "while writes stay below") {
+		if want == "unknown" && strings.Contains(strings.Join(planned.Brief().Findings, " "), "while writes stay below") {
 			want = "ok"
 		}
 		assert.Equal(t, want, planned.Brief().Status, name)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/measured"
 )
 
 // This file handles compacted topics without a key count. The simulation takes every key as unique, so they never stop growing.
@@ -26,6 +27,12 @@ func assumesKeys(s *calc.Scenario) bool {
 // isKeyless reports whether a class grows only because its keys are taken as unique. A scan has its own forecast of them.
 func (c *class) isKeyless() bool { return c.growing && c.running == 0 && assumesKeys(&c.scenario) }
 
+// writtenIn returns what a partition receives in some time, also beyond the horizon, if each day is like its busiest.
+func (c *class) writtenIn(time calc.Millis) calc.Bytes {
+	day := min(calc.Day, c.scenario.Horizon())
+	return measured.Over(c.scenario.MostBytes(day), day).In(time)
+}
+
 // boundKeyless counts the keyless topics as settled if their writes of a year, or of a longer horizon, are under 1 % of the fullest log
 // directory. Unless a horizon was specified, they then have their size at the end of that year.
 func (r *runner) boundKeyless() {
@@ -38,7 +45,7 @@ func (r *runner) boundKeyless() {
 		var hottest calc.Bytes
 		for n, i := range t.classes {
 			if i != internalClass && r.classes[i].isKeyless() {
-				hottest = max(hottest, r.classes[i].scenario.MostBytes(until))
+				hottest = max(hottest, r.classes[i].writtenIn(until))
 			} else if i != internalClass {
 				stored = intmath.Add(stored, calc.Bytes(intmath.Mul(int64(r.classes[i].load.Bytes), int64(t.replicasOf(n)))))
 			}
@@ -56,25 +63,25 @@ func (r *runner) boundKeyless() {
 		}
 		c.growing, c.keysBounded = false, true
 		if r.horizon < until && !HorizonChosen(r.d) {
-			c.load.Bytes += c.scenario.MostBytes(until - r.horizon)
+			c.load.Bytes += c.writtenIn(until - r.horizon)
 			c.high = convert(c.high, func(calc.Bytes) calc.Bytes { return c.load.Bytes })
 		}
 	}
 }
 
 // Keyless returns the topics of a simulated description whose missing key count matters, by whether they have a measured size.
-func Keyless(d *Description, w *Workload) (measured, others []string) {
+func Keyless(d *Description, w *Workload) (sized, others []string) {
 	for _, t := range w.Topics {
 		if !slices.ContainsFunc(t.Profiles, func(i int) bool { return w.Profiles[i].Keyless }) {
 			continue
 		}
 		if slices.ContainsFunc(d.Topics, func(own Topic) bool { return own.Name == t.Name && own.Present != nil }) {
-			measured = append(measured, t.Name)
+			sized = append(sized, t.Name)
 		} else {
 			others = append(others, t.Name)
 		}
 	}
-	return measured, others
+	return sized, others
 }
 
 // WithoutWrites returns a copy of a description in which some topics have no throughput, and so keep their measured size.

@@ -110,7 +110,7 @@ func (r *Result) fullestText() string {
 	case g.Open != nil:
 		return fmt.Sprintf("The fullest log directory needs at least %s.", amount)
 	}
-	return fmt.Sprintf("The fullest log directory needs %s.", amount)
+	return fmt.Sprintf("The fullest log directory peaks at %s.", amount)
 }
 
 // Present returns the measured bytes in each log directory at the start.

@@ -35,13 +35,13 @@ func TestTopicAndClusterAgreeOnCombinedSettings(t *testing.T) {
 		limited = "topic.produce= retention.bytes=10MB disk=1TB "
 		tiered  = "remote.storage.enable=true "
 	)
-	for _, c := range []struct{ settings, status, says, never string }{
+	for _, c := range []struct{ settings, status, says, detail, never string }{
 		{settings: limited + "steps=1d~retention.bytes=20MB", status: "ok"},
 		{settings: limited + "steps=1d~retention.bytes=600GB", status: "fails", says: "120 %"},
 		{settings: limited + "disk=1GB steps=1d~retention.bytes=-1", status: "unknown", never: "size limit"},
 		{settings: limited + tiered + "segment.bytes=1GiB steps=1d~remote-down~5d", status: "unknown"},
 		{settings: limited + tiered + "segment.bytes=1GiB remote.upload.rate=1MB/s", status: "unknown"},
-		{settings: limited + "overhead=100%", status: "ok", says: "below 1.38 GB/s"},
+		{settings: limited + "overhead=100%", status: "ok", detail: "below 1.38 GB/s"},
 		{settings: tiered + "local.retention.ms=1h segment.bytes=1MiB retention.bytes=22.5MB", says: "not 2 days"},
 		{settings: "retention.ms=2h retention.bytes=18MB segment.bytes=1MiB topic.peak=20kB/s topic.peak.hours=4h", says: "not 2 hours"},
 		{settings: "retention.bytes=40MB produce.stop=6h", never: "not 2 days"},
@@ -56,6 +56,7 @@ func TestTopicAndClusterAgreeOnCombinedSettings(t *testing.T) {
 					assert.Equal(t, c.status, a.Brief().Status)
 				}
 				assert.Contains(t, screenOf(t, a), c.says)
+				assert.Contains(t, strings.Join(a.Brief().Findings, " "), c.detail)
 				if c.never != "" {
 					assert.NotContains(t, a.Brief().Headline, c.never)
 				}

@@ -20,16 +20,8 @@ import (
 func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) brief.Draft {
 	disks := Disks{Scenario: s, Goals: s.Goals, Units: s.Units.For(0, format.Binary)}
 	var verdict brief.Finding
-	var raising usage.Failure
-	var fullAnyway bool
 	if site := *private.Of(&c.Request); site != nil {
 		disks.Cluster = site.Cluster
-		raising, fullAnyway = decidingFailure(s, r)
-		r.PerBroker.Lost = raising
-		if !r.Breach() { // the disks survive the failure, even if it adds nothing
-			r.PerBroker.Lost = s.Goals.OfDisks().Survive
-			fullAnyway = false
-		}
 		disks.Units = s.Units.For(site.Disk(), format.Binary)
 	}
 	if r.Rows == nil {
@@ -81,14 +73,11 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 	}
 	d = r.Draft(d, verdict)
 	canMove := func(t provider.Topic) bool { return 1 < t.Replicas && t.Replicas < r.Usage.Brokers }
-	if r.Rows == nil && r.Judged() && s.Goals.OfDisks().Survive != usage.NoFailure && (raising != usage.NoFailure || slices.ContainsFunc(c.Request.Topics, canMove)) {
+	if r.Rows == nil && r.Judged() && s.Goals.OfDisks().Survive != usage.NoFailure && slices.ContainsFunc(c.Request.Topics, canMove) {
 		d.Add(OnlyLostReplicas(0, 0, d.Units))
 	}
 	if r.Rows == nil && r.Usage == nil && !r.Breach() && c.Request.Limits().Scope == provider.BrokerStorage && !c.Request.Service.AlwaysTiered {
 		addMeasured(&d, s, s.Omissions(scenario.Plan{Service: c.Request.Service.ID}).Description)
-	}
-	if fullAnyway {
-		d.Add(brief.Entry{Rank: brief.Failure, Clause: brief.FullAnyway{}})
 	}
 	if r.Rows == nil {
 		disks.addPremise(&d, !r.Breach() || slices.ContainsFunc(d.Bars, isOverfull), !r.Breach(), len(topics))
@@ -135,24 +124,6 @@ func MeasuredFullest(all *cluster.Description) usage.Fullest {
 		return usage.Fullest{}
 	}
 	return fullest
-}
-
-// decidingFailure returns the failure that raises the usage of a check, and whether the disk is full even without that one.
-func decidingFailure(s *scenario.Scenario, r *render.Service) (failure usage.Failure, fullAnyway bool) {
-	failure = s.Goals.OfDisks().Survive
-	if failure == usage.NoFailure || r.Usage == nil {
-		return failure, false
-	}
-	healthy := s.With(nil, []calc.Pair{{Key: "survive", Value: "none"}}).Service(r.Request.Service, nil).Request
-	healthy.Yield = r.Request.Yield
-	if healthy.Measure() != nil {
-		return failure, false
-	}
-	normal, _ := healthy.DiskUsage() // it is known after the failure
-	if normal.Used == r.Usage.Used {
-		return usage.NoFailure, false
-	}
-	return failure, normal.Size > 0 && normal.Used >= normal.Size
 }
 
 func isOverfull(bar brief.Bar) bool { return !bar.Aside && 0 < bar.Size && bar.Size <= bar.Peak }

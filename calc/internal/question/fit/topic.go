@@ -361,7 +361,7 @@ func (t *Topic) addGaps(d *brief.Draft, own *brief.Entry, given *why.Topic, answ
 	} else if !t.input.HasThroughput() {
 		d.Add(brief.Entry{Rank: brief.Risk, Wants: []brief.Step{{Type: "topic.produce=RATE", For: tells}}})
 	}
-	if given.TooOld() && t.Cluster.Disk() > 0 || given.IsUnexplained() && t.Cluster.Disk() == 0 {
+	if given.TooOld() && t.Cluster.Disk() > 0 || given.IsUnexplained() && t.Cluster.Disk() == 0 && open == nil {
 		open = append(open, brief.Open{Gap: UnexplainedGap(t.input.Name), Tells: explain.TellsCause})
 	}
 	longEnough := t.answer.Scenario.HorizonGiven() || given.Endless() && t.answer.Timeline.Until() >= usage.LongestFill

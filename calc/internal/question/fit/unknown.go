@@ -43,6 +43,9 @@ func (c *Cluster) answer(d *brief.Draft, verdict brief.Finding, topics int) (own
 		own.Holds.Premise = brief.Assuming{Values: values, OnlyWhere: ofTopics && topics > 1}
 	case unknown.Open == nil:
 		own.Holds.Fact = atLeast
+		if unknown.Limited != nil && c.Worst.Peak < c.Worst.Size && !c.Fails() {
+			d.Add(given.UpTo())
+		}
 	default:
 		missing := ThroughputGap(cluster.NamesOf(unknown.Open), topics > 1)
 		if isMeasured(d) && !unknown.NothingKnown() { // the next line names the gap
@@ -138,9 +141,12 @@ func AddOverrun(d *brief.Draft, all *cluster.Description, disk usage.Fullest) {
 		return
 	}
 	disks := why.Disks{Fullest: Disks{Cluster: cluster.BrokersOf(all)}.Fullest(), Worst: usage.Case{Fullest: disk}, Limit: d.Limit, Units: d.Units}
-	if overrun, found := forAnyThroughput(d, why.NewCluster(all, unknown, disks), len(all.Topics) > 1); found {
+	given := why.NewCluster(all, unknown, disks)
+	if overrun, found := forAnyThroughput(d, given, len(all.Topics) > 1); found {
 		overrun.Despite = append(overrun.Despite, d.Answer().Despite...)
 		d.Add(overrun)
+	} else {
+		d.Add(given.UpTo())
 	}
 }
 

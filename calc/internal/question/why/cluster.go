@@ -64,6 +64,12 @@ func (c *Cluster) highest() explain.Throughput {
 
 func (c *Cluster) isCompacted(t *cluster.Topic) bool { return cluster.LogOf(c.Description, t).Compact }
 
+// UpTo returns the condition under which the disks hold the size limits. No throughput above it is plausible, so it is a detail.
+func (c *Cluster) UpTo() brief.Entry {
+	rate, _ := c.overrunRate(c.window)
+	return brief.Entry{Rank: brief.Detail, Says: explain.UpTo(rate.Down(c.Units))}
+}
+
 // overruns is [Topic.Overruns] for the topics of a cluster that have a size limit and no throughput.
 func (c *Cluster) overruns() bool {
 	if c.Unknown.Limited == nil {

@@ -41,7 +41,7 @@ func TestHeadlines(t *testing.T) {
 		{"retention.ms=7d segment.ms=10min", "unknown", "at least 7 days, and for up to 15 minutes longer on a quiet partition"},
 		{"retention.ms=7d segment.ms=1min", "unknown", "at least 7 days, and for up to 6 minutes longer: retention checks"},
 		{"retention.ms=0", "unknown", "Records stay only until the next retention check"},
-		{"partition.size=11GB retention.bytes=10GB partitions=8 disk=100GB", "unknown", "reaches 89 % at the size limits"},
+		{"partition.size=11GB retention.bytes=10GB partitions=8 disk=100GB", "unknown", "The size limits let the disk reach 89 %"},
 		{"retention.ms=-1 topic.size=490GB disk=500GB", "unknown", "The disk is at 98 % (490 GB of 500 GB) now, and nothing is ever deleted: 1 MB/s fills it in about 2 hours 15 minutes"},
 		{"retention.ms=1min log.retention.check.interval.ms=1d oldest.record=20h", "unknown", "Records aged 20 hours are normal"},
 		{"local.retention.ms=1h retention.ms=30d", "unknown", "local.retention.ms does nothing without remote.storage.enable=true"},
@@ -83,7 +83,7 @@ func TestHeadlines(t *testing.T) {
 		{"topic.produce=1kB/s retention.ms=1d segment.ms=1h partitions=100 disk.sparse.files=false", "ok", "peaks at 2.19 GB with all replicas, and one partition at 21.9 MB"},
 		{"retention.bytes=2GiB disk=80GiB", "unknown", "fills up with 27 partitions"},
 		{limitsOnDisk + "disk=8GiB", "fails", "The data does not fit: the size limits let the disk reach 107 %"},
-		{limitsOnDisk + "disk=1TiB", "ok", "while writes stay below 2.82 GiB/s per disk"},
+		{limitsOnDisk + "disk=1TiB", "ok", "the size limits keep the disk at"},
 	} {
 		b := briefOf(t, load(c.settings), answer.Partition{})
 		assert.Contains(t, b.Headline, c.headline, c.settings)

@@ -90,12 +90,6 @@ func (NeedsMoves) Phrase(w Words) Phrase {
 	return w.Say("Kafka does not place replicas like this")
 }
 
-// FullAnyway keeps a lost broker from being blamed for a full disk.
-type FullAnyway struct{}
-
-// Phrase returns the clause.
-func (FullAnyway) Phrase(w Words) Phrase { return w.Say("it also fills up in normal operation") }
-
 // InTotal is the data of all replicas, before a solution for an assumed number of brokers.
 type InTotal struct {
 	Data    calc.Bytes

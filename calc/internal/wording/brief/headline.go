@@ -99,7 +99,7 @@ func (b *Brief) undecided() (_ Finding, caveat Part) {
 		return Finding{Fact: unknownWithout(open)}, nil
 	}
 	if len(open) == 0 {
-		return holds, nil
+		return holds, holder.Caveat
 	}
 	holds.Verdict = nil
 	measured := slices.ContainsFunc(b.Bars, func(bar Bar) bool { return bar.Used > 0 })

@@ -21,7 +21,7 @@ var (
 	unread     = gap.Gap{Missing: "the file orders.yaml"}
 )
 
-const tooSmallText = "The data does not fit: the fullest broker needs 120 % (120 GB of 100 GB)"
+const tooSmallText = "The data does not fit: the fullest broker peaks at 120 % (120 GB of 100 GB)"
 
 // words returns a part of some length.
 func words(word string, n int) brief.Part { return brief.Text(strings.Repeat(word+" ", n)) }
@@ -51,7 +51,7 @@ func TestLongHeadlineLosesWholeParts(t *testing.T) {
 		},
 		"a condition is last, and is repeated with its fact": {
 			only:  words("if", 40),
-			below: "The fullest broker needs 120 % (120 GB of 100 GB), if if",
+			below: "The fullest broker peaks at 120 % (120 GB of 100 GB), if if",
 		},
 	} {
 		found := tooSmall

@@ -142,3 +142,11 @@ type FillsIfReplicated struct {
 func (f FillsIfReplicated) Phrase(w brief.Words) brief.Phrase {
 	return w.Say("the disks fill up with %d replicas, and peak at %s with one", f.Replicas, format.Share(f.Bytes, f.Size))
 }
+
+// UpTo is the condition under which disks hold the size limits of topics without a throughput.
+type UpTo measured.PerDay
+
+// Phrase returns words such as "the size limits hold while writes stay below 2.5 GB/s per disk".
+func (u UpTo) Phrase(w brief.Words) brief.Phrase {
+	return w.Say("the size limits hold while writes stay below %s", Throughput{Rate: measured.PerDay(u), Scope: OfDisk})
+}

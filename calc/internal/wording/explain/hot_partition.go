@@ -13,12 +13,12 @@ type IfStillHot struct {
 
 // Phrase returns words such as "a disk needs 117 % (1.76 TB of 1.5 TB) if the hot partitions of topic orders stay hot".
 func (h IfStillHot) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("a disk needs %s (%s of %s) if the hot partitions of %s stay hot", format.Share(h.Bytes, h.Size), h.Bytes, h.Size, h.Topics)
+	return w.Say("a disk peaks at %s (%s of %s) if the hot partitions of %s stay hot", format.Share(h.Bytes, h.Size), h.Bytes, h.Size, h.Topics)
 }
 
 // Abridged leaves out the names.
 func (h IfStillHot) Abridged() brief.Part {
-	return brief.Words{}.Say("a disk needs %s if today's hot partitions stay hot", format.Share(h.Bytes, h.Size))
+	return brief.Words{}.Say("a disk peaks at %s if today's hot partitions stay hot", format.Share(h.Bytes, h.Size))
 }
 
 // EvenSpread names the assumption that [IfStillHot] doubts.
