@@ -20,5 +20,5 @@ func TestSolvedBrokersMustHoldSeveralHotPartitions(t *testing.T) {
 	assert.Equal(t, "ok", briefOf(slices.Repeat([]int{80}, 24)...).Status)
 	hot := briefOf(append(slices.Repeat([]int{190}, 10), slices.Repeat([]int{1}, 14)...)...) // two of the ten share one of nine brokers
 	assert.Equal(t, "unknown", hot.Status)
-	assert.Regexp(t, `needs 11\d %.*hot partitions`, hot.Headline)
+	assert.Regexp(t, `peaks at 11\d %.*hot partitions`, hot.Headline)
 }

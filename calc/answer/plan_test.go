@@ -210,5 +210,5 @@ func TestEveryCostHasRemoteStorage(t *testing.T) {
 func TestAServiceFixWithMoreBrokersNeedsAReassignment(t *testing.T) {
 	t.Parallel()
 	plan := load("topic.produce=20MB/s partitions=60 replication.factor=3 brokers=3 retention.ms=7d disk=4TiB")
-	assert.Regexp(t, `\[brokers=15\] peaks at 55 %; existing topics need a reassignment`, fmt.Sprint(ask(t, plan, answer.Service{ID: "amazon-msk"}).Brief().Fixes))
+	assert.Regexp(t, `\[brokers=12\] peaks at 69 %; existing topics need a reassignment`, fmt.Sprint(ask(t, plan, answer.Service{ID: "amazon-msk"}).Brief().Fixes))
 }

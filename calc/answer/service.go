@@ -52,7 +52,7 @@ func (q Service) check(j *job, c *scenario.ServiceCheck) (*Answer, error) {
 	a.draft = func() brief.Draft {
 		r.PerBroker.Lost = j.in.Goals.OfDisks().Survive
 		if r.Rows == nil && r.TooFull(brief.Limit(j.in.Goals.UsageLimit())) && !j.in.IsRetry {
-			j.shareDisks(r)
+			j.shareDisks(q, r)
 		}
 		d := fit.Service(j.in, c, r)
 		j.addTimeOfPeak(&d, a)
@@ -124,8 +124,8 @@ func (j *job) boundKeyless(r *provider.Request) {
 	}
 }
 
-// shareDisks gives a check the conditions, the cause and the fixes of the question [Cluster].
-func (j *job) shareDisks(r *render.Service) {
+// shareDisks gives a check the conditions and the cause of the question [Cluster], and those of its fixes that the service accepts.
+func (j *job) shareDisks(q Service, r *render.Service) {
 	a, err := Cluster{}.ask(&job{j.ctx, j.edited(func(in *scenario.Input) { in.ServiceID = r.Request.Service.ID })})
 	if err != nil {
 		return
@@ -133,6 +133,15 @@ func (j *job) shareDisks(r *render.Service) {
 	d := a.disks.Draft()
 	r.Disks, r.PerBroker.Lost = d.Answer(), a.disks.Worst.Failure
 	r.Disks.Causes = slices.DeleteFunc(slices.Clone(r.Disks.Causes), func(p brief.Part) bool { return p != brief.UnevenDisks{} })
+	r.Disks.Fixes = slices.DeleteFunc(slices.Clone(r.Disks.Fixes), func(f brief.Fix) bool {
+		var settings []calc.Pair
+		for _, setting := range f.Settings {
+			key, value, _ := strings.Cut(setting, "=")
+			settings = append(settings, calc.Pair{Key: key, Value: value})
+		}
+		fixed, err := j.again(q, changing(settings...)).ask()
+		return settings != nil && (err != nil || fixed.service.Decides.Effect < provider.Noted) // without any, it says how to create the topics
+	})
 	for _, assumed := range a.Assumed {
 		if assumed.Key == "racks" && !slices.Contains(r.Assumed, assumed) {
 			r.Assumed = append(r.Assumed, assumed)

@@ -55,7 +55,7 @@ func TestEachPrintedFixOfAServiceWorks(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ service, settings, want string }{
 		{"aiven", "orders:topic.produce=1MB/s orders:retention.bytes=500GB orders:partitions=3 disk=400GB brokers=3", "orders:retention.bytes="},
-		{"strimzi", "topic.produce=10MB/s partitions=12 replication.factor=3 disk=1TB volumes=4 brokers=3", "disk=1.9TB volumes=4"},
+		{"strimzi", "topic.produce=10MB/s partitions=12 replication.factor=3 disk=1TB volumes=4 brokers=3", "disk=1.9TB"},
 		{"ibm", "retention.bytes=-1 partitions=12 storage=2TB", "retention.bytes=143GB"},
 		{"ibm", "retention.bytes=-1 partitions=12", "retention.bytes=865GB storage=12TB"},
 		{"ibm", "a:retention.bytes=-1 b:retention.bytes=5TB partitions=12 storage=2TB", "a:retention.bytes=71.6GB b:retention.bytes=71.6GB"},
@@ -90,7 +90,7 @@ func TestARejectionNamesTheAssumptionThatCausesIt(t *testing.T) {
 		{"event-hubs", "topic.produce=2MB/s retention.ms=3d", "units=1", "units=2"},
 		{"event-hubs", "topic.produce=4.1MB/s record.value=2kB", "units=1", "units=5"}, // 3 are enough for the records
 		{"msk", "topic.produce=30MB/s", "brokers=3", "brokers=6 partitions=6 disk=16TiB"},
-		{"msk", "topic.produce=30MB/s partitions=12 disk=10TB", "brokers=3", "brokers=12"},
+		{"msk", "topic.produce=30MB/s partitions=12 disk=10TB", "brokers=3", "brokers=9"},
 	} {
 		a := checkAt(t, c.service, c.settings)
 		if c.service == "msk" { // the question is whether the disks fit
@@ -167,7 +167,7 @@ func TestTheFixesOfAServiceUseTheUsageLimitOnce(t *testing.T) {
 	const settings = "brokers=3 partitions=12 max.disk.usage=50% "
 	assert.Empty(t, checkAt(t, "msk", settings+"topic.produce=1MB/s retention.ms=-1 disk=1TB").Brief().Unused)
 	disks := slices.DeleteFunc(shownFixes(checkAt(t, "msk", settings+"topic.produce=10MB/s disk=10TB")), func(fix string) bool { return !strings.HasPrefix(fix, "disk=") })
-	assert.Equal(t, []string{"disk=11311GiB"}, disks)
+	assert.Equal(t, []string{"disk=12.2TB"}, disks)
 }
 
 // Amazon MSK's minimum of 3 days is for retention.ms. At 1 MB/s, 160 GB last for 44 hours.

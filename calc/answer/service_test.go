@@ -254,6 +254,6 @@ func TestServiceBlamesALostBrokerOnlyIfThatFillsTheDisk(t *testing.T) {
 		return ask(t, load(topic+brokers), answer.Service{ID: "amazon-msk"}).Brief().Headline
 	}
 	assert.NotContains(t, headline("brokers=3 disk=1TiB"), "lost broker")
-	assert.Regexp(t, `lost broker.*normal operation`, headline("brokers=6 disk=500GiB"))
+	assert.Regexp(t, `^[^;]*broker \d is full after [^;,]*$`, headline("brokers=6 disk=500GiB"))
 	assert.Regexp(t, `lost broker.*\)$`, headline("brokers=6 disk=1TiB"))
 }

@@ -31,7 +31,7 @@ func TestSizeLimitsAreJudgedBeforeAThroughputIsSolved(t *testing.T) {
 	}
 	asked := ask(t, load(limits+"disk=100GiB"), answer.Size{For: "throughput"}).Brief()
 	assert.Equal(t, "ok", asked.Status)
-	assert.Contains(t, ask(t, load(limits+"disk=100GiB"), answer.Size{}).Brief().Cause, asked.Headline)
+	assert.Contains(t, ask(t, load(limits+"disk=100GiB"), answer.Size{}).Brief().Findings, asked.Headline+".")
 }
 
 func TestALimitBelowASegmentComesWithASegmentSize(t *testing.T) {

@@ -310,22 +310,11 @@ func (c *Service) TooFull(limit brief.Limit) bool {
 	return c.Judged() && limit.Status(c.Usage.Used, c.Usage.Size) != brief.OK
 }
 
-// accepts reports whether the service has no objection to the input with some settings.
-func (c *Service) accepts(settings []string) bool {
-	var f provider.Fix
-	for _, setting := range settings {
-		key, value, _ := strings.Cut(setting, "=")
-		f.Also = append(f.Also, calc.Pair{Key: key, Value: value})
-	}
-	changed := c.Request
-	return f.Also == nil || changed.Apply(f) == nil && provider.Decide(provider.Check(changed)).Effect >= provider.Noted
-}
-
 // fixes returns the fixes for the disks that the service accepts, and those of the deciding verdict that change another setting.
 func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 	tooFull := c.TooFull(d.Limit)
 	if c.aboutDisk(c.Decides) || c.Decides.Effect >= provider.Noted {
-		all = slices.DeleteFunc(slices.Clone(c.Disks.Fixes), func(f brief.Fix) bool { return !c.accepts(f.Settings) })
+		all = slices.Clone(c.Disks.Fixes)
 	}
 	shared := all
 	for _, f := range c.Decides.Fixes {
