@@ -69,10 +69,13 @@ func (r *runner) boundKeyless() {
 	}
 }
 
+// KeysBounded reports whether a partition has no key count, but is too small for that to matter.
+func KeysBounded(p *Profile) bool { return p.keysBounded }
+
 // Keyless returns the topics of a simulated description whose missing key count matters, by whether they have a measured size.
 func Keyless(d *Description, w *Workload) (sized, others []string) {
 	for _, t := range w.Topics {
-		if !slices.ContainsFunc(t.Profiles, func(i int) bool { return w.Profiles[i].Keyless }) {
+		if !slices.ContainsFunc(t.Profiles, func(i int) bool { return w.Profiles[i].keyless }) {
 			continue
 		}
 		if slices.ContainsFunc(d.Topics, func(own Topic) bool { return own.Name == t.Name && own.Present != nil }) {

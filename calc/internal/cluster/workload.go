@@ -37,9 +37,8 @@ type Profile struct {
 	Rate     calc.ByteRate // initial write throughput
 	Settles  calc.Millis   // when the log has been through a cycle of retention; Never
 	Growing  bool          // there is no steady state at the horizon
-	Keyless  bool          // it is growing because no key count was specified
-	// KeysBounded reports that it has no key count either, but is too small for that to matter.
-	KeysBounded bool
+
+	keyless, keysBounded bool // as in [class]
 }
 
 // Simulate simulates the topics of a description, with its [Traffic] and [Set] changes. It ignores
