@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -105,9 +106,13 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 		solver.AddStoredData(d, r, s, o.Description)
 	}
 	addLostReplicas(d, survive, o.Description)
-	if !solved && disk.Peak < disk.Size && j.fillsIfReplicated(q, o.Description) {
+	if usual := usualReplication(o.Description); !solved && disk.Peak < disk.Size && j.failsWith(q, usual) {
 		fact := explain.FillsIfReplicated{Amount: brief.Amount{Bytes: disk.Peak, Size: disk.Size}, Replicas: min(3, len(o.Brokers))}
-		d.Add(brief.Entry{Rank: brief.Failure, Holds: brief.Finding{Fact: fact}, Despite: []brief.Open{{Gap: fit.ReplicationGap}}})
+		g := fit.ReplicationGap
+		if name, _, isNamed := strings.Cut(usual[0].Key, ":"); isNamed && len(usual) == 1 { // without the name, it would change the others too
+			g.Next = gap.Set(name, "replication.factor=N")
+		}
+		d.Add(brief.Entry{Rank: brief.Failure, Holds: brief.Finding{Fact: fact}, Despite: []brief.Open{{Gap: g}}})
 	}
 	var hidden calc.Bytes
 	for _, g := range o.Gaps {
@@ -147,18 +152,23 @@ func addLostReplicas(d *brief.Draft, survive usage.Failure, all *cluster.Descrip
 	}
 }
 
-// fillsIfReplicated reports whether the answer fails if the topics without a replication factor have the usual one.
-func (j *job) fillsIfReplicated(q Question, d *cluster.Description) bool {
-	var settings []calc.Pair
+// usualReplication returns the settings that give the usual replication factor to the topics without one.
+func usualReplication(d *cluster.Description) (settings []calc.Pair) {
 	for i := range d.Topics {
 		if _, specified := cluster.Specified(&d.Topics[i]); !specified && len(d.Brokers) > 1 && !d.BrokersAssumed() {
 			settings = append(settings, calc.Pair{Key: d.Topics[i].Name + ":replication.factor", Value: strconv.Itoa(min(3, len(d.Brokers)))})
 		}
 	}
+	if len(settings) > 0 && len(settings) == len(d.Topics) {
+		return []calc.Pair{{Key: "replication.factor", Value: settings[0].Value}}
+	}
+	return settings
+}
+
+// failsWith reports whether the answer fails with some further settings, if there are any.
+func (j *job) failsWith(q Question, settings []calc.Pair) bool {
 	if len(settings) == 0 || j.in.IsRetry {
 		return false
-	} else if len(settings) == len(d.Topics) {
-		settings = []calc.Pair{{Key: "replication.factor", Value: settings[0].Value}}
 	}
 	after, q := j.afterChange(q)
 	a, err := after.again(q, supposing(settings...)).ask()
@@ -219,7 +229,7 @@ func addYoungLog(d *brief.Draft, logs []cluster.Young, disk LogDir, solved bool)
 	}
 	for _, condition := range own.Only {
 		switch condition.(type) {
-		case brief.WithRoomFor:
+		case brief.WithRoomFor, explain.Formerly:
 			fact.Only = append(fact.Only, condition)
 		case brief.InLogDirs: // it does not limit the solution
 		case brief.OnlyUntil: // the line below the headline has that time

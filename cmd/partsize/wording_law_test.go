@@ -19,10 +19,10 @@ import (
 
 // drawnPlan is the input of [TestCommandsLeadWithOneResult].
 type drawnPlan struct {
-	words   string // the arguments of any command
-	disk    string // one of them
-	service bool
-	several bool // topics
+	words           string // the arguments of any command
+	disk, retention string // two of them
+	service         bool
+	several         bool // topics
 }
 
 // drawPlan returns a plan whose disks may fit, be tight or overflow. Its seed selects the failure, the volumes and the service in turn.
@@ -35,7 +35,8 @@ func drawPlan(seed int) drawnPlan {
 	}
 	average := 3 * rate * days * 86 / brokers / volumes // in GB per disk
 	p.disk = fmt.Sprintf("disk=%dGB", average*(80+r.IntN(170))/100)
-	p.words = fmt.Sprintf("brokers=%d replicas=3 retention=%dd %s", brokers, days, p.disk)
+	p.retention = fmt.Sprintf("retention=%dd", days)
+	p.words = fmt.Sprintf("brokers=%d replicas=3 %s %s", brokers, p.retention, p.disk)
 	if p.several {
 		p.words += fmt.Sprintf(" video:throughput=%dMB/s video:partitions=%d events:throughput=200kB/s events:partitions=20", rate, 4+r.IntN(20))
 	} else {
@@ -135,6 +136,7 @@ func TestCommandsLeadWithOneResult(t *testing.T) {
 				}
 				assert.Equal(t, want.conditions, got.conditions, "%s: %s", name, headline)
 			}
+			checkBothSides(t, plan, fullest, want)
 			solved := briefOfLine(t, "size "+strings.Replace(plan.words, plan.disk, "", 1))
 			hasRoomForPeak := func(bar answer.Bar) bool {
 				return max(bar.Peak-fullest.Peak, fullest.Peak-bar.Peak) < fullest.Peak/200 && bar.Peak <= bar.Size/5*4
@@ -142,6 +144,24 @@ func TestCommandsLeadWithOneResult(t *testing.T) {
 			assert.True(t, slices.ContainsFunc(solved.Bars, hasRoomForPeak) || solved.Status == answer.StatusFails, solved.Headline)
 		})
 	}
+}
+
+// checkBothSides compares a plan with the same topics at a retention of one hour, in both directions. The time until a disk is full
+// differs from that of "cluster", because a comparison does not start empty.
+func checkBothSides(t *testing.T, plan drawnPlan, fullest answer.Bar, want leadingResult) {
+	barOf := func(b answer.Brief, label string) answer.Bar {
+		i := slices.IndexFunc(b.Bars, func(bar answer.Bar) bool { return bar.Label == label })
+		require.GreaterOrEqual(t, i, 0, "%s: %s", label, b.Headline)
+		return b.Bars[i]
+	}
+	shortened := briefOfLine(t, "compare "+plan.words+" --with retention=1h")
+	assert.InEpsilon(t, int64(fullest.Peak), int64(barOf(shortened, "Before").Peak), 0.005, shortened.Headline)
+
+	lengthened := briefOfLine(t, "compare "+strings.Replace(plan.words, plan.retention, "retention=1h", 1)+" --with "+plan.retention)
+	assert.InEpsilon(t, int64(fullest.Peak), int64(barOf(lengthened, "After").Peak), 0.005, lengthened.Headline)
+	got := resultOfHeadline(lengthened.Headline)
+	assert.Equal(t, want.fullAfter > 0, got.fullAfter > 0, lengthened.Headline)
+	assert.Equal(t, want.conditions, got.conditions, lengthened.Headline)
 }
 
 func byPeak(a, b answer.Bar) int { return cmp.Compare(a.Peak, b.Peak) }

@@ -97,10 +97,12 @@ func (c *class) staysEmpty(t *Topic) bool { return c.idle() && t.Present == nil 
 // Topics that are too small to matter do not count.
 func KeysAssumed(r *Result) bool {
 	return slices.ContainsFunc(r.layout.d.Topics, func(t Topic) bool {
-		return slices.ContainsFunc(t.classes, func(i int) bool {
+		assumes := slices.ContainsFunc(t.classes, func(i int) bool {
 			classes := r.layout.classes
 			return i != internalClass && !classes[i].staysEmpty(&t) && !classes[i].keysBounded && assumesKeys(&classes[i].scenario)
 		})
+		d := r.layout.d
+		return assumes && (d.isWritten(&t) || !areSmall(d, []*Topic{&t})) // without writes, it keeps its measured size with any keys
 	})
 }
 

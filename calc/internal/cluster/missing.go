@@ -70,7 +70,7 @@ func Missing(d *Description, ofDisks bool) (gaps []gap.Gap) {
 		if t.lacksReplicas() || len(t.unmeasured) > 0 && (t.size == nil || !t.size.Specified) {
 			sizes.add(t, d.mostInOneDir(t, 0))
 		}
-		if !d.isWritten(t) || t.isOfPlatform() && t.Present == nil {
+		if !d.isWritten(t) || t.isOfPlatform() && t.Present == nil || IsCreatedByKafka(t.Name) {
 			continue // its size does not depend on the rest, or is unknown anyway
 		}
 		if !fromFile && len(d.unknown)+len(t.unknown) == 0 {

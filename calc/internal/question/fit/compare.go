@@ -201,6 +201,7 @@ func compareBars(d *brief.Draft, before, after *Topic) {
 const ifKeysAreUnique = "if no key repeats" //text:yes
 
 func setBars(d *brief.Draft, old, changed brief.Bar) {
+	d.WasMeasured = isMeasured(d)
 	d.BarsTitle = changed.Label
 	old.Label = "Before"
 	old.Aside = true

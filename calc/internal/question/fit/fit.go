@@ -151,7 +151,8 @@ func (d Disks) addPremise(draft *brief.Draft, judged, fits bool, topics int) {
 	decisive, ofTopics := cluster.Premises(factors)
 	values := decisive
 	if fits {
-		values, ofTopics = cluster.Premises(draft.Assumed)
+		isEven := func(a calc.Assumption) bool { return a.Key == "partitions" && d.Scenario != nil && d.DiskUsed() != "" } // with any count
+		values, ofTopics = cluster.Premises(slices.DeleteFunc(slices.Clone(draft.Assumed), isEven))
 	}
 	draft.Premise = brief.Assuming{Values: values, Decisive: decisive, OnlyWhere: ofTopics && topics > 1}
 }

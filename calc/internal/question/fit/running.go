@@ -21,8 +21,9 @@ func isMeasured(d *brief.Draft) bool {
 }
 
 // addRelief adds what balancing does to today's fullest disk. That holds whatever the input lacks about the future.
+// A comparison has the usage before and after its whole change instead.
 func (c *Cluster) addRelief(d *brief.Draft) {
-	if !c.Cluster.Balanced || c.Fails() || c.Worst.Failure != usage.NoFailure {
+	if !c.Cluster.Balanced || c.Baseline != nil || c.Fails() || c.Worst.Failure != usage.NoFailure {
 		return
 	}
 	before, after := cluster.FullestToday(c.result)

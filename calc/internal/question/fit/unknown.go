@@ -24,6 +24,12 @@ func (c *Cluster) answer(d *brief.Draft, verdict brief.Finding, topics int) (own
 	if unknown.Limited != nil { // that is their largest size, and not their smallest
 		atLeast.Basis = brief.AtLimits
 	}
+	// If the largest topic has a throughput, the size limits explain only a part of the peak, and a note names it.
+	largest, _ := c.largest()
+	isMixed := unknown.Limited != nil && unknown.Open == nil && largest != nil && !cluster.Unknown(c.input.Description, largest)
+	if isMixed {
+		atLeast.Basis = brief.Peak
+	}
 	given := why.NewCluster(c.input.Description, unknown, c.forWhy(c.Worst))
 	given.Highest = cluster.Highest(c.result)
 	if survive := c.Goals.OfDisks().Survive; survive != usage.NoFailure && given.Highest > 0 && unknown.NothingKnown() {
@@ -38,6 +44,8 @@ func (c *Cluster) answer(d *brief.Draft, verdict brief.Finding, topics int) (own
 	own.Rank = brief.Answer
 	own.Headline = verdict
 	switch {
+	case answered && isMixed:
+		own.Holds.Fact, answered = atLeast, false
 	case answered:
 		values, ofTopics := cluster.Premises(c.result.Assumed)
 		own.Holds.Premise = brief.Assuming{Values: values, OnlyWhere: ofTopics && topics > 1}

@@ -26,6 +26,8 @@ type Draft struct {
 	Bars      []Bar // those of the answer, the most urgent first
 
 	Transition *Transition // nil outside a comparison
+	// WasMeasured reports that the disks of a comparison were measured, although its bars show only peaks.
+	WasMeasured bool
 
 	When   Part    // as in [Finding], for whichever fact leads
 	Remedy *Remedy // may be nil

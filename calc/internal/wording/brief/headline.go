@@ -102,7 +102,7 @@ func (b *Brief) undecided() (_ Finding, caveat Part) {
 		return holds, holder.Caveat
 	}
 	holds.Verdict = nil
-	measured := slices.ContainsFunc(b.Bars, func(bar Bar) bool { return bar.Used > 0 })
+	measured := b.WasMeasured || slices.ContainsFunc(b.Bars, func(bar Bar) bool { return bar.Used > 0 })
 	if !slices.ContainsFunc(open, func(g gap.Gap) bool { return !g.Aside && (!measured || g.About == 0) }) {
 		return holds, Partial{}
 	}
