@@ -38,7 +38,7 @@ func (r *resolver) validateLog(c *LogConfig) {
 	switch {
 	case c.Compact:
 		r.addTo("remote.storage.enable", bad("", "Kafka does not support tiered storage for compacted topics").
-			WithHint("set remote.storage.enable=false, or cleanup.policy=delete if the topic does not need compaction"))
+			WithHint("set remote.storage.enable=false; for one of several topics, write NAME:remote.storage.enable=false"))
 	case !c.Delete && r.version < emptyPolicyTieredSince:
 		r.addTo("remote.storage.enable", bad("", "Kafka before 4.2 rejects a tiered topic with an empty cleanup.policy").WithHint("set cleanup.policy=delete"))
 	case r.given("remote.log.storage.system.enable") && !r.flag("remote.log.storage.system.enable"):
