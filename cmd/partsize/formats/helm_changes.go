@@ -128,14 +128,30 @@ func (r *release) compareEnvironments(merged storage) {
 		if isBase || len(own) == len(r.layers) {
 			continue
 		}
-		var values *yaml.Node
-		for _, part := range own {
-			values = mergeValues(values, part.root, map[*yaml.Node]bool{})
+		r.warnOfChanges(l, own, merged, "if they are for other environments, leave them out")
+	}
+}
+
+// compareOrders reads the values again if a values.yaml follows a shared file. It may be the chart's own, which Helm reads first.
+func (r *release) compareOrders(merged storage) {
+	for i, l := range r.layers {
+		first := slices.IndexFunc(r.layers[:i], func(earlier layer) bool { return l.hasDefaultsOf(earlier.file) })
+		if first >= 0 {
+			other := slices.Concat(r.layers[:first], []layer{l}, r.layers[first:i], r.layers[i+1:])
+			r.warnOfChanges(r.layers[first], other, merged, fmt.Sprintf("if Helm starts from %s, list that file first", safe(l.Name)))
 		}
-		alone := storageOf(l.readAlone(values, r.chart()))
-		for _, k := range keysOfBoth(alone, merged) {
-			l.warnOfChange(k, alone, merged)
-		}
+	}
+}
+
+// warnOfChanges warns in a layer's file where another reading of the layers differs from the merged values.
+func (r *release) warnOfChanges(l layer, reading []layer, merged storage, advice string) {
+	var values *yaml.Node
+	for _, part := range reading {
+		values = mergeValues(values, part.root, map[*yaml.Node]bool{})
+	}
+	other := storageOf(l.readAlone(values, r.chart()))
+	for _, k := range keysOfBoth(other, merged) {
+		l.warnOfChange(k, other, merged, advice)
 	}
 }
 
@@ -148,8 +164,7 @@ func keysOfBoth(a, b storage) []storageKey {
 }
 
 // warnOfChange warns if other files change a value that applies in the environment of this one.
-func (f *file) warnOfChange(k storageKey, old, now storage) {
-	const advice = "if they are for other environments, leave them out"
+func (f *file) warnOfChange(k storageKey, old, now storage, advice string) {
 	used, unused := now.value(k), old.value(k)
 	effect := kafkaconf.Harmless
 	switch {

@@ -43,11 +43,22 @@ func (f *file) helmValues(root *yaml.Node) {
 		f.readCharts(root, chart{})
 		return
 	}
-	i := slices.IndexFunc(x.layers, func(l layer) bool { return f.hasDefaultsOf(l.file) })
-	if i < 0 {
-		i = len(x.layers)
+	position := slices.IndexFunc(x.layers, func(l layer) bool { return f.hasDefaultsOf(l.file) })
+	if position < 0 {
+		position = len(x.layers)
+	} else if !f.isInChart() { // then it may be passed with -f after a shared file, which it overrides
+		for i, l := range x.layers {
+			if sharedName.MatchString(l.Name) {
+				position = max(position, i+1)
+			}
+		}
 	}
-	x.layers = slices.Insert(x.layers, i, layer{f, root})
+	x.layers = slices.Insert(x.layers, position, layer{f, root})
+}
+
+// isInChart reports whether a Chart.yaml is in the file's directory.
+func (f *file) isInChart() bool {
+	return slices.ContainsFunc(f.set.files, func(g *file) bool { return baseName(g.Name) == "Chart.yaml" && g.dir() == f.dir() })
 }
 
 // readHelmValues reads the registered documents.
@@ -102,7 +113,7 @@ func (f *file) hasDefaultsOf(other *file) bool {
 }
 
 // sharedName matches the files whose name says that several environments start from them.
-var sharedName = regexp.MustCompile(`(?:^|[/\\._-])(?:base|common)(?:[/\\._-]values)?\.ya?ml$`)
+var sharedName = regexp.MustCompile(`(?:^|[/\\._-])(?:base|common|defaults?|global|shared)(?:[/\\._-]values)?\.ya?ml$`)
 
 // isBaseOf reports whether another file is meant to override this one. Otherwise, the two may be for different environments.
 func (f *file) isBaseOf(other *file) bool {
@@ -176,6 +187,7 @@ func (r *release) read() bool {
 	}
 	r.addAlternatives(stages)
 	r.compareEnvironments(storageOf(stages[len(stages)-1]))
+	r.compareOrders(storageOf(stages[len(stages)-1]))
 	if before != nil { // a file has no lines of another, so the earlier values get its first
 		merged = mergeValues(copyAt(before, last.root.Line), last.root, r.replaced)
 	}
