@@ -47,7 +47,7 @@ func (r *Request) Limits() Limits {
 	if r.service().Fills { // its brokers have disks, although no rule is about them
 		l.Scope = BrokerStorage
 	}
-	if r.service().Zoned && r.Plan().ID != "serverless" { // Amazon MSK; the Serverless plan has no broker count
+	if r.hasZones() {
 		l.Zones = 3
 	}
 	for _, rule := range r.rules() {

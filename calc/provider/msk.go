@@ -19,6 +19,7 @@ var (
 	mskVolume     = Source{Title: "AWS: manage storage throughput for Standard brokers", URL: "https://docs.aws.amazon.com/msk/latest/developerguide/msk-provision-throughput-management.html", Read: "2026-12-27", Confidence: ExcerptRead}
 	mskSizing     = Source{Title: "AWS: size and choose an MSK cluster (agent-toolkit-for-aws)", URL: "https://github.com/aws/agent-toolkit-for-aws", Edition: "managing-amazon-msk/references/size-and-choose-cluster.md", Read: readLater, Confidence: PageRead}
 	mskScript     = Source{Title: "AWS: MSK sizing script (agent-toolkit-for-aws)", URL: "https://github.com/aws/agent-toolkit-for-aws", Edition: "managing-amazon-msk/scripts/msk_sizing.py", Read: "2026-12-31", Confidence: ExcerptRead}
+	ec2Types      = Source{Title: "AWS: Amazon EC2 instance types, Amazon EBS specifications", URL: "https://docs.aws.amazon.com/ec2/latest/instancetypes/gp.html", Edition: "2024", Read: "2027-01-01", Confidence: ExcerptRead}
 )
 
 // Defaults: "The default Amazon MSK configuration" gives 3 replicas in three zones and 2 in two. mskStorage gives the
@@ -126,9 +127,9 @@ var amazonMSK = Service{
 		{ID: "partitions.4xlarge", Says: "The recommended maximum is 4,000 replicas per broker of size 4xlarge or larger.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "4xlarge"}, Effect: Advised,
 			Bound: &Bound{Key: "partitions.broker", Least: noLeast, Most: 4000}, Source: mskPractices,
 			Pass: "broker.size=4xlarge partitions=4000", Break: "broker.size=4xlarge replication.factor=3 partitions=4001"},
-		{ID: "writes.small", Says: "The volume of a t3.small broker writes at most 250 MiB/s.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "small"}, Effect: Slowed,
-			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: int64(250 * calc.MiB)}, Source: mskVolume,
-			Pass: "broker.size=small retention.ms=1h horizon=2h produce=1MiB/s", Break: "broker.size=small retention.ms=1h horizon=2h produce=251MiB/s"},
+		{ID: "writes.small", Says: "A t3.small broker sustains at most 21.75 MB/s of writes to its volume.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "small"}, Effect: Slowed,
+			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: 21_750_000}, Source: ec2Types,
+			Pass: "broker.size=small retention.ms=1h horizon=2h produce=21MB/s", Break: "broker.size=small retention.ms=1h horizon=2h produce=22MB/s"},
 		{ID: "writes.large", Says: "An m7g.xlarge broker sustains at most 156.25 MiB/s of writes to its volume, an m5.xlarge 144 MiB/s, an m5.large 81 MiB/s, and an m7g.large 78.75 MiB/s.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "large"}, Effect: Slowed,
 			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: int64(625 * calc.MiB / 4)}, Source: mskScript,
 			Pass: "broker.size=large retention.ms=1h horizon=2h produce=156MiB/s", Break: "broker.size=large retention.ms=1h horizon=2h produce=157MiB/s"},

@@ -128,15 +128,25 @@ func (r *Request) orderable(brokers int64) int64 {
 // zones returns the number of zones that must have equally many brokers, or 1. Without racks it is the service's usual
 // number, unless the broker count fits only two.
 func (r *Request) zones() int64 {
-	usual, site := r.Limits().Zones, r.surroundings()
-	switch {
-	case usual == 0 || r.Plan().ID == "express": // the service has no zones, or is MSK Express, which always has three
+	usual := r.Limits().Zones
+	if usual == 0 || r.Plan().ID == "express" { // the service has no zones, or is MSK Express, which always has three
 		return int64(max(usual, 1))
-	case site.Racked && len(site.Racks()) > 1: // the user has specified the racks
-		return int64(len(site.Racks()))
+	} else if zones := r.specifiedZones(); zones > 0 {
+		return zones
 	}
 	return int64(usage.Zones(usual, int(r.brokers())))
 }
+
+// specifiedZones returns the number of racks that the user has specified for a service with zones, if there are several, or else 0.
+func (r *Request) specifiedZones() int64 {
+	if site := r.surroundings(); r.hasZones() && site.Racked && len(site.Racks()) > 1 {
+		return int64(len(site.Racks()))
+	}
+	return 0
+}
+
+// hasZones reports whether the brokers are spread over zones, as on Amazon MSK. Its Serverless plan has no broker count.
+func (r *Request) hasZones() bool { return r.service().Zoned && r.Plan().ID != "serverless" }
 
 // largerChoices proposes the later values of the option on which a rule depends, such as larger brokers.
 func largerChoices(rule *Rule) (fixes []Fix) {

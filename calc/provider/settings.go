@@ -96,17 +96,27 @@ func (r *Request) defaultFor(t *Topic, key string) (text string, ok bool) {
 			if d.Key != key {
 				continue
 			}
-			// A cluster with fewer brokers has a lower default: Amazon MSK in two zones uses 2. Only a specified broker count lowers it,
-			// because an assumed count is raised to the replication factor. A factor that a rule fixes, as on MSK Express, stays too.
-			if key == "replication.factor" && r.text("brokers") != "" && !r.hasFixedRule(key) {
-				n, _ := strconv.ParseInt(d.Value, 10, 64)
-				brokers, _ := r.option("brokers")
-				return strconv.FormatInt(min(n, brokers), 10), true
+			if key == "replication.factor" && !r.hasFixedRule(key) { // a factor that a rule fixes, as on MSK Express, stays
+				return r.limitReplicas(d.Value), true
 			}
 			return d.Value, true
 		}
 	}
 	return "", false
+}
+
+// limitReplicas lowers a default replication factor to the number of brokers or zones: Amazon MSK in two zones uses 2. Only
+// specified numbers count, because an assumed one follows from the replication factor.
+func (r *Request) limitReplicas(usual string) string {
+	n, _ := strconv.ParseInt(usual, 10, 64)
+	if r.text("brokers") != "" {
+		brokers, _ := r.option("brokers")
+		n = min(n, brokers)
+	}
+	if zones := r.specifiedZones(); zones > 0 {
+		n = min(n, zones)
+	}
+	return strconv.FormatInt(n, 10)
 }
 
 // Input returns the settings of the topic with the given index, completed with the service's defaults.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/instancetype"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -23,6 +24,7 @@ type Service struct {
 	Limits  provider.Limits
 
 	brokers  string            // their specified number, or ""
+	zones    int               // their specified number, or 0
 	defaults []calc.Pair       // that were applied, as "topic:key"
 	supplied map[string]bool   // the keys of defaults, and of the values that the service overrides
 	assumed  []calc.Assumption // about the options
@@ -40,7 +42,7 @@ func (s *Scenario) serviceDefaults(svc *Service, options []calc.Pair) func(*clus
 	}
 	return func(d *cluster.Description) func(int) (int, calc.Assumption) {
 		cluster.AssumeAtLeast(d, cluster.LeastBrokers(id))
-		svc.Options, svc.brokers = options, s.brokerCount()
+		svc.Options, svc.brokers, svc.zones = options, s.brokerCount(), s.rackCount()
 		if s.Inventory.Service == id {
 			for _, o := range s.Inventory.ServiceOptions {
 				if !replacesOption(options, o.Key) && !cluster.IsBrokerKey(o.Key) {
@@ -69,6 +71,16 @@ func (s *Scenario) brokerCount() string {
 		return strconv.FormatInt(declared, 10)
 	}
 	return typed
+}
+
+// rackCount returns the number of racks that the user or the files specify, or 0. The merge reports an invalid one.
+func (s *Scenario) rackCount() int {
+	typed := valueOf(s.Settings, "racks")
+	if declared := s.Inventory.Racks; typed == "" && declared != nil {
+		return int(declared.N)
+	}
+	racks, _ := strconv.Atoi(typed)
+	return racks
 }
 
 // applyServiceDefaults gives topics the defaults of the service that the files name, and returns those as assumptions.
@@ -113,6 +125,11 @@ func (svc *Service) apply(id string, d *cluster.Description) (err error) {
 	svc.Options = req.Given() // as the rules write them
 	if svc.brokers != "" {    // the default replication factor and the minimum disk can depend on their number
 		_ = req.Set("brokers", svc.brokers) // the merge reports an invalid value
+	}
+	if zones := min(svc.zones, req.Limits().Zones); zones > 1 { // the replication factor also depends on the zones
+		site := usage.Site{Cluster: usage.DefaultSite().Resized(zones), Racked: true}
+		usage.AssignRacks(site.Brokers, zones)
+		*private.Of(req) = &site
 	}
 	svc.supplied = map[string]bool{}
 	for i := range d.Topics {
