@@ -8,16 +8,18 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // This file has the commands for the files of a stopped broker. A drill on real brokers runs each as it is printed.
 
 // whileStopped returns the condition of a command from [Broker.ifStopped], which cannot see every broker that runs.
 func (b Broker) whileStopped() string {
+	const user = "Run it with sudo, or as Kafka's user."
 	if b.ID == nil {
-		return "Run this on the broker, only while it is stopped."
+		return textfmt.Sentences("Run this on the broker, only while it is stopped. It first checks the broker's lock.", user)
 	}
-	return fmt.Sprintf("Run this on broker %d, only while it is stopped.", *b.ID)
+	return textfmt.Sentences(fmt.Sprintf("Run this on broker %d, only while it is stopped. It first checks the broker's ID and lock.", *b.ID), user)
 }
 
 // checkResult prints the result of a check, and keeps its exit code.
@@ -53,8 +55,8 @@ func CopyLogDir(dir string) string {
 func RemoveDeleted(b Broker, logDir string, files bool, dirs []string) Advice {
 	var commands, paths []string
 	if files { // some builds of BusyBox lack -delete
-		find := Command("find", Path(logDir)+"/", "-maxdepth", "2", "-type", "f", "-name", "0*.deleted")
-		commands = append(commands, find+" -exec rm -f '{}' +") //text:no
+		find := statement("find", Path(logDir)+"/", "-maxdepth", "2", "-type", "f", "-name", "0*.deleted")
+		commands = append(commands, find+" -exec rm -f {} +") //text:no
 	}
 	for _, name := range dirs {
 		paths = append(paths, path.Join(logDir, name))
@@ -70,7 +72,7 @@ func removeDirs(paths []string) string {
 	for _, dir := range paths {
 		args = append(args, Path(dir))
 	}
-	return Command("rm", args...)
+	return statement("rm", args...)
 }
 
 // MoveReplicas moves the directories of replicas to other log directories of the same broker, as pairs of paths.
@@ -87,8 +89,8 @@ func MoveReplicas(b Broker, moves [][2]string) Advice {
 		sources[m[1]] = append(sources[m[1]], Path(m[0]))
 	}
 	for _, to := range slices.Sorted(maps.Keys(sources)) {
-		unmark := Command("rm", "-f", Path(path.Join(to, ".kafka_cleanshutdown")))
-		commands = append(commands, unmark, Command("mv", append(sources[to], Path(to)+"/")...))
+		unmark := statement("rm", "-f", Path(path.Join(to, ".kafka_cleanshutdown")))
+		commands = append(commands, unmark, statement("mv", append(sources[to], Path(to)+"/")...))
 	}
 	return Advice{Commands: []string{b.ifStopped(logDirs, commands...)}, Notes: []string{
 		"Nothing is lost. The command removes .kafka_cleanshutdown, or else retention could delete the newest records of a moved replica.",
@@ -127,8 +129,8 @@ func (p Printer) RemoveSegments(b Broker, cuts []Cut, loss string) (a Advice, ok
 			return a, false
 		}
 		logDirs = append(logDirs, path.Dir(c.Path))
-		commands = append(commands, fmt.Sprintf(`(%s && ls | awk '/^[0-9]/ && $0 < "%020d"' | xargs rm -f)`, //text:no
-			Command("cd", Path(c.Path)), c.Before))
+		commands = append(commands, fmt.Sprintf(`(%s && ls | awk "/^[0-9]/ && \$0<\"%020d\"" | xargs rm -f)`, //text:no
+			statement("cd", Path(c.Path)), c.Before))
 	}
 	a.Commands = []string{b.ifStopped(logDirs, commands...)}
 	a.Loss = Lost(loss)

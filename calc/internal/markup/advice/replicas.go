@@ -18,7 +18,7 @@ type Assignment struct {
 // These introduce the [Advice.Undo] of [Printer.Reassign].
 const (
 	MoveBackTitle         = "To move back:"
-	RestoreFollowersTitle = "Later, once the broker runs and has room, restore the replication factor:"
+	RestoreFollowersTitle = "Later, once the broker runs and has room, restore the replication factor"
 )
 
 // Plan is a reassignment with its file.

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -14,6 +15,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 )
 
@@ -27,6 +29,7 @@ type host struct {
 	shell      []string
 	path       string // PATH
 	root, a, b string
+	user       *syscall.Credential // nil for the test's own
 }
 
 // inEveryShell runs a test with bash and dash, and with BusyBox as the shell and as all programs.
@@ -50,11 +53,12 @@ func inEveryShell(t *testing.T, test func(newHost func() *host)) {
 }
 
 func newHost(t *testing.T, shell []string, path string) *host {
-	root := filepath.Join(t.TempDir(), "a b'; $(id)")
+	root := filepath.Join(t.TempDir(), "a b'; \"$(id)` !*")
 	h := &host{T: t, shell: shell, path: path, root: root, a: root + "/a", b: root + "/b"}
 	for _, name := range []string{
 		"a/.lock", "b/.lock", "b/.kafka_cleanshutdown", "a/old-0.1f-delete/00000000000000000000.log",
 		"a/t-0/00000000000000000000.log.deleted", "a/t-0/00000000000000000050.log", "a/t-0/00000000000000000100.log",
+		"a/u-0/00000000000000000000.log", "a/u-0/00000000000000000100.log",
 	} {
 		h.write(root+"/"+name, "")
 	}
@@ -88,12 +92,19 @@ func (h *host) files() (names []string) {
 
 // run pastes a command as a terminal shows it. It returns the output, which ends with the command's exit code if the shell is still open.
 func (h *host) run(command string) string {
-	shell := exec.Command(h.shell[0], h.shell[1:]...)
-	shell.Env = []string{"PATH=" + h.path, "first=inherited"}
-	shell.Stdin = strings.NewReader(layout.Command(command, "    ") + "echo status $?\n")
-	out, err := shell.CombinedOutput()
+	out, err := h.paste(layout.Command(command, "    ") + "echo status $?\n")
 	require.NoError(h, err, "%s", out)
-	return string(out)
+	return out
+}
+
+func (h *host) paste(text string, flags ...string) (string, error) {
+	shell := exec.Command(h.shell[0], slices.Concat(h.shell[1:], flags)...)
+	shell.Env = []string{"PATH=" + h.path, "first=inherited", "HOME=/nonexistent"}
+	shell.Dir = "/"
+	shell.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Credential: h.user} // an interactive shell must not take the terminal
+	shell.Stdin = strings.NewReader(text)
+	out, err := shell.CombinedOutput()
+	return string(out), err
 }
 
 func (h *host) assertChanges(command string) {
@@ -113,14 +124,16 @@ func (h *host) move(b Broker) string {
 }
 
 // fileCommands are all commands that change a broker's files.
-var fileCommands = []func(*host) string{
-	func(h *host) string { return h.move(second) },
-	func(h *host) string { return RemoveDeleted(second, h.a, true, []string{"old-0.1f-delete"}).Commands[0] },
-	func(h *host) string {
-		return Printer{MayDelete: true}.RemoveReplicas(second, []string{h.a + "/t-0"}).Commands[0]
+var fileCommands = []func(*host, Broker) string{
+	(*host).move,
+	func(h *host, b Broker) string {
+		return RemoveDeleted(b, h.a, true, []string{"old-0.1f-delete"}).Commands[0]
 	},
-	func(h *host) string {
-		a, _ := Printer{MayDelete: true}.RemoveSegments(second, []Cut{{orders, h.a + "/t-0", 100}}, "old records")
+	func(h *host, b Broker) string {
+		return Printer{MayDelete: true}.RemoveReplicas(b, []string{h.a + "/t-0", h.a + "/u-0"}).Commands[0]
+	},
+	func(h *host, b Broker) string {
+		a, _ := Printer{MayDelete: true}.RemoveSegments(b, []Cut{{orders, h.a + "/t-0", 100}, {orders, h.a + "/u-0", 100}}, "old records")
 		return a.Commands[0]
 	},
 }
@@ -134,18 +147,68 @@ func TestOnlyTheRightStoppedBrokerChanges(t *testing.T) {
 				"node.id=2\ncluster.id=production\n": "Another cluster",
 			} {
 				h.write(h.a+"/meta.properties", meta)
-				h.assertRefuses(command(h), reason)
+				h.assertRefuses(command(h, second), reason)
 			}
 			require.NoError(h, os.Remove(h.a+"/meta.properties"))
-			h.assertRefuses(command(h), "Not broker 2")
+			h.assertRefuses(command(h, second), "Cannot read "+h.a+"/meta.properties")
 
 			h.write(h.a+"/meta.properties", ofSecond)
 			h.lock(h.a)
-			h.assertRefuses(command(h), "The broker is running")
+			h.assertRefuses(command(h, second), "The broker is running")
 
 			h = newHost()
-			h.assertChanges(command(h))
+			h.assertChanges("env " + command(h, second)) // in place of sudo
 		}
+	})
+}
+
+// A broker unlocks a log directory that has failed, and keeps running with the others.
+func TestOnlyALockCountsInTheOtherLogDirs(t *testing.T) {
+	inEveryShell(t, func(newHost func() *host) {
+		h, withAll := newHost(), second
+		h.write(h.root+"/c/.lock", "") // it has no meta.properties
+		dead := h.root + "/dead"       // every access fails
+		require.NoError(h, os.Symlink(dead, dead))
+		withAll.LogDirs = []string{h.a, h.b + "/", h.root + "/c", dead, h.root + "/unmounted"}
+		h.assertChanges(fileCommands[1](h, withAll))
+
+		h.lock(h.root + "/c")
+		for _, command := range fileCommands {
+			h.assertRefuses(command(h, withAll), "The broker is running")
+		}
+	})
+}
+
+func TestADeniedPermissionIsNamed(t *testing.T) {
+	inEveryShell(t, func(newHost func() *host) {
+		h := newHost()
+		require.NoError(h, os.Chmod(h.a+"/meta.properties", 0))
+		if os.Getuid() == 0 { // root may read it anyway
+			h.user, h.path = &syscall.Credential{Uid: 65534, Gid: 65534}, os.Getenv("PATH")
+		}
+		h.assertRefuses(h.move(second), "Permission denied\nCannot read "+h.a+"/meta.properties")
+	})
+}
+
+// An interactive shell goes on after a syntax error. What the user enters next may close the open quote.
+func TestAPartOfACommandChangesNothing(t *testing.T) {
+	inEveryShell(t, func(newHost func() *host) {
+		h := newHost()
+		before := h.files()
+		for _, command := range fileCommands[:testsize.Pick(1, len(fileCommands))] {
+			lines := slices.Collect(strings.Lines(layout.Command(command(h, second), "    ")))
+			for cut := testsize.Pick(len(lines)-5, 1); cut < len(lines); cut++ {
+				for _, part := range [][]string{lines[:cut], lines[cut:]} {
+					for _, next := range []string{"'\n", "", CheckRoom(h.a, 1) + "\n"}[:testsize.Pick(1, 3)] {
+						text := strings.Join(part, "") + next
+						out, _ := h.paste(text, "-i")
+						require.Equal(h, before, h.files(), "%s\n%s", text, out)
+					}
+				}
+			}
+		}
+		_, _ = h.paste(layout.Command(h.move(second), "    "), "-i")
+		assert.NotEqual(h, before, h.files(), "the whole command")
 	})
 }
 
@@ -222,7 +285,8 @@ func TestALockOnAnotherVolumeIsNotTheBrokers(t *testing.T) {
 			{"2d:257", "00:1f:257", true}, {"10002d:257", "00:1f:257", true}, {"2d:257", "00:2d:1257", false}, // Btrfs
 		} {
 			h.write(locks, "1: POSIX  ADVISORY  WRITE 77 "+test.listed+" 0 EOF\n")
-			command := "stat() { echo " + test.stat + "; }; " + strings.ReplaceAll(second.ifStopped([]string{h.a}, "true"), "/proc/locks", locks)
+			fake := strings.NewReplacer("/proc/locks", locks, "refuse() {", "stat() { echo "+test.stat+"; }; refuse() {")
+			command := fake.Replace(second.ifStopped([]string{h.a}, "true"))
 			assert.Equal(h, test.isSame, strings.Contains(h.run(command), "The broker is running"), test)
 		}
 	})

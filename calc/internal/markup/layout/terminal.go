@@ -178,12 +178,21 @@ func (t *Terminal) Item(marker, title, text string, commands []string) {
 	}
 }
 
-// Command continues a long command on further lines, so that it can still be pasted. A flag stays with its value.
-func Command(command, indent string) string {
+// Command continues each long line of a command on further lines, so that it can still be pasted. A flag stays with its value.
+func Command(command, indent string) (text string) {
+	for line := range strings.SplitSeq(command, "\n") {
+		statement := strings.TrimLeft(line, " ")
+		text += continued(statement, indent+line[:len(line)-len(statement)])
+	}
+	return text
+}
+
+func continued(statement, indent string) string {
 	var parts []string
-	for _, word := range shellWords(command) {
-		if n := len(parts) - 1; n >= 0 && strings.HasPrefix(parts[n], "--") && !strings.Contains(parts[n], " ") &&
-			!strings.HasPrefix(word, "--") {
+	for _, word := range shellWords(statement) {
+		n := len(parts) - 1
+		isValue := n >= 0 && strings.HasPrefix(parts[n], "--") && !strings.Contains(parts[n], " ") && !strings.HasPrefix(word, "--")
+		if isValue {
 			parts[n] += " " + word
 		} else {
 			parts = append(parts, word)
@@ -212,14 +221,17 @@ func (t *Terminal) List(title string, items []string) {
 
 // shellWords splits a command at the spaces that are outside of quotes.
 func shellWords(command string) (words []string) {
-	start, quoted := 0, false
+	start, quote := 0, byte(0)
 	for i := 0; i < len(command); i++ {
 		switch c := command[i]; {
-		case c == '\\' && !quoted:
+		case c == '\\' && quote != '\'':
 			i++
-		case c == '\'':
-			quoted = !quoted
-		case c == ' ' && !quoted:
+		case quote != 0 && c == quote:
+			quote = 0
+		case quote != 0:
+		case c == '\'' || c == '"':
+			quote = c
+		case c == ' ':
 			words, start = append(words, command[start:i]), i+1
 		}
 	}

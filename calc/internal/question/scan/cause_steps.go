@@ -57,10 +57,13 @@ func (a *adviser) deleteExpired(c *cause) *FirstStep {
 		step.enough = o.Freed >= a.need-(c.peak-c.today) // the growth that the need includes ends with the cause
 		if c.id == RetentionBlocked && !hasFuture {      // without that proof, the retention may just have been lowered
 			step.Text = sentences(mayBePending, fmt.Sprintf("Otherwise, %s.", brief.Title(step.Text).Phrase(a.w)))
+			step.checks = mayBePending
 		}
 		if c.id == RetentionBlocked {
 			step.Note = "Check the producers' timestamps too, because any future timestamp blocks retention again."
+			step.checks = sentences(step.checks, fmt.Sprintf("Check the timestamps of the producers of %s.", t.Name))
 		}
+		step.expires = t.Name
 		return step
 	}
 	// No change is known to delete only expired records, so the step removes the reason, or looks for it.

@@ -233,6 +233,20 @@ func (a *adviser) stepsBeforeOptions() []FirstStep {
 	return steps
 }
 
+// withoutRepeats reduces the steps that precede some options to their checks, if an option deletes the same expired records.
+func withoutRepeats(steps []FirstStep, options []Option) []FirstStep {
+	kept := []FirstStep{}
+	for _, s := range steps {
+		isRepeated := slices.ContainsFunc(options, func(o Option) bool { return o.Kind == KindExpired && slices.Contains(o.Topics, s.expires) })
+		if !isRepeated {
+			kept = append(kept, s)
+		} else if s.checks != "" {
+			kept = append(kept, *(&FirstStep{Kind: FirstCheck, Text: s.checks}).finished())
+		}
+	}
+	return kept
+}
+
 // Remedy returns the first step of a result of [WithFirstStep] in the form that the first screen and the page show, or nil.
 func Remedy(r *Result) *brief.Remedy {
 	s := r.FirstStep

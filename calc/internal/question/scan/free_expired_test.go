@@ -71,6 +71,10 @@ func TestExpiredRecordsAreDeletedByOffset(t *testing.T) {
 	assert.InEpsilon(t, 9*4.32e9, float64(o.Freed), 0.01)
 	assert.Equal(t, scan.MayFill, o.Verdict, "no size limit remains, and a newer record can block retention too")
 
+	assert.Equal(t, 1, strings.Count(string(r.Text()), "Permanently lost"), "only the option describes the deletion")
+	require.Len(t, r.Target.First, 1)
+	assert.Contains(t, r.Target.First[0].Text, "Check the timestamps of the producers of orders.")
+
 	screen, first := screenOf(t, answer.Scan{Remedy: true}, g.cluster)
 	assert.Equal(t, scan.FirstExpire, first.FirstStep.Kind)
 	assert.NotContains(t, screen, "kafka-delete-records", "the command needs --free")

@@ -12,6 +12,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
 )
 
 // This file makes room in a log directory that is down, without losing a record. Kafka deletes nothing there, so its files
@@ -96,7 +98,18 @@ func (p *plan) frees(size calc.Bytes) string {
 
 // owner returns what a command can check before it changes the broker's files.
 func (p *plan) owner() advice.Broker {
-	return advice.Broker{ID: idOf(p.at.broker), Cluster: cmp.Or(p.ClusterID, valueOf(p.fileOf(p.at.broker)).Cluster)}
+	b := p.at.broker
+	owner := advice.Broker{ID: idOf(b), Cluster: cmp.Or(p.ClusterID, valueOf(p.fileOf(b)).Cluster)}
+	for _, d := range placesOf(b) {
+		if !slices.Contains(p.foreign, d) {
+			owner.LogDirs = append(owner.LogDirs, d.Path)
+		}
+	}
+	// A listing may have only the full log directory.
+	if configured := p.configuredDirs(b); slices.Contains(configured, path.Clean(p.at.Path)) {
+		owner.LogDirs = append(owner.LogDirs, configured...)
+	}
+	return owner
 }
 
 // onFiles returns a step whose commands change the broker's files.
@@ -449,9 +462,26 @@ func (m *model) mayRunUnasked(id int32) bool {
 // askForLiveScan says why no segment is deleted while some replicas may be given up instead.
 func (p *planner) askForLiveScan(replicas []*replica) string {
 	slices.SortStableFunc(replicas, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
-	return fmt.Sprintf("Giving up followers may free up to %s without a loss, because other brokers have copies of %s. "+
-		"No segment is deleted until a live scan reaches those brokers: run partsize scan --bootstrap-server HOST:PORT with these files. "+
-		"If no broker answers, scan only the files of %s.", p.units.Size(bytesOf(replicas)), replicaList(replicas), brokerName(p.dir.Broker))
+	text := fmt.Sprintf("Giving up followers may free up to %s without a loss, because other brokers have copies of %s. "+
+		"No segment is deleted until a live scan reaches those brokers: run partsize scan --bootstrap-server HOST:PORT with these files.",
+		p.units.Size(bytesOf(replicas)), replicaList(replicas))
+	if p.hasOnlyFilesOf(p.dir.Broker) {
+		return text
+	}
+	return sentences(text, fmt.Sprintf("If no broker answers, scan only the files of %s.", brokerName(p.dir.Broker)))
+}
+
+// hasOnlyFilesOf reports whether the input is a broker's output of collect.sh, and at most logs and properties.
+func (m *model) hasOnlyFilesOf(b *snapshot.Broker) bool {
+	file := m.fileOf(b)
+	if file == nil {
+		return false
+	}
+	outputs := m.in.Reading.Outputs
+	return !slices.ContainsFunc(outputs, func(o inventory.Output) bool {
+		isOwn := o.File == outputs[file.Output].File || o.Kind == string(kafkaconf.FormatBrokerLog) || o.Kind == string(kafkaconf.FormatProperties)
+		return !isOwn || o.Broker != nil && *o.Broker != b.ID
+	})
 }
 
 // mayDrop reports whether a partition still accepts writes without one of its replicas.

@@ -279,6 +279,19 @@ func TestALiveScanComesBeforeDeletingSegments(t *testing.T) {
 	}
 }
 
+func TestALiveScanIsNotReplacedByTheSameInput(t *testing.T) {
+	t.Parallel()
+	const fallback = "scan only the files of broker 1"
+	own := outputWith(0, datedLog{topic: "orders", config: "retention.ms=86400000", hours: every(1, 8, 0)})
+	own = strings.NewReplacer("ReplicationFactor: 1", "ReplicationFactor: 2", "Leader: 1\tReplicas: 1\tIsr: 1", "Leader: 2\tReplicas: 1,2\tIsr: 2").Replace(own)
+	notes := func(files ...inventory.Source) string {
+		return strings.Join(ask(t, answer.Scan{Free: GiB, On: "1"}, append(files, pastedText("collected-1.txt", own))).Target.Notes, " ")
+	}
+	assert.Contains(t, notes(), "until a live scan")
+	assert.NotContains(t, notes(), fallback)
+	assert.Contains(t, notes(pastedText("broker-2.txt", "node.id=2\n"+listed("/data/kafka", "orders-0", 9, 100e9))), fallback)
+}
+
 func TestDeletingSegmentsNeedsTheBrokersID(t *testing.T) {
 	t.Parallel()
 	free := func(heading string) *scan.Result {
@@ -289,7 +302,7 @@ func TestDeletingSegmentsNeedsTheBrokersID(t *testing.T) {
 	assert.Contains(t, strings.Join(free("").Target.Notes, " "), "node.id=")
 
 	step := stepOf(t, free("node.id=7\n"), scan.StepDeleteSegments)
-	assert.Contains(t, step.Commands[0], `'(node|broker)\.id=7'`)
+	assert.Contains(t, step.Commands[0], `"(node|broker)\.id=7"`)
 	assert.Contains(t, step.Text, "written before 13 October, 06:11 UTC")
 }
 

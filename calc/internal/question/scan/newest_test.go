@@ -44,7 +44,7 @@ func TestEachStepCoversAllFullBrokers(t *testing.T) {
 	}
 	assert.Contains(t, r.Summary, "brokers 1, 2 and 3")
 	for id := 1; id <= 3; id++ {
-		assert.Equal(t, 1, strings.Count(string(r.Text()), fmt.Sprintf("'Not broker %d'", id)), "each broker has its own last resort")
+		assert.Equal(t, 1, strings.Count(string(r.Text()), fmt.Sprintf(`"Not broker %d"`, id)), "each broker has its own last resort")
 	}
 
 	r = ask(t, answer.Scan{Free: 100 * calc.MiB, On: "2"}, append(fullListings(1, 2, 3), scannedAgo(hour)))

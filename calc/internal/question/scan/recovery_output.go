@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 )
 
@@ -15,7 +14,7 @@ const (
 	// recoveryLines is the most lines that the steps take on the first screen.
 	recoveryLines = 35
 	// checkLines are added for each command that first checks its broker, so that the check does not push the commands off the screen.
-	checkLines = 9
+	checkLines = 26
 )
 
 // subItem marks an action within a recovery step.
@@ -34,7 +33,6 @@ func writeStages(l layout.Writer, stages []Stage) {
 	write := func(marker string, steps ...Step) {
 		for _, s := range steps {
 			l.Item(marker, s.Title, s.Text, s.Commands)
-			writeUndo(l, strings.Repeat(" ", len(marker)), advice.RestoreFollowersTitle, s.Undo)
 		}
 	}
 	for i, stage := range stages {
@@ -51,12 +49,9 @@ func writeStages(l layout.Writer, stages []Stage) {
 // long, its actions have only their titles: a command must not appear without its conditions or its predecessors. A last
 // resort is never shortened, because it was asked for.
 func (f *Failure) shortRecovery() string {
-	stages := f.Stages()
+	stages := stagesOf(f.Steps)
 	for i := range stages {
 		stages[i].Others = nil
-		for k := range stages[i].Then {
-			stages[i].Then[k].Undo = nil
-		}
 	}
 	text := stagesText(stages)
 	room := slices.IndexFunc(stages, func(s Stage) bool { return s.Stage == stageMakeRoom && len(s.Then) > 0 })

@@ -112,13 +112,13 @@ func TestRecoverySteps(t *testing.T) {
 		"full":                       {2, 1, "", true, 0, byWords, "df -Pk /data/a"},
 		"a follower can be given up": {2, 1, "", true, GiB, first + "drop-followers remove-replicas " + last, `"replicas":[2]`},
 		"nowhere to move": {2, 1, needsBoth, true, 1.5e9, first + "copy-log-directory delete-segments " + last,
-			`(cd /data/a/orders-0 && ls | awk '/^[0-9]/ && $0 < "00000000000004000000"' | xargs rm -f)`},
+			`(cd /data/a/orders-0 && ls | awk "/^[0-9]/ && \$0<\"00000000000004000000\"" | xargs rm -f)`},
 		"compacted":               {2, 1, needsBoth + " cleanup.policy=compact", true, GiB, byWords, ""},
 		"tiered":                  {2, 1, needsBoth + " confluent.tier.enable=true", true, GiB, byWords, ""},
 		"too much":                {2, 1, needsBoth, true, 8e9, byWords, ""},
 		"another broker has room": {3, 1, "", true, GiB, first + "reassign-replicas remove-replicas " + last, "rm -r /data/a/orders-0"},
 		"another directory has room": {2, 2, "", true, GiB, first + "stop-broker move-replicas " + last,
-			"rm -f /data/b/.kafka_cleanshutdown && mv /data/a/orders-0 /data/b/"},
+			"rm -f /data/b/.kafka_cleanshutdown &&\n  mv /data/a/orders-0 /data/b/"},
 	} {
 		c, listing := failedCluster(want.brokers, want.dirs, want.config)
 		files := []inventory.Source{c.file()}
@@ -135,13 +135,27 @@ func TestRecoverySteps(t *testing.T) {
 		assert.Contains(t, string(r.Text()), "1. Stop automatic restarts", name)
 		assert.Equal(t, want.listing, strings.Contains(r.Failure.Steps[0].Title, "pause the producers"), name)
 		assert.Equal(t, []string{"1.", "2.", "3.", "4."}, regexp.MustCompile(`(?m)^\d\.`).FindAllString(string(r.Text()), -1), name)
-		checks := strings.Count(commandsOf(r), "(refuse()")
-		assert.Equal(t, checks, strings.Count(string(r.Text()), "(refuse()"), "%s: the first screen has the commands", name)
+		checks := strings.Count(commandsOf(r), "refuse()")
+		assert.Equal(t, checks, strings.Count(string(r.Text()), "refuse()"), "%s: the first screen has the commands", name)
 		beforeLastStep, _, _ := strings.Cut(string(r.Text()), "\n4.")
-		assert.LessOrEqual(t, strings.Count(beforeLastStep, "\n"), 35+9*checks, name)
+		assert.LessOrEqual(t, strings.Count(beforeLastStep, "\n"), 35+20*checks, name)
 		assert.NotContains(t, string(r.Text()), "cp -a", "%s: only the details have the alternatives", name)
 		assert.NotContains(t, string(r.Text()), "No findings", name)
 	}
+}
+
+func TestACommandChecksTheLocksOfAllLogDirs(t *testing.T) {
+	listing := pastedText("ls.txt", "node.id=1\n"+listed("/data/a", "orders-0", 9, 9e9))
+	for properties, want := range map[string]string{
+		"node.id=1\nlog.dirs=/data/a,/data/b\n": "for dir in /data/a /data/b; do",
+		"node.id=1\nlog.dirs=/data/a\n":         "for dir in /data/a; do",
+	} {
+		r := ask(t, answer.Scan{Free: 1e9}, []inventory.Source{listing, pastedText("server.properties", properties)}, "orders:cleanup.policy=delete")
+		assert.Contains(t, stepOf(t, r, scan.StepDeleteSegments).Commands[0], want)
+	}
+	c, full := failedCluster(2, 2, "") // a running broker reports its log directories
+	c.Brokers[0].LogDirs[1].Cordoned = true
+	assert.Contains(t, stepOf(t, askToFree(t, GiB, c, full), scan.StepRemoveReplicas).Commands[0], "for dir in /data/a /data/b; do")
 }
 
 func TestDeletedSegmentsAreStated(t *testing.T) {
@@ -304,6 +318,9 @@ func TestReassignmentAvoidsTheBrokerThatIsStopped(t *testing.T) {
 	drop := stepOf(t, r, scan.StepDropFollowers)
 	assert.Contains(t, drop.Commands[1], "--bootstrap-server kafka-2:9092")
 	assert.Contains(t, drop.Undo[0], `"replicas":[1,2]`)
+	beforeStart, afterStart, _ := strings.Cut(string(r.DetailedText()), "Only then start")
+	assert.NotContains(t, beforeStart, "move-back.json", "a paste from top to bottom would undo the reassignment")
+	assert.Contains(t, afterStart, "move-back.json")
 }
 
 func TestStepsFitThePlatform(t *testing.T) {

@@ -76,6 +76,9 @@ type FirstStep struct {
 	within calc.Millis // the time until it takes effect
 	free   calc.Bytes  // the value of --free that prints its commands, or 0
 
+	expires string // the topic whose expired records it deletes, or ""
+	checks  string // what precedes that deletion, or ""
+
 	freesNothing bool // today's data stays, so the size of a larger disk is the same after the step
 	mayFail      bool // it depends on an application, so room is the fallback
 	// fallback is what to do if the step does not help. Note ends with its text, and noteAlone does not.

@@ -1,5 +1,11 @@
 package scan
 
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/markup/advice"
+)
+
 // StepKind says what an action of the recovery does. The values are permanent.
 //
 // Each kind has a drill on real brokers in cmd/partsize. TestEveryKindOfStepHasADrill reads the constants from this file.
@@ -54,11 +60,24 @@ type Stage struct {
 	Others []Step // other ways to make room
 }
 
-// Stages groups the actions of the recovery into its numbered steps.
-func (f *Failure) Stages() (all []Stage) {
+// Stages groups the actions of the recovery into its numbered steps, in the order in which they are carried out. So the commands that
+// undo an action are an action of their own, which has no kind and comes last.
+func (f *Failure) Stages() []Stage {
+	steps := slices.Clone(f.Steps)
+	for _, s := range f.Steps {
+		if len(s.Undo) > 0 {
+			steps = append(steps, Step{Stage: stageStart, Title: advice.RestoreFollowersTitle, Commands: s.Undo, Undo: []string{}})
+		}
+	}
+	return stagesOf(steps)
+}
+
+// stagesOf groups some actions, without the commands that undo them.
+func stagesOf(steps []Step) (all []Stage) {
 	for stage := stageStop; stage <= stageStart; stage++ {
 		var best, others []Step
-		for _, s := range f.Steps {
+		for _, s := range steps {
+			s.Undo = []string{}
 			if s.Stage == stage && s.Alternative {
 				others = append(others, s)
 			} else if s.Stage == stage {
