@@ -1,11 +1,13 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
 	"fmt"
 	"maps"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -35,6 +37,7 @@ type drill struct {
 	cluster *kafkatest.Cluster
 	broker  int
 	volume  kafkatest.Volume
+	dirName string // of the log directory on the volume, unless it is the usual one
 
 	mu       sync.Mutex
 	sent     uint64
@@ -47,6 +50,7 @@ type drill struct {
 func (d *drill) begin(brokers, mebibytes int, otherLogDirs ...string) {
 	d.broker = min(brokers, 2)
 	d.volume = kafkatest.MountVolume(d.T, mebibytes)
+	d.volume.Name = cmp.Or(d.dirName, d.volume.Name)
 	d.acked = map[string]map[int64]uint64{}
 	d.lost = map[string]int64{}
 	d.cluster = kafkatest.Start(d.T, kafkatest.Options{
@@ -213,12 +217,15 @@ func (d *drill) follow(r *answer.ScanResult, chosen byWords) {
 			}
 			chosen[kind]()
 		case "stop-broker":
+			for _, command := range printedScripts(r) { // as if this step were skipped
+				assert.Contains(d, d.changesNothing(command), "The broker is running")
+			}
 			d.cluster.StopBroker(d.T, d.broker)
 		case "reassign-replicas", "drop-followers":
 			d.shell(untilComplete(step.Commands))
 		case "remove-deleted-files", "move-replicas", "remove-replicas", "delete-segments":
 			require.True(d, d.cluster.HasEnded(d.broker), "%s needs a stopped broker", kind)
-			d.shell(script)
+			d.changeFiles(asPrinted(d.T, r, script))
 		case "check-room":
 			dirs := d.cluster.LogDirs(d.broker)
 			require.Contains(d, d.shell(strings.ReplaceAll(script, printed, dirs[len(dirs)-1])), "OK")
@@ -241,6 +248,47 @@ func (d *drill) follow(r *answer.ScanResult, chosen byWords) {
 			d.lost[match[1]], _ = strconv.ParseInt(match[2], 10, 64)
 		}
 	}
+}
+
+var (
+	printedScript = regexp.MustCompile(`(?ms)^ *sh -c '\(\n.*?\)'$`)
+	continuation  = regexp.MustCompile(` \\\n +`)
+)
+
+// printedScripts returns the commands that change a broker's files, as a terminal shows them.
+func printedScripts(r *answer.ScanResult) []string {
+	return printedScript.FindAllString(string(r.DetailedText()), -1)
+}
+
+// asPrinted returns one of [printedScripts], given its text in the JSON.
+func asPrinted(t *testing.T, r *answer.ScanResult, command string) string {
+	for _, printed := range printedScripts(r) {
+		if slices.Equal(strings.Fields(continuation.ReplaceAllString(printed, " ")), strings.Fields(command)) {
+			return printed
+		}
+	}
+	require.Fail(t, "the command is not printed", command)
+	return ""
+}
+
+// changeFiles runs a command with sudo. First it tries what must change nothing: a part of it, and a user without permission.
+func (d *drill) changeFiles(command string) {
+	d.changesNothing(command[strings.Index(command, "\n"):])
+	d.changesNothing(command[:strings.LastIndex(command, "\n")] + "\n'")
+	assert.Contains(d, d.changesNothing("setpriv --reuid=65534 --regid=65534 --clear-groups "+command), "Permission denied\nCannot read")
+	sudo, _ := exec.LookPath("sudo")
+	d.shell(cmp.Or(sudo, "env") + command)
+}
+
+// changesNothing pastes text into an interactive shell, checks that the small volume keeps its files, and returns the output.
+func (d *drill) changesNothing(text string) string {
+	files := func() string { return d.shell("find " + d.volume.Mount + " -name '0*.log*' | sort") }
+	before, shell := files(), exec.Command("setsid", "-w", "bash", "--norc", "-i")
+	shell.Stdin, shell.Env = strings.NewReader(text+"\n"), []string{"PATH=" + os.Getenv("PATH"), "HISTFILE="}
+	out, _ := shell.CombinedOutput() // it is meant to fail
+	require.NotEmpty(d, out, "the shell has not started")
+	require.Equal(d, before, files(), "%s", out)
+	return string(out)
 }
 
 // leaveCheckedRoom frees no more than the printed check requires.

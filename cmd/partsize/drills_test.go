@@ -33,6 +33,7 @@ var drills = []struct {
 	{"followers", []string{"reassign-replicas", "drop-followers", "remove-replicas"}, drillFollowers},
 	{"copy", []string{"copy-log-directory"}, drillCopy},
 	{"oldest segments", []string{"delete-segments"}, drillOldestSegments},
+	{"failed log directory", nil, drillFailedLogDir},
 	{"waiting producer", nil, drillWaitingProducer},
 	{"log cleaner", nil, drillLogCleaner},
 	{"start on a full disk", []string{"save-strays"}, drillStartOnFullDisk},
@@ -182,7 +183,11 @@ func drillDeletedFiles(d *drill) {
 	d.count()
 }
 
+// oddName needs quotes in every command.
+const oddName = "Kafka's data"
+
 func drillMove(d *drill) {
+	d.dirName = oddName
 	d.fillSecondLogDir(func() {})
 	d.follow(d.scan(append(d.scanLive(), "--free", "20MiB")...), nil)
 	d.count()
@@ -192,6 +197,38 @@ func drillOldestSegments(d *drill) {
 	d.fillOnlyBroker(1200) // a default segment has 1 GiB
 	d.follow(d.scan(d.manualListing(), d.cluster.ServerProperties(1), "orders:cleanup.policy=delete", "--free", "20MiB"), nil)
 	assert.NotContains(d, d.lost, "audit")
+	d.count()
+}
+
+// The broker has unlocked the log directory that has failed, and still runs. No command touches its other one, which has no room for a
+// replica.
+func drillFailedLogDir(d *drill) {
+	other := kafkatest.MountVolume(d.T, 40)
+	d.dirName = oddName
+	d.begin(2, 96, other.LogDir())
+	// Kafka chooses the log directory with the fewest replicas, so one topic of each pair is on the small volume.
+	onVolume := func(name string, replicas ...int32) (found string) {
+		for _, topic := range []string{name + "1", name + "2"} {
+			d.create(topic, replicas...)
+			d.write(topic, 1)
+			if d.exists(topic + "-0") {
+				found = topic
+			}
+		}
+		require.NotEmpty(d, found)
+		return found
+	}
+	single, followed := onVolume("orders"), onVolume("wide", 1, 2)
+	d.shell("kafka-configs.sh " + d.connect() + " --alter --entity-type topics --add-config segment.bytes=4194304 --entity-name " + single)
+	other.LeaveFree(d.T, 6<<10)
+	d.write(followed, 10)
+	require.NoError(d, os.WriteFile(filepath.Join(d.volume.LogDir(), single+"-0", "00000000000000000000.log.deleted"), make([]byte, 2<<20), 0o600))
+	d.fill(single)
+
+	r := d.scan(append(d.scanLive(), "--free", "30MiB")...)
+	require.False(d, d.cluster.HasEnded(d.broker))
+	d.follow(r, nil)
+	assert.Subset(d, d.followed, []string{"stop-broker", "remove-deleted-files", "remove-replicas", "delete-segments"})
 	d.count()
 }
 
@@ -209,11 +246,8 @@ func drillFollowers(d *drill) {
 	d.count()
 	require.False(d, d.exists("wide-0") || d.exists("orders-0"), "the broker has copied a replica back")
 
-	for _, step := range r.Failure.Steps {
-		if len(step.Undo) > 0 {
-			d.shell(untilComplete(step.Undo))
-		}
-	}
+	last := r.Failure.Stages()[3].Then // they follow the start
+	d.shell(untilComplete(last[len(last)-1].Commands))
 	assert.Regexp(d, `Replicas: 1,2,3\s+Isr: \d,\d,\d`, d.shell("kafka-topics.sh "+d.connect()+" --describe --topic wide"))
 
 	// Without broker 1, the cluster has no controller.

@@ -1,6 +1,6 @@
 // Package kafkatest starts real Kafka brokers on loopback for tests. It needs Java 17 and Maven.
 //
-// A test that calls [Start] is skipped unless PARTSIZE_KAFKA names a release. make conformance sets it, and runs the tests
+// A test that calls [Start] is skipped unless PARTSIZE_KAFKA names a release. make test-brokers sets it, and runs the tests
 // below cmd/partsize whose names start with TestRealBrokers.
 package kafkatest
 
@@ -72,7 +72,7 @@ const startTimeout = 3 * time.Minute
 func Start(t testing.TB, options Options) *Cluster {
 	version := os.Getenv("PARTSIZE_KAFKA")
 	if version == "" {
-		t.Skip("needs real brokers; run make conformance")
+		t.Skip("needs real brokers; run make test-brokers")
 	}
 	version = cmp.Or(options.Version, version)
 	c := &Cluster{Dir: t.TempDir(), version: version, libraries: libraries(t, version), logDirs: options.LogDirs, brokers: map[int]*broker{}}

@@ -24,14 +24,17 @@ var usualLogging = []string{
 }
 
 // Volume is a small ext4 file system without reserved blocks.
-type Volume struct{ Mount string }
+type Volume struct {
+	Mount string
+	Name  string // of its log directory
+}
 
 // MountVolume mounts a volume until the test ends. It skips the test if that is not allowed, or if there are no real brokers.
 func MountVolume(t testing.TB, mebibytes int) Volume {
 	if os.Getenv("PARTSIZE_KAFKA") == "" {
-		t.Skip("needs real brokers; run make conformance")
+		t.Skip("needs real brokers; run make test-brokers")
 	}
-	v := Volume{filepath.Join(t.TempDir(), "volume")}
+	v := Volume{filepath.Join(t.TempDir(), "volume"), "data"}
 	script := `mkdir "$0" && truncate -s "$1"M "$0.img" && mkfs.ext4 -q -b 4096 -m 0 "$0.img" && mount -o loop "$0.img" "$0"`
 	if out, err := exec.Command("sh", "-c", script, v.Mount, strconv.Itoa(mebibytes)).CombinedOutput(); err != nil {
 		t.Skipf("NOTICE: no disk is filled, because this user cannot mount a loop device with ext4: %s", out)
@@ -44,7 +47,7 @@ func MountVolume(t testing.TB, mebibytes int) Volume {
 }
 
 // LogDir returns the path of a log directory on the volume.
-func (v Volume) LogDir() string { return filepath.Join(v.Mount, "data") }
+func (v Volume) LogDir() string { return filepath.Join(v.Mount, v.Name) }
 
 // Double doubles the size of the volume. It unmounts it meanwhile, because a container may not grow a mounted file system.
 func (v Volume) Double(t testing.TB) {
