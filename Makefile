@@ -11,6 +11,9 @@
 #   make test-e2e      the browser tests only; RUN=TestName selects some
 #   make test-wasm     the engine's tests in WebAssembly
 #   make test-language check that a translated CLI gives the same statuses and figures
+#   make test-race     the tests of concurrent code, with the race detector; needs a C compiler
+#   make test-brokers  the printed commands and scans on real brokers; needs Java 17, Maven and root
+#   make vulncheck     look for known vulnerabilities in the dependencies and in Go; needs the network
 #   make test-full     every test, with a new seed, and each fuzz target for FUZZTIME
 #   make compat        check the Go API, the CLI, links and Markdown blocks against the releases;
 #                      COMPAT=-v prints every difference, COMPAT=-draft entries for corrections.txt
@@ -43,8 +46,8 @@ NESTED := $(E2E) cmd/compat
 # Compiling, linking and the tests need little memory, so fewer garbage collections save time.
 export GOGC ?= 400
 
-.PHONY: run site dist test test-quick test-native test-wasm test-e2e test-language test-full fuzz lint lint-go lint-js lint-sh js-tools \
-	compat bench conformance update catalogue inline FORCE
+.PHONY: run site dist test test-quick test-native test-wasm test-e2e test-language test-race test-brokers test-full fuzz lint lint-go lint-js lint-sh js-tools \
+	vulncheck compat bench conformance update catalogue inline FORCE
 
 run: site
 	$(BUILD)/site -out $(OUT) -serve :$(PORT) -prefix $(PREFIX)
@@ -119,6 +122,13 @@ test-native:
 test-language:
 	PARTSIZE_TESTS=full go $(TEST) -run '^TestLanguageDecidesNothing$$' ./cmd/partsize
 
+# The race detector needs cgo, so this target shares no compiled package with the others.
+test-race: export CGO_ENABLED = 1
+test-race: export PARTSIZE_TESTS = full
+test-race:
+	go $(TEST) -race -skip Backtest ./calc/internal/base/memo ./calc/internal/base/parallel ./cmd/partsize/internal/collect
+	go $(TEST) -race -run 'Concurrent|NumberOfCores' ./calc/answer
+
 # Where a tool is missing and cannot be installed, its tests are skipped with a notice. In CI that is a failure.
 test-wasm: WASM_PACKAGES ?= ./calc/units ./calc/sim ./calc/trace
 test-wasm:
@@ -166,6 +176,10 @@ lint-go:
 	@export $(ENV) GOFLAGS="$$GOFLAGS $(GCFLAGS)"; set -x; go vet $(BROWSER) && build/staticcheck $(BROWSER)
 	for module in $(NESTED); do (cd $$module && go vet ./... && "$(CURDIR)/build/staticcheck" ./...) || exit 1; done
 
+# It asks Go's database of vulnerabilities, so the result can change without a commit.
+vulncheck:
+	go run golang.org/x/vuln/cmd/govulncheck@v1.11.0 ./...
+
 compat:
 	cd cmd/compat && go $(TEST) . && $(GORUN) . $(COMPAT)
 
@@ -176,7 +190,17 @@ conformance:
 	$(GORUN) ./cmd/conformance -seeds $(SEEDS) -kafka $(KAFKA)
 	$(GORUN) ./cmd/conformance -compact -seeds $(SEEDS) -kafka $(KAFKA)
 	$(GORUN) ./cmd/conformance -placement -seeds $(SEEDS) -kafka $(KAFKA)
-	PARTSIZE_KAFKA=$(KAFKA) go $(TEST) -count=1 -p 1 -v -run '^TestRealBrokers' ./cmd/partsize/...
+	$(REAL_BROKERS)
+
+REAL_BROKERS = PARTSIZE_KAFKA=$(KAFKA) go $(TEST) -timeout 110m -count=1 -p 1 -v -run '^TestRealBrokers' ./cmd/partsize/...
+
+# A release needs every one of these tests, so one that is skipped is a failure. A pipe hides the exit code, so the log has it.
+test-brokers:
+	@mkdir -p build
+	{ $(REAL_BROKERS); echo "exit code $$?"; } 2>&1 | tee build/brokers.log
+	@tail -n 1 build/brokers.log | grep -qx 'exit code 0'
+	@grep -q '^--- PASS: TestRealBrokers' build/brokers.log || { echo "No test on real brokers has run."; exit 1; }
+	@! grep -e '--- SKIP' build/brokers.log || { echo "These tests were skipped. They need root, to mount the volumes that they fill."; exit 1; }
 
 update:
 	go $(TEST) ./calc/report ./calc/provider $(addprefix ./calc/internal/question/,diff fit scan) ./cmd/partsize ./cmd/partsize/formats -update

@@ -1,18 +1,40 @@
 name: release
-# Tests a tagged commit, attaches its packages to the GitHub release of the tag, and publishes the container image.
+# Tests a tagged commit, also on real brokers, attaches its packages to the GitHub release of the tag, and publishes the container image.
 on:
   push:
     tags: ["v*"]
 permissions:
-  contents: write
-  packages: write
+  contents: read
 env:
   # Ubuntu allows Chrome's sandbox only for the packaged browser.
   CHROMIUM: google-chrome
 jobs:
+  # It runs downloaded code as root, so it can publish nothing and shares no cache.
+  brokers:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version: "1.26"
+          cache: false
+      # The model has the hash order of Java 17.
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "17"
+      # Only root can mount the volumes that the tests of a full disk fill. A skipped test fails the job.
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" make test-brokers
   release:
+    needs: brokers
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    permissions:
+      contents: write
+      packages: write
     steps:
       - uses: actions/checkout@v7
         with:

@@ -1,5 +1,6 @@
 name: weekly
-# The exhaustive tests and the comparison with Kafka itself. Both draw new values in each run.
+# The exhaustive tests and the comparison with Kafka itself, which both draw new values in each run. Also the race detector, and
+# a search for known vulnerabilities.
 on:
   schedule:
     - cron: "17 3 * * 1"
@@ -57,3 +58,16 @@ jobs:
           name: differences
           path: build/conformance
           if-no-files-found: ignore
+  race-and-vulnerabilities:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version: "1.26"
+          check-latest: true # an older patch release has vulnerabilities of its own
+          cache: false
+      - run: make -k test-race vulncheck

@@ -20,6 +20,14 @@
 //
 // All questions place replicas as Kafka does, with the same seeds, and add them up per log directory. So they agree on
 // [Answer.Fullest].
+//
+// # Concurrency
+//
+// Several goroutines may call [Load] and [Ask] at once, also with the same [Scenario]. Its [Input.Progress] is then called from each of
+// them. Do not change the slices and maps of an [Input] once it is loaded, and use an [Answer] in one goroutine at a time.
+//
+// Ask uses all cores, up to GOMAXPROCS. It keeps simulated logs and placements in caches of the process, which outlive the call. They are
+// bounded, level off at about 100 MB in ordinary use, and never change an answer.
 package answer
 
 import (

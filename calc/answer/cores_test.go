@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -43,19 +44,21 @@ func TestAnswersAreTheSameOnAnyNumberOfCores(t *testing.T) {
 		var outputs []string
 		for _, cores := range []int{1, 5} {
 			runtime.GOMAXPROCS(cores)
+			memo.ClearAll() // or the second run would use the results of the first
 			outputs = append(outputs, written(t, ask(t, answer.Load(c.Input), c.Question), answer.JSON))
 		}
 		assert.Equal(t, outputs[0], outputs[1], name)
 	}
 }
 
-// The race detector also shows that Progress is never called twice at once.
+// In make test-race, this also shows that Progress is never called twice at once.
 func TestEveryNumberOfCoresCanBeCanceled(t *testing.T) {
 	testsize.Slow(t)
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
 	for name, c := range spread(t) {
 		for _, cores := range []int{1, 5} {
 			runtime.GOMAXPROCS(cores)
+			memo.ClearAll() // or the second run would use the results of the first
 			ctx, cancel := context.WithCancel(t.Context())
 			calls := 0
 			c.Progress = func(int64, int64) {

@@ -2,6 +2,7 @@ package memo
 
 import (
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -24,4 +25,23 @@ func TestTableKeepsTheMostRecentlyUsedWithinItsLimit(t *testing.T) {
 	assert.Equal(t, []string{"b"}, calculated("b"))
 	ClearAll()
 	assert.Equal(t, []string{"b"}, calculated("b", "b"))
+}
+
+// In make test-race, this fails if any method lacks the lock.
+func TestTableIsSafeForConcurrentUse(t *testing.T) {
+	table := New(8, func(int, int) int { return 1 })
+	var all sync.WaitGroup
+	for worker := range 4 {
+		all.Go(func() {
+			for i := range 1000 {
+				key := (i + worker) % 12
+				assert.Equal(t, 2*key, table.Get(key, func() int { return 2 * key }))
+				if i%100 == 0 {
+					ClearAll()
+				}
+			}
+		})
+	}
+	all.Wait()
+	assert.LessOrEqual(t, len(table.entries), 8)
 }
