@@ -1,4 +1,5 @@
 // Package pullrequest applies a change to the files of a cluster as their tools would, and returns the cluster before and after it.
+// A Terraform plan decides what applies (plan.go), or else the table in harmless.go.
 package pullrequest
 
 import (
