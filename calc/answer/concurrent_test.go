@@ -34,7 +34,7 @@ func requests(t *testing.T) map[string]request {
 	}
 	ofOneTopic := func(s *answer.Scenario) []answer.Question {
 		return []answer.Question{
-			answer.Partition{}, answer.Size{For: "disk"}, answer.Cluster{}, answer.Service{ID: "all"}, answer.Metadata{},
+			answer.Partition{}, answer.Cluster{}, answer.Service{ID: "all"}, answer.Metadata{},
 			answer.Compare{With: s.With(nil, pairs("retention.ms=12h")...)},
 		}
 	}
@@ -42,17 +42,18 @@ func requests(t *testing.T) map[string]request {
 		return inventory.Source{Name: "orders.yaml", Data: []byte("apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\nmetadata: {name: orders}\n" +
 			"spec: {partitions: 6, replicas: 2, config: {retention.ms: " + retention + "}}\n")}
 	}
-	const topic = "partitions=6 replication.factor=2 brokers=4 retention.ms=1d horizon=3d disk=500GB "
+	const topic = "partitions=6 replication.factor=2 brokers=4 retention.ms=1d horizon=3d "
 	return map[string]request{
-		"a skewed topic": {input(topic + "topic.produce=20MB/s skew=zipf segment.bytes=32MiB"), these(answer.Partition{}, answer.Size{For: "disk"})},
-		"a series":       {input(topic + "produce.series=0:1MB/s,1d:4MB/s"), these(answer.Partition{}, answer.Size{For: "disk"})},
-		"many topics": {input("brokers=3 disk=20GB horizon=8d", distinctTopics(6)...),
-			these(answer.Cluster{}, answer.Size{For: "disk"}, answer.Service{ID: "amazon-msk"})},
-		"a manifest": {input("topic.produce=5MB/s brokers=3 disk=200GB", manifest("86400000")), ofOneTopic},
+		"a skewed topic":  {input(topic + "topic.produce=20MB/s skew=zipf segment.bytes=32MiB"), these(answer.Partition{}, answer.Size{})},
+		"a series":        {input(topic + "produce.series=0:1MB/s,1d:4MB/s"), these(answer.Partition{}, answer.Size{})},
+		"a measured size": {input(topic + "topic.size=900GB disk=250GB"), ofOneTopic},
+		"a manifest":      {input("topic.produce=5MB/s brokers=3 disk=200GB", manifest("86400000")), ofOneTopic},
+		"many topics":     {input("brokers=3 disk=20GB horizon=8d", distinctTopics(6)...), these(answer.Cluster{}, answer.Service{ID: "amazon-msk"})},
+		"a plan":          {input("brokers=4 survive=broker horizon=8d", distinctTopics(6)...), these(answer.Size{})},
 		"a pull request": {input("topic.produce=5MB/s brokers=3 disk=500GB"),
 			these(answer.Diff{Before: []inventory.Source{manifest("86400000")}, After: []inventory.Source{manifest("604800000")}})},
 		"a snapshot": {input("", sourcesOf(t, "../../docs/examples/snapshot.json")...),
-			these(answer.Scan{Remedy: true}, answer.Scan{Free: 200 * calc.GiB}, answer.Cluster{})},
+			these(answer.Scan{Remedy: true}, answer.Scan{Free: 200 * calc.GiB}, answer.Cluster{}, answer.Size{For: "disk"})},
 		"a stopped broker": {input("", sourcesOf(t, "../../docs/examples/stopped.json", "../../docs/examples/broker-1.txt")...),
 			these(answer.Scan{}, answer.Scan{Free: 100 * calc.MiB})},
 	}
