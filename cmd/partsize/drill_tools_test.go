@@ -217,8 +217,10 @@ func (d *drill) follow(r *answer.ScanResult, chosen byWords) {
 			}
 			chosen[kind]()
 		case "stop-broker":
-			for _, command := range printedScripts(r) { // as if this step were skipped
-				assert.Contains(d, d.changesNothing(command), "The broker is running")
+			for _, command := range printedScripts(r) {
+				if !d.cluster.HasEnded(d.broker) { // as if this step were skipped
+					assert.Contains(d, d.changesNothing(command), "The broker is running")
+				}
 			}
 			d.cluster.StopBroker(d.T, d.broker)
 		case "reassign-replicas", "drop-followers":

@@ -51,7 +51,13 @@ func (v Volume) LogDir() string { return filepath.Join(v.Mount, v.Name) }
 
 // Double doubles the size of the volume. It unmounts it meanwhile, because a container may not grow a mounted file system.
 func (v Volume) Double(t testing.TB) {
-	run(t, "sh", "-ec", `umount "$0"; truncate -s +$(stat -c %s "$0.img") "$0.img"; e2fsck -fp "$0.img" || [ $? = 1 ]
+	run(t, "umount", v.Mount)
+	// The loop device stays while any mount namespace has the volume. The next mount would use it again, with its old size.
+	require.Eventually(t, func() bool {
+		devices, err := exec.Command("losetup", "-j", v.Mount+".img").Output()
+		return err == nil && len(devices) == 0
+	}, startTimeout, 100*time.Millisecond, "the volume is still in use")
+	run(t, "sh", "-ec", `truncate -s +$(stat -c %s "$0.img") "$0.img"; e2fsck -fp "$0.img" || [ $? = 1 ]
 		resize2fs "$0.img"; mount -o loop "$0.img" "$0"`, v.Mount)
 }
 
