@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
@@ -412,7 +413,7 @@ func (c *MetadataCheck) findTraps(own []Pair) (traps []Trap) {
 			"Set retention.bytes=-1 on " + MetadataTopicName + "."})
 	}
 	for _, p := range own { // the simulated config always has cleanup.policy=delete, so only the overrides show compact
-		if p.Key == "cleanup.policy" && strings.Contains(strings.ToLower(p.Value), "compact") {
+		if p.Key == "cleanup.policy" && cleanup.Has(p.Value, "compact") {
 			traps = append(traps, Trap{TrapCompacted, "", p.Key, p.Value,
 				"Metadata events have no keys. A compacted topic rejects them, so every upload fails.", "Set cleanup.policy=delete on " + MetadataTopicName + "."})
 		}

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -532,7 +533,7 @@ func (m *merger) unknownSettings(t *Topic) (all []Unknown) {
 			"Add server.properties or the output of kafka-configs.sh --describe --all."}}
 	}
 	policy, hasPolicy := t.Setting("cleanup.policy")
-	deletes := !hasPolicy || strings.Contains(policy.Value, "delete")
+	deletes := !hasPolicy || cleanup.Has(policy.Value, "delete")
 	for _, u := range candidates {
 		if _, shown := t.Setting(u.Key); shown || !deletes && strings.HasPrefix(u.Key, "retention.") {
 			continue

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/cleanup"
 )
 
 // replicas returns the topic's replication factor.
@@ -286,14 +287,7 @@ func (r *Request) policy(t *Topic) (compact, del bool) {
 		return t.memo.compact, t.memo.del
 	}
 	text, _ := r.setting(t, "cleanup.policy")
-	for word := range strings.SplitSeq(strings.ToLower(text), ",") {
-		switch strings.TrimSpace(word) {
-		case "compact":
-			compact = true
-		case "delete":
-			del = true
-		}
-	}
+	compact, del = cleanup.Has(text, "compact"), cleanup.Has(text, "delete")
 	if t.memo != nil {
 		t.memo.hasPolicy = true
 		t.memo.compact, t.memo.del = compact, del

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 )
 
@@ -49,7 +50,7 @@ func Shortened(d *Description) *Description {
 func Varies(d *Description) bool {
 	return len(d.Changes) > 0 || slices.ContainsFunc(d.Topics, func(t Topic) bool {
 		policy := strings.ToLower(valueOf(d.settingsOf(&t), "cleanup.policy"))
-		if strings.Contains(policy, "compact") && (strings.Contains(policy, "delete") || hasKey(d.settingsOf(&t), CurveKeys...)) {
+		if cleanup.Has(policy, "compact") && (cleanup.Has(policy, "delete") || hasKey(d.settingsOf(&t), CurveKeys...)) {
 			return true
 		}
 		return t.Present != nil || hasKey(d.settingsOf(&t), varyingKeys...)

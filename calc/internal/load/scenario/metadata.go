@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -291,7 +292,7 @@ func (c *MetadataCheck) assumeTiering(s *Scenario) {
 	for i := range c.Topics {
 		t := &c.Topics[i]
 		// Kafka tiers no compacted topic. In a broker config, the policy is only a default, which tiered topics override.
-		isCompacted := len(s.Files) == 0 && strings.Contains(strings.ToLower(t.Input.Get("cleanup.policy")), "compact")
+		isCompacted := len(s.Files) == 0 && cleanup.Has(t.Input.Get("cleanup.policy"), "compact")
 		if isCompacted || hasKey(s.Settings, tieringKey, t.Name+":"+tieringKey) {
 			continue
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
@@ -147,5 +148,5 @@ func (c *MetadataCheck) limitsMetadata() bool {
 		size, _ = in.Given("log.retention.bytes")
 	}
 	policy, _ := c.ownOf("cleanup.policy")
-	return retention != "-1" || size != "" && size != "-1" || strings.Contains(strings.ToLower(policy), "compact")
+	return retention != "-1" || size != "" && size != "-1" || cleanup.Has(policy, "compact")
 }

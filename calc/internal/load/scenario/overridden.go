@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -55,7 +56,7 @@ func overriddenByAll(settings []calc.Pair, topics []string) (left []calc.Pair) {
 
 // deletes reports whether retention applies under a cleanup policy, which may be "" for the default.
 func deletes(policy string) bool {
-	return policy == "" || strings.Contains(strings.ToLower(policy), "delete")
+	return policy == "" || cleanup.Has(policy, "delete")
 }
 
 // replaces reports whether a topic's own setting takes the place of a shared one for the same figure.

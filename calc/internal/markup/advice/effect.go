@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -124,7 +125,7 @@ func deletion(c effect.Change, e effect.Effect) string {
 //text:no
 func addedPolicies(c effect.Change) []string {
 	return slices.DeleteFunc([]string{"compact", "delete"}, func(policy string) bool {
-		return strings.Contains(c.Before, policy) || c.After != effect.Unknown && !strings.Contains(c.After, policy)
+		return cleanup.Has(c.Before, policy) || c.After != effect.Unknown && !cleanup.Has(c.After, policy)
 	})
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
@@ -32,10 +33,10 @@ func (c Config) with(changes Config) Config {
 
 func (c Config) mayHave(policy string) bool {
 	policies := c.value("cleanup.policy")
-	return policies == Unknown || slices.Contains(words(policies), policy)
+	return policies == Unknown || cleanup.Has(policies, policy)
 }
 
-func (c Config) has(policy string) bool { return slices.Contains(words(c["cleanup.policy"]), policy) }
+func (c Config) has(policy string) bool { return cleanup.Has(c["cleanup.policy"], policy) }
 
 func (c Config) mayBeLimited() bool {
 	return exceeds("-1", c.value("retention.ms")) || exceeds("-1", c.value("retention.bytes"))

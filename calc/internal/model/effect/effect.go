@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/cleanup"
 )
 
 // MetadataRetention is the broker property that becomes the retention.ms of __remote_log_metadata.
@@ -177,7 +178,7 @@ func (t Trigger) by(from, to string) bool {
 	case IfAdded:
 		return to == Unknown || slices.ContainsFunc(words(to), func(word string) bool { return !slices.Contains(words(from), word) })
 	case IfCompacted:
-		return (to == Unknown || slices.Contains(words(to), "compact")) && !slices.Contains(words(from), "compact")
+		return (to == Unknown || cleanup.Has(to, "compact")) && !cleanup.Has(from, "compact")
 	case IfTrue:
 		return to != "false" && from != "true"
 	case IfFalse:

@@ -2,10 +2,10 @@ package effect
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
@@ -25,10 +25,10 @@ func CompareKept(key, a, b string) int {
 			l, _ := limitOf(value)
 			return l.whole
 		}
-		if slices.Contains(words(value), "delete") {
+		if cleanup.Has(value, "delete") {
 			rank -= 2
 		}
-		if slices.Contains(words(value), "compact") {
+		if cleanup.Has(value, "compact") {
 			rank--
 		}
 		return rank

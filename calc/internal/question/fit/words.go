@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -172,7 +173,7 @@ func throughputText(rate calc.Rate, written string) string {
 // retentionOf returns the settings that decide how long a topic keeps its records. compacted reports that only compaction does.
 func retentionOf(in calc.Input) (compacted bool, settings []string) {
 	policy := strings.ToLower(in.Get("cleanup.policy"))
-	compacted = strings.Contains(policy, "compact") && !strings.Contains(policy, "delete")
+	compacted = cleanup.Has(policy, "compact") && !cleanup.Has(policy, "delete")
 	if compacted { // Kafka ignores its retention settings
 		return true, nil
 	}

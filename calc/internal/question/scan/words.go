@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -215,11 +216,11 @@ func span(low, high string) string {
 func (r *Result) RetentionText(t *Topic) string {
 	var limits []string
 	policy := valueOf(t.Policy)
-	if strings.Contains(policy, "compact") {
+	if cleanup.Has(policy, "compact") {
 		limits = append(limits, "compact") //text:yes
 	}
 	// An unknown policy counts as Kafka's default, which is delete.
-	if strings.Contains(policy, "delete") || t.Policy == nil {
+	if cleanup.Has(policy, "delete") || t.Policy == nil {
 		if ms := t.RetentionMs; ms == nil {
 			return unknown
 		} else if *ms >= 0 {

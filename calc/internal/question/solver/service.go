@@ -3,9 +3,9 @@ package solver
 import (
 	"cmp"
 	"strconv"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -18,7 +18,7 @@ func checkLocalStorage(svc *scenario.Service, d *cluster.Description) error {
 	for i := range d.Topics {
 		t := &d.Topics[i]
 		// An AlwaysTiered service keeps only compacted topics entirely on the brokers.
-		if svc.Offer != nil && svc.Offer.AlwaysTiered && !strings.Contains(strings.ToLower(d.TopicInput(t).Get("cleanup.policy")), "compact") {
+		if svc.Offer != nil && svc.Offer.AlwaysTiered && !cleanup.Has(d.TopicInput(t).Get("cleanup.policy"), "compact") {
 			return scenario.InputError("service", "%s decides how much of topic %q stays on local disk, so only compacted topics can be sized for it; "+
 				"select no service to size self-managed brokers", svc.Offer.Name, t.Name)
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -21,7 +22,7 @@ const noRetention = "retention does not apply to topics that are only compacted,
 // is "" for a topic that is only compacted.
 func retentionKey(in calc.Input) string {
 	switch is := func(key string) bool { return strings.EqualFold(strings.TrimSpace(in.Get(key)), "true") }; {
-	case !strings.Contains(strings.ToLower(in.Get("cleanup.policy")), "delete"):
+	case !cleanup.Has(in.Get("cleanup.policy"), "delete"):
 		return ""
 	// A tiered topic stays on the broker for its local retention. If copying is disabled, Kafka applies retention.ms instead.
 	case is("remote.storage.enable") && !is("remote.log.copy.disable"):

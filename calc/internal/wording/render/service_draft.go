@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -114,7 +115,7 @@ func (c *Service) despiteIgnored() *Service {
 // answerDespite keeps the answer in the headline if it does not depend on the input g, which the verdict v asks for.
 func (c *Service) answerDespite(own *brief.Entry, g gap.Gap, v provider.Verdict) {
 	isCompacted := func(t provider.Topic) bool {
-		return strings.Contains(strings.ToLower(t.Config.Get("cleanup.policy")), "compact")
+		return cleanup.Has(t.Config.Get("cleanup.policy"), "compact")
 	}
 	switch service := c.Request.Service; {
 	case service.AlwaysTiered && !slices.ContainsFunc(c.Request.Topics, isCompacted):
