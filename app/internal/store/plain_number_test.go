@@ -49,6 +49,10 @@ func TestPlainNumberKeepsTheUnitThatTheFieldShowed(t *testing.T) {
 		{PerTopic, "10MB/s", "100000", "100000B/s"},
 		{"linger.ms", "5", "20", "20"},
 
+		// A disk as the answers print it
+		{"disk", "5TB", "1,500\u00a0GiB", "1500\u00a0GiB"},
+		{"disk", "5TB", "1,500 TB", "1,500 TB"},
+
 		// No quantity
 		{"partitions", "12", "24", "24"},
 		{view.NameKey, "30d", "7", "7"},

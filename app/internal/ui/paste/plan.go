@@ -216,6 +216,9 @@ func (d *Dialog) handleReview(e ui.Event) bool {
 		d.decide(e.Act)
 	case e.Act == actMoreRows:
 		r.limit += moreRows
+	case e.Act == actThousands || e.Act == actDecimal:
+		r.resolveSeparator(e.Act == actDecimal)
+		d.readCorrections(func() { d.Page.Focus(r.firstProblem()) })
 	case e.Act != ui.ActInput:
 		return false
 	case strings.HasPrefix(e.Key, forAllPrefix):

@@ -54,6 +54,9 @@ func (r *review) firstProblem() string {
 		return fmt.Sprintf(columnField, column)
 	}
 	if r.Table != nil {
+		if r.firstAmbiguous() != nil {
+			return actThousands
+		}
 		for _, row := range r.Table.Rows {
 			if column := flaggedCell(row); column >= 0 {
 				return fmt.Sprintf(cellField, row.Number, column)
@@ -72,9 +75,12 @@ func (r *review) status() ui.Node {
 			flagged++
 		}
 	}
-	level, words := view.Info, view.Plain("Check the meaning and the unit of each column.")
+	var words any = "Check the meaning and the unit of each column."
+	level := view.Info
 	if column := r.unchosenColumn(); column >= 0 {
 		level, words = view.Warning, view.Sprintf("%s Choose its meaning, or Ignore.", view.Strong(fmt.Sprintf("What is “%s”?", r.header(column))))
+	} else if parts := r.firstAmbiguous(); parts != nil {
+		level, words = view.Warning, separatorQuestion(parts)
 	} else if flagged > 0 {
 		level, words = view.Warning, view.Sprintf("%s Correct the values here, or later in the plan.", view.Strong(view.Count(flagged, "%s row needs attention.", "%s rows need attention.")))
 	}
@@ -127,7 +133,7 @@ func drawRow(row drawnRow) ui.Node {
 	var cells []ui.Node
 	for i, cell := range row.Cells {
 		var content any = view.Clip(cell.Text)
-		problem := ui.If(row.Used, cmp.Or(cell.Problem, cell.Doubt))
+		problem := ui.If(row.Used && ambiguousParts(cell) == nil, cmp.Or(cell.Problem, cell.Doubt))
 		if text, edited := row.Edits[i]; edited || problem != "" {
 			id := fmt.Sprintf(cellField, row.Number, i)
 			content = []any{
@@ -177,12 +183,17 @@ func (r *review) correct(e ui.Event) bool {
 	case is(rowField, &row):
 		c.Rows[row] = e.DOM.Get("target").Get("checked").Bool()
 	case is(cellField, &row, &column):
-		if c.Cells[row] == nil {
-			c.Cells[row] = map[int]string{}
-		}
-		c.Cells[row][column] = e.Value
+		r.correctCell(row, column, e.Value)
 	default:
 		return false
 	}
 	return true
+}
+
+func (r *review) correctCell(row, column int, text string) {
+	cells := r.corrections.Cells
+	if cells[row] == nil {
+		cells[row] = map[int]string{}
+	}
+	cells[row][column] = text
 }
