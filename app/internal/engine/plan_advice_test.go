@@ -36,11 +36,6 @@ func TestUnlimitedRetentionAsksForTheTimeToPlan(t *testing.T) {
 	plan := p.plan()
 	assert.Contains(t, p.headline(), "grows without limit")
 	assert.Equal(t, "horizon", plan.Gaps[0].Actions[0].Key)
-	var normal, doubled float64
-	_, err := fmt.Sscanf(plain(plan.Cases[0].Sentence[1:2])+" "+plain(get(p, view.PlanDetailPanel).Load[1][1:2]),
-		"%f TB %f TB", &normal, &doubled)
-	require.NoError(t, err)
-	assert.InEpsilon(t, 2*normal, doubled, 0.02, "the cases are for the same time")
 
 	p.SetFields("", link.Decode(plan.Fixes[0].Value)...)
 	assert.Regexp(t, `fits for the next 365.days.*grows without limit`, p.headline())

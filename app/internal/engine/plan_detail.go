@@ -8,12 +8,10 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
-	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/report"
-	"github.com/partsize/partsize/calc/sizing"
 )
 
 func init() { handle(view.PlanDetailPanel, (*job).planDetail) }
@@ -35,7 +33,7 @@ func (j *job) planDetail() (v view.PlanDetail) {
 		v.Cases[string(c.Kind)] = detail
 	}
 	if p.plan != nil {
-		v.Load = loadOf(p.plan, p.disks.Units())
+		v.Load = loadOf(p.plan)
 	}
 	if r, isSimulated := p.Detail.(*fleet.Result); isSimulated {
 		v.Moves = len(r.Moves)
@@ -51,17 +49,11 @@ func (j *job) planDetail() (v view.PlanDetail) {
 	return v
 }
 
-// loadOf says what each broker writes, and what twice the throughput would need.
-func loadOf(plan *answer.Plan, units answer.Units) (sentences []view.Words) {
+// loadOf says what each broker writes.
+func loadOf(plan *answer.Plan) (sentences []view.Words) {
 	for _, line := range plan.Breakdown {
 		if line.Kind == "writes" {
 			sentences = append(sentences, view.Sprintf("%s: %s. %s", line.Label, view.Strong(line.Value), view.Sentence(line.Note)))
-		}
-	}
-	cases, _ := card.PlanDisks(plan, units)
-	for _, c := range cases {
-		if c.Kind == sizing.TrafficDoubled && c.Sentence != nil {
-			sentences = append(sentences, c.Sentence)
 		}
 	}
 	return sentences

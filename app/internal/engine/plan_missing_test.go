@@ -39,9 +39,8 @@ func TestOnlyCasesThatApplyArePictured(t *testing.T) {
 		assert.Equal(t, want, levels, cluster)
 	}
 	load := panelOf(t, view.PlanDetailPanel, documentOf("disk", "brokers=3", weekOfOrders)).Load
-	require.Len(t, load, 2)
+	require.Len(t, load, 1)
 	assert.Contains(t, plain(load[0]), "10 MB/s")
-	assert.Contains(t, plain(load[1]), "12.1 TB")
 }
 
 func TestEachRowHasItsOwnAssumedCount(t *testing.T) {

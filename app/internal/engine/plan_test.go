@@ -273,7 +273,7 @@ func TestReservationBesideTheUsage(t *testing.T) {
 	t.Parallel()
 	p := open(t, overbooked)
 	plan := p.plan()
-	assert.Equal(t, "Rejected: only 12 of its 16 partitions fit.", plan.Topics["audit"].Rejection)
+	assert.Equal(t, "Rejected: this topic takes the reserved total above the limit.", plan.Topics["audit"].Rejection)
 	assert.Equal(t, "99 %", plain(view.Plain(plan.Cases[0].Figure)))
 	assert.Contains(t, plain(plan.Details[len(plan.Details)-1]), "twice")
 	p.SolveFor("retention.bytes")

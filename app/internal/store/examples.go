@@ -24,7 +24,7 @@ var partitionExamples = []Example{
 	{Name: "KAFKA-15682", view: link.TieredView, link: tieredTopic + "restart.all=26d&" + view.MetadataRetention + "=7d"},
 	{Name: "IBM",
 		link: "produce=5KiB/s&retention.bytes=1GiB&retention.ms=1d&segment.bytes=512MiB&replication.factor=3&service=ibm-event-streams&storage=2TB"},
-	{Name: "ApsaraMQ", link: "produce=20KiB/s&retention.ms=1d&service=apsaramq"},
+	{Name: "ApsaraMQ", link: "produce=20KiB/s&retention.ms=24h&service=apsaramq"},
 	{Name: "700 segments", link: "produce=1.2MiB/s"},
 }
 

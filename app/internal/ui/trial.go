@@ -19,7 +19,7 @@ func (p *Page) TrialForm(results ...any) Node {
 	rows := Each(shown, func(key string) Node { return p.trialField(key, !slices.Contains(measured, key)) })
 
 	topic := p.topicSettings(shown, throughput)
-	hint := cmp.Or(LinkText(link.Encode(p.Valid.Only(topicKeys...))), "Partitions, disk, cleanup policy")
+	hint := cmp.Or(LinkText(link.Encode(p.Valid.Only(topicKeys...))), "Partitions, message size, disk, cleanup policy")
 	others := p.OtherSettings(slices.Concat(shown, topicKeys, []string{If(p.Topic != nil, "topic.name")}), hint, func() any { return El("div", topic) })
 	origin := view.Sprintf("Grey values are Kafka %s defaults.", p.KafkaVersion())
 	if p.Text(link.Service) != "" {
@@ -100,7 +100,7 @@ func (p *Page) mainKeys() []string {
 	return keys
 }
 
-var topicKeys = []string{"partitions", "replication.factor", "brokers", "disk", "cleanup.policy", "remote.storage.enable"}
+var topicKeys = []string{"partitions", "replication.factor", "record.value", "brokers", "disk", "cleanup.policy", "remote.storage.enable"}
 
 // topicSettings draws the settings of topicKeys that are not shown elsewhere.
 func (p *Page) topicSettings(shown []string, throughput string) []any {

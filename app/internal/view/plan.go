@@ -201,7 +201,7 @@ type Plot struct {
 // PlanDetail is the fold "Disks in detail".
 type PlanDetail struct {
 	Cases       map[string]CaseDetail // by [Case.ID]
-	Load        []Words               // the writes per broker, and what twice the throughput needs
+	Load        []Words               // the writes per broker
 	Autoscaling *Plot                 // of a service whose disks grow
 	Moves       int                   // suggested between log directories
 	Answers     []Notice              // to the plan's questions about a service

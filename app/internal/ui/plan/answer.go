@@ -98,7 +98,7 @@ func (v *View) folds() any {
 	p.OpenWhen(detailID, len(p.Plan.Cluster.Only(link.QuestionKeys...)) > 0)
 	var detail any
 	if a.Limits == nil && (v.service.Scope != view.ReservedStorage || p.IsOpen(detailID)) { // a reservation has no disks
-		detail = p.Fold(detailID, "Disks in detail", ui.If(a.Cases != nil, "Each disk, and doubled throughput"), v.detail)
+		detail = p.Fold(detailID, "Disks in detail", ui.If(a.Cases != nil, "The contents and the peak of each disk"), v.detail)
 	}
 	count := len(a.Causes) + len(a.Details) + len(a.Findings) + len(a.Assumptions)
 	return ui.El("div.folds",

@@ -95,6 +95,9 @@ func (v *View) stepNotices() []view.Notice {
 	if v.plan.Question != view.Fit || !slices.ContainsFunc(link.ParseSteps(v.page.Text(link.ClusterSteps)), func(s link.Step) bool { return s.Kind == "dir" }) {
 		return nil
 	}
-	return []view.Notice{view.Noticef(view.Info, "Kafka puts only new replicas into a new log directory. Existing ones must be moved.").
-		With(view.Action{Label: "Show the suggested moves", Act: view.ActUnfold, Key: detailID})}
+	notice := view.Noticef(view.Info, "Kafka puts only new replicas into a new log directory. Existing ones must be moved.")
+	if v.page.Embed == nil {
+		notice = notice.With(view.Action{Label: "Show the suggested moves", Act: view.ActExport, Value: view.ExportMoves})
+	}
+	return []view.Notice{notice}
 }
