@@ -141,7 +141,7 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 	} else {
 		v.Outputs = outputs(s.Outputs)
 	}
-	if v.Problems = j.diskProblems(); v.Problems != nil {
+	if v.Problems = append(j.diskProblems(), j.factorProblems()...); v.Problems != nil {
 		return v
 	}
 	if invalid != nil {

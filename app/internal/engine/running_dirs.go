@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/partsize/partsize/app/internal/view"
@@ -127,6 +128,9 @@ func (s *scanned) diskSize(b calc.Bytes) string {
 	return s.size(b)
 }
 
+// diskSetting is [scanned.diskSize] for a field, in which a comma would be ambiguous.
+func (s *scanned) diskSetting(b calc.Bytes) string { return strings.ReplaceAll(s.diskSize(b), ",", "") }
+
 // percentOrDash returns the share of a capacity, which is at most 100 %.
 func percentOrDash(part, capacity *calc.Bytes) string {
 	if part == nil || capacity == nil {
@@ -206,7 +210,8 @@ func (s *scanned) logDir(measured *answer.ScanLogDir) view.RunningLogDir {
 	if d.Broker != nil {
 		key = fmt.Sprintf("%d:%s:disk", *d.Broker, d.Path) //text:no
 	}
-	v.Capacity = view.Editable{Key: key, Text: s.diskSize(*d.Capacity)}
+	v.Capacity = editable(key, s.diskSetting(*d.Capacity), s.diskSetting(*measured.Capacity))
+	v.Capacity.IsValue = true
 	return v
 }
 

@@ -33,6 +33,16 @@ func (j *job) askAbout(settings view.Pairs, q answer.Question) (*answer.Answer, 
 	return j.ask(ctx, scenario, q)
 }
 
+// factorProblems refuses a throughput such as 2x, which a scan would ignore. The plan takes it over.
+func (j *job) factorProblems() (problems []view.Problem) {
+	for _, p := range j.Settings {
+		if strings.HasSuffix(p.Key, ".produce") && view.IsFactor(p.Value) {
+			problems = append(problems, view.Problem{Field: p.Key, Text: fmt.Sprintf("Enter a rate. For a factor, select “%s”.", view.PlanLink)})
+		}
+	}
+	return problems
+}
+
 // changes returns the what-ifs with all their commands.
 func (s *scanned) changes() (all []view.RunningChange) {
 	for _, c := range answer.ScanChanges(s.ScanResult, true) {
@@ -90,16 +100,31 @@ func (s *scanned) effect(freed string) view.Words {
 // outlook returns when the first log directory is full, or else the highest peak.
 func (s *scanned) outlook() string {
 	d := s.selected("")
-	peak, size, known := s.Fullest()
+	peak, _, known := s.Fullest()
 	switch {
 	case d == nil:
 		return ""
 	case d.Verdict == "fits":
-		return fmt.Sprintf("Peaks at %s", answer.Percent(peak, size))
+		fullest := s.expectedPeak()
+		return fmt.Sprintf("Peaks at %s", answer.Percent(fullest.Peak, fullest.Size))
 	case d.Capacity == nil && known:
 		return fmt.Sprintf("Peaks at %s", s.size(peak))
 	}
 	return s.when(d)
+}
+
+// expectedPeak returns the expected peak of the fullest volume, which the headline names too.
+func (s *scanned) expectedPeak() (fullest answer.Bar) {
+	share := func(b answer.Bar) float64 { return float64(b.Peak) / float64(max(b.Size, 1)) }
+	for _, d := range s.LogDirs {
+		if d.Capacity == nil || d.VolumeUsed == nil {
+			continue
+		}
+		if bar := (answer.Bar{Peak: max(*d.VolumeUsed, *cmp.Or(d.VolumePeak, d.VolumeUsed)), Size: *d.Capacity}); share(bar) >= share(fullest) {
+			fullest = bar
+		}
+	}
+	return fullest
 }
 
 // insteadOf names an earlier forecast without the words that start the new one, such as "Full in".

@@ -189,7 +189,7 @@ func TestWhatIfIsShownBesideTheMeasuredState(t *testing.T) {
 	p.whatIf(measured.Topics[0].Retention.Key, "3d")
 	v := scanned(p, view.RunningPanel)
 	assert.Equal(t, "Frees about 710 GiB per broker, and deletes records. Full in 7 to 12 d, instead of 3 to 6 d", plain(v.Tried.Effect))
-	assert.Equal(t, view.Editable{Key: "orders:retention.ms", Text: "3 d", Measured: "7 d"}, v.Topics[0].Retention)
+	assert.Equal(t, view.Editable{Key: "orders:retention.ms", Text: "3 d", Measured: "7 d", IsValue: true}, v.Topics[0].Retention)
 	assert.Contains(t, v.Chart.Plot, "l-measured")
 	assert.Contains(t, plain(v.Tried.Loss), "older than 3 d")
 	assert.Contains(t, plain(v.Tried.Notes...), "Not yet read by group warehouse")

@@ -75,9 +75,8 @@ func (s *scanned) topicRow(t, measured *answer.ScanTopic, rank int) view.Running
 	row := view.RunningTopicRow{
 		Rank: rank, Name: t.Name, Layout: view.Count(t.Partitions, "%s partition", "%s partitions"),
 		Size: s.sizeOrDash(t.Bytes), Expected: cmp.Or(s.ExpectedText(t), dash), Oldest: cmp.Or(s.OldestText(t), dash),
-		Retention:  editable(retentionKey(measured), s.RetentionText(t), s.RetentionText(measured)),
-		Throughput: editable(t.Name+":topic.produce", s.ThroughputText(t), s.ThroughputText(measured)),
-		Source:     sourceLabels[source], History: t.History, HistorySpan: t.HistorySpan,
+		Retention: s.retention(t, measured), Throughput: s.throughput(t, measured),
+		Source: sourceLabels[source], History: t.History, HistorySpan: t.HistorySpan,
 		NeedsKeys: t.Bytes != nil && strings.Contains(*cmp.Or(t.Policy, new("")), "compact") && !strings.HasPrefix(t.Name, "__"),
 	}
 	if t.Bytes == nil {
@@ -88,6 +87,32 @@ func (s *scanned) topicRow(t, measured *answer.ScanTopic, rank int) view.Running
 		row.Excess = fmt.Sprintf("%s × expected", view.Number((*t.Bytes+*most/2) / *most))
 	}
 	return row
+}
+
+// retention returns the field of a topic's retention time. Its other limits are beside the field.
+func (s *scanned) retention(t, measured *answer.ScanTopic) view.Editable {
+	key := retentionKey(measured)
+	if key == "" || t.RetentionMs == nil {
+		return editable(key, s.RetentionText(t), s.RetentionText(measured))
+	}
+	timeOf := func(t *answer.ScanTopic) string {
+		return s.RetentionText(&answer.ScanTopic{RetentionMs: t.RetentionMs})
+	}
+	e, untimed := editable(key, timeOf(t), timeOf(measured)), *t
+	untimed.RetentionMs = new(calc.Millis(-1))
+	if others := s.RetentionText(&untimed); others != timeOf(&untimed) {
+		e.Note = others
+	}
+	e.IsValue = true
+	return e
+}
+
+// throughput returns the field of a topic's throughput.
+func (s *scanned) throughput(t, measured *answer.ScanTopic) view.Editable {
+	e := editable(t.Name+":topic.produce", s.ThroughputText(t), s.ThroughputText(measured))
+	_, err := calc.ParseRate(e.Text)
+	e.IsValue = err == nil
+	return e
 }
 
 // retentionKey returns the what-if for the retention time of a topic's local log, or "" if it has none.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
@@ -92,12 +93,29 @@ func (s *Store) Enter(field, text string) {
 		if s.IsSolved(field) && !isPremise {
 			plan.Question = view.Fit
 		}
+		if isMeasured(plan, field, text) {
+			text = ""
+		}
 		s.setFields(plan, view.Pairs{{Key: field, Value: text}})
 		if field == link.Survive && text == "rack" && lacksRacks(plan) {
 			const usualRacks = 3
 			s.setFields(plan, view.Pairs{{Key: link.Racks, Value: strconv.Itoa(min(usualRacks, max(s.hardware().brokers, 2)))}})
 		}
 	})
+}
+
+// isMeasured reports whether a text restores the value that the files show for a field, so that it is a measurement again.
+func isMeasured(plan *view.Document, field, text string) bool {
+	row, key := view.ParseField(field)
+	if row == view.ClusterRow {
+		return SameText(text, plan.Today.Get(key))
+	}
+	return row < len(plan.Topics) && plan.Cluster.Get(key) == "" && SameText(text, plan.Topics[row].Today.Get(key))
+}
+
+// SameText reports whether a text is a known value, apart from its spaces.
+func SameText(text, value string) bool {
+	return value != "" && strings.Join(strings.Fields(text), "") == strings.Join(strings.Fields(value), "")
 }
 
 // lacksRacks reports whether nothing spreads the brokers of a plan over racks: no field, no file and no service.

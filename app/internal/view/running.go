@@ -179,11 +179,16 @@ type RunningChange struct {
 	Commands, Undo []string
 }
 
+// PlanLink names the link from a running cluster to the Plan tab, which is the one place for a change.
+const PlanLink = "Add topics, brokers or traffic"
+
 // Editable is a measured value that a what-if can replace.
 type Editable struct {
 	Key      string // of the what-if; "" if there is none
 	Text     string // with all what-ifs
 	Measured string // "" unless it differs
+	IsValue  bool   // the what-if accepts Text, unlike "unknown"
+	Note     string // what else applies, such as a size limit beside a retention time
 }
 
 // RunningLogDir is the bar of a log directory.

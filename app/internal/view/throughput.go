@@ -1,6 +1,7 @@
 package view
 
 import (
+	"regexp"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -33,3 +34,8 @@ func InRecords(throughput string) bool {
 	rate, err := calc.ParseRate(throughput)
 	return err == nil && rate.Records() || strings.HasSuffix(throughput, RecordsPerSecond)
 }
+
+// IsFactor reports whether a throughput is a multiple of today's, such as 2x.
+func IsFactor(text string) bool { return factor.MatchString(text) }
+
+var factor = regexp.MustCompile(`^\s*([xX×*]\s*[\d.,/]+|[\d.,/]+\s*[xX×*])\s*$`) //text:no

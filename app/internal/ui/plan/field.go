@@ -22,7 +22,7 @@ const (
 	unchosen   = "unchosen" // a select that shows its default
 )
 
-// field is an input of the form. Only an entered value is its text. Any other is its placeholder, so typing replaces it.
+// field is an input of the form. Its Text is what was entered. A default is its placeholder, so typing replaces it.
 type field struct {
 	view.Field
 	Look       string
@@ -161,7 +161,13 @@ func (f field) control() ui.Node {
 		return ui.Select(f.ID, f.Key, f.Choices, f.Text, attributes...)
 	}
 	attributes = append(attributes, "size", ui.Int(f.length()+1)) // for browsers without field-sizing
-	return ui.Input(f.ID, f.Key, f.Text, append(attributes, "placeholder", f.Placeholder, "readonly", ui.If(f.Locked, "true"), "disabled", ui.If(f.Disabled, "true"))...)
+	return ui.Input(f.ID, f.Key, f.shownText(), append(attributes, "placeholder", f.Placeholder, "readonly", ui.If(f.Locked, "true"), "disabled", ui.If(f.Disabled, "true"))...)
+}
+
+// shownText returns what was entered, or else today's value, which can be edited like any text. A range, such as the disk
+// sizes of unequal brokers, stays a placeholder, because no field accepts it.
+func (f field) shownText() string {
+	return cmp.Or(f.Text, ui.If(f.Look == fromScan && !strings.Contains(f.Placeholder, "–"), f.Placeholder))
 }
 
 // length returns the number of characters that a field shows.

@@ -148,12 +148,16 @@ func (v *View) answer(s *state) ui.Layout {
 	picture, topics := v.picture(s), v.topics(s) // the notices leave out what their fields say
 	return ui.Layout{Result: &s.Result, Top: []any{
 		example,
-		ui.El("section.answer", ui.Attrs{"class", ui.If(s.stale, "old"), "aria-label", "Result"}, ui.Headline("#sentence", &lead), s.largeCauses(), s.wayOut()),
+		ui.El("section.answer", ui.Attrs{"class", ui.If(s.stale, "old"), "aria-label", "Result"}, ui.Headline("#sentence", &lead), s.largeCauses(), s.wayOut(), s.planLink()),
 		s.effect(), ui.El("div.answer", ui.Attrs{"class", ui.If(s.stale || s.remedy.Stale && s.mayHaveRemedy(), "old")}, v.notices(s), s.advice()),
 		picture, ui.El("div.folds", s.freeSpace(), topics, s.findings(), s.assumptions()),
-		ui.El("p.also.small", ui.When(!s.OnlyVolumes, ui.Button(".bare#"+actPlan, view.Action{Label: "Plan from this cluster", Act: actPlan})), s.servicesButton()),
+		ui.El("p.also.small", s.servicesButton()),
 		s.services(),
 	}}
+}
+
+func (s *state) planLink() any {
+	return ui.When(!s.OnlyVolumes, ui.El("p.to-plan", ui.Button(".bare#"+actPlan, view.Action{Label: view.PlanLink, Act: actPlan})))
 }
 
 func (v *View) notices(s *state) ui.Node {
@@ -232,7 +236,7 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 	isInput := e.Act == ui.ActInput
 	switch {
 	case isInput && isWhatIf:
-		p.SetWhatIfs(e.Key, view.Pair{Key: key, Value: e.Value})
+		p.SetWhatIfs(e.Key, view.Pair{Key: key, Value: ui.If(!v.isMeasured(p, key, e.Value), e.Value)})
 	case e.Act == ui.ActCalculate:
 		p.SetWhatIfs("", p.Asked(e)...)
 	case e.Act == view.ActGo:

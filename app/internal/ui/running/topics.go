@@ -67,7 +67,7 @@ func (v *View) topicTable(s *state) []any {
 	more := ui.Button(".bare#more-topics", view.Action{Label: view.Count(s.MoreTopics, "%s more topic", "%s more topics"), Act: actMoreTopics})
 	return []any{
 		ui.El("div.row.heading",
-			ui.El("p.cap", "Select a topic to see its log. Type over a retention or a throughput to see its effect.", " ", s.TopicsNote),
+			ui.El("p.cap", "Select a topic to see its log. Edit a retention or a throughput to see its effect.", " ", s.TopicsNote),
 			ui.When(s.AllTopics > firstTopics, ui.Input(filterField, filterField, v.filter, "aria-label", "Filter by name", "placeholder", "Filter by name"))),
 		ui.El("table.data.topics", ui.Attrs{"aria-label", topicsTitle}, ui.El("thead", ui.El("tr", heads)), ui.El("tbody", rows),
 			ui.El("tfoot", ui.When(s.MoreTopics > 0, sumRow(more, s.Rest, has)), sumRow(s.Total.Name, s.Total, has))),

@@ -1,6 +1,7 @@
 package running
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,14 +15,30 @@ import (
 // editable is a measured value with the field that replaces it. A field without a key is only text.
 type editable struct {
 	view.Field
-	Measured string
+	Measured, Note string
+	Value          string // its text while nothing is entered
 }
 
 func (s *state) editable(e view.Editable, label string) editable {
 	if e.Key == "" {
 		return editable{Field: view.Field{Placeholder: e.Text}}
 	}
-	return editable{s.field(e.Key, label, e.Text), e.Measured}
+	return editable{s.field(e.Key, label, cmp.Or(e.Measured, e.Text)), e.Measured, e.Note, ui.If(e.IsValue, e.Text)}
+}
+
+// isMeasured reports whether a text restores the measured value of a what-if, so that the value is a measurement again.
+func (v *View) isMeasured(p *ui.Page, key, text string) bool {
+	if v.last == nil || p.Running.Settings.Get(key[strings.LastIndexByte(key, ':')+1:]) != "" { // it overrides a value for all
+		return false
+	}
+	var fields []view.Editable
+	for _, t := range v.last.Topics {
+		fields = append(fields, t.Retention, t.Throughput)
+	}
+	for _, d := range v.last.Dirs {
+		fields = append(fields, d.Capacity)
+	}
+	return slices.ContainsFunc(fields, func(e view.Editable) bool { return e.Key == key && store.SameText(text, cmp.Or(e.Measured, e.Text)) })
 }
 
 func (e editable) draw() any {
@@ -29,8 +46,8 @@ func (e editable) draw() any {
 		return e.Placeholder
 	}
 	return []any{
-		ui.Input(e.ID, e.Key, e.Text, "class", "inline", "aria-label", view.EscapeBidi(e.Label), "placeholder", e.Placeholder, "aria-invalid", ui.If(e.Problem != "", "true")),
-		ui.Text("span.cap.err", e.Problem), ui.Text("span.cap", e.Reading),
+		ui.Input(e.ID, e.Key, cmp.Or(e.Text, e.Value), "class", "inline"+ui.If(e.Text != "", " entered"), "aria-label", view.EscapeBidi(e.Label), "placeholder", e.Placeholder, "aria-invalid", ui.If(e.Problem != "", "true")),
+		ui.Text("span.cap.err", e.Problem), ui.Text("span.cap", e.Reading), ui.Text("span.cap", e.Note),
 		ui.When(e.Measured != "", ui.El("span.cap", fmt.Sprintf("instead of %s", e.Measured))),
 	}
 }

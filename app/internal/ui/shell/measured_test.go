@@ -1,0 +1,60 @@
+package shell
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/view"
+)
+
+// press uses the button with an ID.
+func (v *visitor) press(id string) {
+	v.t.Helper()
+	found := v.find(func(c control) bool { return c.attribute("id") == id })
+	require.NotEmpty(v.t, found, id)
+	v.use(found[0], "")
+}
+
+// filled returns the text fields that have a text.
+func (v *visitor) filled() (fields []control) {
+	for _, c := range v.controls() {
+		if c.Data == "input" && c.attribute("readonly") == "" && v.shows(c.name()) != "" {
+			fields = append(fields, c)
+		}
+	}
+	return fields
+}
+
+func TestMeasuredValuesAreTextAndStayMeasurements(t *testing.T) {
+	t.Parallel()
+	v := visit(t, store.ExampleCluster)
+	require.Greater(t, len(v.filled()), 8, "retentions, throughputs and capacities")
+	retention := "what-if:" + v.find(func(c control) bool { return c.attribute("data-topic") != "" })[0].text() + ":retention.ms"
+	measured := v.shows(retention)
+	v.enter(retention, "30")
+	assert.Equal(t, "30d", v.shows(retention))
+	v.enter(retention, measured)
+	assert.Empty(t, v.Running.Settings)
+
+	v.press("plan-from-cluster")
+	untouched := *v.Plan
+	require.Greater(t, len(v.filled()), 8)
+	retention = view.RowField(0, "retention.ms")
+	measured = v.shows(retention)
+	require.Equal(t, untouched.Topics[0].Today.Get("retention.ms"), measured)
+	v.enter(retention, "30")
+	assert.Contains(t, v.text("topics"), measured+" today")
+	v.enter(retention, measured)
+	assert.True(t, untouched.Equal(*v.Plan))
+}
+
+func TestFactorInRunningClusterLeadsToThePlan(t *testing.T) {
+	t.Parallel()
+	v := visit(t, store.ExampleCluster)
+	topic := v.find(func(c control) bool { return c.attribute("data-topic") != "" })[0].text()
+	v.enter("what-if:"+topic+":topic.produce", "2x")
+	assert.Contains(t, v.text("running-topics"), "For a factor, select “"+v.text("plan-from-cluster")+"”")
+}
