@@ -61,6 +61,9 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 	if size, ok := q.(Size); ok && s.link != nil {
 		s, q = size.ofLink(s)
 	}
+	if a, isChange, err := askAboutChange(ctx, s, q); isChange {
+		return a, err
+	}
 	if compare, ok := q.(Compare); ok {
 		changed := *compare.With
 		changed.in = changed.in.OnlyForSelected(s.in)

@@ -13,12 +13,19 @@ import (
 // CompareClusters is [Compare] for all topics. The answer is that of [Cluster] for the changed scenario, and its brief has the
 // difference from the baseline. The errors are those of [Ask].
 func CompareClusters(ctx context.Context, baseline, changed *Scenario) (*Answer, error) {
+	if err := baseline.in.NeedsToday(); err != nil {
+		return nil, (&job{ctx, baseline}).refuse(err)
+	}
+	return compareClusters(ctx, baseline, changed, Cluster{})
+}
+
+func compareClusters(ctx context.Context, baseline, changed *Scenario, q Cluster) (*Answer, error) {
 	baseline, changed = compared(ctx, baseline, changed, false)
 	before, err := Ask(ctx, baseline.forRetry(), Cluster{AnswerOnly: true})
 	if err != nil {
 		return nil, err
 	}
-	a, err := Ask(ctx, changed, Cluster{})
+	a, err := Ask(ctx, changed, q)
 	if err != nil {
 		return nil, err
 	}

@@ -75,7 +75,7 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	if err != nil {
 		return Exported{}, s.invalid(ctx, err, warnings)
 	}
-	p := planExport{resolvedPlan: r, format: format}
+	p := planExport{resolvedPlan: r, format: format, typedToday: s.in.TypedToday()}
 	if lone := p.answered[""]; lone != nil && len(topics) == 1 { // the check of a service does not name it
 		p.answered[topics[0].Name] = lone
 	}
@@ -182,7 +182,8 @@ func solvedConfigs(a *Answer) (settings []calc.Pair) {
 type planExport struct {
 	Exported
 	*resolvedPlan
-	format export.Format
+	format     export.Format
+	typedToday map[string]scenario.TypedToday
 
 	// Names of topics, for the warnings.
 	created, existing, losing, assumedPartitions, assumedReplicas, defaultRetention, unread []string
@@ -200,7 +201,8 @@ func (p *planExport) askForPartitions(topics []scenario.StatedTopic) (asked Expo
 	for _, t := range topics {
 		counts := p.answered[t.Name]
 		replicas := cmp.Or(counts.Get("replication.factor"), "1")
-		if counts.Get("partitions") == "1" && replicas != "1" && !t.Runs && !t.Today.Complete && t.Origin("partitions") == scenario.Assumed {
+		_, exists := p.typedToday[t.Name]
+		if counts.Get("partitions") == "1" && replicas != "1" && !exists && !t.Runs && !t.Today.Complete && t.Origin("partitions") == scenario.Assumed {
 			names = append(names, t.Name)
 			asked.Needs = append(asked.Needs, calc.Pair{Key: t.Name + ":partitions", Value: replicas})
 		}
@@ -230,6 +232,10 @@ func (p *planExport) addMetadata() {
 func (p *planExport) add(t scenario.StatedTopic) {
 	answered := p.answered[t.Name]
 	own := slices.Concat(t.With(scenario.Typed, scenario.Read, scenario.Solved), answered.Without(countKeys...))
+	if today, exists := p.typedToday[t.Name]; exists {
+		p.addTyped(t, own, today)
+		return
+	}
 	if !t.Runs {
 		p.addNew(t, own, answered.Only(countKeys...))
 	}

@@ -72,6 +72,9 @@ type PlanCase struct {
 	Note    string       // such as "full in about 18 h"
 	Course  []calc.Bytes // maximum in each interval of Span
 	Span    calc.Millis
+	// Change is for the field of that name in chart.Outlook. It is nil except in the deciding case of a change to a running cluster, whose
+	// Course then starts today.
+	Change *usage.Course
 }
 
 // PlanDisk is a log directory at its peak.
@@ -129,7 +132,11 @@ func planOf(p *solver.Plan) *Plan {
 		out.Topics = append(out.Topics, PlanTopic(t))
 	}
 	for _, c := range p.Cases {
-		out.Cases = append(out.Cases, planCase(c, brief.Limit(p.MaxUsage), p.DiskText))
+		one := planCase(c, brief.Limit(p.MaxUsage), p.DiskText)
+		if p.Course != nil && one.Deciding && one.Disks != nil {
+			one.Change, one.Course, one.Span = p.Course, p.Course.Changed, p.Course.Span
+		}
+		out.Cases = append(out.Cases, one)
 	}
 	out.Breakdown = planLines(p.Breakdown)
 	return out

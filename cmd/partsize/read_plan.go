@@ -29,6 +29,9 @@ func readPlan(s inventory.Source) (*inventory.Document, error) {
 	for _, p := range link.Override(plan.Today, plan.Cluster).With("question", plan.Question) {
 		config.Notes = append(config.Notes, kafkaconf.Notice{Text: fmt.Sprintf("the plan has %s=%s", p.Key, p.Value)})
 	}
+	if plan.Baseline != nil {
+		config.Notes = append(config.Notes, kafkaconf.Notice{Text: "the plan is a change to a running cluster, whose values of today are not shown"})
+	}
 	for _, f := range plan.Files {
 		config.Notes = append(config.Notes, kafkaconf.Notice{Text: fmt.Sprintf("the plan also uses parts of %s that are not shown", f.Name)})
 	}

@@ -26,7 +26,8 @@ type Delta struct {
 	// Shrunk names the measured topics that get fewer partitions, which Kafka cannot do.
 	Shrunk []string
 
-	goals usage.Goals
+	goals    usage.Goals
+	baseline *Baseline
 }
 
 // DeltaOf returns nil unless a description is the new side of a comparison.
@@ -40,7 +41,7 @@ var SteadyToday = calc.Assumption{
 
 // HandOver gives the topics of a description the data that they have today.
 func (b *Baseline) HandOver(d *Description) {
-	d.change = &Delta{Start: b.start, goals: b.goals}
+	d.change = &Delta{Start: b.start, goals: b.goals, baseline: b}
 	var unknown calc.Bytes
 	var mayOvershoot, isAssumed bool
 	for i := range d.Topics {

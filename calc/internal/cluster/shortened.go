@@ -13,7 +13,7 @@ import (
 // search. It ends soon after the steady state. If the throughput grows, the producers start shortly before the horizon instead.
 // Constant logs end early by themselves.
 func Shortened(d *Description) *Description {
-	if !Varies(d) {
+	if !Varies(d) || d.change != nil { // a comparison needs the whole way from today
 		return d
 	}
 	short := *d

@@ -33,6 +33,10 @@ type Document struct {
 	// without a row is deleted, unless Today is empty.
 	Files []inventory.Source `json:"-"`
 	Today link.Pairs         `json:",omitempty"`
+
+	// Baseline is today's cluster as it was typed, for a plan without files. The other fields are then the cluster after a change. Rows with
+	// the same name are the same topic.
+	Baseline *Document `json:",omitempty"`
 }
 
 // Row is a topic of a plan.
@@ -91,7 +95,8 @@ func (d Document) Equal(o Document) bool {
 			samePairs(a.Settings, b.Settings) && samePairs(a.Origins, b.Origins) && samePairs(a.Today, b.Today)
 	}
 	sameFile := func(a, b inventory.Source) bool { return a.Name == b.Name && bytes.Equal(a.Data, b.Data) }
-	return d.Question == o.Question && samePairs(d.Cluster, o.Cluster) && samePairs(d.Today, o.Today) &&
+	sameBaseline := d.Baseline == o.Baseline || d.Baseline != nil && o.Baseline != nil && d.Baseline.Equal(*o.Baseline)
+	return sameBaseline && d.Question == o.Question && samePairs(d.Cluster, o.Cluster) && samePairs(d.Today, o.Today) &&
 		slices.EqualFunc(d.Topics, o.Topics, sameRow) && slices.EqualFunc(d.Files, o.Files, sameFile)
 }
 

@@ -35,6 +35,9 @@ func (d Document) Encode() []byte {
 	file.addPairs("settings", rest)
 	file.add("topics", lines(d.Topics, d.encodeRow))
 	file.addPairs("today", d.Today)
+	if d.Baseline != nil {
+		file.add("baseline", strings.ReplaceAll(strings.TrimSpace(string(d.Baseline.Encode())), "\n", "\n  "))
+	}
 	if len(d.Files) > 0 {
 		file.add("files", lines(d.Files, encodeFile))
 	}

@@ -21,6 +21,9 @@ const (
 	spreadOption = "spread"
 	// mainRow is the row of a plan that has changed places with the first, to show its log.
 	mainRow = "main.row"
+	// BaselineOption holds [planfile.Document.Baseline] as a link. Releases without it refuse the key, so none ignores today's data.
+	BaselineOption = "baseline.plan"
+
 	logDirs = "log.dirs"
 	nameKey = "topic.name"
 )
@@ -28,7 +31,7 @@ const (
 // planOptions are the options of a link that are values of a plan's cluster.
 var planOptions = slices.Concat(link.InstanceKeys, link.QuestionKeys, []string{
 	link.Racks, "placement", logDirs, link.MaxUsage, link.Survive, link.DiskPrice,
-	link.ClusterSteps, link.ClusterPolicy, link.ClusterFiles, link.ClusterMaps, link.ClusterSeed, link.ClusterFeed,
+	link.ClusterSteps, link.ClusterPolicy, link.ClusterFiles, link.ClusterMaps, link.ClusterSeed, link.ClusterFeed, planfile.FactorKey,
 })
 
 // Read returns the plan of a link. Where a link has another default than a plan, that becomes a value.
@@ -70,6 +73,10 @@ func read(state link.State) (_ planfile.Document, restored link.Pairs) {
 	addLinkDefaults(&d, options.Get(spreadOption))
 	restored = restoreTyped(&d, link.Decode(options.Get(typedOption)))
 	addOlderDefaults(&d, options.Get(spreadOption))
+	if fragment := options.Get(BaselineOption); fragment != "" {
+		before, _ := link.Parse(fragment) // the question reports what a damaged one lacks
+		d.Baseline = new(Read(before.With(BaselineOption, "")))
+	}
 	return d, restored
 }
 

@@ -27,7 +27,7 @@ const (
 // Restoring returns the options with which a part of a link is read as the same plan as the whole link. A question about
 // that plan validates all their values, so they hold no other text.
 func Restoring(state link.State) (options link.Pairs) {
-	_, restored := read(state)
+	d, restored := read(state)
 	forAll := slices.DeleteFunc(link.Decode(state.Options.Get(forAllOption)), func(p calc.Pair) bool { return !isTopicSetting(p) })
 	options = options.With(forAllOption, link.Encode(forAll)).With(typedOption, link.Encode(slices.DeleteFunc(restored, isUnchecked)))
 	if spread := state.Options.Get(spreadOption); slices.Contains([]string{"auto", "even", "disks", "none"}, spread) { //text:no
@@ -39,7 +39,7 @@ func Restoring(state link.State) (options link.Pairs) {
 	if row, err := strconv.Atoi(state.Options.Get(mainRow)); err == nil {
 		options = options.With(mainRow, strconv.Itoa(row))
 	}
-	return options
+	return options.With(planfile.FactorKey, d.Cluster.Get(planfile.FactorKey)).With(BaselineOption, baselineOf(d))
 }
 
 // isUnchecked reports whether an entry of [typedOption] has a text that no question validates.

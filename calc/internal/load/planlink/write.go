@@ -16,7 +16,8 @@ func Write(d planfile.Document) link.State {
 		d.Topics = []planfile.Row{{}}
 	}
 	forAll := slices.DeleteFunc(slices.Clone(d.Cluster), func(p calc.Pair) bool { return !isTopicSetting(p) })
-	state := meaningOf(d.Resolved(), spreadOf(d)).With(forAllOption, link.Encode(forAll))
+	rates, _ := planfile.WithoutFactors(d) // the views about one topic read these keys too
+	state := meaningOf(rates.Resolved(), spreadOf(d)).With(forAllOption, link.Encode(forAll))
 	plan := Read(state)
 	if plan.Cluster.Get(spreadOption) == planfile.Listed && d.Cluster.Get(spreadOption) != planfile.Listed {
 		plan.Cluster = plan.Cluster.Without(spreadOption) // that default is added after the entries are applied
@@ -31,7 +32,16 @@ func Write(d planfile.Document) link.State {
 			typed = append(typed, differences(strconv.Itoa(i), row.Settings.With(nameKey, row.Name), want.Settings.With(nameKey, want.Name))...)
 		}
 	}
-	return state.With(typedOption, link.Encode(typed))
+	return state.With(typedOption, link.Encode(typed)).With(BaselineOption, baselineOf(d))
+}
+
+// baselineOf returns the value of [BaselineOption], or "".
+func baselineOf(d planfile.Document) string {
+	if d.Baseline == nil {
+		return ""
+	}
+	state := Write(*d.Baseline)
+	return link.Encode(slices.Concat(state.Options, state.Entered()))
 }
 
 // meaningOf returns the link that has the answer of a resolved plan.

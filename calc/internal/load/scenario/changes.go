@@ -59,7 +59,7 @@ func (in *Input) readChanges(baseline *Scenario, settings []calc.Pair, factors m
 }
 
 // AddedTopics returns the topics that the changes of a scenario add.
-func (in *Input) AddedTopics() []string { return in.added }
+func (in *Input) AddedTopics() []string { return slices.Concat(in.newRows, in.added) }
 
 // Factors returns the multiples of today's throughput among the changes, as settings such as orders:throughput=2x.
 func (in *Input) Factors() (settings []calc.Pair) {

@@ -43,6 +43,13 @@ func (s *Scenario) startingFrom(before *Scenario, progress func(done, all int) b
 	return changed
 }
 
+// Unchanged returns the baseline of the new side of a comparison, starting from the same data of today.
+func (s *Scenario) Unchanged() *Scenario {
+	same := s.comparison.scenario.Edited(func(in *Input) { in.comparison = s.comparison })
+	same.base = s.comparison.scenario
+	return same
+}
+
 // IsCompared reports whether the scenario is the new side of a comparison.
 func (in *Input) IsCompared() bool { return in.comparison != nil }
 
@@ -62,7 +69,7 @@ func (s *Scenario) Supposing(settings []calc.Pair) *Scenario {
 func (s *Scenario) ofBaseline(settings []calc.Pair) []calc.Pair {
 	return without(settings, func(p calc.Pair) bool {
 		name, _, isNamed := strings.Cut(p.Key, ":")
-		return isNamed && slices.Contains(s.added, name)
+		return isNamed && slices.Contains(s.AddedTopics(), name)
 	})
 }
 

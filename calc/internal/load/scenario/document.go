@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -74,12 +75,14 @@ func (s *Scenario) WithoutPlans(before, after []cluster.File) (_ *Scenario, _, _
 
 // WithDocument returns the input with the topics, settings and files of a plan. The input's own settings override them.
 func (in Input) WithDocument(typed planfile.Document) Input {
+	plain := in
 	in.Document = &typed
 	arguments := in.readSettings(in.Settings, typed.Cluster.Get(link.Service), true)
 	typed, overrides := overridden(typed, arguments)
 	if solvedArgument(typed, typed.Question, arguments) != "" {
 		typed.Question = planfile.Fit
 	}
+	typed = in.withChange(plain, typed, len(overrides) > 0)
 	in.arguments = arguments
 	in.forAll = without(slices.Concat(typed.Cluster, arguments), func(p calc.Pair) bool { return !isTopicSetting(p) })
 	d := typed.Resolved()
@@ -95,7 +98,7 @@ func (in Input) WithDocument(typed planfile.Document) Input {
 	}
 	in.Settings, in.Topics = slices.Clone(shared), slices.Clone(in.Topics)
 	var topics []link.FurtherTopic
-	isAlone := len(d.Topics) == 1 && len(in.Topics)+len(in.Files)+len(d.Files) == 0 // the answer then need not name it
+	isAlone := len(d.Topics) == 1 && len(in.Topics)+len(in.Files)+len(d.Files) == 0 && !in.namesTopics // the answer then need not name it
 	for _, row := range d.Topics {
 		name := row.Label()
 		topics = append(topics, link.FurtherTopic{Name: name, Settings: row.Settings, Origins: row.Origins})
@@ -261,6 +264,10 @@ func (s *Scenario) ForSizing(target string) *Scenario {
 		in.Document = &d
 		if target == "disk" {
 			in.Settings = link.Pairs(in.Settings).Without("storage")
+		}
+		if target == "throughput" { // the solution is that factor
+			in.factors = maps.Clone(in.factors)
+			delete(in.factors, "")
 		}
 		if target == "retention" {
 			in.Settings = link.Pairs(in.Settings).Without(solvedRetentions(d)...)

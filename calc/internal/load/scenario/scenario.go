@@ -66,6 +66,10 @@ type Input struct {
 	// added and factors are the new topics and the multiples of today's throughput among all changes; see [Input.readChanges].
 	added   []string
 	factors map[string]cluster.Factor
+	// plan is nil unless Document starts from a running cluster. newRows are the topics that it adds, once it is compared.
+	plan        *plannedChange
+	newRows     []string
+	namesTopics bool // the settings of Document's only topic have its name
 	// comparison is nil unless the input is the new side of one.
 	comparison *comparison
 	// FieldOfLink names the part of a link that has a problem. It is nil unless Document was read from a link.

@@ -30,11 +30,13 @@ type Transition struct {
 	IsJudged bool
 	// AboveUntil is the time from which all disks stay within the maximum usage. It is 0 if they always do, and Never if they settle above it.
 	AboveUntil units.Millis
+
+	evaluation *Evaluation // of Highest
 }
 
 // Transition follows a change whose workload starts with today's data. It returns the evaluation that the change is judged by.
 func (e *Evaluation) Transition(today Start, goals Goals) (*Evaluation, *Transition, error) {
-	t := &Transition{Today: today, Span: e.Span}
+	t := &Transition{Today: today, Span: e.Span, evaluation: e}
 	var err error
 	if t.Highest, err = e.Worst(LogDir, goals.Survive); err != nil {
 		return e, nil, err

@@ -136,7 +136,8 @@ func (c *Cluster) compareFullest(d *brief.Draft, before *Cluster) {
 
 // addedTopics describes the topics that the baseline lacks, or returns "".
 func (c *Cluster) addedTopics(before *Cluster) string {
-	names := slices.DeleteFunc(cluster.NewTopics(c.input.Description), func(name string) bool {
+	names := slices.Concat(cluster.NewTopics(c.input.Description), c.AddedTopics())
+	names = slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(names))), func(name string) bool {
 		return slices.Contains(cluster.NewTopics(before.input.Description), name)
 	})
 	if len(names) == 0 {
@@ -159,6 +160,9 @@ func (c *Cluster) changedSettings(before *Cluster) (all [][3]string) {
 			key := p.Key[strings.LastIndexByte(p.Key, ':')+1:]
 			all = append(all, [3]string{p.Key, withUnit(key, before.valueOf(p.Key, c.unreachedBy(p))), withUnit(key, p.Value)})
 		}
+	}
+	for _, p := range c.DroppedSince(before.Scenario) {
+		all = append(all, [3]string{p.Key, p.Value, ""})
 	}
 	return all
 }

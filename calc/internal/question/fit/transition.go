@@ -69,17 +69,23 @@ func (f FromToday) AddTo(d *brief.Draft) {
 	if len(d.Bars) > 0 { // otherwise its sizes are not those of a disk
 		d.Transition = &brief.Transition{Transition: way, Settles: f.Settles}
 	}
+	f.addWay(d)
+	if len(d.Bars) == 2 {
+		f.addBars(d)
+	} else if f.Settles && way.Overshoots() {
+		d.Say(brief.Note, fmt.Sprintf("The size settles after about %s.", format.About(way.SettlesAt())))
+	}
+}
+
+// addWay says what today's records do to the disks until they expire.
+func (f FromToday) addWay(d *brief.Draft) {
+	way := f.Way
 	if way.IsJudged && way.Overshoots() {
 		d.Add(brief.Entry{Rank: brief.Cause, Causes: []brief.Part{brief.OldRecordsStay{HighestAt: way.HighestAt()}}, Refutes: brief.ItsCause})
 	}
 	if f.WaitingIsEnough() && way.AboveUntil > 0 {
 		from := usage.FirstAt(way.Highest.Series, d.Limit.Of(way.Highest.Size)+1, way.Span)
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.AboveFor{Limit: d.Limit, From: from, Until: way.AboveUntil}})
-	}
-	if len(d.Bars) == 2 {
-		f.addBars(d)
-	} else if f.Settles && way.Overshoots() {
-		d.Say(brief.Note, fmt.Sprintf("The size settles after about %s.", format.About(way.SettlesAt())))
 	}
 }
 

@@ -8,8 +8,7 @@ import (
 // SegmentsOfCluster returns the setting for all topics of a simulated cluster that a solution would propose to roll segments sooner.
 // matter is false unless it could free much of the space.
 func SegmentsOfCluster(d *cluster.Description, result *cluster.Result) (setting calc.Pair, matter bool) {
-	e := cluster.EvaluationOf(result)
 	s := &solver{topics: d, target: Disk}
-	setting.Key, setting.Value, matter = s.smallerSegments(&attempt{topics: d, workload: &workload{cluster.WorkloadOf(result), e.Workload, e.ReplicasByProfile()}})
+	setting.Key, setting.Value, matter = s.smallerSegments(&attempt{topics: d, workload: workloadOf(result)})
 	return setting, matter
 }

@@ -1,0 +1,202 @@
+package answer
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/question/solver"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// This file answers a question about a plan that changes a running cluster. Every figure is that of a comparison.
+
+// askAboutChange reports false unless the scenario is such a plan, and the question is about the disks of its brokers.
+func askAboutChange(ctx context.Context, s *Scenario, q Question) (_ *Answer, ok bool, _ error) {
+	switch q := q.(type) {
+	case Partition, Compare:
+		if err := s.in.NeedsToday(); err != nil {
+			return nil, true, (&job{ctx, s}).refuse(err)
+		}
+		return nil, false, nil
+	case Service:
+		if q.ID != s.in.ServiceID {
+			return nil, false, nil
+		}
+	case Cluster, Size:
+	default:
+		return nil, false, nil
+	}
+	before, after := s.in.PlannedChange()
+	if before == nil || !hasBrokerDisks(after) {
+		return nil, false, nil
+	}
+	c := change{ctx, &Scenario{in: before, progress: s.progress}, &Scenario{in: after, progress: s.progress}}
+	a, err := c.ask(q)
+	return a, true, err
+}
+
+// hasBrokerDisks reports whether the customer of a plan's service, if it has one, chooses the disks of each broker.
+func hasBrokerDisks(s *scenario.Scenario) bool {
+	offer := s.Offer()
+	if offer == nil {
+		return true
+	}
+	request := provider.Request{Service: offer}
+	for _, p := range s.Document.Cluster.Only("plan") {
+		_ = request.Set(p.Key, p.Value) // the question reports an invalid one
+	}
+	return request.Limits().Scope == provider.BrokerStorage && !offer.AlwaysTiered
+}
+
+// change is the two sides of a plan.
+type change struct {
+	ctx           context.Context
+	before, after *Scenario
+}
+
+func (c change) ask(q Question) (*Answer, error) {
+	switch q := q.(type) {
+	case Size:
+		return c.solve(q)
+	case Service:
+		return c.check(q)
+	}
+	a, course, err := c.compare(c.after, q.(Cluster))
+	if err == nil {
+		a.drawOver(course)
+	}
+	return a, err
+}
+
+// compare returns the comparison of today with a changed cluster, and a function that follows both over time.
+func (c change) compare(changed *Scenario, q Cluster) (*Answer, func() *usage.Course, error) {
+	a, err := compareClusters(c.ctx, c.before, changed, q)
+	if err != nil {
+		return nil, nil, err
+	}
+	draft := a.draft
+	a.draft = func() brief.Draft {
+		d := draft()
+		a.shortened = link.Override(a.disks.ShortenedSinceToday(), a.shortened)
+		return d
+	}
+	return a, func() *usage.Course {
+		same := &job{c.ctx, (&Scenario{in: a.disks.Scenario.Unchanged(), progress: c.after.progress}).forRetry()}
+		unchanged, err := Cluster{Seeds: q.Seeds, AnswerOnly: true}.ask(same)
+		if err != nil {
+			return nil // the question was canceled
+		}
+		return a.disks.Course(unchanged.disks)
+	}, nil
+}
+
+// drawOver adds the course of a change to the answer's plan.
+func (a *Answer) drawOver(course func() *usage.Course) {
+	plan := a.plan
+	a.plan = sync.OnceValue(func() *solver.Plan {
+		p := plan()
+		if p != nil {
+			p.Course = course()
+		}
+		return p
+	})
+}
+
+// solve searches from today's data, and then compares the solution with today.
+func (c change) solve(q Size) (*Answer, error) {
+	before, after := compared(c.ctx, c.before, c.after, false)
+	if today, err := before.in.Cluster(); err != nil {
+		return nil, (&job{c.ctx, before}).refuse(err, today.Warnings...)
+	}
+	a, err := Ask(c.ctx, after, q)
+	if err != nil {
+		return nil, err
+	}
+	p := a.plan()
+	if p == nil || p.Solved == nil {
+		return a, c.ctx.Err()
+	}
+	solved, course, err := c.compare(c.after.With(nil, p.Solved...), Cluster{Seeds: q.Seeds, AnswerOnly: true})
+	if err != nil {
+		return nil, err
+	}
+	a.drawOver(course)
+	draft := a.draft
+	a.draft = func() brief.Draft {
+		d := draft()
+		solved.disks.AddToSolution(&d, len(a.shortened) > 0)
+		a.shortened = link.Override(solved.disks.ShortenedSinceToday(), a.shortened)
+		return d
+	}
+	return a, nil
+}
+
+// check leads with the comparison, because a service's rules know only the steady state. They lead if their verdict is worse.
+func (c change) check(q Service) (*Answer, error) {
+	a, err := Ask(c.ctx, &Scenario{in: c.after.in.FromEmpty(), progress: c.after.progress}, q)
+	if err != nil {
+		return nil, err
+	}
+	disks, _, err := c.compare(c.after, Cluster{AnswerOnly: q.FirstScreen})
+	if err != nil && q.Lenient && c.ctx.Err() == nil {
+		return a, nil
+	} else if err != nil {
+		return nil, err
+	}
+	if disks.Status == Fails {
+		a.Status = Fails
+	}
+	own := a.brief
+	a.brief = sync.OnceValue(func() *brief.Brief {
+		if b := disks.brief(); brief.Worst(b.Status, own().Status) == b.Status {
+			a.shortened = disks.shortened
+			return b
+		}
+		return own()
+	})
+	return a, nil
+}
+
+// refuse returns the problems of a cluster's input as the error of a question.
+func (j *job) refuse(err error, warnings ...string) error {
+	return j.invalidCluster(err, warnings, func() ([]byte, error) { return cluster.ProblemsJSON(err, warnings) })
+}
+
+// addTyped adds the change of a topic whose config of today was only typed. It may have overrides that the plan lacks, so only a command
+// can change it, and no undo command restores a value that nobody has read.
+func (p *planExport) addTyped(t scenario.StatedTopic, own link.Pairs, today scenario.TypedToday) {
+	var ofBrokers []string
+	for _, s := range t.Shared {
+		if row, _, _ := calc.SettingOf(s.Key); !row.Own && !slices.Contains(today.Shared, s) && slices.Contains(p.source.in.Settings, s) {
+			ofBrokers = append(ofBrokers, s.Key+"="+s.Value)
+		}
+	}
+	if ofBrokers != nil {
+		p.leaveToBrokers(ofBrokers)
+	}
+	change := &TopicChange{Name: t.Name, Typed: own, Before: link.Input(today.Settings), After: link.Input(own)}
+	switch {
+	case change.settings() == nil:
+	case today.StandsForAll:
+		p.warn("Changes to the existing topics are not included, because the plan has only their disk usage.")
+		p.Incomplete = true
+	case p.format != KafkaTopics:
+		p.warn("Changes to existing topics are not included, because their configs were typed, and not read. Export them as commands.")
+		p.Incomplete = true
+	default:
+		if effect.Of(effect.ConfigOf(change.Before), effect.ConfigOf(change.After)).Loss == effect.Retained {
+			p.losing = append(p.losing, t.Name)
+		}
+		p.existing = append(p.existing, t.Name)
+		p.write(change)
+		p.warn("Today's configs were typed, and not read. Check them with kafka-configs.sh --describe before you change them.")
+	}
+}

@@ -1,0 +1,154 @@
+package planfile
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file separates a plan into today's cluster and the change.
+
+// FactorKey is the key of a plan's cluster that multiplies the throughput of all existing topics, such as 2x.
+const FactorKey = "throughput.factor"
+
+var (
+	throughputKeys = []string{"topic.produce", "produce", "produce.series"}
+	// judgingKeys say what both sides of a change are judged by.
+	judgingKeys = []string{link.Survive, link.MaxUsage, link.DiskPrice, "horizon", link.ClusterSeed, link.ClusterFiles, link.ClusterMaps}
+	// describingKeys complete what the files show. They have been true all along.
+	describingKeys = slices.Concat(cluster.SizeKeys, []string{"kafka.version", "topic.keys", "record.keys", "record.value", cluster.TotalKey, link.ClusterFeed, "spread"})
+)
+
+// HasToday reports whether a plan starts from a running cluster, which was either typed or read from files.
+func HasToday(d Document) bool { return d.Baseline != nil || len(d.Today) > 0 }
+
+// BeforeChange returns today's cluster as a plan that changes nothing, with the goals of this one. A plan that starts from empty disks
+// has none, and ok is false.
+func (d Document) BeforeChange() (_ Document, ok bool) {
+	var before Document
+	switch {
+	case d.Baseline != nil:
+		before = *d.Baseline
+		before.Cluster = before.Cluster.Without(judgingKeys...)
+	case len(d.Today) > 0:
+		before = d.asInFiles()
+	default:
+		return before, false
+	}
+	before.Question = Fit
+	before.Cluster = slices.Concat(before.Cluster, d.Cluster.Only(judgingKeys...))
+	if survive := d.Cluster.Get(link.Survive); survive != "" {
+		before.Cluster = before.Cluster.With(link.Survive, before.survivable(survive))
+	}
+	return before, true
+}
+
+// asInFiles returns a plan with only those of its values that complete the files.
+func (d Document) asInFiles() Document {
+	unshown := slices.DeleteFunc([]string{"disk", link.Racks}, func(key string) bool { return d.Today.Get(key) != "" })
+	d.Cluster = d.Cluster.Only(slices.Concat(describingKeys, link.InstanceKeys, unshown)...)
+	d.Topics = slices.DeleteFunc(slices.Clone(d.Topics), func(r Row) bool { return len(r.Today) == 0 })
+	for i, row := range d.Topics {
+		keys := describingKeys
+		if len(row.Today.Only("topic.produce", "topic.size")) == 0 && !hasFactor(row) { // nothing else says what is written today
+			keys = slices.Concat(keys, throughputKeys)
+		}
+		d.Topics[i].Settings, d.Topics[i].Chosen = row.Settings.Only(keys...), false
+	}
+	return d
+}
+
+// survivable returns a failure, or else the largest one that the plan's brokers allow. A change may add the racks that it needs.
+func (d Document) survivable(failure string) string {
+	isOne := func(key string) bool {
+		count, err := units.ParseCount(cmp.Or(d.Cluster.Get(key), d.Today.Get(key), "1"))
+		return err == nil && count < 2
+	}
+	if failure == "rack" && isOne(link.Racks) && d.Cluster.Get(link.Service) == "" {
+		failure = "broker"
+	}
+	if failure == "broker" && isOne("brokers") {
+		return ""
+	}
+	return failure
+}
+
+func hasFactor(r Row) bool {
+	return slices.ContainsFunc(r.Settings.Only(throughputKeys...), func(p calc.Pair) bool {
+		_, _, isFactor := notation.ThroughputFactor(p.Key, p.Value)
+		return isFactor
+	})
+}
+
+// rowsToday returns the rows of today's cluster by name.
+func (d Document) rowsToday() map[string]Row {
+	before, _ := d.BeforeChange()
+	rows := make(map[string]Row, len(before.Topics))
+	for _, row := range before.Topics {
+		rows[row.Label()] = row
+	}
+	return rows
+}
+
+// WithoutFactors returns a plan whose rows have today's throughput in place of a factor such as 3x, and those factors by topic. The factor
+// is 1 for a row with another throughput than today's, and for a new topic. So [FactorKey] applies to the topics that have no entry.
+func WithoutFactors(d Document) (_ Document, factors map[string]cluster.Factor) {
+	if !HasToday(d) {
+		return d, nil
+	}
+	today, factors := d.rowsToday(), map[string]cluster.Factor{}
+	d.Topics = slices.Clone(d.Topics)
+	for i, row := range d.Topics {
+		old, exists := today[row.Label()]
+		was, now := old.Settings.Only(throughputKeys...), changes(row.Settings.Only(throughputKeys...), row.Today)
+		switch {
+		case exists && hasFactor(row):
+			num, den, _ := notation.ThroughputFactor(now[0].Key, now[0].Value)
+			factors[row.Label()] = cluster.Factor{Num: num, Den: den}
+			d.Topics[i].Settings = slices.Concat(row.Settings.Without(throughputKeys...), was)
+		case !exists || !samePairs(changes(was, row.Today), now):
+			factors[row.Label()] = cluster.Factor{Num: 1, Den: 1}
+		}
+	}
+	return d, factors
+}
+
+// NewRows returns the names of the topics that a plan adds to today's.
+func NewRows(d Document) (names []string) {
+	today := d.rowsToday()
+	for _, row := range d.Topics {
+		if _, exists := today[row.Label()]; !exists {
+			names = append(names, row.Label())
+		}
+	}
+	return names
+}
+
+// DeletedRows returns the names of the topics that a plan removes from its typed baseline.
+func DeletedRows(d Document) (names []string) {
+	if d.Baseline == nil {
+		return nil
+	}
+	return NewRows(Document{Baseline: &Document{Topics: d.Topics}, Topics: d.Baseline.Topics})
+}
+
+// baseline reads today's cluster, which is a plan of its own.
+func (d *decoder) baseline() {
+	if d.isBaseline {
+		d.Note("today's cluster cannot have a baseline of its own; remove it")
+		d.Skip()
+		return
+	}
+	part := d.take()
+	before, _, err := read("", []byte(part.text), true)
+	for _, p := range cluster.ProblemsOf(err) {
+		d.NoteAt(strings.TrimSuffix("baseline."+p.Path, "."), part.line+max(p.Line, 1)-1, "%s", p.Text)
+	}
+	d.out.Baseline = &before
+}

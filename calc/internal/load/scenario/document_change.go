@@ -1,0 +1,154 @@
+package scenario
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file turns a plan that starts from a running cluster into the two sides of a comparison.
+
+// plannedChange is what a plan knows about today.
+type plannedChange struct {
+	input       Input // without the plan and its arguments
+	before      planfile.Document
+	newRows     []string
+	isTyped     bool // otherwise files show the cluster
+	isOnlyUsage bool // [UsedKey] stands for the topics
+	modifies    bool // the plan differs from today
+}
+
+// withChange notes today's cluster of a plan, and returns the plan without the factors of its throughputs. plain is the input
+// before any part of the plan was added.
+func (in *Input) withChange(plain Input, d planfile.Document, hasArguments bool) planfile.Document {
+	factor := d.Cluster.Get(planfile.FactorKey)
+	d.Cluster = d.Cluster.Without(planfile.FactorKey)
+	reject := func(key, value, problem, hint string) {
+		in.Problems = append(slices.Clip(in.Problems), invalid(calc.Pair{Key: key, Value: value}, problem, hint))
+	}
+	if !planfile.HasToday(d) {
+		if factor != "" {
+			reject(planfile.FactorKey, factor, "needs today's cluster", "remove it, and enter the throughputs")
+		}
+		return d
+	}
+	plain.Settings = nil
+	isOnlyUsage := d.Baseline != nil && d.Baseline.Cluster.Get(UsedKey) != ""
+	if isOnlyUsage {
+		d = withUsedSize(plain, d)
+	}
+	before, _ := d.BeforeChange()
+	in.plan = &plannedChange{input: plain, before: before, newRows: planfile.NewRows(d), isTyped: d.Baseline != nil, isOnlyUsage: isOnlyUsage}
+	asked := d
+	asked.Question = planfile.Fit
+	in.plan.modifies = hasArguments || factor != "" || d.Question == "brokers" || !sameValues(before.Resolved(), asked.Resolved())
+	if deleted := planfile.DeletedRows(d); deleted != nil {
+		in.warn("the plan deletes %s, with all records", cluster.TopicList(deleted))
+	}
+	d, in.factors = planfile.WithoutFactors(d)
+	if num, den, isFactor := notation.ThroughputFactor("topic.produce", factor); isFactor {
+		in.factors[""] = cluster.Factor{Num: num, Den: den}
+	} else if factor != "" {
+		reject(planfile.FactorKey, factor, "is not a factor", "use a multiple of today's throughput, such as 2x or 0.5x")
+	}
+	if _, isForAll := in.factors[""]; !isForAll { // a factor of 1 only sets a topic apart from the others
+		maps.DeleteFunc(in.factors, func(_ string, f cluster.Factor) bool { return f.Num == f.Den })
+	}
+	return d
+}
+
+// sameValues is [planfile.Document.Equal] without the choice of a topic.
+func sameValues(a, b planfile.Document) bool {
+	a.Baseline, b.Baseline = nil, nil
+	for i := range b.Topics {
+		b.Topics[i].Chosen = false
+	}
+	return a.Equal(b)
+}
+
+// withUsedSize replaces the share of the disks that a typed baseline uses by the size of its only topic, on both sides. That size then
+// stays if the change has other disks.
+func withUsedSize(plain Input, d planfile.Document) planfile.Document {
+	today := Load(plain.WithDocument(*d.Baseline))
+	if today.DiskUsed() == "" || len(d.Baseline.Topics) != 1 { // the baseline's own question reports the problem
+		return d
+	}
+	size, before := valueOf(today.Settings, "topic.size"), *d.Baseline
+	sized := func(rows []planfile.Row) []planfile.Row {
+		rows = slices.Clone(rows)
+		for i, row := range rows {
+			if row.Label() == before.Topics[0].Label() {
+				rows[i].Settings = row.Settings.With("topic.size", size)
+			}
+		}
+		return rows
+	}
+	d.Topics, before.Topics, before.Cluster = sized(d.Topics), sized(before.Topics), before.Cluster.Without(UsedKey)
+	d.Baseline = &before
+	return d
+}
+
+// PlannedChange returns the two sides of a plan that changes a running cluster. Both are nil for any other scenario, and for one that
+// is already part of a comparison. Files need none as long as their plan changes nothing.
+func (s *Scenario) PlannedChange() (before, after *Scenario) {
+	p := s.plan
+	if p == nil || s.IsCompared() || s.IsRetry || !p.isTyped && !p.modifies && s.changes == nil {
+		return nil, nil
+	}
+	in := p.input
+	in.Inventory, in.split, in.cache = s.Inventory, s.split, s.cache
+	in.namesTopics = len(s.Document.Topics) > 1 // both sides then have the same keys
+	in = in.WithDocument(p.before)
+	in.plan = nil
+	return Load(in), s.Edited(func(in *Input) { in.newRows = p.newRows })
+}
+
+// TypedToday is a topic of a plan's typed baseline.
+type TypedToday struct {
+	Settings, Shared link.Pairs
+	// StandsForAll reports that it is no real topic, because only the usage of the disks was typed.
+	StandsForAll bool
+}
+
+// TypedToday returns the topics of a plan's typed baseline by name. It is nil without one.
+func (s *Scenario) TypedToday() map[string]TypedToday {
+	if s.plan == nil || !s.plan.isTyped {
+		return nil
+	}
+	before, all := s.plan.before.Resolved(), map[string]TypedToday{}
+	for _, row := range before.Topics {
+		all[row.Label()] = TypedToday{row.Settings, before.Cluster, s.plan.isOnlyUsage}
+	}
+	return all
+}
+
+// FromEmpty returns the scenario without its plan's baseline.
+func (s *Scenario) FromEmpty() *Scenario {
+	other := *s
+	other.plan = nil
+	return &other
+}
+
+// NeedsToday returns the problem of a question that would ignore the typed baseline of a plan, or nil without one.
+func (s *Scenario) NeedsToday() error {
+	if s.plan == nil || !s.plan.isTyped {
+		return nil
+	}
+	return InputError("", `the plan is a change to today's cluster, which this question would ignore; use "partsize cluster" or "partsize size"`)
+}
+
+// DroppedSince returns the settings of a plan's baseline that its change leaves at their defaults.
+func (s *Scenario) DroppedSince(before *Scenario) link.Pairs {
+	if s.plan == nil {
+		return nil
+	}
+	deleted := planfile.DeletedRows(*s.Document)
+	return without(before.Settings, func(p calc.Pair) bool {
+		return hasKey(s.Settings, p.Key) || slices.ContainsFunc(deleted, func(name string) bool { return p.Key == name+":"+withoutTopic(p.Key) })
+	})
+}

@@ -1,0 +1,59 @@
+package usage
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// Course is the fullest disk of a running cluster over time, with a change and without it.
+type Course struct {
+	// Changed and Unchanged are the maximum in each interval of Span. Unchanged may be shorter, or nil.
+	Changed, Unchanged []units.Bytes
+	Span               units.Millis
+	Size               units.Bytes // 0 if unknown
+	Today              Start
+
+	// Peak and Settled are the levels of the answer. SettlesAt is Never if the usage keeps growing.
+	Peak, Settled     units.Bytes
+	PeakAt, SettlesAt units.Millis
+	Overshoots        bool
+	// FullAt is Never unless a disk fills up. Full then says when, in the words of the headline.
+	FullAt units.Millis
+	Full   string
+}
+
+// Fullest returns the usage of whichever disk is the fullest in each interval. The disks count by their share, in bytes of one with a size.
+func (t *Transition) Fullest(size units.Bytes) []units.Bytes {
+	fullest := OnDiskOf(size, t.Highest.Series, t.Highest.Size)
+	raise := func(series []units.Bytes, own units.Bytes) {
+		for i, b := range OnDiskOf(size, series, own)[:min(len(series), len(fullest))] {
+			fullest[i] = max(fullest[i], b)
+		}
+	}
+	for _, dir := range t.evaluation.Contents(t.Highest) {
+		if !dir.Lost {
+			raise(dir.Series, dir.Size)
+		}
+	}
+	raise(t.Settled.Series, t.Settled.Size) // it may be the worst of another placement
+	return fullest
+}
+
+// OnDiskOf returns a copy of a disk's usage that fills the same share of another size. If either size is unknown, the bytes stay.
+func OnDiskOf(size units.Bytes, series []units.Bytes, own units.Bytes) []units.Bytes {
+	series = slices.Clone(series)
+	for i := 0; i < len(series) && size > 0 && own > 0 && size != own; i++ {
+		series[i] = units.Bytes(intmath.MulDiv(int64(series[i]), int64(size), int64(own)))
+	}
+	return series
+}
+
+// Resampled returns a series for intervals of another length.
+func Resampled(series []units.Bytes, from, to units.Millis) (other []units.Bytes) {
+	for start := units.Millis(0); start < from*units.Millis(len(series)); start += to {
+		other = append(other, slices.Max(series[start/from:min(int((start+to-1)/from)+1, len(series))]))
+	}
+	return other
+}

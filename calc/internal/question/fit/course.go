@@ -1,0 +1,94 @@
+package fit
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file has what a picture and a solved plan take from a comparison of two clusters.
+
+// Course returns the fullest disk of a cluster with a [Cluster.Baseline] over time. unchanged is that baseline, from the same data of today.
+// It may be nil. The result is nil if nothing is known about today.
+func (c *Cluster) Course(unchanged *Cluster) *usage.Course {
+	from := c.fromToday()
+	if from.Delta == nil || len(c.result.Dirs) == 0 {
+		return nil
+	}
+	course := &usage.Course{Span: c.result.Span, Size: c.Worst.Size, Today: from.Delta.Start, SettlesAt: calc.Never, FullAt: calc.Never}
+	course.Changed = c.fullestOn(course.Size)
+	course.Peak = slices.Max(course.Changed)
+	course.PeakAt = usage.FirstAt(course.Changed, course.Peak, course.Span)
+	if way := from.Way; way != nil && from.Settles {
+		course.Settled = usage.OnDiskOf(course.Size, []calc.Bytes{way.Settled.Peak}, way.Settled.Size)[0]
+		course.PeakAt, course.SettlesAt, course.Overshoots = way.HighestAt(), way.SettlesAt(), way.Overshoots()
+	}
+	if full, fills := from.Qualify(c.addBars(&brief.Draft{Units: c.Units})).Fact.(brief.FillsUp); fills {
+		course.FullAt, course.Full = full.At, full.FullAt.Phrase(brief.Words{Units: c.Units}).Capital()
+	}
+	// On the same disks, today's level is a share, as in [usage.Transition]. On others, only its bytes can be compared.
+	size := course.Today.Size
+	if course.Today.Capacity == c.Cluster.Capacity() && size > 0 && course.Size > 0 {
+		size = course.Size
+		course.Today.Used, course.Today.Size = usage.OnDiskOf(size, []calc.Bytes{course.Today.Used}, course.Today.Size)[0], size
+	}
+	if unchanged != nil {
+		course.Unchanged = usage.Resampled(unchanged.fullestOn(size), unchanged.result.Span, course.Span)
+	}
+	return course
+}
+
+// fullestOn returns the usage of the fullest disk in each interval, as that of a disk with some size.
+func (c *Cluster) fullestOn(size calc.Bytes) []calc.Bytes {
+	if way := cluster.TransitionOf(c.result); way != nil {
+		return way.Fullest(size)
+	}
+	var fullest []calc.Bytes // steps move replicas, so only the simulation of each disk follows them
+	for _, dir := range c.result.Dirs {
+		for i, b := range usage.OnDiskOf(size, dir.High, dir.Size) {
+			if i == len(fullest) {
+				fullest = append(fullest, 0)
+			}
+			fullest[i] = max(fullest[i], b)
+		}
+	}
+	return fullest
+}
+
+// AddToSolution adds to the draft of a solution what only its comparison with today shows. The cluster has that solution. hasLoss is as in
+// [Cluster.AddBaseline].
+func (c *Cluster) AddToSolution(d *brief.Draft, hasLoss bool) {
+	from := c.fromToday()
+	from.addDelta(d)
+	c.addLosses(d, c.Baseline, hasLoss)
+	if from.Reassigns {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: brief.NeedsReassignment{}})
+	}
+	if full := c.addBars(&brief.Draft{Units: c.Units}); full.Fact != nil { // a search does not follow scheduled changes
+		d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Fails, Clause: from.Qualify(full).Fact})
+	}
+	if way := from.Way; way != nil {
+		d.Transition = &brief.Transition{Transition: way, Settles: from.Settles}
+		from.addWay(d)
+	}
+}
+
+// ShortenedSinceToday returns the settings of the [Cluster.Baseline] that the change lowers, so that it deletes retained records. Their
+// keys have the topic.
+func (c *Cluster) ShortenedSinceToday() (today []calc.Pair) {
+	before, logs := c.Baseline.input, map[string]calc.LogConfig{}
+	for i := range before.Topics {
+		logs[before.Topics[i].Name] = cluster.LogOf(before.Description, &before.Topics[i])
+	}
+	for i := range c.input.Topics {
+		t := &c.input.Topics[i]
+		if old, existed := logs[t.Name]; existed {
+			shortened, _ := ShortenedSettings(t.Name, old, cluster.LogOf(c.input.Description, t))
+			today = append(today, shortened...)
+		}
+	}
+	return today
+}
