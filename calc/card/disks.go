@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/internal/load/planlink"
 	"github.com/partsize/partsize/calc/internal/picture/diskview"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/render"
@@ -69,7 +70,14 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 		return deciding
 	}
 	deciding = plan.Cases[max(0, slices.IndexFunc(plan.Cases, func(c answer.PlanCase) bool { return c.Deciding }))]
-	if b.disks = diskview.OfPlan(plan, a.Units()).Picture(deciding); b.disks != nil {
+	if deciding.Change != nil && b.isChange() && !b.varied {
+		disk := deciding.Disks[deciding.Fullest]
+		b.show(chart.Outlook{
+			Usage: deciding.Course, Span: deciding.Span, Change: deciding.Change,
+			Size: disk.Size, SizeText: disk.SizeText, Limit: a.UsageLimit(disk.Size), BinaryUnits: plan.BinaryUnits,
+		}.Chart())
+		b.omitAssumed(link.MaxUsage) // the chart labels it
+	} else if b.disks = diskview.OfPlan(plan, a.Units()).Picture(deciding); b.disks != nil {
 		b.Summary = b.disks.Sentence
 		b.note(b.disks.Omitted)
 		b.omitAssumed(link.MaxUsage) // the drawing labels it
@@ -80,6 +88,9 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 	})
 	return deciding
 }
+
+// isChange reports whether the card's link has today's cluster beside the changed one.
+func (b *builder) isChange() bool { return b.options.Get(planlink.BaselineOption) != "" }
 
 // nameTopics gives the drawing of several topics its legend.
 func (b *builder) nameTopics(count int) {

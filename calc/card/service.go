@@ -84,10 +84,10 @@ func (b *builder) drawBrokers(checked *answer.Answer) bool {
 	if checked.Fullest == nil || checked.Instance.Limits().Scope != provider.BrokerStorage {
 		return false
 	}
-	if a, err := answer.Ask(b.ctx, b.load(), answer.Cluster{SameBrokers: true}); err == nil && a.Fullest != nil && *a.Fullest == *checked.Fullest {
+	if a, err := answer.Ask(b.ctx, b.load(), answer.Cluster{SameBrokers: true}); err == nil && a.Fullest != nil && (b.isChange() || *a.Fullest == *checked.Fullest) {
 		b.drawPlan(a)
 	}
-	return b.disks != nil
+	return b.disks != nil || b.Charts != nil
 }
 
 // showInstance charts the disk of a service that deletes by disk usage.

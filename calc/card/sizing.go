@@ -49,7 +49,7 @@ func (b *builder) sizing() error {
 	if r.Brokers == nil { // the disks would be those at which the search has ended
 		return nil
 	}
-	if b.drawPlan(a); b.disks == nil && r.Fits && b.options.Get(link.Service) != "" {
+	if b.drawPlan(a); b.disks == nil && b.Charts == nil && r.Fits && b.options.Get(link.Service) != "" {
 		b.drawSolvedInstance(r)
 	}
 	return nil

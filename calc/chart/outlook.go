@@ -20,6 +20,8 @@ type Outlook struct {
 	SizeText    string     // a size to buy is rounded up
 	BinaryUnits bool
 	Untimed     bool // the times at the limit and at the size are not marked
+	// Change is the field of that name in answer.PlanCase, or nil. With it, the chart starts today, and also has the usage without the change.
+	Change *usage.Course
 }
 
 // Chart draws the usage, and marks when it passes the limit and when the disk is full.
@@ -32,6 +34,9 @@ func (o Outlook) Chart() Chart {
 	if o.BinaryUnits {
 		units = format.Binary
 	}
+	if o.Change != nil {
+		return o.changeChart(units)
+	}
 	horizon, peak := o.Span*calc.Millis(len(o.Usage)), slices.Max(o.Usage)
 	high := max(peak, o.Size, 1)
 	y := func(b calc.Bytes) float64 { return height * (1 - float64(b)/float64(high)) }
@@ -42,7 +47,7 @@ func (o Outlook) Chart() Chart {
 	c.paths(top, height, path{"a-log", line + "V" + markup(height*10) + "H0Z"}, path{"l-now", line})
 	c.legend.fill(true, "a-log", "Usage of the fullest disk")
 	c.timeAxis(monthTicks(horizon), top+height)
-	summary := fmt.Sprintf("Usage of the fullest disk over %s. The peak is %s.", report.Span(horizon), units.Size(peak))
+	summary := fmt.Sprintf("Usage of the fullest disk over %s. The peak is %s.", report.Span(horizon), format.OnDisk(units, peak, o.Size))
 	for _, l := range o.levels(units) {
 		c.horizontal(l.line, top+y(l.bytes))
 		c.legend.line(true, l.line, l.name)
@@ -73,7 +78,7 @@ func (o Outlook) levels(units format.Units) []level {
 	}
 	times := brief.Outgrown{At: usage.FirstAt(o.Usage, o.Limit+1, o.Span), Full: usage.FirstAt(o.Usage, o.Size, o.Span)}
 	limit := level{bytes: o.Limit, at: times.At, line: "limit", dot: "past-many", labelOffset: 20,
-		name: fmt.Sprintf("%s limit: %s", format.Share(o.Limit, o.Size), units.Size(o.Limit)), reached: "Above the limit from the start"}
+		name: fmt.Sprintf("%s limit: %s", format.Share(o.Limit, o.Size), format.OnDisk(units, o.Limit, o.Size)), reached: "Above the limit from the start"}
 	full := level{bytes: o.Size, at: times.Full, line: "l-total", dot: "over-flat", labelOffset: -10,
 		name: fmt.Sprintf("Disk: %s", o.SizeText), reached: "Full from the start"}
 	if o.Size-o.Limit > slices.Max(o.Usage)/8 { // there is room between the lines
