@@ -26,8 +26,8 @@ func (j *job) planDetail() (v view.PlanDetail) {
 		if !isPictured(c) {
 			continue
 		}
-		detail := view.CaseDetail{Disks: diskTable(p.plan, c, p.disks.Units())}
-		if !j.Plan.Grows() { // otherwise the chart is in place of the bars
+		detail := view.CaseDetail{Disks: diskTable(p, c)}
+		if !j.Plan.Grows() && !p.isChange() { // otherwise the picture has the chart
 			detail.Chart = new(outlook(p, c))
 		}
 		v.Cases[string(c.Kind)] = detail
@@ -63,16 +63,19 @@ func loadOf(plan *answer.Plan) (sentences []view.Words) {
 func outlook(p *planned, c answer.PlanCase) view.Chart {
 	disk := c.Disks[c.Fullest]
 	return chart.Outlook{
-		Usage: c.Course, Span: c.Span, Size: disk.Size, SizeText: disk.SizeText, Limit: p.disks.UsageLimit(disk.Size), BinaryUnits: p.plan.BinaryUnits,
+		Usage: c.Course, Span: c.Span, Change: c.Change,
+		Size: disk.Size, SizeText: disk.SizeText, Limit: p.disks.UsageLimit(disk.Size), BinaryUnits: p.plan.BinaryUnits,
 	}.Chart()
 }
 
 // diskTable lists the disks of a case, the fullest first.
-func diskTable(plan *answer.Plan, c answer.PlanCase, units answer.Units) view.Table {
+func diskTable(p *planned, c answer.PlanCase) view.Table {
 	const mostRows = 200
+	plan, units := p.plan, p.disks.Units()
 	t := view.Table{ID: "peaks", Caption: fmt.Sprintf("Each disk: %s", caseLabels[c.Kind]), Columns: view.Columns(2, 6, "Disk", "Largest topic", "Replicas", "Size", "Peak", "Usage")}
 	isTimed := slices.ContainsFunc(c.Disks, func(d answer.PlanDisk) bool { return d.LimitAt != calc.Never })
-	if isTimed {
+	// The disks of a change that does not fill them may be those of its settled state, whose times count from empty disks.
+	if isTimed = isTimed && (!p.isChange() || c.Change != nil && c.Change.FullAt != calc.Never); isTimed {
 		t.Columns = append(t.Columns, view.Columns(0, 2, "At the limit in", "Full in")...)
 	}
 	share := func(d answer.PlanDisk) float64 { return float64(d.Peak) / float64(max(d.Size, 1)) }

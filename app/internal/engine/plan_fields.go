@@ -163,7 +163,7 @@ func solvedConfigs(r *sizing.Result) (settings view.Pairs) {
 func (j *job) settingsOfRow(p view.Pair) view.Pairs {
 	name, _ := splitKey(p.Key)
 	row := slices.IndexFunc(j.Plan.Topics, func(r view.Row) bool { return r.Label() == name })
-	if row < 0 || !view.HasSize(j.Plan.Topics[row].Settings) {
+	if row < 0 || !view.HasSize(j.Plan.Topics[row].Settings) || j.Plan.Baseline != nil { // today's settings explain that size
 		return view.Pairs{p}
 	}
 	state := view.LinkOfDocument(view.Document{Question: view.Fit, Cluster: j.Plan.Cluster, Topics: j.Plan.Topics[row : row+1]})

@@ -49,6 +49,7 @@ func (j *job) addPlacements(v *view.Plan, p *planned) {
 		j.addMoves(v, p)
 	case isRunning && slices.ContainsFunc(p.plan.Cases[0].Disks, func(d answer.PlanDisk) bool { return d.New }):
 		v.Placement = view.Plain("Kafka moves no replica to a new disk or broker.")
+	case j.Plan.Baseline != nil: // no export moves replicas whose brokers are only assumed
 	case !isRunning && (v.Placements != nil || isBalanced):
 		v.Uneven = isBalanced || p.target != "" && slices.ContainsFunc(p.Brief().Fixes, onlyBalances)
 		export := view.Action{Label: "Export commands that balance the replicas…", Act: view.ActExportBalanced, Value: view.ExportCommand}

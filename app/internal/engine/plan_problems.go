@@ -34,6 +34,7 @@ func (j *job) problemsOf(invalid *answer.Invalid) (problems []view.Problem) {
 		if text := missingTexts[key]; text != "" && values.Get(key) == "" && !(key == "topic.produce" && view.HasVolume(values)) {
 			problem.Text = text
 		}
+		problem.Text = cmp.Or(j.changeProblem(row, key), problem.Text)
 		if !slices.ContainsFunc(problems, func(other view.Problem) bool { return other.Field == problem.Field && problem.Field != "" }) {
 			problems = append(problems, problem)
 		}

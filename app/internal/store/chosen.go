@@ -38,10 +38,12 @@ func updateChoice(plan, before *view.Document) {
 // preselectedRow returns the largest new topic, or else the largest of the running cluster. It is -1 if all are only compacted.
 func preselectedRow(plan *view.Document) int {
 	defaults := TopicDefaults(plan)
-	best, most := -1, -1.0
+	best, most, change := -1, -1.0, view.ChangeOf(plan)
+	addsTopics := plan.Baseline != nil && slices.Contains(change.Rows, -1)
 	for i, row := range plan.Topics {
 		switch {
 		case cmp.Or(ValuesOf(row).Get("cleanup.policy"), defaults("cleanup.policy")) == "compact":
+		case addsTopics && change.Today(i) != nil:
 		case len(row.Today) == 0:
 			if size := roughSize(row, defaults); size > most {
 				best, most = i, size

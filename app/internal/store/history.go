@@ -42,10 +42,10 @@ func (s *Store) travel(from, to *[]input) {
 			s.unkept = true
 			s.Solved, s.Counts = nil, nil
 		}
-		if then.PlanID != s.PlanID && !s.follows(then.PlanID, then.Plan) {
+		if then.PlanID != s.PlanID && !s.follows(then.PlanID, then.wholePlan()) {
 			delete(s.known, then.PlanID) // its entry has another version, which must stay
 		}
-		if then.PlanID != s.PlanID || len(then.Plan.Topics) != len(s.Plan.Topics) {
+		if then.PlanID != s.PlanID || len(then.Plan.Topics) != len(s.Plan.Topics) || (then.today.whole != nil) != s.EditsToday() {
 			s.renumberRows()
 		}
 		s.replace(then.State)

@@ -157,11 +157,11 @@ func (s *Store) Keep() {
 	if s.hasPartition {
 		s.session.Set(sessionPartition, s.PartitionAddress())
 	}
-	if !s.unkept && s.inSession == s.Plan {
+	if !s.unkept && s.inSession == s.wholePlan() {
 		return
 	}
 	s.session.Remove(sessionPlan) // a failed write must not leave an older plan
-	s.inSession = s.Plan
+	s.inSession = s.wholePlan()
 	s.notKept = false
 	if len(s.Plan.Files) > 0 {
 		return
@@ -174,7 +174,7 @@ func (s *Store) Keep() {
 }
 
 func (s *Store) aboutPlan() KeptPlan {
-	return KeptPlan{ID: s.PlanID, Time: time.Now(), Topics: len(s.Plan.Topics), Title: titleOf(s.Plan), Refused: s.notKept}
+	return KeptPlan{ID: s.PlanID, Time: time.Now(), Topics: len(s.wholePlan().Topics), Title: titleOf(s.wholePlan()), Refused: s.notKept}
 }
 
 func (s *Store) record(about KeptPlan) string {
@@ -190,7 +190,7 @@ func (s *Store) keepPlan() bool {
 	}
 	file := s.writtenPlan().File
 	isNew := !slices.Contains(s.local.Keys(), keptPrefix+s.PlanID)
-	if isNew && (sameValues(s.Plan, s.lookedAt) || isSample(s.Plan)) || !isNew && file == s.known[s.PlanID] {
+	if isNew && (sameValues(s.wholePlan(), s.lookedAt) || isSample(s.wholePlan())) || !isNew && file == s.known[s.PlanID] {
 		return true
 	}
 	about := s.aboutPlan()
@@ -207,7 +207,7 @@ func (s *Store) DeleteKept(id string) {
 	s.deleted = s.local.Get(keptPrefix + id)
 	s.local.Remove(keptPrefix + id)
 	if id == s.PlanID && !s.notKept {
-		s.lookedAt = s.Plan
+		s.lookedAt = s.wholePlan()
 	}
 	s.Keep() // the open plan may fit now
 	s.listKept()
@@ -249,7 +249,7 @@ func (s *Store) TakeLastAddress() string {
 
 // SavePlan passes the file of the plan to a function. The plan then counts as saved.
 func (s *Store) SavePlan(write func(file string)) {
-	plan := s.Plan
+	plan := s.wholePlan()
 	done := func(saved *view.SavedPlan) {
 		if saved.Error != "" {
 			s.LinkProblems = []string{fmt.Sprintf("The plan was not saved. %s.", saved.Error)}
@@ -267,5 +267,5 @@ func (s *Store) SavePlan(write func(file string)) {
 
 // IsUnsaved reports whether the plan has changes that neither the browser nor a file keeps.
 func (s *Store) IsUnsaved() bool {
-	return (len(s.Plan.Files) > 0 || s.notKept) && !sameValues(s.Plan, s.savedPlan)
+	return (len(s.Plan.Files) > 0 || s.notKept) && !sameValues(s.wholePlan(), s.savedPlan)
 }

@@ -19,6 +19,9 @@ func titleOf(plan *view.Document) string {
 	for _, p := range plan.Cluster.Only(link.Service, "brokers", "disk").Without(plan.Question) {
 		words = append(words, p.Key+"="+view.Clip(p.Value))
 	}
+	if plan.Baseline != nil {
+		words = append(words, "from today") //text:yes
+	}
 	return strings.Join(words, ", ")
 }
 

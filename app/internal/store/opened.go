@@ -39,7 +39,7 @@ func (s *Store) OpenLog(row int) {
 	plan := *s.Plan
 	plan.Topics = slices.Clone(plan.Topics)
 	s.setFields(&plan, slices.Concat(s.Counts, s.Solved))
-	topic := plan.Topics[row]
+	topic := s.asRunning(&plan, row)
 	resolved := plan.Resolved().Topics[row].Settings
 	if peak := resolved.Get("topic.peak"); peak != "" { // the plan may have it as a factor
 		topic.Settings = topic.Settings.With("topic.peak", peak)

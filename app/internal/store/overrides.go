@@ -16,7 +16,7 @@ import (
 
 // planOptions are the keys of a plan's cluster that are not settings.
 var planOptions = slices.DeleteFunc(
-	slices.Concat(link.SizingKeys, link.InstanceKeys, link.QuestionKeys, []string{link.ClusterPolicy, link.ClusterFiles, link.ClusterMaps, link.ClusterSeed}),
+	slices.Concat(link.SizingKeys, link.InstanceKeys, link.QuestionKeys, []string{link.ClusterPolicy, link.ClusterFiles, link.ClusterMaps, link.ClusterSeed, view.FactorKey}),
 	func(key string) bool {
 		return key == link.SolveFor || key == link.SolveTopic || key == link.ServiceTopics
 	})

@@ -116,7 +116,9 @@ func (s *Store) AddTopics(pasted []view.Row, fields view.Pairs) {
 func (s *Store) ReplaceTopics(pasted []view.Row, fields view.Pairs) {
 	s.editPlan("", func(plan *view.Document) {
 		s.setFields(plan, fields)
-		plan.Topics = nil
+		if plan.Topics = nil; isSample(s.Plan) { // the cluster of an example is not the user's
+			plan.Baseline, plan.Cluster = nil, plan.Cluster.Without(view.FactorKey)
+		}
 		for i, row := range s.MatchTopics(pasted) {
 			if plan.Topics = appendNamed(plan.Topics, pasted[i]); row >= 0 {
 				plan.Topics[i].Today = s.Plan.Topics[row].Today

@@ -23,7 +23,7 @@ var usualUnits = map[string]string{
 	"min.compaction.lag.ms": "h", "remote.outage.tolerated": "h",
 	"retention.bytes": "GB", "local.retention.bytes": "GB", TopicSize: "GB", PartitionSize: "GB",
 	"stored": "GB", "min.free": "GB", "daily.volume": "GB",
-	"disk": "TB", "segment.bytes": "GiB", "record.value": "kB",
+	view.FactorKey: "x", "disk": "TB", "segment.bytes": "GiB", "record.value": "kB",
 }
 
 // smallerUnits apply from a number that nobody means in a larger unit, such as a message of 500 kB or a disk of 500 TB.
@@ -62,6 +62,9 @@ func (s *Store) Typed(field, key, text string, shown ...string) string {
 		*t = typing{field: field}
 		for _, before := range shown {
 			t.text, t.unit = cmp.Or(t.text, before), cmp.Or(t.unit, unitIn(key, before))
+		}
+		if key == PerTopic && view.IsFactor(t.text) && s.ShowsPlan() && view.HasToday(s.Plan) {
+			t.unit = "x" //text:no
 		}
 	}
 	if isDeletion := strings.HasPrefix(t.text, text); !isDeletion { // deleting from 5min passes through 5m
@@ -103,7 +106,7 @@ func Completed(key, text, unit string) string {
 			unit = "B/s" //text:no
 		}
 	case calc.KindPercent:
-		if key == link.MaxUsage && number < 1 { // a fraction, as in the CLI
+		if (key == link.MaxUsage || key == view.UsedKey) && number < 1 { // a fraction, as in the CLI
 			return strconv.FormatFloat(100*number, 'f', -1, 32) + "%"
 		}
 		unit = cmp.Or(unit, "%")
@@ -138,7 +141,7 @@ func quantityOf(key string) (string, calc.Kind) {
 	key = cmp.Or(readLike[key], key)
 	row, synonym, isSetting := calc.SettingOf(key)
 	switch {
-	case key == link.MaxUsage:
+	case key == link.MaxUsage || key == view.UsedKey:
 		return key, calc.KindPercent
 	case key == PeakHours || synonym != nil: // the label or the key names the unit
 		return key, calc.KindCount

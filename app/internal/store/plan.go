@@ -36,7 +36,7 @@ func NewPlan() view.Document {
 }
 
 // IsNewPlan reports whether the plan equals [NewPlan].
-func (s *Store) IsNewPlan() bool { return len(s.Plan.Topics) == 1 && s.Plan.Equal(NewPlan()) }
+func (s *Store) IsNewPlan() bool { return len(s.Plan.Topics) == 1 && s.wholePlan().Equal(NewPlan()) }
 
 func (s *Store) setPlan(plan view.Document) {
 	if len(plan.Topics) == 0 {
@@ -63,8 +63,11 @@ func (s *Store) editPlan(gesture string, edit func(*view.Document)) {
 	edit(&plan)
 	updateChoice(&plan, s.Plan)
 	if !plan.Equal(*s.Plan) {
+		before := s.Plan
 		s.remember(gesture)
-		s.setPlan(plan)
+		if s.setPlan(plan); s.EditsToday() {
+			s.today = s.today.following(before, s.Plan)
+		}
 		s.Edited, s.unkept = true, true
 	}
 }
@@ -80,6 +83,8 @@ func (s *Store) setFields(plan *view.Document, fields view.Pairs) {
 		case s.IsLocked(SettingOfField(key)) || row >= len(plan.Topics):
 		case row < 0:
 			plan.Cluster = plan.Cluster.With(key, f.Value)
+		case plan.Baseline != nil:
+			setChangedField(plan, row, key, f.Value)
 		default:
 			plan.Topics[row] = withField(plan.Topics[row], key, f.Value)
 		}

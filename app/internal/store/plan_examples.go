@@ -14,6 +14,7 @@ var PlanExamples = []Example{
 		link: "topic.size=2.4TB&measured.retention.ms=3d&retention.ms=6d&partitions=24&replication.factor=3&brokers=6"},
 	{Name: "Several disks", view: link.ClusterView, link: severalDisks},
 	AddedDiskExample,
+	ChangeExample,
 	{Name: "60 brokers", view: link.SizingView, link: sixtyBrokers},
 	{Name: "IBM Event Streams", view: link.ServiceView, link: reservedStorage},
 }
@@ -21,8 +22,15 @@ var PlanExamples = []Example{
 // AddedDiskExample shows what Kafka puts into a directory that is added to log.dirs.
 var AddedDiskExample = Example{Name: "New disk, new topic", view: link.ClusterView, link: addedDisk}
 
+// ChangeExample overflows on its way between two states that both fit. docs/how-kafka-uses-your-disk.md has its card.
+var ChangeExample = Example{Name: "Change to a running cluster", view: link.ClusterView, link: link.Encode(link.Decode(changedCluster).
+	With("baseline.plan", "v=1&view=cluster&c-source=scenario&"+clusterToday))[len("v=1&"):]}
+
 //text:no
 const (
+	clusterToday   = "topic.name=orders&topic.produce=12MB/s&retention.ms=3d&partitions=24&replication.factor=3&brokers=6&disk=2TB"
+	changedCluster = "topic.name=orders&topic.produce=4MB/s&retention.ms=9d&partitions=24&replication.factor=3&brokers=6&disk=2TB"
+
 	severalDisks = "topic.name=orders&topic.produce=10MB/s&retention.ms=7d&partitions=8&replication.factor=3&brokers=6&racks=3&log.dirs=3&spread=even&disk=15TB" +
 		"&more.topics=clicks,12,3,20000/s,,retention.ms=3d record.value=1kB compression.ratio=4:1;app-logs,12,2,400GB/d,,retention.ms=3d;" +
 		"payments,6,3,400kB/s,,retention.ms=14d;audit,3,3,15GB/d,,retention.ms=30d"

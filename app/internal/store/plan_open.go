@@ -30,7 +30,8 @@ func isSample(plan *view.Document) bool {
 
 // HasSampleTopics reports whether nobody has entered the topics, so that pasted ones replace them.
 func (s *Store) HasSampleTopics() bool {
-	return isSample(s.Plan) || sameValues(&view.Document{Topics: s.Plan.Topics}, &view.Document{Topics: NewPlan().Topics})
+	isDeclared := s.wholePlan().Baseline != nil
+	return isSample(s.wholePlan()) || !isDeclared && sameValues(&view.Document{Topics: s.Plan.Topics}, &view.Document{Topics: NewPlan().Topics})
 }
 
 // OpenPlan shows another plan, in one undo step. Both are among the kept plans afterwards, unless [Store.AsksToDiscard].
@@ -88,7 +89,7 @@ func (s *Store) openAsKept(plan view.Document) {
 
 func (s *Store) openPlan(plan view.Document, id string) {
 	s.remember("")
-	s.PlanID = id
+	s.PlanID, s.today = id, todayEditor{}
 	s.unkept, s.notKept = false, false
 	s.planFilesID = 0
 	if len(plan.Files) > 0 {
@@ -112,7 +113,7 @@ func (s *Store) reopen(id string) bool {
 	then, found := s.history.lastWithPlan(id)
 	if found {
 		s.leavePlan(func() {
-			s.openPlan(*then.Plan, id)
+			s.openPlan(*then.wholePlan(), id)
 			s.savedPlan, s.lookedAt = then.savedPlan, then.lookedAt
 			s.unkept = true
 		})

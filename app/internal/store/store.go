@@ -31,7 +31,8 @@ type input struct {
 	sample       []string     // see [observationsOfExample]
 
 	Plan        *view.Document // replaced by each change
-	PlanID      string         // stays while the plan is edited
+	today       todayEditor
+	PlanID      string // stays while the plan is edited
 	planFilesID int
 	savedPlan   *view.Document // the version that was last opened or saved as a file
 	lookedAt    *view.Document // a version that gets no entry among the kept plans, as that of a link; may be nil

@@ -121,6 +121,7 @@ type Plan struct {
 
 	// The picture is one of these.
 	Cases  []Case
+	Course *Case  `json:",omitempty"` // beside Cases: the deciding one of a change, from today on
 	Usage  *Plot  // of a service that deletes by disk usage
 	Limits *Table // of a service without disks, or the verdicts of all services
 
@@ -160,7 +161,7 @@ type Way struct {
 // TopicResult is what an answer adds to a topic's row.
 type TopicResult struct {
 	Class     string `json:",omitempty"` // its fill in the picture; "" for [OtherTopicsClass]
-	Rate      string `json:",omitempty"` // of the bytes written, as it would be typed; see [HasCalculatedRate]
+	Rate      string `json:",omitempty"` // of the bytes written, as it would be typed; "" unless a factor or [HasCalculatedRate] applies
 	Rejection string `json:",omitempty"`
 }
 
@@ -187,6 +188,9 @@ type Case struct {
 	Drawing   string // an svg element
 	Legend    []LegendItem
 }
+
+// CourseCase is the ID of [Plan.Course].
+const CourseCase = "time"
 
 // SumLine is a line of the breakdown.
 type SumLine struct{ Class, Label, Note, Figure string }

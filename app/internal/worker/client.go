@@ -18,6 +18,8 @@ type message struct {
 	Request *view.Request `json:",omitempty"`
 	Files   []sentFile    // nil unless FilesID has changed
 	Kept    keptRows
+	// KeepsBaseline stands for the baseline of the previous plan.
+	KeepsBaseline bool `json:",omitempty"`
 }
 
 // Packet is an encoded message, with the content of its new files. Encoding 12 MB of them as text would block the page.
@@ -41,14 +43,15 @@ type Client struct {
 	canceled bool // the running request is no longer wanted
 	waiting  []view.Request
 	filesID  int
-	files    []view.File // that the server has
-	rows     []view.Row  // of the last plan that it received
+	files    []view.File    // that the server has
+	rows     []view.Row     // of the last plan that it received
+	baseline *view.Document // of that plan
 }
 
 // Start starts the server if it is not running.
 func (c *Client) Start() {
 	if c.send == nil {
-		c.filesID, c.files, c.rows = 0, nil, nil
+		c.filesID, c.files, c.rows, c.baseline = 0, nil, nil, nil
 		c.send = c.Dial(c.receive, c.crashed)
 	}
 }
@@ -84,7 +87,10 @@ func (c *Client) next() {
 	m := message{Seq: c.seq, Request: new(r)}
 	if r.Plan != nil {
 		m.Request.Plan, m.Kept = changedRows(*r.Plan, c.rows)
-		c.rows = r.Plan.Topics
+		if m.KeepsBaseline = r.Plan.Baseline != nil && r.Plan.Baseline == c.baseline; m.KeepsBaseline {
+			m.Request.Plan.Baseline = nil
+		}
+		c.rows, c.baseline = r.Plan.Topics, r.Plan.Baseline
 	}
 	var contents [][]byte
 	if r.FilesID != 0 && r.FilesID != c.filesID {

@@ -29,6 +29,7 @@ type Server struct {
 func Serve(s Server) {
 	var files []view.File
 	var rows []view.Row
+	var baseline *view.Document
 	for packet := range s.Inbox {
 		var m message
 		if err := json.Unmarshal([]byte(packet.Text), &m); err != nil {
@@ -45,7 +46,10 @@ func Serve(s Server) {
 		}
 		if plan := m.Request.Plan; plan != nil {
 			rows = m.Kept.restore(plan.Topics, rows)
-			plan.Topics = slices.Clone(rows)
+			if !m.KeepsBaseline {
+				baseline = plan.Baseline
+			}
+			plan.Topics, plan.Baseline = slices.Clone(rows), baseline
 		}
 		response := s.Handle(*m.Request, s.progress(m.Seq))
 		response.Seq = m.Seq

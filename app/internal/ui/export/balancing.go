@@ -33,7 +33,7 @@ type balancing struct {
 
 // balances reports whether the dialog's format carries out a balanced placement.
 func (m *Menu) balances(p *ui.Page) bool {
-	creates := m.format == view.ExportCommand && len(p.Plan.Today) == 0
+	creates := m.format == view.ExportCommand && !view.HasToday(p.Plan)
 	return p.ShowsPlan() && (creates || m.format == view.ExportMoves) && p.ShowsBalanced() && !m.balancing.skipped
 }
 
@@ -64,7 +64,7 @@ func (m *Menu) balancingDialog(p *ui.Page) (title string, content any) {
 	}
 	return cmp.Or(out.Title, anyTitle), ui.El("div.sub#balancing",
 		ui.When(figures != nil, ui.Figures(figures, true)), clusterSummary(p, out), b.notices(p), ui.When(steps != nil, ui.El("ol.way-out", steps)),
-		ui.When(out.NeedsScan && len(p.Plan.Today) == 0, alternatives(p)),
+		ui.When(out.NeedsScan && !view.HasToday(p.Plan), alternatives(p)),
 		ui.El("p.small#export-dialog-said", ui.Attrs{"role", "status"}, m.status))
 }
 

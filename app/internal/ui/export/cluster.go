@@ -24,9 +24,9 @@ func collectSteps(p *ui.Page, out *view.Balancing) []any {
 			ui.Anchor("docs/install.html", "Install the CLI"), p.Commands("the scan command", ui.ScanCommand)}
 	}
 	collect := scan("Scan the cluster.")
-	if len(p.Plan.Today) == 0 {
+	if !view.HasToday(p.Plan) {
 		collect = scan("Scan the new, empty cluster.")
-	} else if !view.HasSnapshot(p.Plan.Files) && !out.NeedsRacks {
+	} else if len(p.Plan.Files) > 0 && !view.HasSnapshot(p.Plan.Files) && !out.NeedsRacks {
 		collect = []any{ui.El("b", "List the replicas."), " ", "Replace HOST, and run this. It changes nothing.",
 			p.Commands("the commands that list the replicas", replicaCommands...)}
 	}

@@ -12,6 +12,9 @@ import (
 // causes returns the line below the headline, and the findings that it leaves.
 func (v *View) causes() (summary view.Words, rest []view.Words) {
 	a := v.answer
+	if v.differences.count > 0 && a.Course != nil { // the list of changes says what was asked
+		return slices.Concat(a.Causes[:min(len(a.Causes), 1)]...), a.Causes[min(len(a.Causes), 1):]
+	}
 	if len(a.Causes) > 0 && (a.Level == view.Error || a.Level == view.Warning || v.page.Text(link.ClusterSteps) != "") {
 		return a.Causes[0], a.Causes[1:]
 	}

@@ -47,6 +47,7 @@ var helps = map[string]string{
 	"retention.bytes":    "retention.bytes limits each partition, and not the whole topic.",
 	"partitions":         "If this is empty, a count that spreads the topic evenly is assumed.",
 	"replication.factor": "replication.factor counts all copies, including the leader.",
+	view.FactorKey:       "Enter 2x for twice today's throughput. A topic's own value, such as 3x, replaces it.",
 	link.Racks:           "Enter the number of racks or zones. The brokers are spread evenly.",
 	view.LogDirs:         "Enter the number of log directories per broker, each on its own disk.",
 	link.Survive:         "The other brokers keep enough free space for the lost replicas.",
@@ -82,7 +83,7 @@ func (v *View) field(row int, key, label, fallback string) field {
 		topic := v.plan.Topics[row]
 		entered, today, f.Text = topic.Settings, topic.Today, store.FieldText(topic, key)
 	}
-	isRule := key == "partitions" && view.IsCountRule(f.Text)
+	isRule := key == "partitions" && view.IsCountRule(f.Text) || key == store.PerTopic && view.IsFactor(f.Text)
 	if f.Text != "" && !isRule && key != "disk" && key != peak { // which may be a list and a factor, so the answer validates them
 		f.Problem = store.SettingProblem(setting, entered.Get(setting))
 	}
@@ -91,9 +92,7 @@ func (v *View) field(row int, key, label, fallback string) field {
 	if reading := store.RawReading(key, f.Text); reading != "" && f.Problem == "" {
 		f.Note = "= " + reading
 	}
-	if was := today.Get(key); was != "" && f.Text != "" && strings.TrimSpace(f.Text) != was {
-		f.Note = strings.TrimPrefix(f.Note+", "+fmt.Sprintf("%s today", view.Clip(was)), ", ")
-	}
+	v.markToday(&f, row, key, today.Get(key))
 	switch {
 	case p.IsSolved(name) && (key != store.Messages || f.Text != ""):
 		f.Look = solving

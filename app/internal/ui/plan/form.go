@@ -153,7 +153,7 @@ func (v *View) otherSettings() ui.Node {
 	p.OpenWhen(ui.OtherSettingsID, opens)
 	hint := cmp.Or(ui.If(p.IsOpen(ui.OtherSettingsID), "For the cluster, and for all topics"), strings.Join(entered, ", "), "Growth, time to plan, price, segments")
 	return p.Fold(ui.OtherSettingsID, "All other settings", hint, func() any {
-		return []any{drawEntries(fields), ui.When(v.scope() == view.BrokerStorage || p.Text(link.ClusterSteps) != "", v.steps()), drawEntries([]field{overrides}),
+		return []any{drawEntries(fields), ui.When(v.scope() == view.BrokerStorage && !p.EditsToday() || p.Text(link.ClusterSteps) != "", v.steps()), drawEntries([]field{overrides}),
 			ui.El("p.cap", "A topic's own value takes precedence.", " ", ui.AllKeysLink())}
 	})
 }

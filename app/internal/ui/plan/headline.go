@@ -26,12 +26,12 @@ func (v *View) headlineSection() ui.Node {
 	}
 	isLarge := isSolution && len(headline.String()) <= shortHeadline
 	actions := slices.DeleteFunc(slices.Clone(a.Actions), func(a view.Action) bool { return a.Act == view.ActExport && p.Embed != nil })
-	return ui.El("section.answer.lead", v.dimmed("Result"), ui.When(p.Embed == nil, v.questions()),
+	return ui.El("section.answer.lead", v.dimmed("Result"), ui.When(p.Embed == nil && !p.EditsToday(), v.questions()),
 		ui.El("div.headline#sentence", ui.Attrs{"data-verdict", a.Status},
 			ui.El("p.title", ui.Attrs{"class", ui.If(isLarge, "solution")}, ui.When(!isSolution || a.Level != view.OK, ui.Icon(a.Level)), headline),
 			ui.El("p.summary", summary)),
 		missing, p.NoticeList(slices.Concat(v.problemNotices(), v.stepNotices(), a.Notices)...),
-		ui.El("div.acts", v.placementSwitch(), v.useButton(), ui.Buttons("", actions), v.pinButton()), v.pinned())
+		ui.El("div.acts", v.placementSwitch(), v.useButton(), ui.Buttons("", actions), ui.El("span.aside", v.declareButton(), v.pinButton())), v.changes(), v.pinned())
 }
 
 // joinFigures makes one word of a figure with two units, such as 3 days 12 hours, so that all of it is enlarged.

@@ -21,7 +21,7 @@ func (v *View) overridesOf(row int) view.Pairs {
 	if row != view.ClusterRow {
 		return v.plan.Topics[row].Settings.Without(v.rowKeys(row)...)
 	}
-	fields := slices.Concat(v.clusterFields(), v.otherFields())
+	fields := slices.Concat(v.clusterFields(), v.otherFields(), v.todayFields())
 	return slices.DeleteFunc(v.plan.Cluster.Without(link.ClusterSteps), func(p view.Pair) bool { return hasField(fields, p.Key) })
 }
 
@@ -60,7 +60,7 @@ func (v *View) handleOverrides(e ui.Event) bool {
 
 // promptFor appends a key to the overrides for the user to complete, unless it has a field or a value.
 func (v *View) promptFor(row int, key string) {
-	shown := hasField(slices.Concat(v.clusterFields(), v.otherFields()), key)
+	shown := hasField(slices.Concat(v.clusterFields(), v.otherFields(), v.todayFields()), key)
 	if row != view.ClusterRow {
 		shown = slices.Contains(v.rowKeys(row), key)
 	}

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
@@ -21,7 +22,15 @@ func (v *View) picture() any {
 	case len(a.Cases) == 0:
 		return nil
 	}
-	shown := v.selectedCase()
+	shown, tabs := v.selectedCase(), drawn.Cases
+	if a.Course != nil && !v.showsUnbalanced {
+		if tabs = slices.Concat([]view.Case{*a.Course}, tabs); len(tabs) == 2 {
+			tabs[1].Label = "Each disk"
+		}
+		if v.shownCase == view.CourseCase || v.shownCase == "" && !v.barsFirst {
+			shown = a.Course
+		}
+	}
 	legend := shown.Legend
 	if shown.Chart != nil {
 		legend = shown.Chart.Legend
@@ -31,8 +40,8 @@ func (v *View) picture() any {
 			ui.Attrs{"type", "button", "data-act", actCase, "data-value", c.ID, "aria-pressed", ui.Bool(c.ID == shown.ID)},
 			ui.El("span", c.Label), " ", ui.El("b", ui.Icon(c.Level), c.Figure), v.pinnedCase(c.ID))
 	}
-	return ui.El("section.plan-picture#picture", v.dimmed("Disks at their peak"), alone,
-		ui.When(len(drawn.Cases) > 1, ui.El("div.cases", ui.Attrs{"role", "group", "aria-label", "Case to show"}, ui.Each(drawn.Cases, tab))),
+	return ui.El("section.plan-picture#picture", v.dimmed(cmp.Or(ui.If(shown == a.Course, "The fullest disk over time"), "Disks at their peak")), alone,
+		ui.When(len(tabs) > 1, ui.El("div.cases", ui.Attrs{"role", "group", "aria-label", "Case to show"}, ui.Each(tabs, tab))),
 		ui.El("p#case-why", ui.Attrs{"aria-live", "polite"}, shown.Sentence, " ", ui.El("span#placed", drawn.Placement)),
 		ui.Memo(shown, drawing), ui.When(len(legend) > 0, ui.Legend(legend)))
 }

@@ -1,14 +1,10 @@
 package plan
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc/link"
 )
 
 const actPin = "pin-answer"
@@ -25,13 +21,13 @@ func (v *View) togglePin() {
 }
 
 func (v *View) pinButton() any {
-	return ui.When(v.page.Pin == nil && v.page.Embed == nil && !v.answer.Incomplete,
+	return ui.When(v.page.Pin == nil && v.page.Embed == nil && !v.answer.Incomplete && !v.page.EditsToday(),
 		ui.Button(".bare#"+actPin, view.Action{Label: "Pin to compare", Act: actPin}, "aria-disabled", ui.If(!v.canPin(), "true")))
 }
 
 // pinned draws the pinned headline, and how its plan differs from the current one.
 func (v *View) pinned() any {
-	if v.page.Pin == nil {
+	if v.page.Pin == nil || v.page.EditsToday() {
 		return nil
 	}
 	if v.page.Pin.Plan == v.plan && !v.outdated && v.inPin != v.answer { // its slower cases may have arrived since
@@ -39,7 +35,7 @@ func (v *View) pinned() any {
 		v.page.PinAnswer(v.answer)
 	}
 	return ui.El("div.pinned-answer#pinned-answer", ui.El("b", "Pinned"),
-		ui.El("div", ui.El("p", v.page.Pin.Headline), ui.El("p", comparison(v.page.Pin.Plan, v.plan))),
+		ui.El("div", ui.El("p", v.page.Pin.Headline), ui.El("p", v.comparison(v.page.Pin.Plan))),
 		ui.Button(".bare#"+actPin, view.Action{Label: "Unpin", Act: actPin}))
 }
 
@@ -51,39 +47,19 @@ func (v *View) pinnedCase(id string) any {
 	return nil
 }
 
-// comparison names the first values in which two plans differ.
-func comparison(pinned, current *view.Document) (words view.Words) {
-	const most = 3
-	count := 0
-	add := func(label, before, after string) {
-		if before == after {
-			return
-		}
-		if count++; count <= most {
-			words = append(words, view.Sprintf("%s changed from %s to %s. ", label, view.Strong(view.Clip(cmp.Or(before, notSet))), view.Strong(view.Clip(cmp.Or(after, notSet))))...)
-		}
+// comparison names the first values in which the plan differs from the pinned one.
+func (v *View) comparison(pinned *view.Document) view.Words {
+	rows := view.MatchRows(pinned.Topics, v.plan.Topics)
+	for i := 0; i < len(rows) && len(rows) == len(pinned.Topics); i++ { // a topic may have been renamed
+		rows[i] = i
 	}
-	compare := func(suffix string, before, after view.Pairs) {
-		for _, p := range slices.Concat(after, slices.DeleteFunc(slices.Clone(before), func(p view.Pair) bool { return after.Get(p.Key) != "" })) {
-			add(cmp.Or(labels[p.Key], p.Key)+suffix, before.Get(p.Key), after.Get(p.Key))
-		}
+	d := v.differencesOf(pinned, v.plan, rows)
+	d.addValue("Question", questionLabels[pinned.Question], questionLabels[v.plan.Question])
+	if old, now := pinned.Baseline, v.plan.Baseline; (old == nil) != (now == nil) || old != nil && !old.Equal(*now) {
+		d.add("Today's cluster differs.")
 	}
-	cluster := func(d *view.Document) view.Pairs { return link.Override(d.Today, d.Cluster).Without(d.Question) }
-	compare("", cluster(pinned), cluster(current))
-	add("Topics", view.Number(len(pinned.Topics)), view.Number(len(current.Topics)))
-	for i, row := range current.Topics[:min(len(pinned.Topics), len(current.Topics))] {
-		if old := pinned.Topics[i]; old.Name != row.Name && len(pinned.Topics) != len(current.Topics) || count > most {
-			break // the later rows have moved, or there is no room for them
-		} else if !slices.Equal(old.Settings, row.Settings) {
-			compare(ui.If(len(current.Topics) > 1, " ("+view.Clip(row.Label())+")"), store.ValuesOf(old), store.ValuesOf(row))
-		}
-	}
-	add("Question", questionLabels[pinned.Question], questionLabels[current.Question])
-	switch {
-	case count == 0:
+	if d.count == 0 {
 		return view.Plain("Change a value, or open another plan, to compare the answers.")
-	case count > most:
-		return append(words, view.Plain("More values differ.")...)
 	}
-	return words
+	return d.words()
 }

@@ -22,6 +22,9 @@ type View struct {
 	defaults    func(key string) string // of the topics
 	service     view.Service
 	grows       bool
+	change      *view.Change // nil unless the plan has a cluster of today
+	differences differences  // from that cluster
+	barsFirst   bool
 	missing     []view.Problem // units, and the retentions that measured sizes need
 
 	answer   *view.Plan // the last one; empty if these topics have never had any
@@ -39,6 +42,7 @@ type View struct {
 	tried     triedFix
 	table     tableState
 	draft     draft
+	todayForm todayForm
 	inPin     *view.Plan // the answer that was last copied to the pin
 }
 
@@ -66,7 +70,7 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 
 	clear(v.atField)
 	form := v.form() // the headline has the problems that no field shows
-	layout := ui.Layout{Top: []any{v.headlineSection(), v.picture(), v.fixes()}, Form: form, Rest: []any{v.breakdown(), v.folds()}}
+	layout := ui.Layout{Top: []any{v.headlineSection(), v.picture(), v.fixes()}, Form: form, Rest: []any{v.breakdown(), v.folds(), v.todayDialog()}}
 	if v.problems == nil && v.answer.Headline != nil {
 		layout.Result = &v.answer.Result
 	}
@@ -92,6 +96,9 @@ func (v *View) follow(p *ui.Page) {
 	v.outdated = true // until the next render
 	v.defaults, v.missing = store.TopicDefaults(p.Plan), nil
 	v.service, v.grows = view.ServiceOf(p.Plan.Cluster), p.Plan.Grows()
+	if v.change, v.differences = view.ChangeOf(p.Plan), (differences{}); v.change != nil {
+		v.differences, v.barsFirst = v.differencesOf(&v.change.Before, p.Plan, v.change.Rows), v.change.OnlyMovesReplicas(p.Plan)
+	}
 	v.checkUnits(view.ClusterRow, p.Plan.Cluster.Without(p.Plan.Question))
 	for i, row := range p.Plan.Topics {
 		v.checkUnits(i, row.Settings)
@@ -127,7 +134,7 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 	}
 	v.follow(p)
 	switch {
-	case v.handleTable(e) || v.handleSteps(e) || v.handleService(e) || v.handleOverrides(e) || v.handleDocument(e):
+	case v.handleToday(e) || v.handleTable(e) || v.handleSteps(e) || v.handleService(e) || v.handleOverrides(e) || v.handleDocument(e):
 	case e.Act == actCase:
 		v.shownCase = e.Value
 	case e.Act == actPicture:
@@ -167,7 +174,7 @@ func (v *View) enter(e ui.Event) {
 
 func isField(name string) bool {
 	row, _ := view.ParseField(name)
-	return row != view.ClusterRow || store.IsClusterKey(name)
+	return row != view.ClusterRow || store.IsClusterKey(name) || name == view.UsedKey
 }
 
 // step changes the value of a field with an arrow key.
@@ -191,7 +198,7 @@ func (v *View) goTo(name string) {
 		return
 	}
 	if row == view.ClusterRow {
-		p.SetOpen(ui.OtherSettingsID, p.IsOpen(ui.OtherSettingsID) || !hasField(v.clusterFields(), key))
+		p.SetOpen(ui.OtherSettingsID, p.IsOpen(ui.OtherSettingsID) || !hasField(slices.Concat(v.clusterFields(), v.todayFields()), key))
 	} else {
 		key = v.keyWithField(row, key)
 		v.table.kept[row], v.table.opened[row] = true, v.table.opened[row] || !slices.Contains(v.columnKeys(row), key)

@@ -43,7 +43,7 @@ func (v *View) BeforePrint() {
 
 // printedSettings lists what is set under "All other settings", which is not printed.
 func (v *View) printedSettings() any {
-	printed := v.clusterFields()
+	printed := slices.Concat(v.clusterFields(), v.todayFields())
 	others := slices.DeleteFunc(slices.Clone(v.plan.Cluster), func(p view.Pair) bool { return hasField(printed, p.Key) })
 	return ui.When(len(others) > 0, ui.El("p", fmt.Sprintf("Other settings: %s", store.OverridesText(others))))
 }

@@ -29,6 +29,7 @@ var labels = map[string]string{
 	peak: "Daily peak", peakHours: "Hours per day", policy: "Cleanup", keyCount: "Keys in the topic", tiering: "Tiered storage", localRetention: "Local retention",
 	store.TopicSize: "Measured size", store.PartitionSize: "Measured size", view.MeasuredRetention: "At retention",
 	"brokers": "Brokers", link.Racks: "Racks or zones", view.LogDirs: "Disks per broker", "disk": "Size of each disk",
+	view.FactorKey: "Throughput factor", view.UsedKey: "Disk usage today", view.PlacementKey: "Placement", link.Service: "Service",
 }
 
 var hints = map[string]string{
@@ -123,9 +124,13 @@ func (v *View) cell(row int, key string) field {
 		if topic.Today != nil {
 			f.Placeholder = cmp.Or(f.Placeholder, unknown)
 		}
-		if f.Look != solving && view.HasCalculatedRate(topic) {
-			f.Look, f.Placeholder = calculated, v.answer.Topics[topic.Label()].Rate
+		switch rate := v.answer.Topics[topic.Label()].Rate; {
+		case f.Look == solving:
+		case view.HasCalculatedRate(topic) || f.value() == "" && rate != "":
+			f.Look, f.Placeholder = calculated, rate
 			f.Problem = ui.If(topic.Settings.Get(key) == "", f.Problem) // otherwise the field for messages has it
+		case rate != "" && (v.isScaled(row) || view.IsFactor(f.Text)):
+			f.Note = "→ " + rate
 		}
 	case "retention.ms":
 		if topic.LacksRetention() && f.Look == "" {
@@ -209,7 +214,7 @@ type rowFields struct {
 // row draws a topic. Its details are fields if the user has opened them or one has a problem, and otherwise a summary.
 func (v *View) row(row int) ui.Node {
 	t, name := &v.table, v.plan.Topics[row].Label()
-	d := rowFields{Index: row, Name: name, Result: v.answer.Topics[name], IsNew: len(v.plan.Today) > 0 && len(v.plan.Topics[row].Today) == 0,
+	d := rowFields{Index: row, Name: name, Result: v.answer.Topics[name], IsNew: v.change != nil && v.change.Today(row) == nil,
 		Columns: v.cells(row, v.columnKeys(row)...), Day: v.dayNote(row), HasLog: v.page.Embed == nil}
 	if v.hasOnlyColumns(row) {
 		return ui.Memo(d, drawRow)

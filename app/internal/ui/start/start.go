@@ -42,6 +42,7 @@ func Render(p *ui.Page) ui.Node {
 		ui.El("p.also", ui.El("span", "Also:"), //text:yes
 			ui.Anchor("docs/how-kafka-uses-your-disk.html", "How Kafka uses your disk"),
 			exampleLink(link.ServiceView, "Managed service limits"),
+			linkTo(link.ClusterView, store.ChangeExample.Link(), "Changing a running cluster"),
 			linkTo(link.ClusterView, store.AddedDiskExample.Link(), "Adding a disk to log.dirs"),
 			exampleLink(link.TieredView, "Tiered storage (KAFKA-15682)"),
 			// Until the program runs, web/host.js keeps a click on this button, and dropped files in this field.
