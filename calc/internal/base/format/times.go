@@ -52,3 +52,15 @@ func TimeRange(earliest, latest units.Millis) string {
 	}
 	return fmt.Sprintf("%s to %s", low, high) //text:yes
 }
+
+// Nearest rounds a time to the nearest value that two units can show.
+func Nearest(t units.Millis) units.Millis {
+	for _, u := range [...]struct{ from, unit units.Millis }{
+		{100 * units.Day, units.Day}, {units.Day, units.Hour}, {10 * units.Minute, units.Minute}, {10 * units.Second, units.Second},
+	} {
+		if t >= u.from && t < units.Never-u.unit {
+			return (t + u.unit/2) / u.unit * u.unit
+		}
+	}
+	return t
+}

@@ -18,10 +18,10 @@ import (
 // Caution returns the label of a fix, such as "deletes records; needs a broker restart", or "" if it needs none.
 func Caution(e effect.Effect) string {
 	var clauses []string
-	switch e.Loss {
-	case effect.Retained:
+	switch {
+	case e.Loss == effect.Retained:
 		clauses = append(clauses, "deletes records")
-	case effect.Expired:
+	case e.Loss == effect.Expired && !e.IsHarmless:
 		clauses = append(clauses, "deletes records sooner")
 	}
 	if e.Restart {
@@ -136,7 +136,11 @@ func LossClause(e effect.Effect) string {
 		return ""
 	}
 	if e.Loss == effect.Expired && e.NewLife > 0 {
-		return fmt.Sprintf("records stay for %s, not %s", format.Duration(e.NewLife), format.Duration(e.OldLife))
+		now, before := format.Duration(format.Nearest(e.NewLife)), format.Duration(format.Nearest(e.OldLife))
+		if now == before {
+			return fmt.Sprintf("records still stay for about %s", now)
+		}
+		return fmt.Sprintf("records stay for %s, not %s", now, before)
 	}
 	c := e.Changes[0]
 	switch {

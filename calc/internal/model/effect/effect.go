@@ -96,6 +96,9 @@ type Effect struct {
 	Retention calc.Millis
 	// OldLife and NewLife are how long records stay readable. They are 0 unless a simulation shows a shorter time.
 	OldLife, NewLife calc.Millis
+	// IsHarmless reports that a simulation shows records to stay for their whole retention time, or as long as before. A loss of
+	// [Expired] records then needs no warning.
+	IsHarmless bool
 }
 
 // Deletes reports whether any record is deleted sooner than before.

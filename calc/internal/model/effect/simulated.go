@@ -21,11 +21,12 @@ func OfRuns(before, after *calc.Answer) Effect {
 		}
 	}
 	from, to := simulatedLife(before), simulatedLife(after)
-	if 0 < to && to < from-from/100 && now.MeanRate() == old.MeanRate() {
+	isShorter := to < from-from/100
+	if 0 < to && isShorter && now.MeanRate() == old.MeanRate() {
 		e.Loss = max(e.Loss, Expired)
-		e.OldLife = from
-		e.NewLife = to
+		e.OldLife, e.NewLife = Life(before), Life(after)
 	}
+	e.IsHarmless = to > 0 && (from > 0 && !isShorter || 0 <= e.Retention && e.Retention <= to)
 	return e
 }
 
@@ -44,6 +45,8 @@ func (e Effect) Or(other Effect) Effect {
 	restart := e.Restart || other.Restart
 	if other.Loss > e.Loss {
 		e = other
+	} else if other.Loss == e.Loss {
+		e.IsHarmless = e.IsHarmless && other.IsHarmless
 	}
 	e.Restart = restart
 	return e

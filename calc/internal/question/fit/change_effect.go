@@ -173,7 +173,7 @@ func (c Change) addCautions(d *brief.Draft) {
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: explain.TimeNotReached, Says: explain.TimeCutsLater})
 	}
 	d.Say(brief.Risk, advice.Cautions(effect.Effect{Restart: c.Restart, AtCreation: c.AtCreation})...)
-	if c.Loss == effect.Expired && c.NewLife == 0 { // no simulation shows it
+	if c.Loss == effect.Expired && c.NewLife == 0 && !c.IsHarmless { // no simulation shows it
 		d.Say(brief.Note, advice.Cautions(effect.Effect{Loss: effect.Expired, Policy: c.Policy})...)
 	}
 }
@@ -190,7 +190,9 @@ func (c Change) loss() brief.Entry {
 	case len(c.Changes) > 0 && c.Changes[0].Key == "cleanup.policy": // the warning alone would not say what the change does
 		entry.Alerts = []brief.Part{brief.Finding{Verdict: explain.Deletes, Fact: brief.Text(clause)}}
 	default:
-		entry.Alerts = []brief.Part{explain.Loss{Expired: c.Loss == effect.Expired}}
+		if c.Loss == effect.Retained || !c.IsHarmless {
+			entry.Alerts = []brief.Part{explain.Loss{Expired: c.Loss == effect.Expired}}
+		}
 		sentence := brief.Text(advice.LossSentence(c.Effect))
 		entry.Causes = []brief.Part{sentence}
 		if c.Loss == effect.Expired && c.NewLife > 0 {

@@ -30,17 +30,7 @@ type Explanation struct {
 // TellsUsage is what a throughput adds to an answer that says nothing else about it.
 const TellsUsage = "for the disk usage"
 
-// about rounds a time to the nearest value that two units can show.
-func about(t calc.Millis) calc.Millis {
-	for _, u := range [...]struct{ from, unit calc.Millis }{
-		{100 * calc.Day, calc.Day}, {calc.Day, calc.Hour}, {10 * calc.Minute, calc.Minute}, {10 * calc.Second, calc.Second},
-	} {
-		if t >= u.from && t < calc.Never-u.unit {
-			return (t + u.unit/2) / u.unit * u.unit
-		}
-	}
-	return t
-}
+func about(t calc.Millis) calc.Millis { return format.Nearest(t) }
 
 // rate is a throughput in the units of the answer.
 type rate measured.PerDay
