@@ -181,7 +181,10 @@ func (r *Result) OldestText(t *Topic) string {
 	if t.Oldest == nil {
 		return ""
 	}
-	return roundedDown(*t.Oldest)
+	if t.isOldestLowerBound { // the date of a segment is that of its newest record
+		return "≥ " + format.Duration(*t.Oldest)
+	}
+	return format.Duration(*t.Oldest)
 }
 
 // ExpectedText returns a topic's expected size, such as "405–425 GiB", or "" if it has none.
