@@ -88,7 +88,7 @@ func topBrief(p *ui.Page, r view.Result) (*view.Result, bool) {
 	case check.Data.Brief.Level == view.OK && result.Level != view.Error && p.Settings.IsSet(view.MetadataRetention):
 		result.Causes = slices.Concat([]view.Words{slices.Concat(check.Data.Brief.Headline, view.Plain("."))}, result.Causes)
 	case check.Data.Brief.Level != view.Error:
-	case result.Level != view.Error:
+	case tiered.YieldsToMetadata(p, &result.Brief):
 		result.Brief = check.Data.Brief
 	default:
 		result.Fixes = slices.Concat(check.Data.Brief.Fixes, result.Fixes)

@@ -40,8 +40,8 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	lanes, check := v.Part(p, link.PartLanes), Metadata(p)
 	result, stale := p.TopicBrief(answer.Data.Result)
 	outage := outageEffect(p, answer.Data)
-	// The view asks two questions, and a risk to the remote segments must not hide below a disk that fits.
-	atRisk := answer.Data.Enabled && check.Data != nil && check.Data.Brief.Level == view.Error && result.Level != view.Error
+	// The view asks two questions, and a risk to the remote segments must not hide below a disk that fits, nor share its headline.
+	atRisk := answer.Data.Enabled && check.Data != nil && check.Data.Brief.Level == view.Error && YieldsToMetadata(p, &result.Brief)
 	if atRisk {
 		result.Brief = check.Data.Brief
 	}
@@ -51,6 +51,12 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	layout.Result, layout.Top = result, []any{p.Result(result, answer.Stale || stale || check.Stale)}
 	layout.Rest = []any{lanes, metadataSection(p, !atRisk)}
 	return layout
+}
+
+// YieldsToMetadata reports whether the brief of a topic has no failure of its own, beside that of the metadata check.
+func YieldsToMetadata(p *ui.Page, b *view.Brief) bool {
+	fillsDisk := slices.ContainsFunc(b.Bars, func(g view.Gauge) bool { return g.Level == view.Error })
+	return b.Level != view.Error || !fillsDisk && p.Text(link.Service) == ""
 }
 
 // outageEffect says what the selected outage does, or returns nil if there is none.
