@@ -13,15 +13,16 @@ import (
 
 // Heights of the live calculator. A plan's is for a column of 640 pixels, and a partition's also fits a phone.
 const (
-	planHeight      = 1440
-	topicHeight     = 110
+	planHeight      = 1240
+	topicHeight     = 42
+	changeHeight    = 300
 	fixHeight       = 80
 	partitionHeight = 760
 	fieldHeight     = 60
 	figureHeight    = 40
 	tryHeight       = 210
 
-	usualFields, usualFigures, usualFixes = 5, 3, 2
+	usualFields, usualFigures = 5, 3
 )
 
 // Frame returns the address and the HTML of an iframe with the page's answer and its form. site has a trailing slash.
@@ -38,7 +39,10 @@ func Frame(p *ui.Page, site, theme string) (url, element string) {
 			height += tryHeight
 		}
 	} else if plan := cmp.Or(store.Shown(p.Store, view.PlanFixesPanel).Data, store.Shown(p.Store, view.PlanPanel).Data); plan != nil {
-		height += fixHeight * max(len(plan.Fixes)-usualFixes, 0)
+		height += fixHeight * len(plan.Fixes)
+		if plan.Course != nil {
+			height += changeHeight
+		}
 	}
 	url = site + "embed/#" + fragment + "&" + link.View + "=" + parts
 	if theme != "" { // text must stay readable on any host
