@@ -8,10 +8,12 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/load/planlink"
 	"github.com/partsize/partsize/calc/internal/picture/diskview"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/render"
+	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/sizing"
@@ -77,6 +79,7 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 			Size: disk.Size, SizeText: disk.SizeText, Limit: a.UsageLimit(disk.Size), BinaryUnits: plan.BinaryUnits,
 		}.Chart())
 		b.omitAssumed(link.MaxUsage) // the chart labels it
+		b.describeChange(a)
 	} else if b.disks = diskview.OfPlan(plan, a.Units()).Picture(deciding); b.disks != nil {
 		b.Summary = b.disks.Sentence
 		b.note(b.disks.Omitted)
@@ -89,8 +92,25 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 	return deciding
 }
 
-// isChange reports whether the card's link has today's cluster beside the changed one.
-func (b *builder) isChange() bool { return b.options.Get(planlink.BaselineOption) != "" }
+// describeChange makes the caption name the change and today's cluster, in place of the settings after the change.
+func (b *builder) describeChange(a *answer.Answer) {
+	b.note(format.Sentence(a.Brief().Question))
+	b.inputs, b.perTopic, b.shownOptions = nil, nil, b.shownOptions.Only(link.Survive)
+	for _, p := range b.settings {
+		b.unlisted = append(b.unlisted, p.Key)
+	}
+}
+
+// isChange reports whether the card's link or saved plan has a typed cluster of today beside the changed one.
+func (b *builder) isChange() bool {
+	return b.options.Get(planlink.BaselineOption) != "" || b.files != nil && slices.ContainsFunc(b.files.Files, func(f inventory.Source) bool {
+		if !answer.IsDocument(f.Data) {
+			return false
+		}
+		plan, _ := answer.DecodeDocument(f.Name, f.Data) // the question reports a problem
+		return plan.Baseline != nil
+	})
+}
 
 // nameTopics gives the drawing of several topics its legend.
 func (b *builder) nameTopics(count int) {

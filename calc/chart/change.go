@@ -25,12 +25,15 @@ type changeChart struct {
 	high      calc.Bytes
 	intervals int
 	placed    []markLabel
+	lines     []float64 // heights that no label may cover
 }
 
 const changeTop, changeHeight = 24.0, 240.0
 
+const fullDot = "over-flat" //text:no
+
 func (o Outlook) changeChart(units format.Units) Chart {
-	c := &changeChart{Course: o.Change, units: units}
+	c := &changeChart{Course: usage.CourseOf(o.Change), units: units}
 	c.chooseAxes()
 	if c.Size > 0 {
 		c.sizeAxis(c.shareTicks(), changeTop)
@@ -43,12 +46,15 @@ func (o Outlook) changeChart(units format.Units) Chart {
 		over = c.line(0, c.Changed, c.Size) + "V" + markup(math.Round(10*c.y(c.Size))) + "H0Z"
 	}
 	c.paths(changeTop, changeHeight, path{"a-log", line + ground}, path{"a-over", over}, path{"l-measured", c.line(c.Today.Used, c.Unchanged, 0)}, path{"l-now", line})
+	c.reserve(c.Today.Used)
 	c.legend.line(true, "l-now", "With the change")
 	c.legend.line(c.Unchanged != nil, "l-measured", "Without it")
 	if c.Size > 0 {
 		limit := calc.Bytes(float64(c.Size) * float64(o.Limit) / float64(max(o.Size, 1)))
 		c.horizontal("limit", changeTop+c.y(limit))
 		c.horizontal("l-total", changeTop+c.y(c.Size))
+		c.reserve(limit)
+		c.reserve(c.Size)
 		c.legend.line(true, "limit", fmt.Sprintf("%s limit", format.Share(o.Limit, o.Size)))
 		c.legend.line(true, "l-total", fmt.Sprintf("Disk: %s", cmp.Or(o.SizeText, format.Disk(units, c.Size))))
 	}
@@ -93,7 +99,8 @@ func (c *changeChart) shareTicks() []report.Tick {
 	return ticks
 }
 
-// line returns the path of a series from a first level, and never below a floor. It is "" for an empty series.
+// line returns the path of a series from a first level, and never below a floor. Each point is the maximum of some intervals, which
+// hides the teeth of the segments. It is "" for an empty series.
 func (c *changeChart) line(first calc.Bytes, series []calc.Bytes, floor calc.Bytes) string {
 	if len(series) == 0 {
 		return ""
@@ -102,8 +109,14 @@ func (c *changeChart) line(first calc.Bytes, series []calc.Bytes, floor calc.Byt
 		return strconv.Itoa(10000*x/c.intervals) + " " + markup(math.Round(10*max(c.y(max(b, floor)), -100*changeHeight)))
 	}
 	points := []string{point(0, first)}
-	for i, b := range series[:min(len(series), c.intervals)] {
-		points = append(points, point(i+1, b))
+	const mostPoints = 48
+	series, x := series[:min(len(series), c.intervals)], 0
+	for part := range slices.Chunk(series, (c.intervals-1)/mostPoints+1) {
+		highest := slices.Max(part)
+		points = append(points, point(x+slices.Index(part, highest)+1, highest))
+		if x += len(part); x == len(series) {
+			points = append(points, point(x, highest))
+		}
 	}
 	return "M" + strings.Join(points, "L")
 }
@@ -133,7 +146,7 @@ func (c *changeChart) marks() []changeMark {
 	marks := []changeMark{{fmt.Sprintf("Today %s", today), "a-index", 0, c.Today.Used, rises}}
 	isFull := c.FullAt != calc.Never
 	if isFull {
-		marks = append(marks, changeMark{c.Full, "over-flat", c.FullAt, c.Size, false})
+		marks = append(marks, changeMark{c.Full, fullDot, c.FullAt, c.Size, false})
 	} else if c.Overshoots && c.PeakAt > 0 && c.levelText(c.Peak) != today {
 		marks = append(marks, changeMark{fmt.Sprintf("Peak %s after %s", c.levelText(c.Peak), format.About(c.PeakAt)), "past-many", c.PeakAt, c.Peak, false})
 	}
@@ -145,7 +158,7 @@ func (c *changeChart) marks() []changeMark {
 		last := slices.Max(c.Changed[len(c.Changed)*9/10:])
 		end.text, end.at, end.level = fmt.Sprintf("%s after %s", c.levelText(last), format.About(c.end())), c.end(), last
 	case isFull:
-		end.text = fmt.Sprintf("Would settle at %s", settled)
+		end.text, end.dot, end.at = fmt.Sprintf("Would settle at %s", settled), "", c.end()
 	case c.SettlesAt == 0:
 		end.text, end.dot, end.at = fmt.Sprintf("Stays at %s", settled), "", c.end()
 	default:
@@ -160,39 +173,54 @@ func (c *changeChart) marks() []changeMark {
 // markLabel is the room of a label on a phone: percentages of the width, and its baseline.
 type markLabel struct{ from, to, y float64 }
 
-// mark draws a dot, and its label where no earlier one is.
+const labelHeight = 14
+
+// reserve keeps the labels off a horizontal line.
+func (c *changeChart) reserve(level calc.Bytes) { c.lines = append(c.lines, changeTop+c.y(level)) }
+
+// isFree reports whether a label is inside the plot, and covers neither a line nor another label.
+func (c *changeChart) isFree(room markLabel) bool {
+	coversLine := func(y float64) bool { return room.y-labelHeight+2 < y && y < room.y+4 }
+	coversLabel := func(other markLabel) bool {
+		return room.from < other.to && other.from < room.to && math.Abs(room.y-other.y) < labelHeight
+	}
+	isInside := labelHeight <= room.y && room.y <= changeTop+changeHeight-4
+	return isInside && !slices.ContainsFunc(c.lines, coversLine) && !slices.ContainsFunc(c.placed, coversLabel)
+}
+
+// mark draws a dot, and its label at the nearest free height.
 func (c *changeChart) mark(m changeMark) {
-	const lineHeight, percentPerLetter = 16, 2.5
+	const percentPerLetter, farthest = 2.5, 60
 	x, y := min(100*float64(m.at)/float64(c.end()), 100), changeTop+c.y(m.level)
-	if m.dot == "over-flat" {
+	isFull := m.dot == fullDot
+	if isFull {
 		c.vertical("check", percent(x), y, changeTop+changeHeight)
 	}
 	if m.dot != "" {
 		c.element("circle."+m.dot, "cx", percent(x), "cy", y, "r", 4.5)
 	}
 	width := percentPerLetter * float64(utf8.RuneCountInString(m.text))
-	anchor, dx, room := "middle", 0.0, markLabel{x - width/2, x + width/2, y - 10}
+	anchor, dx, room := "middle", 0.0, markLabel{from: x - width/2, to: x + width/2}
 	switch {
-	case m.dot == "over-flat" && x >= width: // the curve goes on rising to its right
+	case isFull && x >= width: // the curve rises to its right, so that is below it, and the left is above it
 		anchor, dx, room.from, room.to = "end", -6, x-width, x
-	case room.from < 0:
+	case isFull || room.from < 0:
 		anchor, dx, room.from, room.to = "start", 8, x, x+width
+		m.isBelow = m.isBelow || isFull
 	case room.to > 100:
 		anchor, x, room.from, room.to = "end", 100, 100-width, 100
 	}
-	step := -float64(lineHeight)
-	if m.isBelow && y+20 < changeTop+changeHeight {
-		room.y, step = y+20, lineHeight
-	}
-	collides := func(other markLabel) bool {
-		return room.from < other.to && other.from < room.to && math.Abs(room.y-other.y) < lineHeight
-	}
-	for slices.ContainsFunc(c.placed, collides) {
-		if room.y+step < lineHeight/2 {
-			step = lineHeight
+	var heights []float64
+	for distance := 0.0; distance <= farthest; distance += 2 {
+		preferred, other := y-9-distance, y+18+distance
+		if m.isBelow {
+			preferred, other = other, preferred
 		}
-		room.y += step
+		if heights = append(heights, preferred); distance >= labelHeight { // the curve is on the other side
+			heights = append(heights, other+math.Copysign(labelHeight, y-other))
+		}
 	}
+	room.y = heights[max(0, slices.IndexFunc(heights, func(y float64) bool { return c.isFree(markLabel{room.from, room.to, y}) }))]
 	c.placed = append(c.placed, room)
 	c.label(m.text, percent(x), dx, room.y, anchor)
 }

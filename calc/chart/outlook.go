@@ -21,7 +21,7 @@ type Outlook struct {
 	BinaryUnits bool
 	Untimed     bool // the times at the limit and at the size are not marked
 	// Change is the field of that name in answer.PlanCase, or nil. With it, the chart starts today, and also has the usage without the change.
-	Change *usage.Course
+	Change *usage.Change
 }
 
 // Chart draws the usage, and marks when it passes the limit and when the disk is full.

@@ -189,6 +189,12 @@ func (t *terminal) addCardFiles(source *card.Source, flags *inputFlags, files []
 	if in.Topic != "" && (source.View == card.Sizing || source.View == card.Cluster) {
 		return bad("remove --topic", "--topic: the %s view uses all topics of the files", source.View)
 	}
+	if len(in.Files) == 1 && len(settings) == 0 && answer.IsDocument(in.Files[0].Data) {
+		if plan, _ := answer.DecodeDocument("", in.Files[0].Data); plan.Baseline != nil { // only the link of the plan itself holds both sides
+			source.State = answer.LinkOfDocument(plan)
+			return nil
+		}
+	}
 	for i, p := range link.WithKeys(settings) {
 		switch {
 		case link.IsOption(p.Key) || p.Key == link.Theme:

@@ -55,6 +55,9 @@ func LoadCluster(state link.State, in scenario.Input, hasFiles bool) *Cluster {
 
 // withDefaultsOfView adds the limits and the path that the details of a Cluster view have. They change no figure.
 func withDefaultsOfView(d planfile.Document) planfile.Document {
+	if d.Baseline != nil { // they would count as changes
+		return d
+	}
 	for _, key := range []string{link.ClusterFiles, link.ClusterMaps} {
 		d.Cluster = d.Cluster.With(key, link.ClusterOption(d.Cluster, key))
 	}
