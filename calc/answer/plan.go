@@ -74,7 +74,7 @@ type PlanCase struct {
 	Span    calc.Millis
 	// Change is for the field of that name in chart.Outlook. It is nil except in the deciding case of a change to a running cluster, whose
 	// Course then starts today.
-	Change *usage.Course
+	Change *usage.Change
 }
 
 // PlanDisk is a log directory at its peak.
@@ -83,6 +83,7 @@ type PlanDisk struct {
 	Rack, Path        string
 	Size              calc.Bytes  // 0 if unknown
 	SizeText, Percent string      // as printed, with a solved size rounded up; "" without a size
+	PeakText          string      // in the unit of SizeText
 	Peak, Other       calc.Bytes  // Other and the parts add up to Peak
 	Lost              bool        // the figures are those before the failure
 	LimitAt, FullAt   calc.Millis // when it passes the maximum usage, and when it is full; or [calc.Never]
@@ -132,9 +133,13 @@ func planOf(p *solver.Plan) *Plan {
 		out.Topics = append(out.Topics, PlanTopic(t))
 	}
 	for _, c := range p.Cases {
-		one := planCase(c, brief.Limit(p.MaxUsage), p.DiskText)
+		one := planCase(c, p)
 		if p.Course != nil && one.Deciding && one.Disks != nil {
-			one.Change, one.Course, one.Span = p.Course, p.Course.Changed, p.Course.Span
+			today := p.Units.Size(p.Course.Today.Used)
+			if size := p.Course.Today.Size; size > 0 {
+				today = Percent(p.Course.Today.Used, size)
+			}
+			one.Change, one.Course, one.Span = usage.ChangeOf(p.Course, today), p.Course.Changed, p.Course.Span
 		}
 		out.Cases = append(out.Cases, one)
 	}
@@ -159,7 +164,8 @@ func planLines(lines []solver.Line) (out []PlanLine) {
 	return out
 }
 
-func planCase(c solver.DiskCase, limit brief.Limit, diskText func(calc.Bytes) string) PlanCase {
+func planCase(c solver.DiskCase, p *solver.Plan) PlanCase {
+	limit := brief.Limit(p.MaxUsage)
 	out := PlanCase{Kind: c.Kind, Title: c.Title, Sentence: c.Sentence, Deciding: c.Limiting, Pending: c.Pending, Course: c.Fullest.Series, Span: c.Span}
 	out.Moves = c.Moves
 	if c.Contents == nil {
@@ -175,11 +181,11 @@ func planCase(c solver.DiskCase, limit brief.Limit, diskText func(calc.Bytes) st
 	}
 	for i, dir := range c.Contents() {
 		disk := PlanDisk{Broker: dir.Broker, Rack: dir.Rack, Path: dir.Path, Size: dir.Size, Peak: dir.Peak, Other: dir.Other, Lost: dir.Lost}
-		disk.LimitAt, disk.FullAt = calc.Never, calc.Never
+		disk.LimitAt, disk.FullAt, disk.PeakText = calc.Never, calc.Never, format.OnDisk(p.Units, dir.Peak, dir.Size)
 		if dir.Size > 0 {
 			disk.LimitAt = usage.FirstAt(dir.Series, limit.Of(dir.Size)+1, c.Span)
 			disk.FullAt = usage.FirstAt(dir.Series, dir.Size, c.Span)
-			disk.SizeText = diskText(dir.Size)
+			disk.SizeText = p.DiskText(dir.Size)
 			disk.Percent = Percent(dir.Peak, dir.Size)
 		}
 		if dir.Peak == c.Fullest.Peak && dir.Size == c.Fullest.Size {

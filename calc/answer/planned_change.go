@@ -132,7 +132,7 @@ func (c change) solve(q Size) (*Answer, error) {
 	draft := a.draft
 	a.draft = func() brief.Draft {
 		d := draft()
-		solved.disks.AddToSolution(&d, len(a.shortened) > 0)
+		solved.disks.AddToSolution(&d, a.shortened)
 		a.shortened = link.Override(solved.disks.ShortenedSinceToday(), a.shortened)
 		return d
 	}

@@ -59,15 +59,15 @@ func Simulate(d *Description, progress func(done, all int) bool) (*Workload, err
 // SimulateSizes is [Simulate], but returns the sizes for package usage in place of [Profile.Usage]. It places nothing, but
 // follows topics that never stop growing until the description's brokers are full.
 func SimulateSizes(d *Description, progress func(done, all int) bool) (*Workload, *usage.Workload, error) {
-	r, err := simulatedTopics(d, progress)
+	r, err := topicsOfWorkload(d, progress)
 	if err != nil {
 		return nil, nil, err
 	}
 	return r.workload(), r.sizes(), nil
 }
 
-// simulatedTopics returns a runner that has simulated the logs of a description, without its brokers.
-func simulatedTopics(d *Description, progress func(done, all int) bool) (*runner, error) {
+// topicsOfWorkload returns a runner that has simulated the logs of a description, without its brokers.
+func topicsOfWorkload(d *Description, progress func(done, all int) bool) (*runner, error) {
 	r := newRunner(d, progress)
 	r.noBrokers = true
 	if err := r.check(); err != nil {

@@ -140,9 +140,13 @@ func Disk(u Units, size units.Bytes) string { return OnDisk(u, size, size) }
 
 // OnDisk formats bytes beside the [Disk] that holds them.
 func OnDisk(u Units, b, disk units.Bytes) string {
-	inGiB := u == Binary && disk%units.GiB == 0 && disk%(units.TiB/4) != 0 && 1000*units.GiB <= disk && disk < 64*units.TiB
-	if !inGiB || b < 100*units.GiB || b >= 100_000*units.GiB {
+	if !OrderedInGiB(u, disk) || b < 100*units.GiB || b >= 100_000*units.GiB {
 		return u.Size(b)
 	}
 	return textfmt.Digits(int64((b+units.GiB/2)/units.GiB), ",") + " GiB" //text:no
+}
+
+// OrderedInGiB reports whether a disk is a round figure only in that unit, although it is large enough for TiB.
+func OrderedInGiB(u Units, disk units.Bytes) bool {
+	return u == Binary && disk%units.GiB == 0 && disk%(units.TiB/4) != 0 && 1000*units.GiB <= disk && disk < 64*units.TiB
 }

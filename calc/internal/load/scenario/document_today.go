@@ -93,7 +93,7 @@ func brokersToday(d *cluster.Description, units format.Units) link.Pairs {
 		today = today.With(link.Racks, strconv.Itoa(d.Racks()))
 	}
 	if slices.Min(sizes) > 0 {
-		today = today.With("disk", rangeOf(sizes, func(b calc.Bytes) string { return withoutSpaces(units.Size(b)) }))
+		today = today.With("disk", rangeOf(sizes, func(b calc.Bytes) string { return withoutSpaces(strings.ReplaceAll(format.Disk(units, b), ",", "")) }))
 	}
 	return today
 }

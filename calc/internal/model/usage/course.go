@@ -24,6 +24,16 @@ type Course struct {
 	Full   string
 }
 
+// Change carries a [Course] from an answer to its chart. Public packages expose it, so it shows as little as it can.
+type Change struct {
+	Today  string // the usage of today's fullest disk, such as "57 %"
+	course *Course
+}
+
+// ChangeOf and CourseOf convert between the two.
+func ChangeOf(c *Course, today string) *Change { return &Change{today, c} }
+func CourseOf(c *Change) *Course               { return c.course }
+
 // Fullest returns the usage of whichever disk is the fullest in each interval. The disks count by their share, in bytes of one with a size.
 func (t *Transition) Fullest(size units.Bytes) []units.Bytes {
 	fullest := OnDiskOf(size, t.Highest.Series, t.Highest.Size)

@@ -21,6 +21,11 @@ type Start struct {
 // IsFull reports whether the data does not fit on that disk.
 func (s Start) IsFull() bool { return s.Size > 0 && s.Used >= s.Size }
 
+// SwingsTo reports whether the disk reaches a level without growing, just before segments are deleted.
+func (s Start) SwingsTo(peak units.Bytes) bool {
+	return peak <= s.Used+s.Swing || !Differ(peak, s.Used+s.Swing)
+}
+
 // Transition is the fullest disk after a change, from today until new records have replaced today's.
 type Transition struct {
 	Today            Start

@@ -87,7 +87,7 @@ func (p *Plan) disk(d answer.PlanDisk, capacity calc.Bytes) disk {
 	bar := disk{
 		broker: []string{broker, strconv.Itoa(int(d.Broker))}, lost: d.Lost, blocks: stacked(blocks),
 		size: cmp.Or(d.Size, capacity), room: cmp.Or(d.Size, d.Peak), tag: cmp.Or(d.Percent, p.units.Size(d.Peak)),
-		title: fmt.Sprintf("%s, %s: %s, %s", broker, clip(d.Path), p.units.Size(d.Peak), replicaCount(replicas)),
+		title: fmt.Sprintf("%s, %s: %s, %s", broker, clip(d.Path), p.peakOf(d), replicaCount(replicas)),
 	}
 	switch {
 	case d.Lost:
@@ -198,11 +198,14 @@ func (p *Plan) addLegend(picture *Picture, c answer.PlanCase) {
 	}
 }
 
+// peakOf formats the peak of a disk, which a caller may have made up without its text.
+func (p *Plan) peakOf(d answer.PlanDisk) string { return cmp.Or(d.PeakText, p.units.Size(d.Peak)) }
+
 // sentence says what the picture of a case shows.
 func (p *Plan) sentence(c answer.PlanCase) report.Words {
 	fullest := c.Disks[c.Fullest]
 	_, moved := replicasOn(fullest)
-	peak := p.units.Size(fullest.Peak)
+	peak := p.peakOf(fullest)
 	lost := slices.IndexFunc(c.Disks, func(d answer.PlanDisk) bool { return d.Lost })
 	switch {
 	case c.Kind == sizing.TrafficDoubled && c.Note != "":
@@ -211,7 +214,7 @@ func (p *Plan) sentence(c answer.PlanCase) report.Words {
 		return sentence("With twice the throughput, the fullest disk peaks at *%s*.", peak)
 	case c.Kind == sizing.Normal && len(c.Disks) == 1:
 		return sentence("The disk peaks at *%s*.", peak)
-	case c.Kind == sizing.Normal && slices.ContainsFunc(c.Disks, func(d answer.PlanDisk) bool { return p.units.Size(d.Peak) != peak }):
+	case c.Kind == sizing.Normal && slices.ContainsFunc(c.Disks, func(d answer.PlanDisk) bool { return p.peakOf(d) != peak }):
 		return sentence("The fullest disk peaks at *%s*.", peak)
 	case c.Kind == sizing.Normal:
 		return sentence("Each disk peaks at *%s*.", peak)

@@ -22,10 +22,7 @@ import (
 // draft already names.
 func (c *Cluster) AddBaseline(d *brief.Draft, said []calc.Pair) {
 	before := c.Baseline
-	baseline := Topics(c.Units, TypedNames(before.Scenario, before.input.Description), Inputs(before.input.Description)...) + Brokers(before.Cluster, c.Units)
-	question := explain.Changed{Added: c.addedTopics(before), Settings: c.changedSettings(before), Baseline: d.Words().Say("%s", baseline)}
-	d.Question = question.Phrase(d.Words()).Capital()
-	CompleteQuestion(d, before.Scenario, before.input.Description)
+	c.nameChange(d)
 	d.Sum = nil
 	if len(d.Bars) > 0 && !cluster.UnknownRatesIn(before.result).NothingKnown() {
 		c.compareFullest(d, before)
@@ -44,6 +41,15 @@ func (c *Cluster) AddBaseline(d *brief.Draft, said []calc.Pair) {
 		}
 	}
 	addSharedEdition(d, c.Scenario)
+}
+
+// nameChange makes the question of a draft name the change and its baseline.
+func (c *Cluster) nameChange(d *brief.Draft) {
+	before := c.Baseline
+	baseline := Topics(c.Units, TypedNames(before.Scenario, before.input.Description), Inputs(before.input.Description)...) + Brokers(before.Cluster, c.Units)
+	question := explain.Changed{Added: c.addedTopics(before), Settings: c.changedSettings(before), Baseline: d.Words().Say("%s", baseline)}
+	d.Question = question.Phrase(d.Words()).Capital()
+	CompleteQuestion(d, before.Scenario, before.input.Description)
 }
 
 // GrowsAfter returns the simulated time, and whether the usage still grows at its end.

@@ -37,6 +37,11 @@ func (c *Cluster) Course(unchanged *Cluster) *usage.Course {
 	}
 	if unchanged != nil {
 		course.Unchanged = usage.Resampled(unchanged.fullestOn(size), unchanged.result.Span, course.Span)
+		// Typed topics have no exact level, so theirs is the peak that the baseline's own answer has.
+		isMeasured := slices.ContainsFunc(c.Baseline.input.Topics, func(t cluster.Topic) bool { return t.Present != nil })
+		if peak := c.Baseline.Worst; !isMeasured && peak.Peak > 0 && from.Delta.Start.SwingsTo(peak.Peak) {
+			course.Today.Used = usage.OnDiskOf(size, []calc.Bytes{peak.Peak}, peak.Size)[0]
+		}
 	}
 	return course
 }
@@ -58,12 +63,13 @@ func (c *Cluster) fullestOn(size calc.Bytes) []calc.Bytes {
 	return fullest
 }
 
-// AddToSolution adds to the draft of a solution what only its comparison with today shows. The cluster has that solution. hasLoss is as in
+// AddToSolution adds to the draft of a solution what only its comparison with today shows. The cluster has that solution. said is as in
 // [Cluster.AddBaseline].
-func (c *Cluster) AddToSolution(d *brief.Draft, hasLoss bool) {
+func (c *Cluster) AddToSolution(d *brief.Draft, said []calc.Pair) {
 	from := c.fromToday()
+	c.nameChange(d)
 	from.addDelta(d)
-	c.addLosses(d, c.Baseline, hasLoss)
+	c.addLosses(d, c.Baseline, said)
 	if from.Reassigns {
 		d.Add(brief.Entry{Rank: brief.Risk, Says: brief.NeedsReassignment{}})
 	}

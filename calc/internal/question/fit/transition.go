@@ -120,7 +120,7 @@ func (f FromToday) addBars(d *brief.Draft) {
 	today := usage.Case{Fullest: usage.Fullest{Peak: way.Today.Used, Size: way.Today.Size}}
 	bars := []brief.Bar{before, after}
 	// A baseline that still fills up, or whose throughput grows, peaks far above today's level.
-	if ceiling := today.Peak + way.Today.Swing; f.Delta.Unknown == nil && today.Peak > 0 && before.Peak > ceiling && usage.Differ(before.Peak, ceiling) {
+	if f.Delta.Unknown == nil && today.Peak > 0 && !way.Today.SwingsTo(before.Peak) {
 		bars = []brief.Bar{aside("Today", today, 0), before, after}
 	}
 	reached := way.SettlesAt()
