@@ -2,6 +2,7 @@ package engine
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
@@ -18,14 +19,10 @@ var courseSentences = map[sizing.Kind]string{
 
 // courseOf returns the picture of the deciding case over time. drawn has its disks.
 func courseOf(p *planned, c answer.PlanCase, drawn view.Case) *view.Case {
-	today := p.disks.Units().Size(c.Change.Today.Used)
-	if c.Change.Today.Size > 0 {
-		today = answer.Percent(c.Change.Today.Used, c.Change.Today.Size)
-	}
 	course := &view.Case{ID: view.CourseCase, Label: "Over time", Level: drawn.Level, Figure: drawn.Figure, Chart: new(outlook(p, c))}
 	course.Sentence = view.Plain(courseSentences[c.Kind])
-	if today != drawn.Figure {
-		course.Figure = fmt.Sprintf("%s → %s", today, drawn.Figure)
+	if today := c.Change.Today; today != drawn.Figure {
+		course.Figure = fmt.Sprintf("%s → %s", strings.TrimRight(today, "%\u00a0 "), drawn.Figure) // one sign is enough
 	}
 	return course
 }

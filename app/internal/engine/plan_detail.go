@@ -71,11 +71,11 @@ func outlook(p *planned, c answer.PlanCase) view.Chart {
 // diskTable lists the disks of a case, the fullest first.
 func diskTable(p *planned, c answer.PlanCase) view.Table {
 	const mostRows = 200
-	plan, units := p.plan, p.disks.Units()
+	plan := p.plan
 	t := view.Table{ID: "peaks", Caption: fmt.Sprintf("Each disk: %s", caseLabels[c.Kind]), Columns: view.Columns(2, 6, "Disk", "Largest topic", "Replicas", "Size", "Peak", "Usage")}
 	isTimed := slices.ContainsFunc(c.Disks, func(d answer.PlanDisk) bool { return d.LimitAt != calc.Never })
 	// The disks of a change that does not fill them may be those of its settled state, whose times count from empty disks.
-	if isTimed = isTimed && (!p.isChange() || c.Change != nil && c.Change.FullAt != calc.Never); isTimed {
+	if isTimed = isTimed && (!p.isChange() || c.Change != nil && levels[c.Status] == view.Error); isTimed {
 		t.Columns = append(t.Columns, view.Columns(0, 2, "At the limit in", "Full in")...)
 	}
 	share := func(d answer.PlanDisk) float64 { return float64(d.Peak) / float64(max(d.Size, 1)) }
@@ -91,7 +91,7 @@ func diskTable(p *planned, c answer.PlanCase) view.Table {
 			name = fmt.Sprintf("Broker %d, %s", d.Broker, view.Clip(d.Path))
 		}
 		largest, replicas := contentsOf(plan, d)
-		row := []string{name, largest, view.Number(replicas), cmp.Or(d.SizeText, noValue), units.Size(d.Peak), cmp.Or(d.Percent, noValue)}
+		row := []string{name, largest, view.Number(replicas), cmp.Or(d.SizeText, noValue), d.PeakText, cmp.Or(d.Percent, noValue)}
 		if isTimed {
 			row = append(row, timeUntil(d.LimitAt), timeUntil(d.FullAt))
 		}

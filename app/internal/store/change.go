@@ -27,7 +27,7 @@ func (in *input) wholePlan() *view.Document { return cmp.Or(in.today.whole, in.P
 func (s *Store) EditsToday() bool { return s.today.whole != nil }
 
 // DeclareToday enters some fields, and makes the plan today's cluster. With [view.UsedKey] among them, one topic with the
-// retention.ms of the fields replaces all.
+// retention.ms and the [OldestRecord] of the fields replaces all.
 func (s *Store) DeclareToday(fields view.Pairs) {
 	s.editPlan("", func(plan *view.Document) {
 		s.setFields(plan, fields.Only("brokers", "disk"))
@@ -35,7 +35,7 @@ func (s *Store) DeclareToday(fields view.Pairs) {
 		if used != "" {
 			const usualReplicas = 3
 			brokers, _ := strconv.Atoi(plan.Cluster.Get("brokers"))
-			settings := fields.Only("retention.ms").With("replication.factor", strconv.Itoa(min(usualReplicas, max(brokers, 1))))
+			settings := fields.Only("retention.ms", OldestRecord).With("replication.factor", strconv.Itoa(min(usualReplicas, max(brokers, 1))))
 			plan.Topics, plan.Cluster = []view.Row{{Name: ExistingData, Settings: settings}}, plan.Cluster.Without(link.ClusterSteps)
 		}
 		plan.Question = view.Fit
@@ -50,6 +50,17 @@ func (s *Store) DeclareToday(fields view.Pairs) {
 		plan.Baseline = &today
 	})
 	s.renumberRows()
+}
+
+// updateAge lets the age of the data follow a corrected retention time, where only the usage of the disks is known and both were equal.
+func updateAge(plan, before *view.Document) {
+	if plan.Cluster.Get(view.UsedKey) == "" || len(plan.Topics) == 0 {
+		return
+	}
+	old, now := before.Topics[0].Settings, &plan.Topics[0].Settings
+	if age := old.Get(OldestRecord); age == old.Get("retention.ms") && age == now.Get(OldestRecord) {
+		*now = now.With(OldestRecord, now.Get("retention.ms"))
+	}
 }
 
 // StartEmpty removes today's cluster, and with it the factors of today's throughput.

@@ -30,6 +30,9 @@ func TestPlainNumberKeepsTheUnitThatTheFieldShowed(t *testing.T) {
 		{link.MaxUsage, "80%", "0.57", "57%"},
 		{view.EachDisk, "such as 2 TB", "4", "4TB"},
 
+		{view.FactorKey, "1x", "2", "2x"},
+		{view.UsedKey, "", "60", "60%"},
+
 		// A smaller unit
 		{"record.value", "1KiB", "31", "31KiB"},
 		{"record.value", "1KiB", "32", "32B"},

@@ -62,6 +62,7 @@ func (s *Store) editPlan(gesture string, edit func(*view.Document)) {
 	plan.Topics = slices.Clone(plan.Topics)
 	edit(&plan)
 	updateChoice(&plan, s.Plan)
+	updateAge(&plan, s.Plan)
 	if !plan.Equal(*s.Plan) {
 		before := s.Plan
 		s.remember(gesture)
@@ -158,11 +159,14 @@ func (s *Store) UsesSolution() bool {
 	})
 }
 
-// AddTopic adds a topic with the partition count and the replication factor of the last one. It has no throughput, because
-// only the user knows that.
+// AddTopic adds a topic with the partition count and the replication factor of the last one, or of the largest in a running cluster,
+// whose last may be tiny. It has no throughput, because only the user knows that.
 func (s *Store) AddTopic() {
 	s.editPlan("", func(plan *view.Document) {
 		last := plan.Topics[len(plan.Topics)-1]
+		if last.Today != nil {
+			last = plan.Topics[0]
+		}
 		plan.Topics = append(plan.Topics, view.Row{Name: unusedName(plan.Topics), Settings: ValuesOf(last).Only("partitions", "replication.factor")})
 	})
 }

@@ -23,13 +23,13 @@ var PlanExamples = []Example{
 var AddedDiskExample = Example{Name: "New disk, new topic", view: link.ClusterView, link: addedDisk}
 
 // ChangeExample overflows on its way between two states that both fit. docs/how-kafka-uses-your-disk.md has its card.
-var ChangeExample = Example{Name: "Change to a running cluster", view: link.ClusterView, link: link.Encode(link.Decode(changedCluster).
-	With("baseline.plan", "v=1&view=cluster&c-source=scenario&"+clusterToday))[len("v=1&"):]}
+var ChangeExample = Example{Name: "Change to a running cluster", view: link.ClusterView,
+	link: link.Encode(link.Decode(changedCluster).With("baseline.plan", "v=1&view=cluster&c-source=scenario&"+clusterToday))}
 
 //text:no
 const (
-	clusterToday   = "topic.name=orders&topic.produce=12MB/s&retention.ms=3d&partitions=24&replication.factor=3&brokers=6&disk=2TB"
-	changedCluster = "topic.name=orders&topic.produce=4MB/s&retention.ms=9d&partitions=24&replication.factor=3&brokers=6&disk=2TB"
+	clusterToday   = "topic.name=orders&topic.produce=10MB/s&retention.ms=3d&partitions=24&replication.factor=3&brokers=6&disk=2TB"
+	changedCluster = "topic.name=orders&topic.produce=2MB/s&retention.ms=12d&partitions=24&replication.factor=3&brokers=6&disk=2TB"
 
 	severalDisks = "topic.name=orders&topic.produce=10MB/s&retention.ms=7d&partitions=8&replication.factor=3&brokers=6&racks=3&log.dirs=3&spread=even&disk=15TB" +
 		"&more.topics=clicks,12,3,20000/s,,retention.ms=3d record.value=1kB compression.ratio=4:1;app-logs,12,2,400GB/d,,retention.ms=3d;" +

@@ -60,8 +60,9 @@ func collected(broker, partitions int, retention time.Duration) string {
 }
 
 const (
-	unlimited  = -time.Millisecond
-	threeWeeks = 21 * 24 * time.Hour
+	unlimited    = -time.Millisecond
+	nineteenDays = 19 * 24 * time.Hour
+	threeWeeks   = 21 * 24 * time.Hour
 )
 
 // assertScript checks that an element has the script, and that its buttons copy the commands. The tab must have run recordExports.

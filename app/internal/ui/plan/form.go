@@ -16,7 +16,7 @@ func (v *View) form() ui.Node {
 	reset := view.Action{Label: "Reset to this page's values", Act: ui.ActResetAll}
 	// The form is never submitted. This action keeps Chromium's slow autofill from scanning it.
 	return ui.El("form.plan-inputs#settings", ui.Attrs{"action", "search", "aria-label", "Topics and cluster"},
-		v.documentBar(), v.topics(),
+		v.documentBar(), v.topics(), v.drawTodayFields(),
 		ui.El("section#cluster", ui.El("h2", "Cluster"), drawEntries(v.clusterFields())),
 		ui.When(p.Embed != nil, []any{v.questions(), ui.El("p.origins", ui.Button(".bare.cap", reset))}), // an embed may show only the form
 		v.otherSettings())

@@ -31,7 +31,7 @@ func (v *View) headlineSection() ui.Node {
 			ui.El("p.title", ui.Attrs{"class", ui.If(isLarge, "solution")}, ui.When(!isSolution || a.Level != view.OK, ui.Icon(a.Level)), headline),
 			ui.El("p.summary", summary)),
 		missing, p.NoticeList(slices.Concat(v.problemNotices(), v.stepNotices(), a.Notices)...),
-		ui.El("div.acts", v.placementSwitch(), v.useButton(), ui.Buttons("", actions), ui.El("span.aside", v.declareButton(), v.pinButton())), v.changes(), v.pinned())
+		ui.El("div.acts", v.placementSwitch(), v.useButton(), ui.Buttons("", actions), ui.El("span.aside", v.todayButtons(), v.pinButton())), v.changes(), v.pinned())
 }
 
 // joinFigures makes one word of a figure with two units, such as 3 days 12 hours, so that all of it is enlarged.

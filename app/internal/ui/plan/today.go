@@ -31,37 +31,39 @@ func (v *View) hasBrokerDisks() bool {
 	return v.scope() == view.BrokerStorage && v.page.Text(link.Service) != view.AllServices && !view.InstanceOf(v.plan.Cluster).Service.AlwaysTiered
 }
 
-func (v *View) declareButton() any {
-	p := v.page
-	isOffered := v.change == nil && len(v.plan.Files) == 0 && !p.EditsToday() && p.Embed == nil && v.hasBrokerDisks()
-	return ui.When(isOffered, ui.Button(".bare#"+actDeclare, view.Action{Label: "This is my cluster today", Act: actDeclare}))
+// todayButtons declares today's cluster, or else corrects or removes it.
+func (v *View) todayButtons() any {
+	button := func(act, label string) ui.Node { return ui.Button(".bare#"+act, view.Action{Label: label, Act: act}) }
+	switch p := v.page; {
+	case p.Embed != nil || p.EditsToday() || len(v.plan.Files) > 0:
+	case v.plan.Baseline != nil:
+		return ui.El("span", button(actEditToday, "Edit today"), button(actStartEmpty, "Start empty"))
+	case v.hasBrokerDisks():
+		return ui.El("span", button(actDeclare, "This is my cluster today"))
+	}
+	return nil
 }
 
 // changes draws how the plan differs from today, or else that the form shows today's cluster.
 func (v *View) changes() any {
-	p := v.page
-	box := func(title string, text any, buttons ...any) ui.Node {
-		return ui.El("div.pinned-answer.changes#changes", ui.El("b", title), ui.El("div", ui.El("p", text)), ui.El("span.row", buttons))
+	box := func(title string, text, button any) ui.Node {
+		return ui.El("div.pinned-answer.changes#changes", ui.El("b", title), ui.El("div", ui.El("p", text)), button)
 	}
 	switch {
-	case p.EditsToday():
+	case v.page.EditsToday():
 		return box("Today", "You are editing today's cluster. Your changes are kept.",
 			ui.Button(".solid#"+actShowChange, view.Action{Label: "Back to the change", Act: actShowChange}))
-	case v.change == nil || v.differences.count == 0 && p.Embed != nil:
+	case v.change == nil || v.differences.count == 0 && v.page.Embed != nil:
 		return nil
 	}
 	text := v.differences.words()
 	if text == nil {
-		text = view.Plain("None yet. Edit a value or add a topic to see the way from today.")
+		text = view.Plain("Edit a value or add a topic to see the way from today.")
 	}
 	if !v.hasBrokerDisks() {
 		text = append(text, view.Plain(" This answer starts from empty storage.")...)
 	}
-	if v.plan.Baseline == nil || p.Embed != nil {
-		return box("Changes", text)
-	}
-	return box("Changes", text, ui.Button(".bare#"+actEditToday, view.Action{Label: "Edit today", Act: actEditToday}),
-		ui.Button(".bare#"+actStartEmpty, view.Action{Label: "Start empty", Act: actStartEmpty}))
+	return box("Changes", text, nil)
 }
 
 // todayFields returns the factor of a change, or the usage of today's disks.
@@ -81,7 +83,7 @@ func (v *View) todayFields() []field {
 
 func (v *View) drawTodayFields() any {
 	fields := v.todayFields()
-	return ui.When(fields != nil && (v.plan.Question != "throughput" || fields[0].Problem != ""), ui.El("div#today-fields", drawEntries(fields)))
+	return ui.When(fields != nil && (v.plan.Question != "throughput" || fields[0].Problem != ""), ui.El("section#today-fields", drawEntries(fields)))
 }
 
 // typedToday returns the text that a field has in a typed baseline. ok is false if the field is no part of the change.
@@ -129,6 +131,10 @@ type todayForm struct {
 	submitted bool
 }
 
+const usualRetention = "7d" //text:no
+
+func (f *todayForm) retention() string { return cmp.Or(f.values.Get("retention.ms"), usualRetention) }
+
 func (f *todayForm) fields() []view.Field {
 	field := func(key, label, placeholder string) view.Field {
 		text := f.values.Get(key)
@@ -139,7 +145,7 @@ func (f *todayForm) fields() []view.Field {
 		fields = append(fields, field(view.UsedKey, labels[view.UsedKey], "such as 60%"))
 	}
 	if f.values.Get(view.UsedKey) != "" {
-		fields = append(fields, field("retention.ms", "Usual retention", "7d"))
+		fields = append(fields, field("retention.ms", "Usual retention time", usualRetention), field(store.OldestRecord, "Age of the oldest records", f.retention()))
 	}
 	return fields
 }
@@ -176,7 +182,7 @@ func (v *View) startToday() {
 		}
 	}
 	if f.values.Get(view.UsedKey) != "" {
-		f.values = f.values.With("retention.ms", cmp.Or(f.values.Get("retention.ms"), "7d"))
+		f.values = f.values.With("retention.ms", f.retention()).With(store.OldestRecord, cmp.Or(f.values.Get(store.OldestRecord), f.retention()))
 	}
 	browser.CloseDialog(todayDialog)
 	p.DeclareToday(f.values)

@@ -62,8 +62,7 @@ func (v *View) topics() ui.Node {
 		ui.When(len(all) > 2*firstRows || v.table.filter != "", ui.Input(filterField, filterField, v.table.filter, "aria-label", "Filter the topics", "placeholder", "Filter by name")),
 		ui.El("div.plan-topics", ui.Attrs{"class", names}, ui.Memo(v.lastColumn(), drawHeadings), ui.Each(rows, v.row)).On("paste", v.onPaste),
 		ui.When(hidden > 0, ui.El("p", ui.Button(".bare#more-topics", more))),
-		ui.El("p.adders", ui.Button("#add-topic", view.Action{Label: "Add a topic", Act: actAddTopic}), ui.When(p.Embed == nil, pasteButton())),
-		v.drawTodayFields())
+		ui.El("p.adders", ui.Button("#add-topic", view.Action{Label: "Add a topic", Act: actAddTopic}), ui.When(p.Embed == nil, pasteButton())))
 }
 
 func headings(lastColumn string) []string {
