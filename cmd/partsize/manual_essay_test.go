@@ -115,6 +115,21 @@ func TestEssayOnServices(t *testing.T) {
 	assert.Less(t, reserved[1], min(reserved[0], reserved[2]), "smaller segments reserve less, until their indexes outweigh the saving")
 }
 
+func TestEssayOnAChange(t *testing.T) {
+	e := readEssay(t)
+	state, _ := link.Parse(regexp.MustCompile(`#(v=1&\S*baseline\.plan=\S+)`).FindStringSubmatch(e.text)[1])
+	plan := answer.DocumentOfLink(state)
+	a, err := answer.Ask(t.Context(), answer.LoadDocument(plan, answer.Input{}), answer.Cluster{AnswerOnly: true})
+	require.NoError(t, err)
+	old, now, way := plan.Baseline.Topics[0].Settings, plan.Topics[0].Settings, a.Brief().Transition
+	spaced := strings.NewReplacer("MB", " MB", "d", "").Replace
+	e.says("falls from %s to %s.", spaced(old.Get("topic.produce")), spaced(now.Get("topic.produce")))
+	e.says("from %s days to %s.", spaced(old.Get("retention.ms")), spaced(now.Get("retention.ms")))
+	e.says("deletes nothing for %d days", rounded(way.HighestAt, calc.Day))
+	assert.Less(t, *way.Settled, way.Today)
+	assert.Equal(t, answer.Fails, a.Status)
+}
+
 func TestEssayOnDisks(t *testing.T) {
 	e := readEssay(t)
 	for _, disk := range e.ask(answer.Cluster{}, "disks-1", "").Plan().Cases[0].Disks {
