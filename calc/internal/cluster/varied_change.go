@@ -13,7 +13,7 @@ func SimulateVaried(d *Description, progress func(done, all int) bool) (w, settl
 	if d.change != nil {
 		d = d.change.baseline.handedOverAgain(d)
 	}
-	r, err := simulatedTopics(d, progress)
+	r, err := topicsOfWorkload(d, progress)
 	if err != nil {
 		return nil, nil, nil, err
 	}

@@ -26,7 +26,10 @@ var (
 )
 
 // HasToday reports whether a plan starts from a running cluster, which was either typed or read from files.
-func HasToday(d Document) bool { return d.Baseline != nil || len(d.Today) > 0 }
+// Files that show only brokers leave every topic to the plan.
+func HasToday(d Document) bool {
+	return d.Baseline != nil || len(d.Today) > 0 && slices.ContainsFunc(d.Topics, func(r Row) bool { return len(r.Today) > 0 })
+}
 
 // BeforeChange returns today's cluster as a plan that changes nothing, with the goals of this one. A plan that starts from empty disks
 // has none, and ok is false.
@@ -36,7 +39,7 @@ func (d Document) BeforeChange() (_ Document, ok bool) {
 	case d.Baseline != nil:
 		before = *d.Baseline
 		before.Cluster = before.Cluster.Without(judgingKeys...)
-	case len(d.Today) > 0:
+	case HasToday(d):
 		before = d.asInFiles()
 	default:
 		return before, false

@@ -100,6 +100,11 @@ func (s *Scenario) PlannedChange() (before, after *Scenario) {
 	if p == nil || s.IsCompared() || s.IsRetry || !p.isTyped && !p.modifies && s.changes == nil {
 		return nil, nil
 	}
+	if slices.ContainsFunc(s.Document.Topics, replacesUnknownRetention) {
+		if _, err := s.Cluster(); err != nil { // it asks for today's retention time, where a comparison would assume the default
+			return nil, nil
+		}
+	}
 	in := p.input
 	in.Inventory, in.split, in.cache = s.Inventory, s.split, s.cache
 	in.namesTopics = len(s.Document.Topics) > 1 // both sides then have the same keys

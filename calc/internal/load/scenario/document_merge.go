@@ -95,13 +95,17 @@ func (s *Scenario) unknownRetentions(d *cluster.Description) (problems []*cluste
 		inferred[size.Topic] = size.Applies() && size.Bytes > 0
 	}
 	for _, row := range s.Document.Topics {
-		isUnknown := len(row.Today) > 0 && row.Today.Get("retention.ms") == "" && len(row.Settings.Only(cluster.MeasuredRetention, "oldest.record")) == 0
-		if name := row.Label(); isUnknown && inferred[name] && row.Settings.Get("retention.ms") != "" {
+		if name := row.Label(); inferred[name] && replacesUnknownRetention(row) {
 			text := fmt.Sprintf("the files do not show the retention time that topic %s has today; set %s, or its throughput", name, cluster.MeasuredRetention)
 			problems = append(problems, &cluster.Problem{Text: text, Topic: name, Setting: cluster.MeasuredRetention})
 		}
 	}
 	return problems
+}
+
+func replacesUnknownRetention(row planfile.Row) bool {
+	isUnknown := len(row.Today) > 0 && row.Today.Get("retention.ms") == "" && len(row.Settings.Only(cluster.MeasuredRetention, "oldest.record")) == 0
+	return isUnknown && row.Settings.Get("retention.ms") != ""
 }
 
 // StepField returns the field of a plan's scheduled change for a path such as steps[2].at.

@@ -181,10 +181,14 @@ func (r *Result) OldestText(t *Topic) string {
 	if t.Oldest == nil {
 		return ""
 	}
-	if t.isOldestLowerBound { // the date of a segment is that of its newest record
-		return "≥ " + format.Duration(*t.Oldest)
+	age := roundedDown(*t.Oldest)
+	if *t.Oldest < 10*calc.Day { // without the hours, it would seem well below its retention
+		age = format.Duration(*t.Oldest)
 	}
-	return format.Duration(*t.Oldest)
+	if t.isOldestLowerBound { // the date of a segment is that of its newest record
+		return "≥ " + age
+	}
+	return age
 }
 
 // ExpectedText returns a topic's expected size, such as "405–425 GiB", or "" if it has none.
