@@ -138,6 +138,9 @@ func (l *loader) editCounts() {
 			_ = t.Set("partitions", strconv.Itoa(count)) // it has been validated
 			Redistribute(t)
 		case l.reserve(t.Name, count, Place{}, &l.problems):
+			if planned.Partitions == 0 && t.observed == nil && t.Skew.Kind == Weights {
+				t.Skew = Skew{} // sizes do not show whether a key is hot, so the answer tests that case with [KeepingHot]
+			}
 			t.addPartitions(count, l.Brokers)
 			if planned.Partitions > 0 {
 				l.assume(t.Name+":partitions", strconv.Itoa(count), "The new partitions start empty, and the existing records stay where they are.")
