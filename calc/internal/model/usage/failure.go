@@ -23,6 +23,9 @@ const (
 	BrokerReturned
 )
 
+// IsFailure reports whether anything is lost.
+func (f Failure) IsFailure() bool { return f != NoFailure }
+
 // loseEach tries the failures of one kind for placement i of n.
 func (c *contest) loseEach(failure Failure, i, n int) {
 	groups := c.lostTogether(failure)

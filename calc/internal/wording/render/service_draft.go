@@ -12,7 +12,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/effect"
-	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
@@ -44,7 +43,7 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 	c.addHeadline(&own, d.Limit, disk)
 	own.Headline.Only = append(own.Headline.Only, c.Disks.Headline.Only...)
 	own.Causes = append(own.Causes, c.Disks.Causes...)
-	if full, fills := c.Disks.Headline.Fact.(brief.FillsUp); fills && c.PerBroker.Lost != usage.NoFailure && c.aboutDisk(decides) {
+	if full, fills := c.Disks.Headline.Fact.(brief.FillsUp); fills && c.PerBroker.Lost.IsFailure() && c.aboutDisk(decides) {
 		own.Headline.Fact = full // the failure is not to blame
 	}
 	if decides.Rule != "" && decides.Effect < provider.Noted {
