@@ -197,9 +197,9 @@ func TestVerdictOfAServiceNamesWhatItIsAbout(t *testing.T) {
 	t.Parallel()
 	const topic = "v=1&view=service&topic.produce=10kB/s&retention.ms=1d&partitions=6&replication.factor=3&service="
 	for service, want := range map[string]string{
-		"strimzi&brokers=3&disk=2TB&log.dirs=2": "the fullest log directory needs",
-		"strimzi&brokers=3&disk=2TB":            "the fullest broker needs",
-		"aiven&brokers=3&disk=2TB&log.dirs=2":   "the fullest broker needs", // it has one disk
+		"strimzi&brokers=3&disk=2TB&log.dirs=2": "the fullest log directory peaks at",
+		"strimzi&brokers=3&disk=2TB":            "the fullest broker peaks at",
+		"aiven&brokers=3&disk=2TB&log.dirs=2":   "the fullest broker peaks at", // it has one disk
 		"ibm-event-streams&storage=20TB":        "This storage size is not available",
 		"ibm-event-streams&storage=2TB":         "accepts",
 	} {

@@ -297,6 +297,12 @@ func TestWhatUnknownAsksForSettlesIt(t *testing.T) {
 			in = in.With(values.Replace(strings.Join(asked.FindAllString(g.Next.Text, -1), " ")))
 		}
 		_, second := compare(t, in, nil)
+		for range topics { // only a topic's throughput shows whether its size today can matter
+			if second.Status == brief.Unknown && second.Deciding == 1 && second.Gaps[0].Next.Key == "topic.size" {
+				in = in.With(strings.ReplaceAll(second.Gaps[0].Next.Text, "=SIZE", "=1GB"))
+				_, second = compare(t, in, nil)
+			}
+		}
 		require.NotEqual(t, brief.Unknown, second.Status, "%v\n%v", in, second.Gaps)
 	}
 	assert.Greater(t, unknown, rounds/5)
