@@ -8,18 +8,31 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
-// ThroughputFactor reads a setting such as throughput=2x, under any name of the throughput.
+// ThroughputFactor reads a setting such as throughput=2x or throughput=+30%, under any name of the throughput.
 func ThroughputFactor(name, value string) (num, den int64, ok bool) {
 	const most = 1_000_000
-	if !strings.ContainsAny(value, "xX×*") { // most settings need no parser
-		return 0, 0, false
-	}
-	f, err := figure.Parse(value, figure.Context{Want: figure.Factor})
-	if err != nil || f.Unit.Class != figure.Times || f.Value < 0 || f.Value/most > f.Divisor {
+	if num, den, ok = factorOf(strings.TrimSpace(value)); !ok || num < 0 || num/most > den {
 		return 0, 0, false
 	}
 	r, _ := Read(name, "1MB/s")
-	return f.Value, f.Divisor, r.Key == "topic.produce" || r.Key == "produce" || r.Key == "cluster.produce" || name == "topic.produce"
+	return num, den, r.Key == "topic.produce" || r.Key == "produce" || r.Key == "cluster.produce" || name == "topic.produce"
+}
+
+// factorOf reads a multiple, or a percentage with a sign. Without one, 30% could mean 0.3x or 1.3x.
+func factorOf(text string) (num, den int64, ok bool) {
+	if strings.HasSuffix(text, "%") && strings.ContainsAny(text[:1], "+-") {
+		points, den, ok := factorOf(strings.TrimSuffix(text[1:], "%") + "x")
+		whole := intmath.Mul(den, 100)
+		if text[0] == '-' {
+			return whole - points, whole, ok && points >= 0
+		}
+		return intmath.Add(whole, points), whole, ok && points >= 0
+	}
+	if !strings.ContainsAny(text, "xX×*") { // most settings need no parser
+		return 0, 0, false
+	}
+	f, err := figure.Parse(text, figure.Context{Want: figure.Factor})
+	return f.Value, f.Divisor, err == nil && f.Unit.Class == figure.Times
 }
 
 // FactorText is the inverse of [ThroughputFactor], with up to six decimals.
