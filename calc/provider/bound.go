@@ -16,7 +16,7 @@ func (r *Request) bound(rule *Rule, t *Topic) *Verdict {
 	b := rule.Bound
 	a := r.amountOf(t, b.Key)
 	f, isFact := factOf(b.Key)
-	partial := !a.known && needsTraffic(b.Key) && a.n > b.Most // the topics without a throughput can only add to the others
+	partial := !a.known && (needsTraffic(b.Key) || strings.HasPrefix(b.Key, "stored.")) && a.n > b.Most // the topics without a throughput can only add to the others
 	if a.known = a.known || partial; !a.known && isFact {
 		// A fact, such as the peak ingress, follows from other input, which the verdict asks for.
 		keys, request := r.missing(b.Key)
