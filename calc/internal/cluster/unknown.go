@@ -72,7 +72,7 @@ func UnknownRatesOf(d *Description) UnknownRates {
 	return u
 }
 
-// areSmall reports whether some topics were measured in full, and have under 1 % of the measured data. A throughput that their sizes prove
+// areSmall reports whether some topics were measured in full, and have under 1 % of the data. A throughput that their sizes prove
 // counts for a year.
 func areSmall(d *Description, topics []*Topic) bool {
 	var own, all calc.Bytes
@@ -85,7 +85,22 @@ func areSmall(d *Description, topics []*Topic) bool {
 	for _, size := range Sizes(d) {
 		all = intmath.Add(all, size.AllReplicas())
 	}
+	for i := range d.Topics {
+		if t := &d.Topics[i]; t.size == nil {
+			all = intmath.Add(all, d.retainedBy(t))
+		}
+	}
 	return own < all/100 && !d.partial
+}
+
+// retainedBy returns what the retention time alone keeps in all replicas of a topic. It is 0 if anything else may remove records.
+func (d *Description) retainedBy(t *Topic) calc.Bytes {
+	log := LogOf(d, t)
+	retention, _ := log.LocalRetention()
+	if _, limited := limit.OfReplica(log); limited || log.Compact || !limit.Expires(log) || t.wholeSeries != "" {
+		return 0
+	}
+	return outcome.Times(measured.PerDay(d.dailyBytes(t)).In(retention), int64(t.Replication))
 }
 
 // isWritten reports whether a topic has a throughput above zero, a series or bursts.
