@@ -168,14 +168,18 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		own.Says = brief.Text(r.order)
 	}
 
-	// The next step sets the solved configs. It names no topic, so they must be those of one topic. An unlimited retention means that
+	// The next step sets the solved configs. They must be those of one topic, which it names beside others. An unlimited retention means that
 	// the user's size limits fit as they are, which leaves nothing to set.
 	solved := slices.IndexFunc(r.Topics, func(t TopicResult) bool { return t.Config != nil })
 	ofOneTopic := solved >= 0 && (len(r.Topics) == 1 || s.question.Topic != "")
 	if ofOneTopic && a.retention != calc.Unlimited && r.Paused == nil {
 		config, replacesTotal := s.withoutDefaultTotal(r.Topics[solved].Config)
+		prefix := ""
+		if len(s.topics.Topics) > 1 {
+			prefix = calc.Printable(r.Topics[solved].Name) + ":"
+		}
 		purpose := brief.SetOnTopic{Deletes: losses != nil, MayDelete: replacesTotal || s.mayLose(a)}
-		step := brief.Step{Type: s.settingsOf(config), For: purpose.Phrase(d.Words()).String()}
+		step := brief.Step{Type: s.settingsOf(config, prefix), For: purpose.Phrase(d.Words()).String()}
 		if leading != a { // the configs are for the second figure of the headline
 			step.For = fmt.Sprintf("without balancing, %s", step.For)
 		}
@@ -401,11 +405,11 @@ func (s *solver) withoutDefaultTotal(solved map[string]int64) (config map[string
 }
 
 // settingsOf returns the solved configs of a topic. The size limit beside a solved time is optional, and the details explain it.
-func (s *solver) settingsOf(config map[string]int64) string {
+func (s *solver) settingsOf(config map[string]int64, prefix string) string {
 	var settings []string
 	for _, key := range slices.Backward(slices.Sorted(maps.Keys(config))) {
 		if s.target != Retention || !strings.HasSuffix(key, ".bytes") {
-			settings = append(settings, fmt.Sprintf("%s=%d", key, config[key]))
+			settings = append(settings, fmt.Sprintf("%s%s=%d", prefix, key, config[key]))
 		}
 	}
 	return strings.Join(settings, " ")
