@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
@@ -23,8 +24,11 @@ type Delta struct {
 	DependsOnToday bool
 	// AssumesSteadyState reports that [SteadyToday] applies.
 	AssumesSteadyState bool
-	// Shrunk names the measured topics that get fewer partitions, which Kafka cannot do.
-	Shrunk []string
+	// Shrunk names the topics that get fewer partitions, which Kafka cannot do. ShrinksMeasured reports that one of them is known to exist.
+	Shrunk          []string
+	ShrinksMeasured bool
+	// Undated names the measured topics that get a new retention time, although no file shows today's.
+	Undated []string
 
 	goals    usage.Goals
 	baseline *Baseline
@@ -58,8 +62,12 @@ func (b *Baseline) HandOver(d *Description) {
 		}
 		if counted, _ := Specified(past.Topic); counted && t.Partitions > past.Partitions {
 			t.added = t.Partitions - past.Partitions
-		} else if counted && past.Present != nil && t.Partitions < past.Partitions {
+		} else if counted && t.Partitions < past.Partitions {
 			d.change.Shrunk = append(d.change.Shrunk, t.Name)
+			d.change.ShrinksMeasured = d.change.ShrinksMeasured || past.Present != nil
+		}
+		if past.size != nil && past.size.Source == measured.NoSettings && !past.HasThroughput() && hasKey(d.settingsOf(t), "retention.ms") {
+			d.change.Undated = append(d.change.Undated, t.Name)
 		}
 		switch isOwn := t.size != nil && (past.size == nil || t.size.Settings != past.size.Settings); {
 		case isOwn || isSame && t.Present != nil: // it has its measured size already

@@ -2,6 +2,7 @@ package fit
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -95,7 +96,16 @@ func (f FromToday) addDelta(d *brief.Draft) {
 		return
 	}
 	if f.Delta.Shrunk != nil {
-		d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Fails, Unconditional: true, Alerts: []brief.Part{brief.FewerPartitions{Topics: cluster.TopicList(f.Delta.Shrunk)}}})
+		fewer := brief.Entry{Rank: brief.Failure, Unconditional: true, Alerts: []brief.Part{brief.FewerPartitions{Topics: cluster.TopicList(f.Delta.Shrunk)}}}
+		if f.Delta.ShrinksMeasured { // otherwise the two sides may be alternatives for a topic that is still planned
+			fewer.Status = brief.Fails
+		}
+		d.Add(fewer)
+	}
+	if undated := f.Delta.Undated; undated != nil {
+		missing := fmt.Sprintf("today's retention time of %s (before --with)", cluster.TopicList(undated))
+		g := gap.Gap{Missing: missing, Next: gap.Set(undated[0], "retention.ms=TIME"), About: gap.Usage}
+		d.Gaps = slices.Insert(d.Gaps, 0, g)
 	}
 	if f.Delta.AtMost > 0 {
 		d.Gaps = append(d.Gaps, todaysDataGap(f.Delta, f.SeveralTopics))
