@@ -101,12 +101,12 @@ func TestReleasedPlansWithExtracts(t *testing.T) {
 	t.Parallel()
 	want := map[string]struct{ status, headline string }{
 		"saved-listing.json":    {"ok", "97.5 GB"},
-		"saved-properties.json": {"unknown", "topic small"},
+		"saved-properties.json": {"unknown", "53 %"},
 		"saved-levels.json":     {"fails", "1 day 11 hours"},
 		"saved-configs.json":    {"unknown", "80 %"},
 		"saved-filtered.json":   {"fails", "1 day 11 hours"},
 		"saved-manifests.json":  {"fails", "1 day 11 hours"},
-		"saved-session.json":    {"unknown", "topic small"},
+		"saved-session.json":    {"unknown", "54 %"},
 	}
 	archive, err := txtar.ParseFile("../../../cmd/compat/testdata/89e558e9/commands/extracts.txtar")
 	require.NoError(t, err)

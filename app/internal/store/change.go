@@ -120,36 +120,39 @@ func (e todayEditor) following(before, today *view.Document) todayEditor {
 	whole.Baseline, whole.Topics = new(*today), nil
 	whole.Baseline.Question = view.Fit
 	whole.Cluster = view.WithChanges(today.Cluster, differences(old.Cluster, opened.Cluster)).Without(view.UsedKey)
-	ofToday, ofChange := view.MatchRows(old.Topics, today.Topics), view.MatchRows(old.Topics, opened.Topics)
-	changedRows := make(map[int]view.Row, len(ofChange))
-	for i, was := range ofChange {
-		changedRows[was] = opened.Topics[i]
-	}
-	for i, row := range today.Topics {
-		if was := ofToday[i]; was >= 0 {
-			changed, isKept := changedRows[was]
-			if !isKept { // the change deletes it
-				continue
-			}
-			row.Chosen = changed.Chosen
-			for _, p := range differences(old.Topics[was].Settings, changed.Settings) {
-				row.Settings = row.Settings.With(p.Key, p.Value)
-				if p.Key == PerTopic {
-					row.Origins = changed.Origins
-				}
-			}
-		}
-		whole.Topics = append(whole.Topics, row)
-	}
-	for i, was := range ofChange {
+	corrected := make(map[int]view.Row, len(today.Topics)) // by their row before the edit
+	var added []view.Row
+	for i, was := range view.MatchRows(old.Topics, today.Topics) {
 		if was < 0 {
-			whole.Topics = append(whole.Topics, opened.Topics[i])
+			added = append(added, today.Topics[i])
+		} else {
+			corrected[was] = today.Topics[i]
 		}
 	}
+	for i, was := range view.MatchRows(old.Topics, opened.Topics) {
+		if changed := opened.Topics[i]; was < 0 {
+			whole.Topics = append(whole.Topics, changed)
+		} else if row, isKept := corrected[was]; isKept {
+			whole.Topics = append(whole.Topics, withChangeOf(row, old.Topics[was], changed))
+		}
+	}
+	whole.Topics = append(whole.Topics, added...)
 	if whole.Topics == nil {
 		whole.Topics = []view.Row{{}}
 	}
 	return todayEditor{&opened, &whole}
+}
+
+// withChangeOf returns a row with the values in which another differs from its earlier version.
+func withChangeOf(row, earlier, changed view.Row) view.Row {
+	row.Chosen = changed.Chosen
+	for _, p := range differences(earlier.Settings, changed.Settings) {
+		row.Settings = row.Settings.With(p.Key, p.Value)
+		if p.Key == PerTopic {
+			row.Origins = changed.Origins
+		}
+	}
+	return row
 }
 
 // renamed returns a plan in whose two sides the topics of some rows have the names of later versions of those rows.
