@@ -244,7 +244,7 @@ func TestAServiceSaysWhenItKeepsLessThanWasAsked(t *testing.T) {
 }
 
 func TestAllServicesAndTheClusterReportSayWhatIsCutShort(t *testing.T) {
-	assert.Regexp(t, `^On IBM Event Streams, the topic keeps only about 1 day 6 hours`,
+	assert.Regexp(t, `^On IBM Event Streams Enterprise, the topic keeps only about 1 day 6 hours`,
 		briefOfLine(t, "check --service all retention.ms=5d partitions=6 topic.produce=5GB/d storage=2TB").Cause)
 	topics := fileWith(t, "topics.txt", describedTiering)
 	_, report, _ := runWords(t, "export "+topics+" --format cluster-md disk=1TB topic.produce=1GB/d audit:retention.bytes=2GB")

@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
@@ -191,7 +192,7 @@ func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
 	case len(indexes) == 0 && unread: // the topic may be in a file that was not read
 	case err == nil && len(inv.Files) > 0 && !hasSettings:
 		file := inv.Files[0].Name
-		t.badArgument("--config", file, "contains no broker or topic settings", fmt.Sprintf(`add a file with settings; "partsize read %s" shows what this one contains`, file))
+		t.badArgument("--config", file, "contains no broker or topic settings", fmt.Sprintf(`add a file with settings; "partsize read %s" shows what this one contains`, observe.FileOf(file)))
 	case err == nil:
 	case name == "" && hasSettings && !declared(&d.Topics[indexes[0]]): // a new topic among measured ones
 	case s.typedTopics.names != nil, len(s.Files) == 0 && s.words.equalTopics > 0:

@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/render"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -129,7 +130,7 @@ func addLossOfAll(d *brief.Draft, r provider.Request, rows []provider.Row) {
 			_ = moved.Set(p.Key, p.Value) // an option that this service does not have changes no default
 		}
 		if losses := Losses(suspectsAt(&moved), d.Units); losses != nil {
-			d.Add(brief.Entry{Rank: brief.Loss, Causes: []brief.Part{brief.LossOn{Service: row.Service.Name, Loss: losses[0].Says}}})
+			d.Add(brief.Entry{Rank: brief.Loss, Causes: []brief.Part{brief.LossOn{Service: render.PlanName(row.Service, moved.Plan().Name), Loss: losses[0].Says}}})
 			return
 		}
 	}

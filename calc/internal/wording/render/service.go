@@ -46,7 +46,7 @@ func (c *Service) FreesSpace() bool {
 
 // Headline names the service and the overall result.
 func (c *Service) Headline() string {
-	return planName(c.Request.Service, c.Request.Plan().Name) + ": " + outcome(c.Decides.Effect, c.Assumed)
+	return PlanName(c.Request.Service, c.Request.Plan().Name) + ": " + outcome(c.Decides.Effect, c.Assumed)
 }
 
 // JSON returns the result as partsize-check/1 or partsize-check-all/1.

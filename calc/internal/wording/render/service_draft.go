@@ -130,7 +130,7 @@ func (c *Service) answerDespite(own *brief.Entry, g gap.Gap, v provider.Verdict)
 // addHeadline adds the verdict of the deciding rule, with the figure that this rule is about.
 func (c *Service) addHeadline(own *brief.Entry, limit brief.Limit, disk brief.Finding) {
 	decides := c.Decides
-	name := planName(c.Request.Service, c.Request.Plan().Name)
+	name := PlanName(c.Request.Service, c.Request.Plan().Name)
 	_, threshold, details := decides.Parts()
 	figure := c.tightest()
 	switch {
@@ -144,6 +144,9 @@ func (c *Service) addHeadline(own *brief.Entry, limit brief.Limit, disk brief.Fi
 		own.Status = cmp.Or(own.Status, brief.Tight)
 		own.Headline = brief.Finding{Verdict: serviceVerdict{effect: decides.Effect, service: name}, Fact: c.usage()}
 		own.Causes = []brief.Part{brief.Text(threshold), brief.Text(details)}
+		if c.Usage.Used >= c.Usage.Size && thresholdOf(&c.Request, decides.Effect)%100 == 0 { // a full disk is its own threshold
+			own.Causes = own.Causes[1:]
+		}
 		if decides.Rule == "" && disk.Fact != nil {
 			own.Headline = disk
 		}

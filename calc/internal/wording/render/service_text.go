@@ -45,7 +45,7 @@ func (c *Service) writeRows(l layout.Writer) {
 	}
 	for _, row := range c.Rows {
 		v := row.Verdict
-		if l.Heading(planName(row.Service, row.Plan) + ": " + c.rowOutcome(row)); v.Effect == provider.Accepted {
+		if l.Heading(PlanName(row.Service, row.Plan) + ": " + c.rowOutcome(row)); v.Effect == provider.Accepted {
 			continue
 		}
 		items := append([]string{finding(v)}, fixTexts(v.Fixes)...)
@@ -88,7 +88,8 @@ func (c *Service) rowOutcome(row provider.Row) string {
 	return e.Label() + ", assuming " + calc.Printable(provider.ListAssumptions(own))
 }
 
-func planName(s *provider.Service, plan string) string { return strings.TrimSpace(s.Name + " " + plan) }
+// PlanName returns a name such as "Amazon MSK Serverless".
+func PlanName(s *provider.Service, plan string) string { return strings.TrimSpace(s.Name + " " + plan) }
 
 // outcome labels the overall result. A result that reads as approval names its assumptions.
 func outcome(e provider.Effect, assumed []calc.Assumption) string {
