@@ -116,7 +116,7 @@ func (j *job) boundKeyless(r *provider.Request) {
 	}
 	for _, t := range w.Topics {
 		i := slices.IndexFunc(r.Topics, func(own provider.Topic) bool { return own.Name == t.Name })
-		if p := &w.Profiles[t.Profiles[0]]; cluster.KeysBounded(p) && i >= 0 {
+		if p := &w.Profiles[t.Profiles[0]]; i >= 0 && cluster.KeysBounded(c.Description, w, t) {
 			r.Topics[i].Config.Reset("produce")
 			_ = r.Topics[i].Set("topic.produce", "0") // both values are valid
 			_ = r.Topics[i].Set("partition.size", p.Peak.Text())

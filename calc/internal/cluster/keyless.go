@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 )
 
@@ -69,13 +70,17 @@ func (r *runner) boundKeyless() {
 	}
 }
 
-// KeysBounded reports whether a partition has no key count, but is too small for that to matter.
-func KeysBounded(p *Profile) bool { return p.keysBounded }
+// KeysBounded reports whether a topic of a simulated description has no key count, but is too small for that to matter.
+func KeysBounded(d *Description, w *Workload, t WorkloadTopic) bool {
+	p := &w.Profiles[t.Profiles[0]]
+	return !p.Growing && assumesKeys(&p.Scenario) && !limit.Expires(p.Scenario.Log()) && !d.isContinued(t.Name)
+}
 
 // Keyless returns the topics of a simulated description whose missing key count matters, by whether they have a measured size.
 func Keyless(d *Description, w *Workload) (sized, others []string) {
+	grows := func(i int) bool { return w.Profiles[i].Growing && assumesKeys(&w.Profiles[i].Scenario) }
 	for _, t := range w.Topics {
-		if !slices.ContainsFunc(t.Profiles, func(i int) bool { return w.Profiles[i].keyless }) {
+		if !slices.ContainsFunc(t.Profiles, grows) || d.isContinued(t.Name) {
 			continue
 		}
 		if slices.ContainsFunc(d.Topics, func(own Topic) bool { return own.Name == t.Name && own.Present != nil }) {
@@ -85,6 +90,12 @@ func Keyless(d *Description, w *Workload) (sized, others []string) {
 		}
 	}
 	return sized, others
+}
+
+// isContinued reports whether a scan's forecast follows a topic.
+func (d *Description) isContinued(name string) bool {
+	i := slices.IndexFunc(d.Topics, func(t Topic) bool { return t.Name == name })
+	return i >= 0 && ContinuerOf(d, &d.Topics[i]) != nil
 }
 
 // WithoutWrites returns a copy of a description in which some topics have no throughput, and so keep their measured size.

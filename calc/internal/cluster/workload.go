@@ -37,8 +37,6 @@ type Profile struct {
 	Rate     calc.ByteRate // initial write throughput
 	Settles  calc.Millis   // when the log has been through a cycle of retention; Never
 	Growing  bool          // there is no steady state at the horizon
-
-	keyless, keysBounded bool // as in [class]
 }
 
 // Simulate simulates the topics of a description, with its [Traffic] and [Set] changes. It ignores
@@ -89,7 +87,7 @@ func (r *runner) workload() *Workload {
 		Horizon: r.horizon, Span: r.span(), Preallocated: r.preallocated(), Assumed: r.topicAssumptions(), Warnings: r.warnings(),
 		Topics: convert(topics, func(t *Topic) WorkloadTopic { return WorkloadTopic{t.Name, t.Replication, t.classes} }),
 		Profiles: convert(r.classes, func(c class) Profile {
-			return Profile{c.scenario, nil, c.load.Bytes, c.atPeak, c.remote, c.load.Rate, c.settles, c.growing, c.isKeyless(), c.keysBounded}
+			return Profile{c.scenario, nil, c.load.Bytes, c.atPeak, c.remote, c.load.Rate, c.settles, c.growing}
 		}),
 	}
 	return w

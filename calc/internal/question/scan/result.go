@@ -230,8 +230,6 @@ type Topic struct {
 	RetentionBytes *calc.Bytes  `json:"retention_bytes"`
 	Oldest         *calc.Millis `json:"oldest_record_age_ms"`
 
-	isOldestLowerBound bool
-
 	// History is the bytes per second in 28 equal intervals that cover HistorySpan. It is nil if it is unknown.
 	History     []int64     `json:"-"`
 	HistorySpan calc.Millis `json:"-"`

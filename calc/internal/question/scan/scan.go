@@ -135,7 +135,7 @@ func (t *topic) result() Topic {
 		r.Records = new(e.Records.Mean.PerSecond())
 	}
 	if e.Oldest != nil {
-		r.Oldest, r.isOldestLowerBound = new(ageOf(e.Oldest)), e.Oldest.High == calc.Never
+		r.Oldest = new(ageOf(e.Oldest))
 	}
 	if n := len(e.History); n > 0 && e.Throughput.Known() { // History is shown in bytes per second, which record counts alone do not give
 		r.HistorySpan = e.History[n-1].To - e.History[0].From

@@ -185,7 +185,8 @@ func (r *Result) OldestText(t *Topic) string {
 	if *t.Oldest < 10*calc.Day { // without the hours, it would seem well below its retention
 		age = format.Duration(*t.Oldest)
 	}
-	if t.isOldestLowerBound { // the date of a segment is that of its newest record
+	i, found := slices.BinarySearchFunc(r.model.topics, t.Name, func(own *topic, name string) int { return strings.Compare(own.Name, name) })
+	if found && r.model.topics[i].estimate.Oldest.High == calc.Never { // the date of a segment is that of its newest record
 		return "≥ " + age
 	}
 	return age
