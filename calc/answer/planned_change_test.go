@@ -155,7 +155,10 @@ func TestServiceGivesNoAllClearToAnOverflowOnTheWay(t *testing.T) {
 func withSolution(d answer.Document, solved []calc.Pair) answer.Document {
 	d.Question, d.Topics = "fit", slices.Clone(d.Topics)
 	for _, p := range solved {
-		if !link.IsTopicSetting(p.Key) {
+		if name, key, isNamed := strings.Cut(p.Key, ":"); isNamed {
+			row := &d.Topics[slices.IndexFunc(d.Topics, func(r answer.DocumentRow) bool { return r.Name == name })]
+			row.Settings = row.Settings.With(key, p.Value)
+		} else if !link.IsTopicSetting(p.Key) {
 			d.Cluster = d.Cluster.With(p.Key, p.Value)
 		} else {
 			d.Topics[0].Settings = d.Topics[0].Settings.With(p.Key, p.Value)
@@ -169,6 +172,11 @@ func TestSolutionOfAChangeHoldsInItsComparison(t *testing.T) {
 	for seed := range uint64(testsize.Pick(5, 100)) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		plan := changeOfOrders("", fmt.Sprintf("topic.produce=%dMB/s retention.ms=%dd", 1+random.IntN(14), 1+random.IntN(12)))
+		if seed%2 == 1 { // today's data of a compacted topic is not known
+			schemas := typedPlan("", "_schemas topic.produce=100B/s cleanup.policy=compact topic.keys=2000 segment.ms=1d partitions=1 replication.factor=3").Topics
+			plan.Topics, plan.Baseline.Topics = append(plan.Topics, schemas...), append(plan.Baseline.Topics, schemas...)
+			plan.Topics[0].Chosen = true
+		}
 		plan.Question = []string{"disk", "brokers", "retention", "throughput", "retention.bytes"}[seed%5]
 		a := askPlan(t, plan)
 		solved := a.Plan().Solved
@@ -180,6 +188,19 @@ func TestSolutionOfAChangeHoldsInItsComparison(t *testing.T) {
 			smaller := []calc.Pair{{Key: "disk", Value: (*a.Detail.(*sizing.Result).DiskBytes / 100 * 97).Text()}}
 			assert.NotEqual(t, answer.StatusOK, askPlan(t, withSolution(plan, smaller)).Brief().Status, "%s", plan.Encode())
 		}
+	}
+}
+
+func TestOnlyALargeTopicOfUnknownSizeIsACondition(t *testing.T) {
+	t.Parallel()
+	for keys, isLarge := range map[string]bool{"2000": false, "100M": true} {
+		plan := changeOfOrders("", "retention.ms=9d")
+		state := typedPlan("", "state topic.produce=500kB/s cleanup.policy=compact segment.bytes=100MiB partitions=3 replication.factor=3 topic.keys="+keys).Topics
+		plan.Topics, plan.Baseline.Topics = append(plan.Topics, state...), append(plan.Baseline.Topics, state...)
+		headline := askPlan(t, plan).Brief().Headline
+		assert.Equal(t, isLarge, strings.Contains(headline, "starts empty"), headline)
+		plan.Question = "disk"
+		assert.NotEmpty(t, askPlan(t, plan).Plan().Solved, keys)
 	}
 }
 

@@ -75,7 +75,7 @@ func (b *Baseline) HandOver(d *Description) {
 			b.continueTopic(past, d, t)
 			t.isSteady = isSame
 			isAssumed = isAssumed || past.Present == nil && slices.ContainsFunc(t.stored, func(s usage.Stored) bool { return s.Bytes > 0 })
-		case !Unknown(b.d, past.Topic):
+		case !Unknown(b.d, past.Topic) && !b.isNegligible(past):
 			d.change.Unknown = append(d.change.Unknown, t.Name)
 			d.change.DependsOnToday = d.change.DependsOnToday || past.outlastsHorizon
 			unknown = intmath.Add(unknown, past.mostInOneDir(BrokersOf(d)))
@@ -87,6 +87,12 @@ func (b *Baseline) HandOver(d *Description) {
 	if d.change.AssumesSteadyState = isAssumed; isAssumed {
 		d.assumed = append(slices.Clip(d.assumed), SteadyToday)
 	}
+}
+
+// isNegligible reports whether a topic levels off below 1 % of today's fullest disk. It then hardly matters that it starts empty.
+func (b *Baseline) isNegligible(t *baselineTopic) bool {
+	grows := slices.ContainsFunc(t.levels, func(l level) bool { return l.used == 0 })
+	return !grows && !t.outlastsHorizon && t.mostInOneDir(BrokersOf(b.d)) < b.start.Used/100
 }
 
 // continueTopic gives a topic the data that it has in the baseline.

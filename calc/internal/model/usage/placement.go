@@ -133,8 +133,11 @@ func (c Cluster) Capacity() (total units.Bytes) {
 	return total
 }
 
-// FewestDirs returns the lowest number of log directories of any broker.
+// FewestDirs returns the lowest number of log directories of any broker, or 0 without brokers.
 func (c Cluster) FewestDirs() int {
+	if len(c.Brokers) == 0 {
+		return 0
+	}
 	return len(slices.MinFunc(c.Brokers, func(a, b placement.BrokerSpec) int { return len(a.Dirs) - len(b.Dirs) }).Dirs)
 }
 
