@@ -130,7 +130,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 		fit.AddStillGrowing(d)
 	}
 	if disk.Peak < disk.Size {
-		addYoungLog(d, o.Young, disk, solved)
+		addYoungLog(d, o.Young, len(o.Topics) > 1, disk, solved)
 	}
 }
 
@@ -189,7 +189,7 @@ func (a *Answer) tightest(d *brief.Draft) (disk LogDir) {
 }
 
 // addYoungLog adds the second case of a measured size without an age, if a log that is still filling up can fill the disk.
-func addYoungLog(d *brief.Draft, logs []cluster.Young, disk LogDir, solved bool) {
+func addYoungLog(d *brief.Draft, logs []cluster.Young, severalTopics bool, disk LogDir, solved bool) {
 	if len(logs) == 0 {
 		return
 	}
@@ -207,7 +207,7 @@ func addYoungLog(d *brief.Draft, logs []cluster.Young, disk LogDir, solved bool)
 		unit = calc.Hour
 	}
 	g := gap.Gap{Missing: "the age of the oldest record", Next: gap.Set("", "oldest.record=AGE"), About: gap.Usage}
-	if len(logs) > 1 {
+	if severalTopics { // without the name, the age would be that of the others too
 		g.Next = gap.Set(worst.Topic, "oldest.record=AGE")
 	}
 	if slices.ContainsFunc(d.Gaps, func(other gap.Gap) bool { return other.AtMost == 0 && !other.Small }) { // the steady state is not known either

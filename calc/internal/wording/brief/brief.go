@@ -145,7 +145,7 @@ func (b *Brief) weighGaps() {
 		case slices.Contains(deciding, g) || slices.Contains(harmless, g):
 		case b.canTurn(g, b.Gaps):
 			deciding = append(deciding, g)
-		default:
+		case !slices.ContainsFunc(slices.Concat(deciding, harmless), func(other gap.Gap) bool { return g.Next.Kind == gap.Setting && other.Next == g.Next }):
 			harmless = append(harmless, g)
 		}
 	}
