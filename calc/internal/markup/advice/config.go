@@ -196,7 +196,7 @@ func create(flags string, configs []calc.Pair) string {
 
 // MetadataBeforeRestart is the condition of a longer retention for __remote_log_metadata.
 const MetadataBeforeRestart = "Change __remote_log_metadata before you restart a broker or raise a topic's retention. The change needs no restart. " +
-	"It does not restore metadata that Kafka has already deleted."
+	"It does not restore metadata that Kafka has already deleted. All tiered topics share it, so it must outlast the longest retention among them."
 
 // LosesUnprocessed is the loss of a retention limit or of compaction on a repartition topic.
 const LosesUnprocessed = "This is a Kafka Streams repartition topic. The change can delete unprocessed records whenever the application " +
