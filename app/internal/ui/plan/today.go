@@ -165,7 +165,7 @@ func (f *todayForm) problem(key, text string) string {
 func (v *View) todayDialog() any {
 	return ui.When(v.page.Embed == nil, v.page.Dialog(todayDialog, "Your cluster today", func() any {
 		return ui.El("div.rows", ui.El("p", "Later edits are changes to this cluster. The answer then starts from the data on its disks."),
-			ui.El("div.cells", ui.Each(v.todayForm.fields(), ui.Cell)),
+			ui.El("div.cells.wrapping", ui.Each(v.todayForm.fields(), ui.Cell)),
 			ui.When(v.todayForm.asksUsage, ui.El("p.cap", "The disk usage stands for all of today's topics. Leave it empty to use the topics in the form.")),
 			ui.El("div.row", ui.Button(".solid#"+actStartToday, view.Action{Label: "Start from today", Act: actStartToday})))
 	}))
