@@ -27,6 +27,8 @@ type Delta struct {
 	// Shrunk names the topics that get fewer partitions, which Kafka cannot do. ShrinksMeasured reports that one of them is known to exist.
 	Shrunk          []string
 	ShrinksMeasured bool
+	// Surplus is what a log directory holds today, on average, beyond the steady state of the specified throughputs. The simulation lets it expire.
+	Surplus calc.Bytes
 	// Undated names the measured topics that get a new retention time, although no file shows today's.
 	Undated []string
 
@@ -68,6 +70,10 @@ func (b *Baseline) HandOver(d *Description) {
 		}
 		if past.size != nil && past.size.Source == measured.NoSettings && !past.HasThroughput() && hasKey(d.settingsOf(t), "retention.ms") {
 			d.change.Undated = append(d.change.Undated, t.Name)
+		}
+		if size := past.size; size != nil && size.Agreement == measured.Agrees && size.Most > 0 {
+			surplus := intmath.MulDiv(int64(max(size.Bytes-size.Most, 0)), size.Replicas, int64(max(BrokersOf(d).DirCount(), 1)))
+			d.change.Surplus = intmath.Add(d.change.Surplus, calc.Bytes(surplus))
 		}
 		switch isOwn := t.size != nil && (past.size == nil || t.size.Settings != past.size.Settings); {
 		case isOwn || isSame && t.Present != nil: // it has its measured size already

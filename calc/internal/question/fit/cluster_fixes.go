@@ -87,7 +87,7 @@ func (c *Cluster) advise(e *brief.Entry, all *diskFixes, t *cluster.Topic, share
 		cause = brief.NoSingleTopic{Name: textfmt.Shown(t.Name), Bytes: share, Peak: peak}
 	case hottest != nil && hottest.Cause() != nil:
 		cause = brief.OfTopic{Name: name, Fact: brief.Text(brief.Words{Units: c.Units}.Sentences(hottest.Cause()...))}
-	case len(c.input.Topics) > 1 && !cluster.Unnamed(t): // beside a new topic, the reader would take "the topic" for that one
+	case len(c.input.Topics) > 1 && t.Name != cluster.DefaultTopic: // beside a new topic, the reader would take "the topic" for that one
 		cause = brief.LargestTopic{Topic: cluster.TopicList([]string{t.Name}), Bytes: share, Peak: peak, OnEveryDisk: c.fillsEvenly()}
 	}
 	e.Causes = []brief.Part{cause}

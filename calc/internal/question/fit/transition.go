@@ -84,6 +84,10 @@ func (f FromToday) addWay(d *brief.Draft) {
 	if way.IsJudged && way.Overshoots() {
 		d.Add(brief.Entry{Rank: brief.Cause, Causes: []brief.Part{brief.OldRecordsStay{HighestAt: way.HighestAt()}}, Refutes: brief.ItsCause})
 	}
+	if f.Delta != nil && way.Highest.Peak < way.Highest.Size && way.Settled.Peak+f.Delta.Surplus >= way.Settled.Size {
+		says := fmt.Sprintf("The disks hold %s each beyond what the throughput explains. They fill up unless that expires.", d.Units.Size(f.Delta.Surplus))
+		d.Gaps = append(d.Gaps, gap.Gap{Missing: "today's exact throughput", Next: gap.Set("", "topic.produce=RATE"), About: gap.Usage, Says: says})
+	}
 	if f.WaitingIsEnough() && way.AboveUntil > 0 {
 		from := usage.FirstAt(way.Highest.Series, d.Limit.Of(way.Highest.Size)+1, way.Span)
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.AboveFor{Limit: d.Limit, From: from, Until: way.AboveUntil}})
