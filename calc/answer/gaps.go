@@ -207,7 +207,7 @@ func addYoungLog(d *brief.Draft, logs []cluster.Young, severalTopics bool, disk 
 		unit = calc.Hour
 	}
 	g := gap.Gap{Missing: "the age of the oldest record", Next: gap.Set("", "oldest.record=AGE"), About: gap.Usage}
-	if severalTopics { // without the name, the age would be that of the others too
+	if severalTopics && worst.Topic != cluster.DefaultTopic { // without the name, the age would be that of the others too
 		g.Next = gap.Set(worst.Topic, "oldest.record=AGE")
 	}
 	if slices.ContainsFunc(d.Gaps, func(other gap.Gap) bool { return other.AtMost == 0 && !other.Small }) { // the steady state is not known either
