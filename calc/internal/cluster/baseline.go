@@ -179,7 +179,7 @@ func (b *Baseline) StartOn(w *usage.Workload, c usage.Cluster, survive usage.Fai
 	if err != nil {
 		return usage.Start{}, err
 	}
-	return usage.Start{Used: worst.Peak, Size: worst.Size, Capacity: c.Capacity(), Swing: e.SumOn(worst.Fullest, swings)}, nil
+	return usage.Start{Used: worst.Peak, Size: worst.Size, Capacity: c.Capacity(), Dirs: c.DirCount(), Swing: e.SumOn(worst.Fullest, swings)}, nil
 }
 
 // of returns a topic as it is in the baseline, or nil if it is new.

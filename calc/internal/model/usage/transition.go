@@ -14,8 +14,9 @@ type Start struct {
 	Used, Size units.Bytes // Size is 0 if it is unknown
 	// Swing is by how much that disk gets fuller without any change, while its segments fill up.
 	Swing units.Bytes
-	// Capacity is that of all disks.
+	// Capacity is that of all disks, and Dirs is their number.
 	Capacity units.Bytes
+	Dirs     int
 }
 
 // IsFull reports whether the data does not fit on that disk.
@@ -59,7 +60,7 @@ func (e *Evaluation) Transition(today Start, goals Goals) (*Evaluation, *Transit
 		return e, nil, err
 	}
 	isFull := t.Highest.Size > 0 && t.Highest.Peak >= t.Highest.Size
-	if t.IsJudged = isFull || t.rises(e.Capacity()); t.IsJudged {
+	if t.IsJudged = isFull || t.rises(e.Capacity(), e.DirCount()); t.IsJudged {
 		return e, t, nil
 	}
 	settled.isSettled = t.Overshoots()
@@ -67,8 +68,11 @@ func (e *Evaluation) Transition(today Start, goals Goals) (*Evaluation, *Transit
 }
 
 // rises reports whether a disk gets fuller than the fullest is today. Other disks of the same cluster may have other sizes, so their shares
-// count. If the change replaces the disks, only their bytes can be compared.
-func (t *Transition) rises(capacity units.Bytes) bool {
+// count. If the change replaces the disks, only their bytes can be compared. If it adds some, the level after the reassignment takes the place of today's.
+func (t *Transition) rises(capacity units.Bytes, dirs int) bool {
+	if dirs > t.Today.Dirs && t.Overshoots() && t.Highest.Peak > intmath.Add(t.Highest.Series[0], t.tolerance()) {
+		return true
+	}
 	ceiling := intmath.Add(t.Today.Used, t.Today.Swing)
 	if t.Today.Size > 0 && capacity == t.Today.Capacity && t.Highest.Size > 0 {
 		ceiling = units.Bytes(intmath.MulDiv(int64(ceiling), int64(t.Highest.Size), int64(t.Today.Size)))
