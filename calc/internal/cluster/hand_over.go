@@ -39,6 +39,11 @@ type Delta struct {
 // DeltaOf returns nil unless a description is the new side of a comparison.
 func DeltaOf(d *Description) *Delta { return d.change }
 
+// ChangesReplication reports whether a topic has another replication factor than when its size was measured.
+func ChangesReplication(d *Description) bool {
+	return slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.size != nil && t.size.Replicas != int64(t.Replication) })
+}
+
 // SteadyToday is assumed for the topics of a baseline that have no measured size.
 var SteadyToday = calc.Assumption{
 	Key: "today", Value: "steady-state",

@@ -15,6 +15,8 @@ type measuredDir struct {
 	*cluster.Dir
 	used    calc.Bytes
 	byTopic map[string]calc.Bytes
+	// isReassigned reports that a change has added or removed replicas, so used is not what was measured.
+	isReassigned bool
 }
 
 // measuredDirOf returns nil unless the files show replicas in the fullest log directory.
@@ -25,7 +27,7 @@ func measuredDirOf(d *cluster.Description, result *cluster.Result) *measuredDir 
 	fullest, _ := cluster.FullestDir(result)
 	for i, used := range cluster.Present(result) {
 		if &result.Dirs[i] == fullest && used > 0 {
-			return &measuredDir{fullest, used, cluster.PresentByTopic(result, i)}
+			return &measuredDir{fullest, used, cluster.PresentByTopic(result, i), cluster.ChangesReplication(d)}
 		}
 	}
 	return nil
@@ -36,8 +38,7 @@ func (s *solver) measuredLines(r *Solution, a *attempt, sum *format.Sum) []Line 
 	m := r.measured
 	name := brief.LogDir{Broker: m.Broker, Path: m.Path}.Phrase(brief.Words{}).String()
 	start := "Measured today"
-	if s.template.Balanced {
-		// The balanced log directory has other replicas than today's.
+	if s.template.Balanced || m.isReassigned { // the log directory has other replicas than today
 		start = "After the moves"
 		name = fmt.Sprintf("the replicas that a reassignment leaves in %s", name)
 	}
