@@ -23,6 +23,8 @@ func TestPlanFromARunningCluster(t *testing.T) {
 	p.set(`[data-topic=audit] [name$="retention.bytes"]`, "200GiB")
 	p.click(`[data-topic=audit] [aria-expanded]`)
 	p.set(field("log.dirs"), "3")
+	p.waitFor(curve)
+	p.click("#case-none")
 	p.waitText("#placed", "moves no replica")
 	p.waitText(fullest, "96 %")
 	p.waitText("#cluster", "2 today")

@@ -165,7 +165,7 @@ func TestFixAndItsUndo(t *testing.T) {
 	p.waitFor(refused)
 
 	p.follow(ibmLink)
-	p.waitText(".plan-topic", "only 32 of its 36")
+	p.waitText(".plan-topic", "takes the reserved total above the limit")
 	p.click("#findings [data-key=storage]")
 	p.waitFor(accepted)
 	p.click("#undo")

@@ -73,7 +73,7 @@ func TestRetentionOfOneTopic(t *testing.T) {
 	assert.NotContains(t, p.text("#sentence"), "deletes", "a new topic has no records")
 	p.click(useAnswer)
 	p.waitValue(cell(3, "retention.ms"), "84h")
-	assert.Empty(t, p.value(field("retention.ms")))
+	assert.Equal(t, "7d", p.value(field("retention.ms")))
 
 	p.click(solveFor("fit"))
 	p.fill("retention.ms", "4 days")

@@ -129,7 +129,7 @@ func TestJobWhatIfOnTheExample(t *testing.T) {
 	p.assertStillTyping("8TiB")
 	p.click("#what-if-reset")
 	p.waitGone("#what-if")
-	p.waitValue(whatIf("orders:retention.ms"), "")
+	p.waitValue(whatIf("orders:retention.ms"), "7 d")
 
 	p.click("#running-free .try")
 	p.waitText("#what-if", "Full in 4 to 8 d, instead of 3 to 6 d")

@@ -66,5 +66,6 @@ func drawing(c *view.Case) ui.Node {
 	case c.Chart != nil:
 		return ui.El("div.outlook", ui.El("figure", ui.Chart(*c.Chart)))
 	}
-	return ui.El("div.disk-plot", ui.Attrs{"role", "img", "aria-labelledby", "case-why"}, app.Raw(c.Drawing))
+	label := cmp.Or(ui.If(len(c.Sentence) > 0, "case-why"), "sentence") // without a sentence of its own, the headline describes it
+	return ui.El("div.disk-plot", ui.Attrs{"role", "img", "aria-labelledby", label}, app.Raw(c.Drawing))
 }
