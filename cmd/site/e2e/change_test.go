@@ -98,7 +98,9 @@ func askCLI(t *testing.T, dir, arguments string) compared {
 // assertLevels waits until the page has the levels and the time until full of a comparison.
 func (p *tab) assertLevels(c compared) {
 	p.t.Helper()
-	percent := func(bytes float64) string { return fmt.Sprint(math.Round(100 * bytes / c.Bars[0].Size)) }
+	percent := func(bytes float64) string { // shares are whole thousandths
+		return fmt.Sprint(math.Round(math.Round(1000*bytes/c.Bars[0].Size) / 10))
+	}
 	p.waitText("#case-time", fmt.Sprintf("%s → %s %%", percent(c.Bars[0].Used), percent(c.Transition.Highest)))
 	p.waitIdle()
 	assert.Contains(p.t, p.text(curve), "Today "+percent(c.Bars[0].Used)+" %")
@@ -135,28 +137,25 @@ func TestChangesHaveTheLevelsOfTheCLI(t *testing.T) {
 			t.Parallel()
 			p := c.start(t)
 			p.run(recordExports)
-			try := func(with string, edit func()) {
+			try := func(with string, edits ...func()) {
 				t.Helper()
 				before := p.text("#changes")
-				edit()
+				for _, edit := range edits {
+					edit()
+				}
 				want := askCLI(t, dir, "compare "+c.today+" --with "+with)
 				p.assertLevels(want)
 				require.NoError(t, os.WriteFile(filepath.Join(dir, name+".json"), []byte(p.export("#plan-save")), 0o644))
 				assert.Equal(t, want.Transition, askCLI(t, dir, "cluster "+name+".json").Transition, "the saved plan")
-				for p.text("#changes") != before {
-					p.waitChange("#topics, #changes", func() { p.click("#undo") })
+				for range edits {
+					p.click("#undo")
 				}
+				p.waitText("#changes", before)
 			}
-			try("new:throughput="+c.rate+" new:retention=7d new:"+c.replicas, func() {
-				p.click("#add-topic")
-				p.enter(c.newRate, c.rate)
-			})
+			try("new:throughput="+c.rate+" new:retention=7d new:"+c.replicas, func() { p.click("#add-topic") }, func() { p.enter(c.newRate, c.rate) })
 			try("clicks:retention="+c.longer, func() { p.fill("retention.ms", c.longer) })
 			try("throughput=2x", func() { p.fill("throughput.factor", "2") })
-			try("clicks:throughput=0.2x clicks:retention="+c.longer, func() {
-				p.fill("topic.produce", "0.2x")
-				p.fill("retention.ms", c.longer)
-			})
+			try("clicks:throughput=0.2x clicks:retention="+c.longer, func() { p.fill("topic.produce", "0.2x") }, func() { p.fill("retention.ms", c.longer) })
 		})
 	}
 }

@@ -82,7 +82,7 @@ func TestEssayWithoutScripts(t *testing.T) {
 	p := newTab(t)
 	call(p, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
 	p.navigate(siteURL() + "docs/partition.html") // a former address
-	assert.Equal(t, 10, eval[int](p, `[...document.querySelectorAll("p > a > img")].filter((i) => i.naturalWidth).length`))
+	assert.Equal(t, 11, eval[int](p, `[...document.querySelectorAll("p > a > img")].filter((i) => i.naturalWidth).length`))
 	p.allow("favicon").navigate(eval[string](p, `document.querySelector("a[href*=quiet-3]").href`))
 	assert.Contains(t, eval[string](p, "document.title"), "106")
 }

@@ -21,7 +21,7 @@ func TestJobSendTheResult(t *testing.T) {
 	p.pasteAsFiles(logDirs)
 	p.fill("disk", "2TB")
 	p.fill("topic.produce", "7MB/s")
-	p.waitText("#picture", "one")
+	p.waitText(curve, "Full after")
 	p.click("#share")
 	p.waitText("#share-no-link", "cannot hold the pasted files")
 	assert.NotContains(t, p.text("#sharing"), "disk=2TB&")

@@ -57,7 +57,7 @@ func TestPlanFromLogDirsKeepsTheFullDisk(t *testing.T) {
 	p.set(field("retention.ms"), "14d")
 	p.waitFor(field("measured.retention.ms") + "[aria-invalid=true]:enabled")
 	p.set(field("measured.retention.ms"), "7d")
-	p.wait(`/14[78]/.test(textOf(".fullest .tag"))`, `textOf(".fullest .tag")`) // 1.08 TB more
+	p.wait(`/93 → 14[78]/.test(textOf("#case-time"))`, `textOf("#picture")`) // 1.08 TB more
 }
 
 func TestGrowthChartAndTableFollowTheCase(t *testing.T) {

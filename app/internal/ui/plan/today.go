@@ -51,7 +51,7 @@ func (v *View) changes() any {
 	}
 	switch {
 	case v.page.EditsToday():
-		return box("Today", "You are editing today's cluster. Your changes are kept.",
+		return box("Today", "You are editing today's cluster. The planned change is kept.",
 			ui.Button(".solid#"+actShowChange, view.Action{Label: "Back to the change", Act: actShowChange}))
 	case v.change == nil || v.differences.count == 0 && v.page.Embed != nil:
 		return nil
