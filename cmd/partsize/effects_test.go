@@ -78,7 +78,7 @@ func TestAFixNamesItsLossAndItsRestart(t *testing.T) {
 	testsize.Slow(t)
 	const line = "simulate produce=200MB/s retention.ms=10min disk=150GB"
 	_, screen, _ := runWords(t, line)
-	assert.Regexp(t, `log.retention.check.interval.ms=.*deletes records sooner; needs a broker restart`, screen)
+	assert.Regexp(t, `log.retention.check.interval.ms=.*11 minutes; needs a broker restart`, screen)
 	assert.True(t, briefOfLine(t, line).Fixes[0].NeedsRestart, "it keeps the retention, so it precedes the larger disk")
 
 	fixes := briefOfLine(t, "cluster topic.produce=5MB/s partitions=6 replication.factor=3 brokers=3 disk=1TB").Fixes

@@ -185,11 +185,20 @@ func (r *Result) OldestText(t *Topic) string {
 	if *t.Oldest < 10*calc.Day { // without the hours, it would seem well below its retention
 		age = format.Duration(*t.Oldest)
 	}
-	i, found := slices.BinarySearchFunc(r.model.topics, t.Name, func(own *topic, name string) int { return strings.Compare(own.Name, name) })
-	if found && r.model.topics[i].estimate.Oldest.High == calc.Never { // the date of a segment is that of its newest record
+	if r.isOldestLowerBound(t.Name) {
 		return "≥ " + age
 	}
 	return age
+}
+
+// isOldestLowerBound reports whether the age of a topic is from the date of a segment, which is that of its newest record. A result that was
+// read from JSON does not show that.
+func (r *Result) isOldestLowerBound(name string) bool {
+	if r.model == nil {
+		return false
+	}
+	i, found := slices.BinarySearchFunc(r.model.topics, name, func(t *topic, name string) int { return strings.Compare(t.Name, name) })
+	return found && r.model.topics[i].estimate.Oldest != nil && r.model.topics[i].estimate.Oldest.High == calc.Never
 }
 
 // ExpectedText returns a topic's expected size, such as "405–425 GiB", or "" if it has none.

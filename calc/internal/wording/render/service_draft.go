@@ -144,7 +144,7 @@ func (c *Service) addHeadline(own *brief.Entry, limit brief.Limit, disk brief.Fi
 		own.Status = cmp.Or(own.Status, brief.Tight)
 		own.Headline = brief.Finding{Verdict: serviceVerdict{effect: decides.Effect, service: name}, Fact: c.usage()}
 		own.Causes = []brief.Part{brief.Text(threshold), brief.Text(details)}
-		if c.Usage.Used >= c.Usage.Size && thresholdOf(&c.Request, decides.Effect)%100 == 0 { // a full disk is its own threshold
+		if c.Usage.Size > 0 && c.Usage.Used >= c.Usage.Size && thresholdOf(&c.Request, decides.Effect)%100 == 0 { // a full disk is its own threshold
 			own.Causes = own.Causes[1:]
 		}
 		if decides.Rule == "" && disk.Fact != nil {
