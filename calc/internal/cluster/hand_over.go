@@ -6,55 +6,23 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/private"
-	"github.com/partsize/partsize/calc/internal/model/limit"
-	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // This file starts the new side of a comparison from the data of its baseline.
 
-// Delta is how a description starts from its [Baseline].
-type Delta struct {
-	Start usage.Start
-	// Unknown names the topics of the baseline whose data is not known, so that they start empty.
-	Unknown []string
-	// AtMost is what those topics can add to one log directory on the way. It is 0 if they only grow towards their new size.
-	AtMost calc.Bytes
-	// DependsOnToday reports that today's data can raise the peak: some topic keeps its records for longer, or the horizon ends before they expire.
-	DependsOnToday bool
-	// AssumesSteadyState reports that [SteadyToday] applies.
-	AssumesSteadyState bool
-	// Shrunk names the topics that get fewer partitions, which Kafka cannot do. ShrinksMeasured reports that one of them is known to exist.
-	Shrunk          []string
-	ShrinksMeasured bool
-	// Surplus is what a log directory holds today, on average, beyond the steady state of the specified throughputs. The simulation lets it expire.
-	Surplus calc.Bytes
-	// Undated names the measured topics that get a new retention time, although no file shows today's.
-	Undated []string
-
-	goals    usage.Goals
-	baseline *Baseline
+// continuation is a topic on both sides of a comparison.
+type continuation struct {
+	past *baselineTopic
+	now  *Topic
+	// isSame reports that the change leaves each of its replicas as it is. Their number may differ.
+	isSame bool
+	// hasOwnSize reports that now has its measured size already.
+	hasOwnSize bool
 }
 
-// DeltaOf returns nil unless a description is the new side of a comparison.
-func DeltaOf(d *Description) *Delta { return d.change }
-
-// ChangesReplication reports whether a topic has another replication factor than when its size was measured.
-func ChangesReplication(d *Description) bool {
-	return slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.size != nil && t.size.Replicas != int64(t.Replication) })
-}
-
-// SteadyToday is assumed for the topics of a baseline that have no measured size.
-var SteadyToday = calc.Assumption{
-	Key: "today", Value: "steady-state",
-	Why: "The topics without a measured size have run long enough to fill their retention. Set topic.size and oldest.record for a younger one.",
-}
-
-// HandOver gives the topics of a description the data that they have today.
-func (b *Baseline) HandOver(d *Description) {
-	d.change = &Delta{Start: b.start, goals: b.goals, baseline: b}
-	var unknown calc.Bytes
-	var mayOvershoot, isAssumed bool
+// continuations returns the topics of a description that the baseline has too.
+func (b *Baseline) continuations(d *Description) (all []continuation) {
 	for i := range d.Topics {
 		t := &d.Topics[i]
 		past := b.of(t)
@@ -63,47 +31,27 @@ func (b *Baseline) HandOver(d *Description) {
 		}
 		isSame := t.Produce == past.Produce && t.Partitions == past.Partitions && SkewText(t.Skew) == SkewText(past.Skew) &&
 			slices.Equal(d.settingsOf(t), b.d.settingsOf(past.Topic))
-		if !isSame && keepsLonger(LogOf(b.d, past.Topic), LogOf(d, t)) {
-			d.change.DependsOnToday = true
-			mayOvershoot = mayOvershoot || !b.onlyGrows(past.Topic, d, t)
-		}
-		if counted, _ := Specified(past.Topic); counted && t.Partitions > past.Partitions {
-			t.added = t.Partitions - past.Partitions
-		} else if counted && t.Partitions < past.Partitions {
-			d.change.Shrunk = append(d.change.Shrunk, t.Name)
-			d.change.ShrinksMeasured = d.change.ShrinksMeasured || past.Present != nil
-		}
-		if past.size != nil && past.size.Source == measured.NoSettings && !past.HasThroughput() && hasKey(d.settingsOf(t), "retention.ms") {
-			d.change.Undated = append(d.change.Undated, t.Name)
-		}
-		if size := past.size; size != nil && size.Agreement == measured.Agrees && size.Most > 0 {
-			surplus := intmath.MulDiv(int64(max(size.Bytes-size.Most, 0)), size.Replicas, int64(max(BrokersOf(d).DirCount(), 1)))
-			d.change.Surplus = intmath.Add(d.change.Surplus, calc.Bytes(surplus))
-		}
-		switch isOwn := t.size != nil && (past.size == nil || t.size.Settings != past.size.Settings); {
-		case isOwn || isSame && t.Present != nil: // it has its measured size already
-		case past.stored != nil:
-			b.continueTopic(past, d, t)
-			t.isSteady = isSame
-			isAssumed = isAssumed || past.Present == nil && slices.ContainsFunc(t.stored, func(s usage.Stored) bool { return s.Bytes > 0 })
-		case !Unknown(b.d, past.Topic) && !b.isNegligible(past):
-			d.change.Unknown = append(d.change.Unknown, t.Name)
-			d.change.DependsOnToday = d.change.DependsOnToday || past.outlastsHorizon
-			unknown = intmath.Add(unknown, past.mostInOneDir(BrokersOf(d)))
-		}
+		isMeasuredAgain := t.size != nil && (past.size == nil || t.size.Settings != past.size.Settings)
+		all = append(all, continuation{past, t, isSame, isMeasuredAgain || isSame && t.Present != nil})
 	}
-	if mayOvershoot {
-		d.change.AtMost = unknown
-	}
-	if d.change.AssumesSteadyState = isAssumed; isAssumed {
-		d.assumed = append(slices.Clip(d.assumed), SteadyToday)
-	}
+	return all
 }
 
-// isNegligible reports whether a topic levels off below 1 % of today's fullest disk. It then hardly matters that it starts empty.
-func (b *Baseline) isNegligible(t *baselineTopic) bool {
-	grows := slices.ContainsFunc(t.levels, func(l level) bool { return l.used == 0 })
-	return !grows && !t.outlastsHorizon && t.mostInOneDir(BrokersOf(b.d)) < b.start.Used/100
+// HandOver gives the topics of a description the data that they have today.
+func (b *Baseline) HandOver(d *Description) {
+	d.change = &Delta{Start: b.start, goals: b.goals, baseline: b}
+	topics := b.continuations(d)
+	for _, c := range topics {
+		if counted, _ := Specified(c.past.Topic); counted && c.now.Partitions > c.past.Partitions {
+			c.now.added = c.now.Partitions - c.past.Partitions
+		}
+		if !c.hasOwnSize && c.past.stored != nil {
+			b.continueTopic(c.past, d, c.now)
+			c.now.isSteady = c.isSame
+		}
+	}
+	b.diagnose(d, topics)
+	d.change.AssumedToday = b.assumedToday(d, topics)
 }
 
 // continueTopic gives a topic the data that it has in the baseline.
@@ -135,24 +83,6 @@ func respread(stored []usage.Stored, partitions int) []usage.Stored {
 	}
 	all.Bytes /= calc.Bytes(partitions)
 	return slices.Repeat([]usage.Stored{all}, partitions)
-}
-
-// keepsLonger reports whether a change lifts a limit on the records in the brokers' disks.
-func keepsLonger(old, now calc.LogConfig) bool {
-	oldTime, oldSize := old.LocalRetention()
-	newTime, newSize := now.LocalRetention()
-	_, hadSizeLimit := limit.OfReplica(old)
-	_, hasSizeLimit := limit.OfReplica(now)
-	return limit.Expires(old) && (!limit.Expires(now) || newTime > oldTime) || hadSizeLimit && (!hasSizeLimit || newSize > oldSize) ||
-		old.Compact && (!now.Compact || now.MinCompactionLagMs > old.MinCompactionLagMs)
-}
-
-// onlyGrows reports whether each partition of a topic receives at least today's writes, and treats them as before. It is then never larger
-// than in its new steady state.
-func (b *Baseline) onlyGrows(old *Topic, d *Description, t *Topic) bool {
-	irregular := []string{"produce.series", "steps", "backlog"}
-	return t.Partitions == old.Partitions && d.dailyBytes(t) >= b.d.dailyBytes(old) && LogOf(b.d, old).Compact == LogOf(d, t).Compact &&
-		!hasKey(b.d.settingsOf(old), irregular...) && !hasKey(d.settingsOf(t), irregular...)
 }
 
 // SetStored makes the simulations of an input start as a topic of a description does, if a change has left its data as it was.

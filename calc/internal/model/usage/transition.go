@@ -34,6 +34,8 @@ type Transition struct {
 	Span             units.Millis // of their series
 	// IsJudged reports that the answer is for Highest, because the usage rises, or does not fit. Otherwise it is for Settled.
 	IsJudged bool
+	// AboveFrom is the time from which some disk is above the maximum usage. It is 0 if one is from the start, and Never if none ever is.
+	AboveFrom units.Millis
 	// AboveUntil is the time from which all disks stay within the maximum usage. It is 0 if they always do, and Never if they settle above it.
 	AboveUntil units.Millis
 
@@ -56,7 +58,7 @@ func (e *Evaluation) Transition(today Start, goals Goals) (*Evaluation, *Transit
 			return e, nil, err
 		}
 	}
-	if t.AboveUntil, err = e.aboveUntil(t, goals); err != nil {
+	if t.AboveFrom, t.AboveUntil, err = e.timeAbove(t, goals); err != nil {
 		return e, nil, err
 	}
 	isFull := t.Highest.Size > 0 && t.Highest.Peak >= t.Highest.Size
@@ -80,27 +82,32 @@ func (t *Transition) rises(capacity units.Bytes, dirs int) bool {
 	return t.Highest.Peak > ceiling
 }
 
-// aboveUntil returns [Transition.AboveUntil].
-func (e *Evaluation) aboveUntil(t *Transition, goals Goals) (units.Millis, error) {
+// timeAbove returns [Transition.AboveFrom] and [Transition.AboveUntil].
+func (e *Evaluation) timeAbove(t *Transition, goals Goals) (from, until units.Millis, err error) {
 	limitOf := func(size units.Bytes) units.Bytes {
 		return units.Bytes(intmath.MulDiv(int64(size), goals.Limit(), 100*100))
 	}
-	switch {
-	case t.Highest.Size == 0 || t.Highest.Peak <= limitOf(t.Highest.Size):
-		return 0, nil
-	case t.Settled.Peak > limitOf(t.Settled.Size):
-		return units.Never, nil
+	from = units.Never
+	if t.Highest.Size == 0 || t.Highest.Peak <= limitOf(t.Highest.Size) {
+		return from, 0, nil
 	}
-	until := intervalsUntilWithin(t.Highest.Series, 0, limitOf(t.Highest.Size))
+	include := func(series []units.Bytes, limit units.Bytes) {
+		from = min(from, FirstAt(series, limit+1, e.Span))
+		until = max(until, units.Millis(intervalsUntilWithin(series, 0, limit))*e.Span)
+	}
+	include(t.Highest.Series, limitOf(t.Highest.Size))
 	layouts, err := e.chosenLayouts()
-	for _, l := range layouts { // a disk with a lower peak may need longer
+	for _, l := range layouts { // a disk with a lower peak may be there sooner, or for longer
 		for i, partitions := range l.partitionsOf {
 			if dir := e.Dirs[i]; dir.Size > 0 && intmath.Add(e.bound(partitions), dir.Other) > limitOf(dir.Size) {
-				until = max(until, intervalsUntilWithin(e.Sum(nil, partitions), 0, limitOf(dir.Size)-dir.Other))
+				include(e.Sum(nil, partitions), limitOf(dir.Size)-dir.Other)
 			}
 		}
 	}
-	return units.Millis(until) * e.Span, err
+	if t.Settled.Peak > limitOf(t.Settled.Size) {
+		until = units.Never
+	}
+	return from, until, err
 }
 
 // intervalsUntilWithin returns the number of intervals after which a series stays within a range.

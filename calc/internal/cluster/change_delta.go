@@ -1,0 +1,119 @@
+package cluster
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// This file finds what the answer to a comparison has to say about today's data. It moves no data.
+
+// Delta is how a description starts from its [Baseline].
+type Delta struct {
+	Start usage.Start
+	// Unknown names the topics of the baseline whose data is not known, so that they start empty.
+	Unknown []string
+	// AtMost is what those topics can add to one log directory on the way. It is 0 if they only grow towards their new size.
+	AtMost calc.Bytes
+	// DependsOnToday reports that today's data can raise the peak: some topic keeps its records for longer, or the horizon ends before they expire.
+	DependsOnToday bool
+	// AssumesSteadyState reports that [SteadyToday] applies.
+	AssumesSteadyState bool
+	// Shrunk names the topics that get fewer partitions, which Kafka cannot do. ShrinksMeasured reports that one of them is known to exist.
+	Shrunk          []string
+	ShrinksMeasured bool
+	// Surplus is what a log directory holds today, on average, beyond the steady state of the specified throughputs. The simulation lets it expire.
+	Surplus calc.Bytes
+	AssumedToday
+
+	goals    usage.Goals
+	baseline *Baseline
+}
+
+// DeltaOf returns nil unless a description is the new side of a comparison.
+func DeltaOf(d *Description) *Delta { return d.change }
+
+// ChangesReplication reports whether a topic has another replication factor than when its size was measured.
+func ChangesReplication(d *Description) bool {
+	return slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.size != nil && t.size.Replicas != int64(t.Replication) })
+}
+
+// SteadyToday is assumed for the topics of a baseline that have no measured size.
+var SteadyToday = calc.Assumption{
+	Key: "today", Value: "steady-state",
+	Why: "The topics without a measured size have run long enough to fill their retention. Set topic.size and oldest.record for a younger one.",
+}
+
+// diagnose fills in the [Delta] of a description whose topics have received their data.
+func (b *Baseline) diagnose(d *Description, topics []continuation) {
+	delta := d.change
+	for _, c := range topics {
+		if counted, _ := Specified(c.past.Topic); counted && c.now.Partitions < c.past.Partitions {
+			delta.Shrunk = append(delta.Shrunk, c.now.Name)
+			delta.ShrinksMeasured = delta.ShrinksMeasured || c.past.Present != nil
+		}
+		if size := c.past.size; size != nil && size.Agreement == measured.Agrees && size.Most > 0 {
+			surplus := intmath.MulDiv(int64(max(size.Bytes-size.Most, 0)), size.Replicas, int64(max(BrokersOf(d).DirCount(), 1)))
+			delta.Surplus = intmath.Add(delta.Surplus, calc.Bytes(surplus))
+		}
+	}
+	b.weighUnknownData(d, topics)
+	delta.AssumesSteadyState = slices.ContainsFunc(topics, continuation.assumesSteadyState)
+	if delta.AssumesSteadyState {
+		d.assumed = append(slices.Clip(d.assumed), SteadyToday)
+	}
+}
+
+// assumesSteadyState reports whether the topic starts with data that nobody has measured.
+func (c continuation) assumesSteadyState() bool {
+	return c.past.Present == nil && slices.ContainsFunc(c.now.stored, func(s usage.Stored) bool { return s.Bytes > 0 })
+}
+
+// weighUnknownData names the topics that start empty, and finds how much their data can matter.
+func (b *Baseline) weighUnknownData(d *Description, topics []continuation) {
+	delta := d.change
+	var unknown calc.Bytes
+	var mayOvershoot bool
+	for _, c := range topics {
+		if !c.isSame && keepsLonger(LogOf(b.d, c.past.Topic), LogOf(d, c.now)) {
+			delta.DependsOnToday = true
+			mayOvershoot = mayOvershoot || !b.onlyGrows(c.past.Topic, d, c.now)
+		}
+		if !c.hasOwnSize && c.past.stored == nil && !Unknown(b.d, c.past.Topic) && !b.isNegligible(c.past) {
+			delta.Unknown = append(delta.Unknown, c.now.Name)
+			delta.DependsOnToday = delta.DependsOnToday || c.past.outlastsHorizon
+			unknown = intmath.Add(unknown, c.past.mostInOneDir(BrokersOf(d)))
+		}
+	}
+	if mayOvershoot {
+		delta.AtMost = unknown
+	}
+}
+
+// isNegligible reports whether a topic levels off below 1 % of today's fullest disk. It then hardly matters that it starts empty.
+func (b *Baseline) isNegligible(t *baselineTopic) bool {
+	grows := slices.ContainsFunc(t.levels, func(l level) bool { return l.used == 0 })
+	return !grows && !t.outlastsHorizon && t.mostInOneDir(BrokersOf(b.d)) < b.start.Used/100
+}
+
+// keepsLonger reports whether a change lifts a limit on the records in the brokers' disks.
+func keepsLonger(old, now calc.LogConfig) bool {
+	oldTime, oldSize := old.LocalRetention()
+	newTime, newSize := now.LocalRetention()
+	_, hadSizeLimit := limit.OfReplica(old)
+	_, hasSizeLimit := limit.OfReplica(now)
+	return limit.Expires(old) && (!limit.Expires(now) || newTime > oldTime) || hadSizeLimit && (!hasSizeLimit || newSize > oldSize) ||
+		old.Compact && (!now.Compact || now.MinCompactionLagMs > old.MinCompactionLagMs)
+}
+
+// onlyGrows reports whether each partition of a topic receives at least today's writes, and treats them as before. It is then never larger
+// than in its new steady state.
+func (b *Baseline) onlyGrows(old *Topic, d *Description, t *Topic) bool {
+	irregular := []string{"produce.series", "steps", "backlog"}
+	return t.Partitions == old.Partitions && d.dailyBytes(t) >= b.d.dailyBytes(old) && LogOf(b.d, old).Compact == LogOf(d, t).Compact &&
+		!hasKey(b.d.settingsOf(old), irregular...) && !hasKey(d.settingsOf(t), irregular...)
+}
