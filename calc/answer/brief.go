@@ -200,7 +200,7 @@ func (a *Answer) Brief() Brief {
 			out.Request.Choice = &BrokerChoice{File: r.File, Brokers: r.Brokers}
 		}
 	}
-	for _, bar := range b.Bars {
+	for _, bar := range b.BarsForPrograms() {
 		out.Bars = append(out.Bars, Bar{bar.Label, bar.Used, bar.Peak, bar.Size, bar.Note, bar.Aside, bar.Status})
 	}
 	for _, fix := range b.Fixes {

@@ -38,7 +38,8 @@ func askAboutChange(ctx context.Context, s *Scenario, q Question) (_ *Answer, ok
 	if before == nil || !hasBrokerDisks(after) {
 		return nil, false, nil
 	}
-	c := change{ctx, &Scenario{in: before, progress: s.progress}, &Scenario{in: after, progress: s.progress}}
+	c := change{ctx: ctx, before: &Scenario{in: before, progress: s.progress}, after: &Scenario{in: after, progress: s.progress}}
+	c.isPlanOfFiles = after.Document.Baseline == nil
 	a, err := c.ask(q)
 	return a, true, err
 }
@@ -60,6 +61,7 @@ func hasBrokerDisks(s *scenario.Scenario) bool {
 type change struct {
 	ctx           context.Context
 	before, after *Scenario
+	isPlanOfFiles bool // a saved plan has both sides, and its files show today's
 }
 
 func (c change) ask(q Question) (*Answer, error) {
@@ -82,6 +84,7 @@ func (c change) compare(changed *Scenario, q Cluster) (*Answer, func() *usage.Co
 	if err != nil {
 		return nil, nil, err
 	}
+	a.disks.ListsDisks = c.isPlanOfFiles
 	draft := a.draft
 	a.draft = func() brief.Draft {
 		d := draft()

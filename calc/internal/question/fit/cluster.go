@@ -29,6 +29,8 @@ type Cluster struct {
 
 	// Baseline is the running cluster that this one is a change of, or nil. Fixes measure their losses against it.
 	Baseline *Cluster
+	// ListsDisks gives a comparison [brief.Draft.DiskBars].
+	ListsDisks bool
 
 	fullNow bool // a log directory was measured as full
 	input   *scenario.Cluster

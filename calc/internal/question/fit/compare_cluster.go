@@ -25,6 +25,9 @@ func (c *Cluster) AddBaseline(d *brief.Draft, said []calc.Pair) {
 	c.nameChange(d)
 	d.Sum = nil
 	if len(d.Bars) > 0 && !cluster.UnknownRatesIn(before.result).NothingKnown() {
+		if c.ListsDisks {
+			d.DiskBars = d.Bars
+		}
 		c.compareFullest(d, before)
 	}
 	c.fromToday().AddTo(d)

@@ -24,6 +24,8 @@ type Draft struct {
 	Units     format.Units
 	BarsTitle string
 	Bars      []Bar // those of the answer, the most urgent first
+	// DiskBars precede Bars for programs, and no screen shows them. A saved plan has had one bar per disk before it became a comparison.
+	DiskBars []Bar
 
 	Transition *Transition // nil outside a comparison
 	// WasMeasured reports that the disks of a comparison were measured, although its bars show only peaks.

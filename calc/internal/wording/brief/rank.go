@@ -23,7 +23,7 @@ func (b *Brief) rank() {
 	}
 	slices.SortStableFunc(b.entries, func(x, y Entry) int { return cmp.Compare(x.Rank, y.Rank) })
 	if slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Refutes&ItsFigures != 0 }) {
-		b.Bars, b.Sum = nil, nil
+		b.Bars, b.DiskBars, b.Sum = nil, nil, nil
 		b.Figures = layout.Table{}
 	}
 	var bars []Bar
@@ -46,6 +46,15 @@ func (b *Brief) rank() {
 		}
 	}
 	b.Bars = bars
+}
+
+// BarsForPrograms returns [Draft.DiskBars], and then the bars of the screen.
+func (b *Brief) BarsForPrograms() (all []Bar) {
+	for _, bar := range b.DiskBars {
+		bar.Status = b.statusOf(bar)
+		all = append(all, bar)
+	}
+	return append(all, b.Bars...)
 }
 
 func (b *Brief) statusOf(bar Bar) string {
