@@ -62,6 +62,8 @@ type Description struct {
 	series          SeriesEnd
 	racked          bool   // the racks were specified, even as one
 	onlyFullest     bool   // see [OnlyFullest]
+	steadyToday     bool   // see [IsSteadyToday]
+	usageTopic      string // see [Options.UsageTopic]
 	change          *Delta // nil unless it is the new side of a comparison
 }
 

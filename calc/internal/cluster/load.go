@@ -82,7 +82,10 @@ type Options struct {
 	ForScan bool
 	Shown   Shown // may be nil
 
-	MaxUsage int64 // as in [usage.Goals]
+	MaxUsage    int64 // as in [usage.Goals]
+	SteadyToday bool  // see [IsSteadyToday]
+	// UsageTopic names the topic whose size is the data of disk.used. It may be "".
+	UsageTopic string
 
 	Edits Edits
 	// Complete, if not nil, finishes a description that has brokers and no problems so far.
@@ -121,6 +124,7 @@ func Merge(in Input, o Options) *Merged {
 	l.readDescription(in.Files)
 	l.cache = o.Cache
 	l.shown = o.Shown
+	l.steadyToday, l.usageTopic = o.SteadyToday, o.UsageTopic
 	for _, f := range l.Inventory.Files {
 		if f.Error != "" {
 			for line := range strings.SplitSeq(f.Error, "\n") {

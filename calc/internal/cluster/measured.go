@@ -271,6 +271,7 @@ func (d *Description) inferThroughput(cache *infer.Cache, t *Topic, earlier func
 		t.size = &measured.Size{
 			Throughput: before.Throughput, Bytes: before.Bytes, Sizes: before.Sizes, Replicas: before.Replicas, Age: before.Age,
 			Written: before.Written, Settings: before.Settings, Counted: before.Counted, Specified: true, Retained: -1,
+			IsDiskUsage: before.IsDiskUsage, DefaultRetention: before.DefaultRetention,
 		}
 		if before.Written != sumOf(d.specifiedRates(t)) {
 			t.age = before.DataAge()
@@ -298,6 +299,7 @@ func (d *Description) explain(cache *infer.Cache, t *Topic, in calc.Input, rates
 		return nil
 	}
 	size.Settings, size.Written = d.sizeSettings(t), sumOf(rates)
+	size.IsDiskUsage = t.Name == d.usageTopic
 	size.Counted = !t.unset.partitions && len(size.Sizes) == t.Partitions
 	if size.Applies() {
 		size.Written = size.Rate

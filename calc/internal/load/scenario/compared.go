@@ -79,9 +79,11 @@ func Compared(before, after *Scenario, oneTopic bool, progress func(done, all in
 	if after.comparison != nil { // it is asked again, and the counts of its baseline may differ
 		after = after.Edited(func(in *Input) { in.comparison = nil })
 	}
-	if ages := after.agesOfToday(); len(ages) > 0 {
-		before = before.Supposing(ages)
-		after = after.Edited(func(in *Input) { in.changes = without(in.changes, isAge) })
+	if facts := after.factsOfToday(); len(facts) > 0 {
+		before = before.Supposing(facts)
+		after = after.Edited(func(in *Input) {
+			in.changes = without(in.changes, func(p calc.Pair) bool { return slices.Contains(facts, p) })
+		})
 		after.base = before
 	}
 	if !oneTopic {
@@ -107,13 +109,16 @@ func Compared(before, after *Scenario, oneTopic bool, progress func(done, all in
 	return before, after.startingFrom(before, progress) // a measured size is explained with the shared assumptions too
 }
 
-// agesOfToday returns the ages of the oldest records among the changes. No change can alter them, so they describe the baseline, unless
-// they belong to another size.
-func (s *Scenario) agesOfToday() []calc.Pair {
-	if setsSize(without(s.changes, isAge)) {
-		return nil
+// factsOfToday returns the changes that can only describe the baseline: [TodayKey], and the ages of the oldest records, unless they belong
+// to another size.
+func (s *Scenario) factsOfToday() (facts []calc.Pair) {
+	hasOtherSize := setsSize(without(s.changes, isAge))
+	for _, p := range s.ofBaseline(s.changes) {
+		if p.Key == TodayKey || isAge(p) && !hasOtherSize {
+			facts = append(facts, p)
+		}
 	}
-	return s.ofBaseline(without(s.changes, func(p calc.Pair) bool { return !isAge(p) }))
+	return facts
 }
 
 func isAge(p calc.Pair) bool { return withoutTopic(p.Key) == "oldest.record" }

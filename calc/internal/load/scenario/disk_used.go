@@ -75,6 +75,17 @@ func (s *Scenario) withoutNamedTopics() string {
 	return commandLine("cluster", nil, without(shared, func(p calc.Pair) bool { return p.Key == "topics" }), nil)
 }
 
+// usageTopic returns the name of the topic that stands for [UsedKey], or "".
+func (s *Scenario) usageTopic() string {
+	switch {
+	case s.DiskUsed() == "":
+		return ""
+	case len(s.Topics) == 1:
+		return s.Topics[0]
+	}
+	return cluster.DefaultTopic
+}
+
 // DiskUsed returns the value of [UsedKey] as it was typed, or "".
 func (in *Input) DiskUsed() string { return in.words.diskUsed }
 

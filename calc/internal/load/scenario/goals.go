@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -16,12 +17,23 @@ const Whole = 10_000
 // GrowthKey is the setting for the observed growth of each disk.
 const GrowthKey = "disk.growth"
 
-// Goals are the settings that say what a cluster must achieve, what it costs, and how fast its disks grow. A zero field is not set.
+// TodayKey is the setting that confirms that today's usage is steady. Its only value is [SteadyState].
+const (
+	TodayKey    = "today"
+	SteadyState = "steady-state"
+)
+
+// TodayOption is the name of [TodayKey] in a link, where "today" has the configs of a pasted topic.
+const TodayOption = "today.state"
+
+// Goals are the settings that say what a cluster must achieve, what it costs, and whether its disks grow. A zero field is not set.
 type Goals struct {
 	MaxUsage int64      // hundredths of a percent
 	Survive  string     // none, broker or rack
 	Price    int64      // billionths per GiB-month
 	Growth   calc.Bytes // of each disk, per day
+	// SteadyToday is the user's word that no measured topic is still filling its retention.
+	SteadyToday bool
 }
 
 // UsageLimit returns max.disk.usage or its default, in hundredths of a percent.
@@ -34,7 +46,12 @@ func (g Goals) OfDisks() usage.Goals {
 
 // IsGoal reports whether a key is that of one of the [Goals].
 func IsGoal(key string) bool {
-	return key == "max.disk.usage" || key == "survive" || key == "disk.price" || key == GrowthKey
+	return key == "max.disk.usage" || key == "survive" || key == "disk.price" || key == GrowthKey || key == TodayKey
+}
+
+// goalsOfLink returns the goals among the options of a link, as settings.
+func goalsOfLink(options link.Pairs) link.Pairs {
+	return options.Only(link.MaxUsage, link.Survive, link.DiskPrice).With(TodayKey, options.Get(TodayOption))
 }
 
 // set parses a setting if it is a goal.
@@ -48,6 +65,11 @@ func (g *Goals) set(p calc.Pair) (err *calc.FieldError) {
 			return invalid(p, "is not a failure to survive", "use none, broker or rack")
 		}
 		g.Survive = text
+	case TodayKey:
+		if text != SteadyState {
+			return invalid(p, "is not a valid state", "use today=steady-state if the disk usage has stopped growing, or remove it")
+		}
+		g.SteadyToday = true
 	case GrowthKey:
 		rate, invalidRate := calc.ParseRate(p.Value)
 		if g.Growth = 0; invalidRate == nil && !rate.Records() {

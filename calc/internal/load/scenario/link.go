@@ -33,7 +33,7 @@ func OfLink(settings, options link.Pairs) Input {
 	}
 	main := link.FurtherTopic{Name: in.Selected, Settings: own, Origins: options.Only(link.PasteKeys...)}
 	in.link = &linkInput{settings, options, append([]link.FurtherTopic{main}, link.FurtherTopics(options)...)}
-	in.Settings = slices.Concat(shared, BrokersOfLink(options), options.Only(link.MaxUsage, link.Survive, link.DiskPrice))
+	in.Settings = slices.Concat(shared, BrokersOfLink(options), goalsOfLink(options))
 	for _, t := range in.link.topics {
 		in.Topics = append(in.Topics, t.Name)
 		for _, p := range t.Settings {
@@ -89,7 +89,7 @@ func BrokersOfLink(options link.Pairs) link.Pairs {
 
 // LinkOptions is the inverse of [OfLink] for the goals, the service and the brokers of a topic. It describes the first broker.
 func (s *Scenario) LinkOptions(t *Topic) link.Pairs {
-	options := link.Pairs(s.Settings).Only(link.MaxUsage, link.Survive, link.DiskPrice)
+	options := link.Pairs(s.Settings).Only(link.MaxUsage, link.Survive, link.DiskPrice).With(TodayOption, valueOf(s.Settings, TodayKey))
 	if offer := s.Offer(); offer != nil && s.ServiceID != "" {
 		options = append(options.With(link.Service, offer.ID), s.serviceOptions()...)
 		if disk := valueOf(s.Settings, "disk"); disk != "" && offer.Cleans { // it is not among the settings of the topic

@@ -25,7 +25,7 @@ func (in Input) WithLinkDefaults(state link.State) Input {
 	in.Defaults = defaultsOfLink(state)
 	in.Warnings = slices.Concat(in.Warnings, in.Defaults.Warnings)
 	in.rules = rulesOfLink(options)
-	in.Settings = slices.Concat(options.Only(link.MaxUsage, link.Survive, link.DiskPrice), in.Settings)
+	in.Settings = slices.Concat(goalsOfLink(options), in.Settings)
 	for _, p := range in.Defaults.Problems {
 		in.Problems = append(slices.Clip(in.Problems), &calc.FieldError{Key: p.Field, Problem: p.Text})
 	}

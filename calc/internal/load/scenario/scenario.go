@@ -346,7 +346,8 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 		o.OfTopic = func(key string) bool { return ofTopic(key) && s.isOfSelected(key) }
 	}
 	o.Cache = s.cache
-	o.MaxUsage = s.Goals.MaxUsage
+	o.MaxUsage, o.SteadyToday = s.Goals.MaxUsage, s.Goals.SteadyToday
+	o.UsageTopic = s.usageTopic()
 	s.addRules(&o)
 	m := cluster.Merge(in, o)
 	m.Warnings = slices.Concat(s.Warnings, m.Warnings)

@@ -129,6 +129,8 @@ type Size struct {
 	Settings string
 	// Counted reports that the number of partitions is known. Otherwise Sizes has an assumed one.
 	Counted bool
+	// IsDiskUsage reports that the size is the data that disk.used stands for. It belongs to topics that the input does not describe.
+	IsDiskUsage bool
 
 	Bytes    units.Bytes
 	Replicas int64        // per partition
@@ -157,6 +159,11 @@ func (t *Throughput) Known() bool { return t.High != Unbounded }
 
 // Applies reports whether the answer uses the inferred throughput. s may be nil.
 func (s *Size) Applies() bool { return s != nil && !s.Specified && s.Known() }
+
+// RetentionAssumed reports whether the inferred throughput rests on a retention time that nobody specified. s may be nil.
+func (s *Size) RetentionAssumed() bool {
+	return s != nil && (s.DefaultRetention || s.Source == NoSettings)
+}
 
 // Inferred returns the list for JSON: the throughputs that nobody specified and that the sizes at least bound. It is never nil.
 func Inferred(sizes ...*Size) []Throughput {
