@@ -14,7 +14,7 @@ import (
 
 func (b *builder) sizing() error {
 	if b.options.Get(link.Service) == "" {
-		b.options = b.options.Without(link.InstanceKeys...)
+		b.options = b.options.Without(link.InstanceKeys...).With("volumes", b.options.Get("volumes")) // any broker can have several
 	}
 	b.options = b.options.Without(link.ServiceTopics)
 	b.shownOptions = b.options.Without(link.PasteKeys...).Without(link.SolveFor, link.MoreTopics, "spread")

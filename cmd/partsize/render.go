@@ -372,7 +372,7 @@ func (in *cardInput) source() card.Source {
 	source := card.Source{View: in.view, Changes: in.changes}
 	has := func(key string) bool { return in.pairs.Get(key) != "" || in.changes.Get(key) != "" }
 	implied := link.WithKeys(in.written)[len(in.written):] // what the names say beyond their keys
-	for _, p := range append(link.WithKeys(in.pairs), implied...) {
+	for _, p := range append(in.keyedPairs(), implied...) {
 		if link.IsOption(p.Key) {
 			source.State = source.State.With(p.Key, p.Value)
 		} else {
@@ -397,11 +397,32 @@ func (in *cardInput) source() card.Source {
 	return source
 }
 
+// keyedPairs returns the input under the keys of a link. Beside any other load, a link takes "throughput" for the purchased capacity, which
+// may be left from another service. A typed one is the write throughput, unless the service sells that value.
+func (in *cardInput) keyedPairs() link.Pairs {
+	pairs := link.WithKeys(in.pairs)
+	isTyped := func(key string) bool { return slices.Contains(in.typed, key) }
+	if !isTyped("throughput") || isTyped("produce") || isTyped("topic.produce") {
+		return pairs
+	}
+	rate := link.WithKeys(pairs.Only(link.Service, "throughput")).Get("topic.produce")
+	if rate == "" {
+		return pairs
+	}
+	return link.WithKeys(pairs.Without("throughput", "produce").With("topic.produce", rate))
+}
+
 // unused warns about options that were typed and that the view ignores.
 func (in *cardInput) unused(view card.View) (warnings []string) {
+	pairs := in.keyedPairs()
+	hasService := pairs.Get(link.Service) != "" || view == card.Service || in.vary != nil && in.vary.name == link.Service
 	for _, key := range in.typed {
-		if link.IsOption(key) && link.WithKeys(in.pairs).Get(key) != "" && !slices.Contains(card.OptionsOf(view), key) {
+		switch {
+		case !link.IsOption(key) || pairs.Get(key) == "":
+		case !slices.Contains(card.OptionsOf(view), key):
 			warnings = append(warnings, fmt.Sprintf("the %s view ignores %s", view, key))
+		case slices.Contains(link.InstanceKeys, key) && key != "volumes" && !hasService:
+			warnings = append(warnings, fmt.Sprintf("without a service, the %s view ignores %s", view, key))
 		}
 	}
 	return warnings

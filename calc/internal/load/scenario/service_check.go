@@ -123,7 +123,7 @@ func (s *Scenario) mergeForService() *cluster.Merged {
 
 // mergedForService are the topic settings on which the brokers, the placement and a series depend.
 var mergedForService = []string{"partitions", "replication.factor", "seed", "horizon", "kafka.version", "produce", "topic.produce", "produce.series",
-	"steps", "topic.size", "partition.size", "oldest.record", cluster.MeasuredRetention}
+	"steps", "topic.size", "partition.size", "oldest.record", cluster.MeasuredRetention, "num.partitions", "default.replication.factor"}
 
 // namedTopics returns the topics that the input names without a file.
 func (s *Scenario) namedTopics() map[string]bool {
