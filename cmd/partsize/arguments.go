@@ -21,9 +21,13 @@ import (
 // parseArguments parses flags and other arguments in any order. Everything after "--" is an argument. It returns
 // flag.ErrHelp if the user asked for help.
 func parseArguments(flags *flag.FlagSet, args []string) (others []string, err error) {
+	return anyPath.parseArguments(flags, args)
+}
+
+func (f *blockFolder) parseArguments(flags *flag.FlagSet, args []string) (others []string, err error) {
 	flags.SetOutput(io.Discard)
 	flags.Usage = func() {}
-	args = joinUnits(args)
+	args = f.joinUnits(args)
 	for len(args) > 0 {
 		if args[0] == "--" {
 			return append(others, args[1:]...), nil
@@ -50,9 +54,9 @@ func parseArguments(flags *flag.FlagSet, args []string) (others []string, err er
 var numberSetting = regexp.MustCompile(`^[^-=][^=]*=[\d.,]+$`)
 
 // joinUnits restores the settings that the shell has split before a unit, as in throughput=10 MB/s, disk=6 TB or retention=7 days.
-func joinUnits(args []string) (joined []string) {
+func (f *blockFolder) joinUnits(args []string) (joined []string) {
 	for i, arg := range args {
-		if i > 0 && numberSetting.MatchString(args[i-1]) && isUnit(arg) {
+		if i > 0 && numberSetting.MatchString(args[i-1]) && isUnit(arg) && !f.has(arg) {
 			joined[len(joined)-1] += arg
 		} else {
 			joined = append(joined, arg)
@@ -61,21 +65,25 @@ func joinUnits(args []string) (joined []string) {
 	return joined
 }
 
-// isUnit reports whether a word is the unit of a rate, a size or a time, and names no file.
+// isUnit reports whether a word is the unit of a rate, a size or a time.
 func isUnit(word string) bool {
 	_, rateErr := calc.ParseRate("1" + word)
 	_, sizeErr := calc.ParseBytes("1" + word)
 	_, timeErr := calc.ParseMillis("1" + word)
 	parses := rateErr == nil || sizeErr == nil || timeErr == nil
-	return parses && strings.IndexFunc(word, unicode.IsLetter) == 0 && !isFile(word) && !isDirectory(word)
+	return parses && strings.IndexFunc(word, unicode.IsLetter) == 0
 }
 
 // splitArguments separates key=value settings from file names. An argument that contains "=" is a setting, unless a file
 // or directory of that name exists. A setting without a key, such as "=5", is returned with an empty Key.
 func splitArguments(args []string) (settings []calc.Pair, files []string) {
+	return anyPath.splitArguments(args)
+}
+
+func (f *blockFolder) splitArguments(args []string) (settings []calc.Pair, files []string) {
 	for _, arg := range args {
 		key, value, isSetting := strings.Cut(arg, "=")
-		if isSetting && !isFile(arg) && !isDirectory(arg) {
+		if isSetting && !f.has(arg) {
 			settings = append(settings, calc.Pair{Key: key, Value: value})
 		} else {
 			files = append(files, arg)

@@ -58,8 +58,8 @@ Exit codes: 0 no violation, 1 a violation or an unsafe metadata retention,
 2 invalid input. "Not recommended", "Note" and "Input needed" exit with 0.
 `
 
-// check runs the service check if --service is set, and the remote log metadata check otherwise.
-func check(t *terminal, args []string) error {
+// check reads the service check if --service is set, and the remote log metadata check otherwise.
+func check(t *terminal, args []string) (*inquiry, error) {
 	flags := flag.NewFlagSet("check", flag.ContinueOnError)
 	t.screenFlags(flags)
 	var before list
@@ -67,32 +67,35 @@ func check(t *terminal, args []string) error {
 	service := selectionFlag(flags, new(string), "service")
 	formats := formatFlag(flags, "text", "json")
 	source := seriesFlags(flags)
-	others, err := parseArguments(flags, args)
+	others, err := t.folder.parseArguments(flags, args)
 	if err != nil {
-		return t.asked(err, checkHelp)
+		return nil, err
 	}
 	format, err := formats.value()
 	if err != nil {
-		return err
+		return nil, err
 	}
-	if others = source.takeService(others); *service == "" {
+	source.folder = t.folder
+	others = source.takeService(others)
+	if *service == "" {
 		named := false
 		flags.Visit(func(f *flag.Flag) { named = named || f.Name == "service" })
 		switch {
 		case named: // an unset shell variable must not select the other check
-			return bad("use --service NAME or --service all", "--service needs a name")
+			return nil, bad("use --service NAME or --service all", "--service needs a name")
 		case len(before) > 0:
-			return bad("use --service NAME or --service all", "--before needs a service")
+			return nil, bad("use --service NAME or --service all", "--before needs a service")
 		case len(others) == 0:
-			return bad("specify files or settings such as retention.ms=30d, and optionally --service NAME", "check needs a file or a setting")
+			return nil, bad("specify files or settings such as retention.ms=30d, and optionally --service NAME", "check needs a file or a setting")
 		}
-		return t.answer(answer.Load(t.input(source, others)), answer.Metadata{}, format)
+		return &inquiry{input: t.input(source, others), ask: asking(answer.Metadata{}), format: format, canFail: true}, nil
 	}
 	in, q := t.input(source, others), answer.Service{ID: *service, FirstScreen: t.showsFirstScreen(format)}
 	if len(before) > 0 {
 		old := answer.Input{Read: in.Read, Settings: slices.DeleteFunc(slices.Clone(in.Settings), func(p calc.Pair) bool { return p.Key != "kafka.version" })}
 		t.addFiles(&old, source, before)
 		q.Before = answer.Load(old)
+		return &inquiry{instead: func() error { return t.answer(answer.Load(in), q, format) }}, nil
 	}
-	return t.answer(answer.Load(in), q, format)
+	return &inquiry{input: in, ask: asking(q), format: format, canFail: true}, nil
 }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"flag"
 
 	"github.com/partsize/partsize/calc/answer"
@@ -51,35 +52,38 @@ Example:
 Exit codes: 0 done, 1 a log directory fills up, 2 bad input.
 `
 
-func cluster(t *terminal, args []string) error {
+func cluster(t *terminal, args []string) (*inquiry, error) {
 	flags := flag.NewFlagSet("cluster", flag.ContinueOnError)
 	t.screenFlags(flags)
 	formatChoice := formatFlag(flags, "text", "json", "csv")
 	seeds := flags.Int("seeds", -1, "")
 	source := seriesFlags(flags).withService()
-	others, err := parseArguments(flags, args)
+	others, err := t.folder.parseArguments(flags, args)
 	if err != nil {
-		return t.asked(err, clusterHelp)
+		return nil, err
 	}
 	format, err := formatChoice.value()
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if *seeds < -1 || *seeds > fleet.MaxDraws {
-		return bad("", "--seeds %d: use a number from 0 to %d", *seeds, fleet.MaxDraws)
+		return nil, bad("", "--seeds %d: use a number from 0 to %d", *seeds, fleet.MaxDraws)
 	}
 	if len(others) == 0 && source.series == nil {
-		return bad(`specify files or settings; run "partsize help cluster" for an example`, "cluster: no input files")
+		return nil, bad(`specify files or settings; run "partsize help cluster" for an example`, "cluster: no input files")
 	}
-	scenario, placements := answer.Load(t.input(source, others)), 0
+	placements := 0
 	if *seeds >= 0 {
 		placements = cmp.Or(*seeds, -1)
 	}
-	q := savedFit(scenario, placements)
-	if _, isService := q.(answer.Service); isService && format != "text" { // the other formats are those of a cluster
-		q = answer.Cluster{Seeds: placements}
+	ask := func(s, _ *answer.Scenario) (*answer.Answer, error) {
+		q := savedFit(s, placements)
+		if _, isService := q.(answer.Service); isService && format != "text" { // the other formats are those of a cluster
+			q = answer.Cluster{Seeds: placements}
+		}
+		return answer.Ask(context.Background(), s, q)
 	}
-	return t.answer(scenario, q, format)
+	return &inquiry{input: t.input(source, others), ask: ask, format: format, canFail: true}, nil
 }
 
 // savedFit returns the question whether a scenario fits, as its saved plan asks it, if it has one.

@@ -65,7 +65,7 @@ The exit code is 2 for invalid input. With --before, it is 1 if the change
 exceeds max.disk.usage (default 80%) or --max-increase. Otherwise it is 0.
 `
 
-func compareScenarios(t *terminal, args []string) error {
+func compareScenarios(t *terminal, args []string) (*inquiry, error) {
 	flags := flag.NewFlagSet("compare", flag.ContinueOnError)
 	t.screenFlags(flags)
 	source := topicFlags(flags).withService()
@@ -76,54 +76,57 @@ func compareScenarios(t *terminal, args []string) error {
 	first, second, hasWith := splitAtFlag(args, "with")
 	newArgs, oldArgs, hasBefore := splitAtFlag(args, "before")
 	if hasWith && hasBefore {
-		return bad("use --before for two versions of the files, or --with for changes on top of them", "--before conflicts with --with")
+		return nil, bad("use --before for two versions of the files, or --with for changes on top of them", "--before conflicts with --with")
 	} else if hasBefore {
 		first, second = newArgs, oldArgs
 	}
-	first, err := parseArguments(flags, first)
+	first, err := t.folder.parseArguments(flags, first)
 	if err == nil {
-		second, err = parseArguments(flags, second)
+		second, err = t.folder.parseArguments(flags, second)
 	}
 	if err != nil {
-		return t.asked(err, compareHelp)
+		return nil, err
 	}
 	format, err := output.value()
 	switch {
 	case err != nil:
-		return err
+		return nil, err
 	case hasBefore:
-		return t.compareVersions(source, first, second, *maxIncrease, format)
+		return &inquiry{instead: func() error { return t.compareVersions(source, first, second, *maxIncrease, format) }}, nil
 	}
 	in := t.input(source, first)
 	switch {
 	case !hasWith && slices.ContainsFunc(in.Files, answer.IsTerraformPlan):
-		return t.comparePlans(in, *maxIncrease, format)
+		return &inquiry{instead: func() error { return t.comparePlans(in, *maxIncrease, format) }}, nil
 	case format == "md":
-		return bad("use text or json, or --before", "unknown output format %q for --with", format)
+		return nil, bad("use text or json, or --before", "unknown output format %q for --with", format)
 	case *maxIncrease != "":
-		return bad("use: partsize compare NEW --before OLD --max-increase SIZE", "--max-increase needs --before")
+		return nil, bad("use: partsize compare NEW --before OLD --max-increase SIZE", "--max-increase needs --before")
 	}
-	if _, files := splitArguments(first); !hasWith && len(files) == 2 && format == "text" {
-		return bad(fmt.Sprintf("if %[1]s is the old version, use: partsize compare %[2]s --before %[1]s", files[0], files[1]), "compare: --before or --with is missing")
+	if _, files := t.folder.splitArguments(first); !hasWith && len(files) == 2 && format == "text" {
+		return nil, bad(fmt.Sprintf("if %[1]s is the old version, use: partsize compare %[2]s --before %[1]s", files[0], files[1]), "compare: --before or --with is missing")
 	}
 	if len(second) == 0 {
 		in.Problems = append(in.Problems, &calc.FieldError{Key: "--with", Problem: "no changes were specified",
 			Hint: "add the settings to change, such as --with retention.ms=3d, or the old files with --before"})
 	}
-	baseline, changed := t.changed(source, in, second)
-	a, err := answer.Ask(context.Background(), baseline, answer.Compare{With: changed})
+	change := t.change(source, &in, second)
+	ask := func(changed, today *answer.Scenario) (*answer.Answer, error) {
+		return askCompare(today, changed, len(change.Files)+len(change.Problems) > 0)
+	}
+	return &inquiry{input: in, change: change, ask: ask, format: format}, nil
+}
+
+// askCompare compares the selected topic, or else all. An added file may be a new version of the topics, which only --before can compare.
+func askCompare(today, changed *answer.Scenario, addsFiles bool) (*answer.Answer, error) {
+	a, err := answer.Ask(context.Background(), today, answer.Compare{With: changed})
 	if invalid, ok := errors.AsType[*answer.Invalid](err); ok && invalid.NeedsTopic {
-		// An added file may be a new version of the topics, which only --before can compare.
-		if _, addedFiles := splitArguments(second); len(addedFiles) == 0 {
-			a, err = answer.CompareClusters(context.Background(), baseline, changed)
-		} else {
-			suggestBefore(invalid)
+		if !addsFiles {
+			return answer.CompareClusters(context.Background(), today, changed)
 		}
+		suggestBefore(invalid)
 	}
-	if a, err = t.answered(a, err, format); err != nil {
-		return err
-	}
-	return t.write(a, format, false)
+	return a, err
 }
 
 // suggestBefore adds the way to compare all topics to an error that asks for one.

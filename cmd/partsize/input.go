@@ -22,6 +22,7 @@ type inputFlags struct {
 	configs, series      list
 	topic, horizon       string
 	seriesScope, service string
+	folder               *blockFolder // that of the terminal
 
 	// A command may load two scenarios, and standard input can be read only once.
 	contents map[string][]byte
@@ -56,7 +57,7 @@ func (f *inputFlags) withService() *inputFlags {
 func (f *inputFlags) takeService(args []string) []string {
 	service := f.flags.Lookup("service")
 	return slices.DeleteFunc(slices.Clone(args), func(arg string) bool {
-		settings, _ := splitArguments([]string{arg})
+		settings, _ := f.folder.splitArguments([]string{arg})
 		if service == nil || len(settings) == 0 || settings[0].Key != "service" {
 			return false
 		}
@@ -73,6 +74,7 @@ func sameService(a, b string) bool {
 
 // input opens the files among a command's arguments, and collects its settings.
 func (t *terminal) input(f *inputFlags, args []string) answer.Input {
+	f.folder = t.folder
 	args = f.takeService(args)
 	in := answer.Input{Read: f.dirs.readFiles, Topic: f.topic, Service: f.service, SeriesScope: f.seriesScope, Progress: t.showProgress}
 	f.flags.Visit(func(set *flag.Flag) {
@@ -84,7 +86,7 @@ func (t *terminal) input(f *inputFlags, args []string) answer.Input {
 		args = append([]string{"horizon=" + f.horizon}, args...)
 	}
 	var names []string
-	in.Settings, names = splitArguments(args)
+	in.Settings, names = t.folder.splitArguments(args)
 	if i := slices.IndexFunc(in.Settings, func(p calc.Pair) bool { return p.Key == "service" }); i >= 0 && f.flags.Lookup("service") != nil {
 		in.Problems = append(in.Problems, &calc.FieldError{Key: "service", Value: in.Settings[i].Value,
 			Problem: "another service is specified too", Hint: "remove one of them"})
@@ -124,7 +126,7 @@ func isAddDir(p calc.Pair) bool { return p.Key == "add_dir" }
 // addFiles reads files and directories into an input.
 func (t *terminal) addFiles(in *answer.Input, f *inputFlags, names []string) {
 	for i, name := range names {
-		if isDirectory(name) {
+		if t.folder == nil && isDirectory(name) {
 			if d, err := f.dirs.open(t, name); err != nil {
 				in.Problems = append(in.Problems, unreadableArgument("--config", name, err))
 			} else {
@@ -138,7 +140,7 @@ func (t *terminal) addFiles(in *answer.Input, f *inputFlags, names []string) {
 			if data, err = t.readFile(name, maxSnapshotSize); err != nil {
 				problem := unreadableArgument("--config", name, err)
 				// The argument may also be a setting without its key.
-				if _, missing := os.Stat(name); f.flags.Lookup("config") != nil && len(f.configs) == 0 && name != "-" && errors.Is(missing, os.ErrNotExist) {
+				if _, missing := t.folder.stat(name); f.flags.Lookup("config") != nil && len(f.configs) == 0 && name != "-" && errors.Is(missing, os.ErrNotExist) {
 					problem.Key, problem.Problem, problem.Hint = "", "not a setting, and no such file", "write settings as key=value, such as retention.ms=7d"
 				}
 				in.Problems = append(in.Problems, problem)
@@ -174,12 +176,18 @@ func unreadableArgument(flag, name string, err error) *calc.FieldError {
 
 // changed returns a scenario and its version with the files and settings after --with.
 func (t *terminal) changed(f *inputFlags, in answer.Input, changes []string) (before, after *answer.Scenario) {
-	var more answer.Input
-	settings, names := splitArguments(changes)
-	t.addFiles(&more, f, names)
-	in.Problems = append(in.Problems, more.Problems...)
+	change := t.change(f, &in, changes)
 	before = answer.Load(in)
-	return before, before.With(more.Files, settings...)
+	return before, before.With(change.Files, change.Settings...)
+}
+
+// change reads the arguments after --with. Their problems are also added to today's input, which reports them.
+func (t *terminal) change(f *inputFlags, today *answer.Input, args []string) *answer.Input {
+	settings, names := t.folder.splitArguments(args)
+	change := &answer.Input{Settings: settings}
+	t.addFiles(change, f, names)
+	today.Problems = append(today.Problems, change.Problems...)
+	return change
 }
 
 const seriesHint = "use a CSV file with a header such as time,bytes/s, and a time and a rate in each row"

@@ -27,26 +27,28 @@ type command struct {
 	name string
 	help string // completion and docs/cli.md are generated from it
 	run  func(*terminal, []string) error
+	// inquire is the first half of run. It is nil unless the command can be a figure.
+	inquire inquirer
 }
 
 // commands returns all commands. The help leaves out replay and place, which are for developers.
 func commands() []command {
 	return []command{
-		{"size", sizeHelp, size},
-		{"scan", scanHelp, scan},
-		{"simulate", simulateHelp, simulate},
-		{"compare", compareHelp, compareScenarios},
-		{"cluster", clusterHelp, cluster},
-		{"check", checkHelp, check},
-		{"export", exportHelp, exportCommand},
-		{"read", readHelp, read},
-		{"render", renderHelp, render},
-		{"docs", docsHelp, docsCommand},
-		{"settings", settingsHelp, settings},
-		{"completion", completionHelp, completion},
-		{"version", versionHelp, version},
-		{"replay", replayHelp, replay},
-		{"place", placeHelp, replayPlacements},
+		planning("size", sizeHelp, size),
+		{name: "scan", help: scanHelp, run: scan},
+		planning("simulate", simulateHelp, simulate),
+		planning("compare", compareHelp, compareScenarios),
+		planning("cluster", clusterHelp, cluster),
+		planning("check", checkHelp, check),
+		{name: "export", help: exportHelp, run: exportCommand},
+		{name: "read", help: readHelp, run: read},
+		{name: "render", help: renderHelp, run: render},
+		{name: "docs", help: docsHelp, run: docsCommand},
+		{name: "settings", help: settingsHelp, run: settings},
+		{name: "completion", help: completionHelp, run: completion},
+		{name: "version", help: versionHelp, run: version},
+		{name: "replay", help: replayHelp, run: replay},
+		{name: "place", help: placeHelp, run: replayPlacements},
 	}
 }
 

@@ -32,18 +32,7 @@ func (t *terminal) showsFirstScreen(format string) bool { return format == "text
 
 // ask answers a question, and reports its warnings or the problems of its input.
 func (t *terminal) ask(s *answer.Scenario, q answer.Question, format string) (*answer.Answer, error) {
-	return t.askOr(s, q, format, nil, nil)
-}
-
-// askOr is ask. If the question's only problem is one that other answers, it answers that instead.
-func (t *terminal) askOr(s *answer.Scenario, q answer.Question, format string, other answer.Question, answers func(*answer.Invalid) bool) (*answer.Answer, error) {
 	a, err := answer.Ask(context.Background(), s, q)
-	if invalid, ok := errors.AsType[*answer.Invalid](err); ok && other != nil && len(invalid.Problems) == 1 && answers(invalid) {
-		// Naming a topic may avoid the other question's error. Otherwise that error is the one that the user must correct.
-		if instead, otherErr := answer.Ask(context.Background(), s, other); otherErr == nil || !invalid.NeedsTopic {
-			a, err = instead, otherErr
-		}
-	}
 	return t.answered(a, err, format)
 }
 

@@ -71,37 +71,31 @@ The exit code is 0 for an answer, even with findings, and 2 for invalid input.
 // eventsInJSON is the default number of events in JSON.
 const eventsInJSON = 100_000
 
-func simulate(t *terminal, args []string) error {
+func simulate(t *terminal, args []string) (*inquiry, error) {
 	flags := flag.NewFlagSet("simulate", flag.ContinueOnError)
 	t.screenFlags(flags)
 	source := topicFlags(flags).withService()
 	output := formatFlag(flags, "text", "json", "csv")
 	eventsFlag := flags.String("events", "", "")
-	others, err := parseArguments(flags, args)
+	others, err := t.folder.parseArguments(flags, args)
 	if err != nil {
-		return t.asked(err, simulateHelp)
+		return nil, err
 	}
 	format, err := output.value()
 	if err != nil {
-		return err
+		return nil, err
 	}
 	in := t.input(source, others)
 	events, ok := eventLimit(*eventsFlag, format)
 	if !ok {
 		in.Problems = append(in.Problems, &calc.FieldError{Key: "--events", Value: *eventsFlag, Problem: "not a number of events", Hint: "use a number such as 20, or all"})
 	}
-	// For several topics, the question is whether their disks fit.
-	a, err := t.askOr(answer.Load(in), answer.Partition{Events: events}, format, answer.Cluster{}, func(e *answer.Invalid) bool { return e.NeedsTopic })
-	if err != nil {
-		return err
-	}
-	if format == "csv" {
-		for _, assumed := range a.Assumed { // the table has no place for them
-			t.report("assumed: %s=%s", assumed.Key, assumed.Value)
-		}
-	}
 	t.details = t.details || *eventsFlag != "" && events != 0
-	return t.write(a, format, false)
+	ask := func(s, _ *answer.Scenario) (*answer.Answer, error) {
+		// For several topics, the question is whether their disks fit.
+		return askOr(s, answer.Partition{Events: events}, answer.Cluster{}, func(e *answer.Invalid) bool { return e.NeedsTopic })
+	}
+	return &inquiry{input: in, ask: ask, format: format, listsAssumed: format == "csv"}, nil
 }
 
 // eventLimit parses the value of --events.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"flag"
 	"slices"
 	"strings"
@@ -79,7 +80,7 @@ Exit codes: 0 an answer, 1 nothing fits or the size limits exceed a disk,
 var targetNames = strings.NewReplacer(
 	"local.retention.ms", "retention", "local.retention", "retention", "retention.ms", "retention", "topic.produce", "throughput")
 
-func size(t *terminal, args []string) error {
+func size(t *terminal, args []string) (*inquiry, error) {
 	flags := flag.NewFlagSet("size", flag.ContinueOnError)
 	t.screenFlags(flags)
 	formatChoice := formatFlag(flags, "text", "json", "cluster")
@@ -88,13 +89,13 @@ func size(t *terminal, args []string) error {
 	service := selectionFlag(flags, new(string), "service")
 	seeds := flags.Int("seeds", 0, "")
 	source := seriesFlags(flags)
-	others, err := parseArguments(flags, args)
+	others, err := t.folder.parseArguments(flags, args)
 	if err != nil {
-		return t.asked(err, sizeHelp)
+		return nil, err
 	}
 	format, err := formatChoice.value()
 	if err != nil {
-		return err
+		return nil, err
 	}
 	in := t.input(source, others)
 	in.Service = *service
@@ -108,27 +109,29 @@ func size(t *terminal, args []string) error {
 		q.Topic = *topic
 		q.For = cmp.Or(q.For, sizing.Retention)
 		if q.For != sizing.Retention && q.For != "retention.bytes" {
-			return bad("", "--topic selects the topic whose retention is solved for; remove it, or use --for retention")
+			return nil, bad("", "--topic selects the topic whose retention is solved for; remove it, or use --for retention")
 		}
 	}
-	scenario := answer.Load(in)
-	if q.For == "" && format != "cluster" && slices.ContainsFunc(in.Settings, isAddDir) {
-		return t.answer(scenario, answer.Cluster{Seeds: *seeds}, format)
+	isOpen := q.For == "" && format != "cluster" // the answer need not be a solution
+	ask := func(s, _ *answer.Scenario) (*answer.Answer, error) {
+		if isOpen && slices.ContainsFunc(in.Settings, isAddDir) {
+			return answer.Ask(context.Background(), s, answer.Cluster{Seeds: *seeds})
+		}
+		return askSize(s, q, fits, isOpen)
 	}
-	switch saved := scenario.Question().(type) {
+	return &inquiry{input: in, ask: ask, format: format, canFail: true}, nil
+}
+
+// askSize solves a scenario. An open question yields to that of a saved plan, and to fits if nothing is left to solve for.
+func askSize(s *answer.Scenario, q answer.Size, fits answer.Question, isOpen bool) (*answer.Answer, error) {
+	switch saved := s.Question().(type) {
 	case nil:
 	case answer.Size:
 		q.For = cmp.Or(q.For, saved.For)
 	default:
-		if q.For == "" && format != "cluster" {
-			return t.answer(scenario, savedFit(scenario, *seeds), format)
+		if isOpen {
+			return answer.Ask(context.Background(), s, savedFit(s, q.Seeds))
 		}
 	}
-	a, err := t.askOr(scenario, q, format, fits, func(e *answer.Invalid) bool {
-		return e.Problems[0].Key == "for" && q.For == "" && format != "cluster"
-	})
-	if err != nil {
-		return err
-	}
-	return t.write(a, format, a.Status == answer.Fails)
+	return askOr(s, q, fits, func(e *answer.Invalid) bool { return e.Problems[0].Key == "for" && q.For == "" && isOpen })
 }

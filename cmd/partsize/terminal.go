@@ -18,9 +18,10 @@ import (
 type terminal struct {
 	in       io.Reader
 	out, err *os.File
-	taken    bool      // standard input has been read
-	helped   bool      // the command has only printed its help
-	working  *progress // of the question that is being answered; may be nil
+	taken    bool         // standard input has been read
+	helped   bool         // the command has only printed its help
+	working  *progress    // of the question that is being answered; may be nil
+	folder   *blockFolder // limits the files of a block in Markdown; otherwise [anyPath]
 
 	keepsKeys       bool // the user has typed a key in place of its usual name, so messages do the same
 	details, strict bool // the flags of a question
@@ -112,7 +113,11 @@ func (t *terminal) readFile(name string, limit int64) ([]byte, error) {
 func readWithin(r io.Reader, name string, limit int64) ([]byte, error) {
 	const pipeChunk = 1 << 20
 	next := int64(pipeChunk)
-	if info, err := os.Stat(name); name != "-" && err == nil && info.Mode().IsRegular() {
+	info, err := os.Stat(name)
+	if file, isOpen := r.(*os.File); isOpen { // the name may be relative to another folder
+		info, err = file.Stat()
+	}
+	if name != "-" && err == nil && info.Mode().IsRegular() {
 		next = info.Size()
 	}
 	var chunks [][]byte
@@ -137,6 +142,9 @@ func readWithin(r io.Reader, name string, limit int64) ([]byte, error) {
 
 // open opens a file, or standard input for "-".
 func (t *terminal) open(name string) (io.ReadCloser, error) {
+	if t.folder != nil {
+		return t.folder.open(name)
+	}
 	if name == "-" {
 		if t.taken {
 			return nil, bad("use - once, and pass the other inputs as files", "-: standard input can be read only once")

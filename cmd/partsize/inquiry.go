@@ -1,0 +1,78 @@
+package main
+
+import (
+	"context"
+	"errors"
+
+	"github.com/partsize/partsize/calc/answer"
+)
+
+// inquiry is a planning command whose arguments have been read. The command prints its answer, and render and docs draw it.
+type inquiry struct {
+	input  answer.Input
+	change *answer.Input // the files and settings after --with, or nil
+	// ask answers the command for a scenario, and prints nothing. today is the scenario before the change, or nil without one.
+	ask func(s, today *answer.Scenario) (*answer.Answer, error)
+
+	format       string
+	canFail      bool // the exit code is 1 for an answer that fails
+	listsAssumed bool // the format has no place for the assumptions
+	// instead replaces all other fields for a command that has no figure. It asks and prints.
+	instead func() error
+}
+
+// inquirer reads the arguments of a planning command, and prints nothing. The error may be flag.ErrHelp.
+type inquirer func(*terminal, []string) (*inquiry, error)
+
+// planning returns a command that prints the answer to an inquiry.
+func planning(name, help string, read inquirer) command {
+	return command{name: name, help: help, inquire: read, run: func(t *terminal, args []string) error {
+		q, err := read(t, args)
+		if err != nil {
+			return t.asked(err, help)
+		}
+		return t.print(q)
+	}}
+}
+
+func (q *inquiry) answer() (*answer.Answer, error) {
+	s := answer.Load(q.input)
+	if q.change == nil {
+		return q.ask(s, nil)
+	}
+	return q.ask(s.With(q.change.Files, q.change.Settings...), s)
+}
+
+func (t *terminal) print(q *inquiry) error {
+	if q.instead != nil {
+		return q.instead()
+	}
+	a, err := q.answer()
+	a, err = t.answered(a, err, q.format)
+	if err != nil {
+		return err
+	}
+	if q.listsAssumed {
+		for _, assumed := range a.Assumed {
+			t.report("assumed: %s=%s", assumed.Key, assumed.Value)
+		}
+	}
+	return t.write(a, q.format, q.canFail && a.Status == answer.Fails)
+}
+
+// asking returns [inquiry.ask] for a question that does not depend on the scenario.
+func asking(q answer.Question) func(s, today *answer.Scenario) (*answer.Answer, error) {
+	return func(s, _ *answer.Scenario) (*answer.Answer, error) { return answer.Ask(context.Background(), s, q) }
+}
+
+// askOr answers a question. If its only problem is one that other answers, it answers that instead.
+func askOr(s *answer.Scenario, q, other answer.Question, answers func(*answer.Invalid) bool) (*answer.Answer, error) {
+	a, err := answer.Ask(context.Background(), s, q)
+	if invalid, ok := errors.AsType[*answer.Invalid](err); ok && len(invalid.Problems) == 1 && answers(invalid) {
+		// Naming a topic may avoid the other question's error. Otherwise that error is the one that the user must correct.
+		if instead, otherErr := answer.Ask(context.Background(), s, other); otherErr == nil || !invalid.NeedsTopic {
+			return instead, otherErr
+		}
+	}
+	return a, err
+}
