@@ -90,7 +90,7 @@ var (
 	// ServiceKeys are all options that a service's verdict depends on.
 	ServiceKeys  = append(instanceKeys(), MoreTopics)
 	PasteKeys    = []string{Unknown, Inherited, MaybeInherited, Solved, Today, "written"} // describe where the settings came from
-	SizingKeys   = []string{SolveFor, SolveTopic, Racks, "placement", "log.dirs", MaxUsage, Survive, DiskPrice, "spread"}
+	SizingKeys   = []string{SolveFor, SolveTopic, Racks, "placement", "log.dirs", MaxUsage, Survive, DiskPrice, "spread", "today.state"}
 	QuestionKeys = []string{AskTopic, AskCreate, AskAdd, AskSet, WhyTopic, WhyRecord, WhyAt}
 	ClusterKeys  = []string{ClusterSource, ClusterBrokers, ClusterDirs, ClusterSize, ClusterTopics, ClusterSteps, ClusterFiles,
 		ClusterMaps, ClusterSeed, ClusterFeed, ClusterWhere, ClusterAt, ClusterPolicy, ClusterFrom, ClusterReplica, ClusterBase}
