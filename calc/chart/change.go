@@ -5,128 +5,181 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/report"
 )
 
 // This file draws an [Outlook] that starts from today.
 
-// changeChart is the plot of a change. Its time axis ends soon after the usage has settled, or has left the plot.
+// changeChart is the plot of a change. It is laid out in pixels for its smallest width, and stretches from there.
 type changeChart struct {
-	canvas
+	labelledPlot
 	*usage.Course
-	units     format.Units
-	high      calc.Bytes
-	intervals int
-	placed    []markLabel
-	lines     []float64 // heights that no label may cover
+	units              format.Units
+	high               calc.Bytes
+	intervals          int
+	changed, unchanged curve
+	summary            []string
 }
 
-const changeTop, changeHeight = 24.0, 240.0
-
-const fullDot = "over-flat" //text:no
+const (
+	changeTop = 22.0
+	// From the width besideFrom on, the names of the curves are right of the plot.
+	besideFrom, besideWidth = 600.0, 132.0
+)
 
 func (o Outlook) changeChart(units format.Units) Chart {
+	const usualWidth, usualHeight = 320, 288
 	c := &changeChart{Course: usage.CourseOf(o.Change), units: units}
+	height := cmp.Or(o.Height, usualHeight)
+	c.width, c.bottom = cmp.Or(o.Width, usualWidth), max(height-timeAxisHeight, 2*changeTop)
+	c.right = c.width
+	if c.width >= besideFrom {
+		c.right -= besideWidth
+	}
 	c.chooseAxes()
+	c.changed = c.curveOf(min(c.Today.Used, c.Changed[0]), c.Changed)
+	c.unchanged = c.curveOf(c.Today.Used, c.Unchanged)
+	if c.ChangesNothing {
+		c.unchanged = c.changed
+	}
+	c.summary = []string{"Usage of the fullest disk", fmt.Sprintf("Today %s", c.todayText())}
+
+	c.drawCurves()
+	c.drawTimes()
 	if c.Size > 0 {
-		c.sizeAxis(c.shareTicks(), changeTop)
-	} else {
-		c.sizeAxis(sizeTicks(c.high, o.BinaryUnits, c.y), changeTop)
+		c.drawLimits(o)
 	}
-	line, ground := c.line(min(c.Today.Used, c.Changed[0]), c.Changed, 0), "V"+markup(changeHeight*10)+"H0Z"
-	var over string
-	if c.Size > 0 && c.Peak > c.Size {
-		over = c.line(0, c.Changed, c.Size) + "V" + markup(math.Round(10*c.y(c.Size))) + "H0Z"
-	}
-	c.paths(changeTop, changeHeight, path{"a-log", line + ground}, path{"a-over", over}, path{"l-measured", c.line(c.Today.Used, c.Unchanged, 0)}, path{"l-now", line})
-	c.reserve(c.Today.Used)
-	c.legend.line(true, "l-now", "With the change")
-	c.legend.line(c.Unchanged != nil, "l-measured", "Without it")
-	if c.Size > 0 {
-		limit := calc.Bytes(float64(c.Size) * float64(o.Limit) / float64(max(o.Size, 1)))
-		c.horizontal("limit", changeTop+c.y(limit))
-		c.horizontal("l-total", changeTop+c.y(c.Size))
-		c.reserve(limit)
-		c.reserve(c.Size)
-		c.legend.line(true, "limit", fmt.Sprintf("%s limit", format.Share(o.Limit, o.Size)))
-		c.legend.line(true, "l-total", fmt.Sprintf("Disk: %s", cmp.Or(o.SizeText, format.Disk(units, c.Size))))
-	}
-	ticks := monthTicks(c.end())
-	ticks[0].Label = "Today"
-	c.timeAxis(ticks, changeTop+changeHeight)
-	summary := []string{fmt.Sprintf("Usage of the fullest disk over the next %s", report.Span(c.end()))}
-	for _, m := range c.marks() {
-		c.mark(m)
-		summary = append(summary, m.text)
-	}
-	return c.chart(changeTop+changeHeight+timeAxisHeight, strings.Join(summary, ". ")+".")
+	today := point{0, c.y(c.Today.Used)}
+	c.dot("a-index", today, 4.5)
+	c.place("strong", c.todayText(), spot{point{6, today.y}, "start", below}, spot{point{6, today.y}, "start", above})
+	c.markPeak()
+	c.nameCurves()
+
+	chart := c.chart(height, strings.Join(c.summary, ". ")+".")
+	chart.Wide = true // it has no labels to its left
+	return chart
 }
 
+// chooseAxes ends the time soon after the usage has settled, or has left the disk far behind.
 func (c *changeChart) chooseAxes() {
 	const fewestIntervals = 6
-	c.high = max(c.Peak, c.Today.Used, 1)
-	c.high += c.high / 10 // room for a label
-	if c.Size > 0 {
-		c.high = min(max(c.high, c.Size), c.Size+c.Size/2)
-	}
 	end := calc.Never
 	if c.SettlesAt > 0 && c.SettlesAt != calc.Never {
-		end = c.SettlesAt + c.SettlesAt/2
+		end = c.SettlesAt + c.SettlesAt*2/5
+		for _, marked := range []calc.Millis{c.AboveAt, c.FullAt} {
+			if marked != calc.Never {
+				end = max(end, marked+marked/10)
+			}
+		}
 	}
-	if leaves := usage.FirstAt(c.Changed, c.high, c.Span); leaves != calc.Never && (c.SettlesAt == calc.Never || !c.Overshoots) {
-		end = min(end, leaves+leaves/4)
+	if farAbove := c.Size + c.Size*3/4; c.Size > 0 && c.Changed[0] < farAbove {
+		end = min(end, usage.FirstAt(c.Changed, farAbove, c.Span))
 	}
 	c.intervals = min(len(c.Changed), max(int(min(end/c.Span, math.MaxInt32))+1, fewestIntervals))
+	c.high = slices.Max(slices.Concat(c.shown(c.Changed), c.shown(c.Unchanged), []calc.Bytes{c.Size, c.Today.Used, 1}))
+}
+
+func (c *changeChart) shown(series []calc.Bytes) []calc.Bytes {
+	return series[:min(len(series), c.intervals)]
 }
 
 func (c *changeChart) end() calc.Millis { return c.Span * calc.Millis(c.intervals) }
 
-func (c *changeChart) y(b calc.Bytes) float64 { return changeHeight * (1 - float64(b)/float64(c.high)) }
-
-// shareTicks returns a tick for each fifth of the disk.
-func (c *changeChart) shareTicks() []report.Tick {
-	ticks := []report.Tick{{At: c.y(0), Label: "0"}}
-	for share := 20; float64(c.Size)*float64(share)/100 <= float64(c.high); share += 20 {
-		ticks = append(ticks, report.Tick{At: c.y(calc.Bytes(float64(c.Size) * float64(share) / 100)), Label: strconv.Itoa(share) + "\u00a0%"})
-	}
-	return ticks
+func (c *changeChart) x(at calc.Millis) float64 {
+	return c.right * min(float64(at)/float64(c.end()), 1)
 }
 
-// line returns the path of a series from a first level, and never below a floor. Each point is the maximum of some intervals, which
-// hides the teeth of the segments. It is "" for an empty series.
-func (c *changeChart) line(first calc.Bytes, series []calc.Bytes, floor calc.Bytes) string {
-	if len(series) == 0 {
-		return ""
-	}
-	point := func(x int, b calc.Bytes) string {
-		return strconv.Itoa(10000*x/c.intervals) + " " + markup(math.Round(10*max(c.y(max(b, floor)), -100*changeHeight)))
-	}
-	points := []string{point(0, first)}
+func (c *changeChart) y(b calc.Bytes) float64 {
+	return c.bottom - (c.bottom-changeTop)*float64(b)/float64(c.high)
+}
+
+// curveOf returns a series from a first level, or nil if it is empty. Each point is the maximum of some intervals, which hides the
+// teeth of the segments.
+func (c *changeChart) curveOf(first calc.Bytes, series []calc.Bytes) curve {
 	const mostPoints = 48
-	series, x := series[:min(len(series), c.intervals)], 0
-	for part := range slices.Chunk(series, (c.intervals-1)/mostPoints+1) {
-		highest := slices.Max(part)
-		points = append(points, point(x+slices.Index(part, highest)+1, highest))
-		if x += len(part); x == len(series) {
-			points = append(points, point(x, highest))
-		}
+	if len(series) == 0 {
+		return nil
 	}
-	return "M" + strings.Join(points, "L")
+	points, done := curve{{0, c.y(first)}}, 0
+	for part := range slices.Chunk(c.shown(series), (c.intervals-1)/mostPoints+1) {
+		highest := slices.Max(part)
+		points = append(points, point{c.x(c.Span * calc.Millis(done+slices.Index(part, highest)+1)), c.y(highest)})
+		done += len(part)
+	}
+	// The simulation of a steady log may end early.
+	last := points[len(points)-1]
+	if isSteady := math.Abs(points.at(last.x*3/4)-last.y) < 2; isSteady || done == c.intervals {
+		points = append(points, point{c.right, last.y})
+	}
+	return points
 }
 
-// changeMark is a point of the curve with its label.
-type changeMark struct {
-	text, dot string // the dot is a class, or "" for none
-	at        calc.Millis
-	level     calc.Bytes
-	isBelow   bool // the label
+// drawCurves fills the data that is there in any case, and in the accent what the change adds.
+func (c *changeChart) drawCurves() {
+	area := func(top curve) string { return c.pathOf(top) + "V" + markup(c.bottom*10) + "H0Z" }
+	if c.ChangesNothing {
+		c.paths(0, c.bottom, path{"a-today", area(c.changed)}, path{"l-now", c.pathOf(c.changed)})
+	} else {
+		c.paths(0, c.bottom, path{"a-added", area(c.changed)}, path{"a-today", area(c.changed.lowerOf(c.unchanged))},
+			path{"l-now", c.pathOf(c.unchanged)}, path{"l-changed", c.pathOf(c.changed)})
+	}
+	c.curves = append(c.curves, c.changed, c.unchanged)
+}
+
+func (c *changeChart) drawTimes() {
+	ticks := monthTicks(c.end())
+	if c.Undated || c.SettlesAt == 0 {
+		ticks = ticks[:1]
+	}
+	if c.Undated && 0 < c.SettlesAt && c.SettlesAt < c.end() {
+		ticks = append(ticks, report.Tick{At: 100 * c.x(c.SettlesAt) / c.right, Label: "One retention time"})
+	}
+	ticks[0].Label = "Today"
+	c.level("axis", c.bottom)
+	for _, t := range ticks {
+		x := c.share(t.At * c.right / 100)
+		c.vertical("axis", x, c.bottom, c.bottom+4)
+		c.text("", t.Label, "x", x, "y", c.bottom+18, "text-anchor", anchorAt(t.At))
+	}
+}
+
+// drawLimits draws the size of the disk and its maximum usage, and marks when the usage reaches them.
+func (c *changeChart) drawLimits(o Outlook) {
+	limit, share := c.y(calc.Bytes(float64(c.Size)*float64(o.Limit)/float64(max(o.Size, 1)))), format.Share(o.Limit, o.Size)
+	hasLimit := 0 < o.Limit && o.Limit < o.Size
+	c.level("l-size", c.y(c.Size))
+	var flags []flag
+	if hasLimit {
+		c.level("l-size.l-limit", limit)
+	}
+	if hasLimit && 0 < c.AboveAt && c.AboveAt < min(c.FullAt, c.end()) {
+		text := fmt.Sprintf("Above %s after %s", share, c.Above)
+		if c.Undated {
+			text = fmt.Sprintf("Above %s from here", share)
+		}
+		flags = append(flags, flag{point{c.x(c.AboveAt), limit}, "at-limit", text})
+	}
+	if c.FullAt != calc.Never {
+		text := c.Full
+		if c.Undated && c.FullAt > 0 {
+			text = "Full from here"
+		}
+		flags = append(flags, flag{point{c.x(c.FullAt), c.y(c.Size)}, "at-size", text})
+	}
+	c.drawFlags(flags)
+	for _, f := range flags {
+		c.summary = append(c.summary, f.text)
+	}
+	c.place("", fmt.Sprintf("Full: %s", cmp.Or(o.SizeText, format.Disk(c.units, c.Size))), c.alongLevel(c.y(c.Size))...)
+	if hasLimit {
+		c.place("", fmt.Sprintf("%s limit", share), c.alongLevel(limit)...)
+	}
 }
 
 func (c *changeChart) levelText(b calc.Bytes) string {
@@ -136,91 +189,79 @@ func (c *changeChart) levelText(b calc.Bytes) string {
 	return format.Share(b, c.Size)
 }
 
-// marks returns today's level, when the disk is full, the peak on the way, and where the usage ends.
-func (c *changeChart) marks() []changeMark {
-	today := format.NoBreak(format.OnDisk(c.units, c.Today.Used, c.Size))
-	if c.Today.Size == c.Size { // a share of another disk would not match the axis
-		today = c.levelText(c.Today.Used)
+func (c *changeChart) todayText() string {
+	if c.Today.Size != c.Size { // a share of another disk would not match the axis
+		return format.NoBreak(format.OnDisk(c.units, c.Today.Used, c.Size))
 	}
-	rises := c.Changed[c.intervals/4] >= c.Today.Used
-	marks := []changeMark{{fmt.Sprintf("Today %s", today), "a-index", 0, c.Today.Used, rises}}
-	isFull := c.FullAt != calc.Never
-	if isFull {
-		marks = append(marks, changeMark{c.Full, fullDot, c.FullAt, c.Size, false})
-	} else if c.Overshoots && c.PeakAt > 0 && c.levelText(c.Peak) != today {
-		marks = append(marks, changeMark{fmt.Sprintf("Peak %s after %s", c.levelText(c.Peak), format.About(c.PeakAt)), "past-many", c.PeakAt, c.Peak, false})
+	return c.levelText(c.Today.Used)
+}
+
+// markPeak labels a peak on the way to a lower level.
+func (c *changeChart) markPeak() {
+	text := c.levelText(c.Peak)
+	if !c.Overshoots || c.PeakAt == 0 || c.PeakAt > c.end() || text == c.levelText(c.Today.Used) {
+		return
 	}
-	end := changeMark{dot: "a-index", at: c.SettlesAt, level: c.Settled, isBelow: c.Overshoots}
-	switch settled := c.levelText(c.Settled); {
+	peak := point{c.x(c.PeakAt), c.y(min(c.Peak, c.high))}
+	c.place("strong.try-text", text, spot{peak, "middle", above}, spot{peak, "start", above}, spot{peak, "middle", below})
+	c.summary = append(c.summary, fmt.Sprintf("Peak %s", text))
+}
+
+// outcome returns the level at which the changed usage ends, alone and in words.
+func (c *changeChart) outcome() (level, words string) {
+	level = c.levelText(c.Settled)
+	switch isFull := c.FullAt != calc.Never; {
 	case c.SettlesAt == calc.Never && isFull:
-		return marks
+		return "", ""
 	case c.SettlesAt == calc.Never:
-		last := slices.Max(c.Changed[len(c.Changed)*9/10:])
-		end.text, end.at, end.level = fmt.Sprintf("%s after %s", c.levelText(last), format.About(c.end())), c.end(), last
+		level = c.levelText(slices.Max(c.Changed[len(c.Changed)*9/10:]))
+		return level, fmt.Sprintf("reaches %s", level)
+	case isFull && c.Overshoots:
+		return level, fmt.Sprintf("would end at %s", level)
 	case isFull:
-		end.text, end.dot, end.at = fmt.Sprintf("Would settle at %s", settled), "", c.end()
-	case c.SettlesAt == 0:
-		end.text, end.dot, end.at = fmt.Sprintf("Stays at %s", settled), "", c.end()
-	default:
-		end.text = fmt.Sprintf("Settles at %s after %s", settled, format.About(c.SettlesAt))
+		return level, fmt.Sprintf("would reach %s", level)
+	case c.SettlesAt == 0 && level == c.todayText():
+		return level, fmt.Sprintf("stays at %s", level)
 	}
-	if end.level > c.high {
-		end.dot, end.at, end.level = "", c.end(), c.high
-	}
-	return append(marks, end)
+	return level, fmt.Sprintf("settles at %s", level)
 }
 
-// markLabel is the room of a label on a phone: percentages of the width, and its baseline.
-type markLabel struct{ from, to, y float64 }
-
-const labelHeight = 14
-
-// reserve keeps the labels off a horizontal line.
-func (c *changeChart) reserve(level calc.Bytes) { c.lines = append(c.lines, changeTop+c.y(level)) }
-
-// isFree reports whether a label is inside the plot, and covers neither a line nor another label.
-func (c *changeChart) isFree(room markLabel) bool {
-	coversLine := func(y float64) bool { return room.y-labelHeight+2 < y && y < room.y+4 }
-	coversLabel := func(other markLabel) bool {
-		return room.from < other.to && other.from < room.to && math.Abs(room.y-other.y) < labelHeight
+// nameCurves labels the ends of the curves, in place of a legend.
+func (c *changeChart) nameCurves() {
+	const without = "Without it"
+	name, class := "With the change", "try-text"
+	if c.ChangesNothing {
+		name, class = "Without a change", "today-text"
 	}
-	isInside := labelHeight <= room.y && room.y <= changeTop+changeHeight-4
-	return isInside && !slices.ContainsFunc(c.lines, coversLine) && !slices.ContainsFunc(c.placed, coversLabel)
-}
-
-// mark draws a dot, and its label at the nearest free height.
-func (c *changeChart) mark(m changeMark) {
-	const percentPerLetter, farthest = 2.5, 60
-	x, y := min(100*float64(m.at)/float64(c.end()), 100), changeTop+c.y(m.level)
-	isFull := m.dot == fullDot
-	if isFull {
-		c.vertical("check", percent(x), y, changeTop+changeHeight)
+	level, words := c.outcome()
+	if words != "" {
+		c.summary = append(c.summary, fmt.Sprintf("%s, it %s", name, words))
 	}
-	if m.dot != "" {
-		c.element("circle."+m.dot, "cx", percent(x), "cy", y, "r", 4.5)
-	}
-	width := percentPerLetter * float64(utf8.RuneCountInString(m.text))
-	anchor, dx, room := "middle", 0.0, markLabel{from: x - width/2, to: x + width/2}
-	switch {
-	case isFull && x >= width: // the curve rises to its right, so that is below it, and the left is above it
-		anchor, dx, room.from, room.to = "end", -6, x-width, x
-	case isFull || room.from < 0:
-		anchor, dx, room.from, room.to = "start", 8, x, x+width
-		m.isBelow = m.isBelow || isFull
-	case room.to > 100:
-		anchor, x, room.from, room.to = "end", 100, 100-width, 100
-	}
-	var heights []float64
-	for distance := 0.0; distance <= farthest; distance += 2 {
-		preferred, other := y-9-distance, y+18+distance
-		if m.isBelow {
-			preferred, other = other, preferred
+	hasOther := c.unchanged != nil && !c.ChangesNothing
+	end := c.changed.at(c.right)
+	isHigher := !hasOther || end <= c.unchanged.at(c.right)
+	if c.right == c.width {
+		switch {
+		case c.Overshoots && words != "": // the level alone would pass for the peak
+			name = textfmt.Capital(words)
+		case level != "":
+			name += ": " + level
 		}
-		if heights = append(heights, preferred); distance >= labelHeight { // the curve is on the other side
-			heights = append(heights, other+math.Copysign(labelHeight, y-other))
+		c.place("strong."+class, name, c.alongCurve(c.changed, isHigher)...)
+		if hasOther {
+			c.place("today-text", without, c.alongCurve(c.unchanged, !isHigher)...)
 		}
+		return
 	}
-	room.y = heights[max(0, slices.IndexFunc(heights, func(y float64) bool { return c.isFree(markLabel{room.from, room.to, y}) }))]
-	c.placed = append(c.placed, room)
-	c.label(m.text, percent(x), dx, room.y, anchor)
+	const apart = 1.75 * labelHeight
+	if hasOther {
+		other := max(c.unchanged.at(c.right), end+apart)
+		if !isHigher {
+			other = c.unchanged.at(c.right)
+			end = max(end, other+apart)
+		}
+		c.beside("today-text", without, other)
+	}
+	c.beside("strong."+class, name, end-labelHeight/2)
+	c.beside(class, words, end+labelHeight/2)
 }

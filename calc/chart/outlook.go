@@ -22,6 +22,8 @@ type Outlook struct {
 	Untimed     bool // the times at the limit and at the size are not marked
 	// Change is the field of that name in answer.PlanCase, or nil. With it, the chart starts today, and also has the usage without the change.
 	Change *usage.Change
+	// Width and Height are the room in pixels that the chart of a Change is laid out for. It may be shown wider. 0 suits a phone.
+	Width, Height float64
 }
 
 // Chart draws the usage, and marks when it passes the limit and when the disk is full.

@@ -157,3 +157,8 @@ func (s *Scenario) DroppedSince(before *Scenario) link.Pairs {
 		return hasKey(s.Settings, p.Key) || slices.ContainsFunc(deleted, func(name string) bool { return p.Key == name+":"+withoutTopic(p.Key) })
 	})
 }
+
+// ChangesNothing reports whether the scenario is a plan whose values are all those of today.
+func (s *Scenario) ChangesNothing() bool {
+	return s.plan != nil && !s.plan.modifies && s.changes == nil
+}

@@ -22,6 +22,13 @@ type Course struct {
 	// FullAt is Never unless a disk fills up. Full then says when, in the words of the headline.
 	FullAt units.Millis
 	Full   string
+	// AboveAt is Never unless the usage exceeds its maximum. Above is then that time as the headline prints it.
+	AboveAt units.Millis
+	Above   string
+	// Undated reports that the times rest on an assumed retention, so none may be printed.
+	Undated bool
+	// ChangesNothing reports that both sides have the same settings.
+	ChangesNothing bool
 }
 
 // Change carries a [Course] from an answer to its chart. Public packages expose it, so it shows as little as it can.

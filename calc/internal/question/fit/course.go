@@ -29,6 +29,15 @@ func (c *Cluster) Course(unchanged *Cluster) *usage.Course {
 	if full, fills := from.Qualify(c.addBars(&brief.Draft{Units: c.Units})).Fact.(brief.FillsUp); fills {
 		course.FullAt, course.Full = full.At, full.FullAt.Phrase(brief.Words{Units: c.Units}).Capital()
 	}
+	course.AboveAt, course.ChangesNothing = calc.Never, c.Scenario.ChangesNothing()
+	if from.Way != nil {
+		course.AboveAt = from.Way.AboveFrom
+	} else if course.Size > 0 {
+		course.AboveAt = usage.FirstAt(course.Changed, brief.Limit(c.Goals.UsageLimit()).Of(course.Size)+1, course.Span)
+	}
+	if course.AboveAt != calc.Never {
+		course.Above = brief.Words{Units: c.Units}.Say("%s", course.AboveAt).Capital()
+	}
 	// On the same disks, today's level is a share, as in [usage.Transition]. On others, only its bytes can be compared.
 	size := course.Today.Size
 	if course.Today.Capacity == c.Cluster.Capacity() && size > 0 && course.Size > 0 {

@@ -1,0 +1,202 @@
+package chart
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/report"
+)
+
+// This file keeps the labels of a change's chart off its lines, and off each other.
+
+// point is a position in pixels, from the top left.
+type point struct{ x, y float64 }
+
+// curve is a line through points, from left to right.
+type curve []point
+
+// at returns the height of a curve, which is level beyond its ends.
+func (c curve) at(x float64) float64 {
+	i := slices.IndexFunc(c, func(p point) bool { return p.x >= x })
+	switch i {
+	case -1:
+		return c[len(c)-1].y
+	case 0:
+		return c[0].y
+	}
+	from, to := c[i-1], c[i]
+	return from.y + (to.y-from.y)*(x-from.x)/(to.x-from.x)
+}
+
+// lowerOf returns the curve that follows the lower of two. The other may be nil.
+func (c curve) lowerOf(other curve) curve {
+	if other == nil {
+		return c
+	}
+	lower := slices.Concat(c, other)
+	slices.SortFunc(lower, func(a, b point) int { return cmp.Compare(a.x, b.x) })
+	for i, p := range lower {
+		lower[i].y = max(c.at(p.x), other.at(p.x))
+	}
+	return slices.Compact(lower)
+}
+
+// box is the room of a label.
+type box struct{ left, top, right, bottom float64 }
+
+func (b box) overlaps(o box) bool {
+	return b.left < o.right && o.left < b.right && b.top < o.bottom && o.top < b.bottom
+}
+
+// heights returns the top and the bottom of a part of a curve.
+func (c curve) heights(left, right float64) (top, bottom float64) {
+	top, bottom = min(c.at(left), c.at(right)), max(c.at(left), c.at(right))
+	for _, p := range c {
+		if left < p.x && p.x < right {
+			top, bottom = min(top, p.y), max(bottom, p.y)
+		}
+	}
+	return top, bottom
+}
+
+// labelledPlot is a canvas that remembers what a label must not cover.
+type labelledPlot struct {
+	canvas
+	width         float64 // of the chart
+	right, bottom float64 // of its plot
+	curves        []curve
+	taken         []box
+}
+
+const labelSize, labelHeight = 12.0, 16.0
+
+func (p *labelledPlot) share(x float64) percent { return percent(100 * x / p.width) }
+
+// pathOf returns a curve for [writer.paths], without the points inside its level parts.
+func (p *labelledPlot) pathOf(c curve) string {
+	y := func(i int) float64 { return math.Round(10 * c[i].y) }
+	var data strings.Builder
+	command := "M" //text:no
+	for i := range c {
+		if i == 0 || i == len(c)-1 || y(i) != y(i-1) || y(i) != y(i+1) {
+			data.WriteString(command + markup(math.Round(10000*c[i].x/p.width)) + " " + markup(y(i)))
+			command = "L" //text:no
+		}
+	}
+	return data.String()
+}
+
+// level draws a horizontal line across the plot.
+func (p *labelledPlot) level(class string, y float64) {
+	p.element("line."+class, "x2", p.share(p.right), "y1", y, "y2", y)
+	p.curves = append(p.curves, curve{{0, y}})
+}
+
+func (p *labelledPlot) dot(class string, at point, radius float64) {
+	p.element("circle."+class, "cx", p.share(at.x), "cy", at.y, "r", radius)
+	p.taken = append(p.taken, box{at.x - radius, at.y - radius/2, at.x + radius, at.y + radius/2})
+}
+
+// flag is a moment on a curve.
+type flag struct {
+	point
+	class, text string
+}
+
+// drawFlags draws a pole from each moment to the time axis. Their texts are stacked above that axis.
+func (p *labelledPlot) drawFlags(flags []flag) {
+	const height, padding = 20.0, 8.0
+	for _, f := range flags {
+		p.vertical(f.class, p.share(f.x), f.y, p.bottom)
+		p.dot(f.class+".moment", f.point, 6)
+	}
+	space := p.bottom / 40
+	for i, f := range flags {
+		width := textWidth(report.Words{{Text: f.text, Strong: true}}, labelSize) + 2*padding
+		left := max(min(f.x-width/2, p.right-width), 0)
+		top := p.bottom - float64(i+1)*(height+space)
+		p.open("svg", "x", p.share(f.x), "overflow", "visible")
+		p.element("rect."+f.class, "x", left-f.x, "y", top, "width", width, "height", height, "rx", 4)
+		p.text("flag-text", f.text, "x", left-f.x+width/2, "y", top+14, "text-anchor", "middle")
+		p.close("svg")
+		p.taken = append(p.taken, box{left, top, left + width, top + height})
+	}
+}
+
+// spot is a place for a label, above or below a point.
+type spot struct {
+	point
+	anchor string
+	side   float64
+}
+
+const above, below = -1.0, 1.0
+
+func (p *labelledPlot) alongLevel(y float64) (spots []spot) {
+	for _, side := range []float64{above, below} {
+		spots = append(spots, spot{point{0, y}, "start", side}, spot{point{p.right / 2, y}, "middle", side}, spot{point{p.right, y}, "end", side})
+	}
+	return spots
+}
+
+// alongCurve returns the spots at the end of a curve. The side away from the other curve comes first.
+func (p *labelledPlot) alongCurve(c curve, isHigher bool) []spot {
+	end := point{p.right - 2, c.at(p.right)}
+	if isHigher {
+		return []spot{{end, "end", above}, {end, "end", below}}
+	}
+	return []spot{{end, "end", below}, {end, "end", above}}
+}
+
+// place writes a label where it covers least. It prefers the earlier spots, and stays close to them.
+func (p *labelledPlot) place(class, text string, spots ...spot) {
+	const farthest, laterSpot, halfHeight = 36.0, 5.0, 7.0
+	width := textWidth(report.Words{{Text: text, Strong: strings.Contains(class, "strong")}}, labelSize)
+	var best spot
+	var room box
+	least := math.Inf(1)
+	for i, s := range spots {
+		left := s.x - width*map[string]float64{"middle": .5, "end": 1}[s.anchor]
+		for distance := 0.0; distance <= farthest; distance += 2 {
+			middle := s.y + s.side*(halfHeight+3+distance)
+			b := box{left, middle - halfHeight, left + width, middle + halfHeight}
+			if cost := p.covered(b) + 2*distance + laterSpot*float64(i); cost < least {
+				best, room, least = s, b, cost
+			}
+		}
+	}
+	p.taken = append(p.taken, room)
+	if p.crossesCurve(room) {
+		class += ".halo"
+	}
+	p.text(class, text, "x", p.share(best.x), "y", room.bottom-3, "text-anchor", best.anchor)
+}
+
+// covered rates how much a label would hide. One on a line can still be read.
+func (p *labelledPlot) covered(b box) float64 {
+	const onLine, unreadable = 50, 1000
+	switch {
+	case b.left < 0 || b.right > p.width || b.top < 0 || b.bottom > p.bottom || slices.ContainsFunc(p.taken, b.overlaps):
+		return unreadable
+	case p.crossesCurve(b):
+		return onLine
+	}
+	return 0
+}
+
+func (p *labelledPlot) crossesCurve(b box) bool {
+	return slices.ContainsFunc(p.curves, func(c curve) bool {
+		if c == nil {
+			return false
+		}
+		top, bottom := c.heights(b.left, b.right)
+		return top < b.bottom && b.top < bottom
+	})
+}
+
+// beside writes a label right of the plot, with its middle at a height.
+func (p *labelledPlot) beside(class, text string, y float64) {
+	p.text(class, text, "x", p.share(p.right), "dx", 10, "y", y+4)
+}
