@@ -17,10 +17,26 @@ import (
 // FactorKey is the key of a plan's cluster that multiplies the throughput of all existing topics, such as 2x.
 const FactorKey = "throughput.factor"
 
+// Further keys of a plan's cluster.
+//
+//text:no
+const (
+	// UsedKey is the usage of today's disks. On both sides of a change, it is the total of today's rows and of a remainder. If only a
+	// baseline with one row has it, that row holds all the data.
+	UsedKey = "disk.used"
+	// SteadyKey confirms that this usage is steady.
+	SteadyKey = "today"
+	// TriedKey lists the keys that were entered as a change, although they have the value that applies anyway. A row has it among its
+	// origins. Such a throughput replaces [FactorKey].
+	TriedKey = "tried"
+	// DiskTodayKey is the size of today's disks, if the files do not show it and the change has another.
+	DiskTodayKey = "disk.today"
+)
+
 var (
 	throughputKeys = []string{"topic.produce", "produce", "produce.series"}
 	// judgingKeys say what both sides of a change are judged by.
-	judgingKeys = []string{link.Survive, link.MaxUsage, link.DiskPrice, "horizon", link.ClusterSeed, link.ClusterFiles, link.ClusterMaps}
+	judgingKeys = []string{link.Survive, link.MaxUsage, link.DiskPrice, "horizon", link.ClusterSeed, link.ClusterFiles, link.ClusterMaps, SteadyKey}
 	// describingKeys complete what the files show. They have been true all along.
 	describingKeys = slices.Concat(cluster.SizeKeys, []string{"kafka.version", "topic.keys", "record.keys", "record.value", cluster.TotalKey, link.ClusterFeed, "spread"})
 )
@@ -55,6 +71,7 @@ func (d Document) BeforeChange() (_ Document, ok bool) {
 // asInFiles returns a plan with only those of its values that complete the files.
 func (d Document) asInFiles() Document {
 	unshown := slices.DeleteFunc([]string{"disk", link.Racks}, func(key string) bool { return d.Today.Get(key) != "" })
+	d.Cluster = d.Cluster.With("disk", cmp.Or(d.Cluster.Get(DiskTodayKey), d.Cluster.Get("disk")))
 	d.Cluster = d.Cluster.Only(slices.Concat(describingKeys, link.InstanceKeys, unshown)...)
 	d.Topics = slices.DeleteFunc(slices.Clone(d.Topics), func(r Row) bool { return len(r.Today) == 0 })
 	for i, row := range d.Topics {
@@ -89,6 +106,10 @@ func hasFactor(r Row) bool {
 	})
 }
 
+func hasTriedThroughput(r Row) bool {
+	return slices.ContainsFunc(strings.Split(r.Origins.Get(TriedKey), ","), func(key string) bool { return slices.Contains(throughputKeys, key) })
+}
+
 // rowsToday returns the rows of today's cluster by name.
 func (d Document) rowsToday() map[string]Row {
 	before, _ := d.BeforeChange()
@@ -115,7 +136,7 @@ func WithoutFactors(d Document) (_ Document, factors map[string]cluster.Factor) 
 			num, den, _ := notation.ThroughputFactor(now[0].Key, now[0].Value)
 			factors[row.Label()] = cluster.Factor{Num: num, Den: den}
 			d.Topics[i].Settings = slices.Concat(row.Settings.Without(throughputKeys...), was)
-		case !exists || !samePairs(changes(was, row.Today), now):
+		case !exists || hasTriedThroughput(row) || !samePairs(changes(was, row.Today), now):
 			factors[row.Label()] = cluster.Factor{Num: 1, Den: 1}
 		}
 	}

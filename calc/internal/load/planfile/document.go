@@ -157,7 +157,7 @@ func (d Document) Grows() bool {
 // and values that repeat today's are left out.
 func (d Document) Resolved() Document {
 	var forAll, others link.Pairs
-	for _, p := range changes(d.Cluster, d.Today) {
+	for _, p := range changes(d.Cluster.Without(TriedKey, DiskTodayKey), d.Today) {
 		if link.IsTopicSetting(p.Key) {
 			forAll = append(forAll, p)
 		} else {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/provider"
@@ -57,6 +58,7 @@ func read(state link.State) (_ planfile.Document, restored link.Pairs) {
 	shared := slices.DeleteFunc(slices.Clone(settings), isTopicSetting)
 	d.Cluster = slices.Concat(shared, forAll, options.Only(planOptions...).Without(link.ServiceTopics, "volumes"))
 	d.Cluster = d.Cluster.With(logDirs, cmp.Or(options.Get(logDirs), options.Get("volumes"))).With("disk", eachDiskOfLink(settings, options))
+	d.Cluster = d.Cluster.With(planfile.SteadyKey, options.Get(scenario.TodayOption))
 	if volumes := options.Get("volumes"); volumes != "" && !serviceOf(options).Fills { // such a service joins log directories, but not volumes
 		d.Cluster = d.Cluster.Without(logDirs).With("volumes", volumes)
 	}

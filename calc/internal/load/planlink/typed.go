@@ -50,8 +50,18 @@ func isUnchecked(entry calc.Pair) bool {
 	if key == spreadOption {
 		return entry.Value != "" && !slices.Contains([]string{"none", "brokers", planfile.Listed}, entry.Value)
 	}
+	switch key {
+	case planfile.TriedKey:
+		return slices.ContainsFunc(strings.Split(entry.Value, ","), isNoSetting)
+	case planfile.UsedKey: // only that of the baseline is read
+		return strings.Trim(entry.Value, "0123456789.,% ") != ""
+	}
+	return isNoSetting(key) && key != link.ClusterPolicy
+}
+
+func isNoSetting(key string) bool {
 	_, _, isSetting := calc.SettingOf(key)
-	return !isSetting && key != link.ClusterPolicy
+	return !isSetting
 }
 
 func splitTyped(entry calc.Pair) (row, key, replaced string) {
@@ -81,7 +91,7 @@ func restoreTyped(d *planfile.Document, typed link.Pairs) (restored link.Pairs) 
 			d.Cluster = d.Cluster.With(key, p.Value)
 		case err != nil || i < 0 || i >= len(d.Topics):
 			continue
-		case key == typedMessages:
+		case key == typedMessages || key == planfile.TriedKey:
 			d.Topics[i].Origins = d.Topics[i].Origins.With(key, p.Value)
 		case key == nameKey && d.Topics[i].Name == replaced:
 			d.Topics[i].Name = p.Value

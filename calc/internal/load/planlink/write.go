@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -17,6 +18,9 @@ func Write(d planfile.Document) link.State {
 	}
 	forAll := slices.DeleteFunc(slices.Clone(d.Cluster), func(p calc.Pair) bool { return !isTopicSetting(p) })
 	rates, _ := planfile.WithoutFactors(d) // the views about one topic read these keys too
+	if d.Baseline != nil {
+		rates.Cluster = rates.Cluster.Without(planfile.UsedKey) // they do not know it
+	}
 	state := meaningOf(rates.Resolved(), spreadOf(d)).With(forAllOption, link.Encode(forAll))
 	plan := Read(state)
 	if plan.Cluster.Get(spreadOption) == planfile.Listed && d.Cluster.Get(spreadOption) != planfile.Listed {
@@ -27,7 +31,7 @@ func Write(d planfile.Document) link.State {
 		plan = Read(state.With(typedOption, link.Encode(typed)))
 	}
 	for i, row := range plan.Topics {
-		typed = append(typed, differences(strconv.Itoa(i), nil, d.Topics[i].Origins.Only(typedMessages))...)
+		typed = append(typed, differences(strconv.Itoa(i), nil, d.Topics[i].Origins.Only(typedMessages, planfile.TriedKey))...)
 		if want := d.Topics[i]; row.Name != want.Name || !slices.Equal(row.Settings, want.Settings) {
 			typed = append(typed, differences(strconv.Itoa(i), row.Settings.With(nameKey, row.Name), want.Settings.With(nameKey, want.Name))...)
 		}
@@ -49,7 +53,7 @@ func baselineOf(d planfile.Document) string {
 //text:no
 func meaningOf(d planfile.Document, spread string) link.State {
 	first, disk := d.Topics[0], d.Cluster.Get("disk")
-	options := link.Override(d.Cluster.Only(planOptions...), first.Origins)
+	options := link.Override(d.Cluster.Only(planOptions...), first.Origins).With(scenario.TodayOption, d.Cluster.Get(planfile.SteadyKey))
 	switch {
 	case d.Cluster.Get(link.Service) == planfile.AllServices:
 		options = options.Without(link.Service).With(link.SolveFor, planfile.AllServices)

@@ -40,6 +40,7 @@ func (in *Input) withChange(plain Input, d planfile.Document, hasArguments bool)
 	plain.Settings = nil
 	isOnlyUsage := d.Baseline != nil && d.Baseline.Cluster.Get(UsedKey) != ""
 	if isOnlyUsage {
+		d.Cluster = d.Cluster.Without(UsedKey)
 		d = withUsedSize(plain, d)
 	}
 	before, _ := d.BeforeChange()
