@@ -65,7 +65,8 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 		return a, err
 	}
 	if compare, ok := q.(Compare); ok {
-		changed := *compare.With
+		s = s.asToday()
+		changed := *compare.With.asToday()
 		changed.in = changed.in.OnlyForSelected(s.in)
 		q = Compare{&changed}
 		if changed.in.AddedTopics() != nil && s.in.Selected == "" {
@@ -81,7 +82,7 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 		return nil, err
 	}
 	a.brief = sync.OnceValue(func() *brief.Brief { return a.decide(j, q) })
-	if compare, ok := q.(Compare); ok && (a.isAboutAll || compare.With.in.AddDir != "") {
+	if compare, ok := q.(Compare); ok && (a.isAboutAll || compare.With.in.AddDir != "" || s.selectsDiskUsage()) {
 		return a.withVerdictOnAll(j, compare)
 	}
 	if size, ok := q.(Size); ok && size.For == "" {

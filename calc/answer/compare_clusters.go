@@ -16,7 +16,7 @@ func CompareClusters(ctx context.Context, baseline, changed *Scenario) (*Answer,
 	if err := baseline.in.NeedsToday(); err != nil {
 		return nil, (&job{ctx, baseline}).refuse(err)
 	}
-	return compareClusters(ctx, baseline, changed, Cluster{})
+	return compareClusters(ctx, baseline.asToday(), changed.asToday(), Cluster{})
 }
 
 func compareClusters(ctx context.Context, baseline, changed *Scenario, q Cluster) (*Answer, error) {

@@ -63,7 +63,7 @@ type Description struct {
 	racked          bool   // the racks were specified, even as one
 	onlyFullest     bool   // see [OnlyFullest]
 	steadyToday     bool   // see [IsSteadyToday]
-	usageTopic      string // see [Options.UsageTopic]
+	usageTopic      string // see [DiskUsage.Topic]
 	change          *Delta // nil unless it is the new side of a comparison
 }
 
@@ -150,6 +150,7 @@ type Topic struct {
 	unmeasured   []int               // partitions whose size no file shows
 	rule         PartitionRule       // for an omitted partition count
 	countAssumed bool                // Partitions follows from that rule
+	divisible    bool                // see [IsDivisible]
 	sizeTyped    bool                // Present is from a setting, and not from a file
 	perPartition bool                // its throughput was specified per partition
 	tried        bool                // a setting other than the retention time differs from when its size was measured

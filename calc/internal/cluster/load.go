@@ -84,8 +84,7 @@ type Options struct {
 
 	MaxUsage    int64 // as in [usage.Goals]
 	SteadyToday bool  // see [IsSteadyToday]
-	// UsageTopic names the topic whose size is the data of disk.used. It may be "".
-	UsageTopic string
+	DiskUsage   DiskUsage
 
 	Edits Edits
 	// Complete, if not nil, finishes a description that has brokers and no problems so far.
@@ -124,7 +123,7 @@ func Merge(in Input, o Options) *Merged {
 	l.readDescription(in.Files)
 	l.cache = o.Cache
 	l.shown = o.Shown
-	l.steadyToday, l.usageTopic = o.SteadyToday, o.UsageTopic
+	l.steadyToday, l.usageTopic = o.SteadyToday, o.DiskUsage.Topic
 	for _, f := range l.Inventory.Files {
 		if f.Error != "" {
 			for line := range strings.SplitSeq(f.Error, "\n") {
@@ -145,6 +144,7 @@ func Merge(in Input, o Options) *Merged {
 		l.applyDefaults()
 	}
 	l.addSeries()
+	l.divideDiskUsage()
 	l.keepTodaysCounts()
 	l.noteReplaced()
 	if !o.ForScan {

@@ -1,9 +1,21 @@
 package cluster
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
 
 // This file has the data that disk.used stands for. It is simulated as a topic, because it must move and scale as one does. But its name,
 // partitions, age and throughput are only Partsize's.
+
+// DiskUsage says which topic of a merge stands for that data.
+type DiskUsage struct {
+	Topic     string // "" if none does
+	IsCounted bool   // the user has typed today's number of partitions
+}
 
 // IsDiskUsage reports whether a topic stands for the data of disk.used. No screen, fix or export may describe it as a topic.
 func IsDiskUsage(t *Topic) bool { return t.size != nil && t.size.IsDiskUsage }
@@ -17,9 +29,68 @@ func DiskUsageOf(d *Description) *Topic {
 	return &d.Topics[i]
 }
 
+// IsDivisible reports whether a topic is the data of disk.used in an unknown number of partitions. It then has the same share of every disk,
+// and its segments add nothing to it.
+func IsDivisible(t *Topic) bool { return t.divisible }
+
+// divideDiskUsage makes the data of disk.used divisible. A default or a change says nothing about the partitions that it has today.
+func (l *loader) divideDiskUsage() {
+	for i := range l.Topics {
+		t := &l.Topics[i]
+		if t.Name != l.DiskUsage.Topic || l.DiskUsage.IsCounted {
+			continue
+		}
+		t.rule = Automatic
+		if !l.hasLoadPerPartition(t) {
+			t.divisible, t.Skew = true, Skew{}
+			t.Partitions, t.unset.partitions = 1, true
+		}
+	}
+}
+
+// divisibleCount returns a number of partitions that gives all log directories the same share, also after the loss of a broker.
+func divisibleCount(on usage.Cluster, replication int) int {
+	// With mostReplicas in each log directory, one more is under 2 %.
+	const fewestReplicas, mostReplicas = 24, 60
+	copies, survivors := int64(max(replication, 1)), int64(max(len(on.Brokers)-1, 1))
+	replicas := copies * survivors / intmath.GCD(copies, survivors)
+	for replicas < fewestReplicas {
+		replicas *= 2
+	}
+	return int(max(min(replicas, mostReplicas)/copies, 1)) * max(on.DirCount(), 1)
+}
+
+// BesideDiskUsage returns a description with only the existing topics, apart from the one with the name of [DiskUsage.Topic].
+func BesideDiskUsage(d *Description, name string) *Description {
+	others := *d
+	others.Topics = slices.DeleteFunc(slices.Clone(d.Topics), func(t Topic) bool { return t.Name == name || t.isNew })
+	return &others
+}
+
+// StoredToday returns the space that all replicas of a description's topics use today. It is 0 if the description is invalid.
+func StoredToday(d *Description) (stored calc.Bytes) {
+	if len(d.Topics) == 0 {
+		return 0
+	}
+	unplaced := *d
+	unplaced.Brokers, unplaced.Changes = nil, nil
+	b, err := NewBaseline(&unplaced, usage.Goals{}, usage.Goals{}, nil)
+	if err != nil {
+		return 0 // every question reports it
+	}
+	for _, t := range b.topics {
+		oneCopy := total(t.Present)
+		if t.Present == nil && !Unknown(d, t.Topic) {
+			oneCopy = total(convert(t.levels, func(l level) calc.Bytes { return l.used }))
+		}
+		stored = intmath.Add(stored, calc.Bytes(intmath.Mul(int64(oneCopy), int64(t.Replication))))
+	}
+	return stored
+}
+
 // IsSteadyToday reports whether the user has confirmed that today's usage is steady.
 func IsSteadyToday(d *Description) bool { return d.steadyToday }
 
 // RetentionAssumed reports whether a topic has measured data, but nothing shows the retention time that it has today. That also holds after
 // a change has given it a new one.
-func RetentionAssumed(t *Topic) bool { return t.size.RetentionAssumed() }
+func RetentionAssumed(t *Topic) bool { return t.size != nil && t.size.RetentionAssumed }

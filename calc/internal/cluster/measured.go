@@ -271,7 +271,7 @@ func (d *Description) inferThroughput(cache *infer.Cache, t *Topic, earlier func
 		t.size = &measured.Size{
 			Throughput: before.Throughput, Bytes: before.Bytes, Sizes: before.Sizes, Replicas: before.Replicas, Age: before.Age,
 			Written: before.Written, Settings: before.Settings, Counted: before.Counted, Specified: true, Retained: -1,
-			IsDiskUsage: before.IsDiskUsage, DefaultRetention: before.DefaultRetention,
+			IsDiskUsage: before.IsDiskUsage, RetentionAssumed: before.RetentionAssumed,
 		}
 		if before.Written != sumOf(d.specifiedRates(t)) {
 			t.age = before.DataAge()
@@ -294,12 +294,14 @@ func (d *Description) inferThroughput(cache *infer.Cache, t *Topic, earlier func
 
 // explain returns what a topic's size says under some settings. rates are the specified throughputs, or nil.
 func (d *Description) explain(cache *infer.Cache, t *Topic, in calc.Input, rates []measured.PerDay) *measured.Size {
+	SetStandIn(&in, usage.StandIn{IsDivisible: t.divisible})
 	size := d.explainWith(cache, t, whenMeasured(in), rates)
 	if size == nil {
 		return nil
 	}
 	size.Settings, size.Written = d.sizeSettings(t), sumOf(rates)
 	size.IsDiskUsage = t.Name == d.usageTopic
+	size.RetentionAssumed = (size.DefaultRetention && !d.hasBrokerConfig && !d.scanned) || size.Source == measured.NoSettings
 	size.Counted = !t.unset.partitions && len(size.Sizes) == t.Partitions
 	if size.Applies() {
 		size.Written = size.Rate

@@ -88,7 +88,7 @@ func (d *Description) spread(on usage.Cluster, counts map[string]int) {
 		if !chosen && t.rule != Automatic && !d.awaitsLoad && !d.hasLoad(t) {
 			continue
 		}
-		if !chosen {
+		if !chosen || t.divisible { // with any other count, its shares would differ
 			count = d.countOn(on, t)
 		}
 		t.countAssumed = true
@@ -122,6 +122,8 @@ func (d *Description) countOn(on usage.Cluster, t *Topic) int {
 		places = len(on.Brokers)
 	}
 	switch {
+	case t.divisible:
+		return divisibleCount(on, t.Replication)
 	case t.rule == Automatic:
 		return d.automaticCount(t, max(places, 1))
 	case places <= t.Replication: // the replicas of one partition use them all
@@ -200,7 +202,7 @@ func IsCountAssumption(a calc.Assumption) bool { return a.Key == "partitions" }
 func (d *Description) assumeCounts() {
 	names := map[int][]string{}
 	for i := range d.Topics {
-		if t := &d.Topics[i]; t.countAssumed {
+		if t := &d.Topics[i]; t.countAssumed && !t.divisible {
 			names[t.Partitions] = append(names[t.Partitions], t.Name)
 		}
 	}

@@ -14,9 +14,11 @@ import (
 // This file keeps the values that only the model needs apart from a topic's configs.
 
 // StandIn returns what limits a topic in place of Kafka's retention: its application, or storage that Partsize does not
-// simulate.
+// simulate. It also keeps segments from adding to the data of disk.used.
 func StandIn(d *Description, t *Topic) (s usage.StandIn) {
 	switch e := t.observed; {
+	case t.divisible:
+		s.IsDivisible = true
 	case e == nil && isPurgedByName(d, t):
 		s.PurgeAge = estimate.PurgeAge
 	case e == nil:

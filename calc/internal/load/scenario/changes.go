@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	quoting "github.com/partsize/partsize/calc/internal/markup/quote"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 )
 
@@ -83,7 +84,7 @@ func (s *Scenario) AsComparison(files []cluster.File) string {
 			key = r.Key
 		}
 		switch {
-		case key == "move" || key == GrowthKey: // only a scan has them
+		case key == "move": // only a scan has it
 		case IsGoal(key) || slices.Contains(describingToday, key):
 			today = append(today, p)
 		default:
@@ -94,4 +95,19 @@ func (s *Scenario) AsComparison(files []cluster.File) string {
 		files = s.Files
 	}
 	return commandLine("compare", files, today, changes)
+}
+
+// commandLine returns a command of the CLI. The changes follow --with.
+func commandLine(command string, files []cluster.File, settings, changes []calc.Pair) string {
+	words := []string{"partsize", command} //text:no
+	for _, f := range files {
+		words = append(words, quoting.Shell(f.Name))
+	}
+	for i, p := range slices.Concat(settings, changes) {
+		if i == len(settings) {
+			words = append(words, "--with")
+		}
+		words = append(words, quoting.Shell(p.Key+"="+p.Value))
+	}
+	return strings.Join(words, " ")
 }

@@ -1,105 +1,177 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	quoting "github.com/partsize/partsize/calc/internal/markup/quote"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
 )
+
+// This file reads how full the disks are today. That is the total of the topics that the input describes, and of a remainder, which is
+// simulated as one more topic; see [cluster.IsDiskUsage].
 
 // UsedKey is the setting for the share of each disk that is in use today.
 const UsedKey = "disk.used"
 
-// readDiskUsed replaces [UsedKey] with the size of one topic that fills that share of all disks.
-func (s *Scenario) readDiskUsed() {
-	i := slices.IndexFunc(s.Settings, func(p calc.Pair) bool { return p.Key == UsedKey })
-	if i < 0 {
-		return
-	}
-	used := s.Settings[i]
-	s.Settings = slices.Delete(s.Settings, i, i+1)
-	size, problem := s.sizeAt(used)
-	if problem != nil {
-		s.unreadable = append(slices.Clip(s.unreadable), problem)
-		s.InvalidGoals = append(s.InvalidGoals, problem)
-		return
-	}
-	hadThroughput := hasKey(s.Settings, "topic.produce", "produce")
-	s.words.diskUsed = used.Value
-	s.Settings = append(without(s.Settings, func(p calc.Pair) bool { return p.Key == "topic.size" }), calc.Pair{Key: "topic.size", Value: size.ShortText()})
-	if hadThroughput && s.changes == nil {
-		s.warn("beside %s, the throughput is that of the existing data; add new traffic with: partsize compare … --with NAME:throughput=RATE", UsedKey)
-	}
-}
+// diskUsage is what [UsedKey] has become. It is read once, so the data stays the same if a change has other disks.
+type diskUsage struct {
+	cluster.DiskUsage
+	typed calc.Pair
+	size  calc.Pair // the setting with the size of the remainder
+	// isPending reports that the input is a side of a plan, and does not have that setting yet.
+	isPending bool
 
-// sizeAt returns the size of all replicas on disks with some usage.
-func (s *Scenario) sizeAt(used calc.Pair) (calc.Bytes, *calc.FieldError) {
-	share, problem := parseUsage(used, strings.ToLower(strings.TrimSpace(used.Value)))
-	switch {
-	case problem != nil:
-		return 0, problem
-	case s.filesListTopics() || s.typedTopics.names != nil || len(s.Topics) > 1:
-		return 0, invalid(used, "says nothing about single topics", fmt.Sprintf("use: %s", s.withoutNamedTopics()))
-	case s.words.diskUsed == "" && hasKey(s.Settings, "topic.size", "partition.size"):
-		return 0, invalid(used, "cannot be combined with a measured size", "remove one of them")
-	}
-	ofBrokers := without(s.Settings, func(p calc.Pair) bool { return !cluster.IsBrokerKey(p.Key) && !IsDirSize(p.Key) })
-	d := s.merge(ofBrokers, cluster.Options{}).Description
-	brokers := cluster.BrokersOf(d)
-	if brokers.Disk() == 0 || d.BrokersAssumed() {
-		return 0, invalid(used, "needs the number of brokers and the size of their disks", "set brokers and disk, such as brokers=6 disk=2TB")
-	}
-	return calc.Bytes(intmath.MulDiv(int64(brokers.Capacity()), share, Whole)), nil
-}
-
-// withoutNamedTopics returns a command for input that has both [UsedKey] and topics. Typed topics become new ones, if they can. Files
-// that show the traffic or the sizes make that setting needless.
-func (s *Scenario) withoutNamedTopics() string {
-	isUsed := func(p calc.Pair) bool { return p.Key == UsedKey }
-	isNamed := func(p calc.Pair) bool { return strings.Contains(p.Key, ":") && !IsDirSize(p.Key) }
-	canBeNew := func(name string) bool {
-		return hasKey(s.Settings, name+":topic.produce", name+":produce") && !hasKey(s.Settings, name+":topic.size", name+":partition.size")
-	}
-	shared := without(s.typed, isNamed)
-	switch names := s.typedTopics.names; {
-	case names != nil && !slices.ContainsFunc(names, func(name string) bool { return !canBeNew(name) }):
-		return commandLine("compare", s.Files, shared, without(s.typed, func(p calc.Pair) bool { return !isNamed(p) }))
-	case s.filesHaveLoad() || slices.ContainsFunc(s.Settings, notation.IsLoad):
-		return commandLine("cluster", s.Files, without(s.typed, isUsed), nil)
-	}
-	return commandLine("cluster", nil, without(shared, func(p calc.Pair) bool { return p.Key == "topics" }), nil)
-}
-
-// usageTopic returns the name of the topic that stands for [UsedKey], or "".
-func (s *Scenario) usageTopic() string {
-	switch {
-	case s.DiskUsed() == "":
-		return ""
-	case len(s.Topics) == 1:
-		return s.Topics[0]
-	}
-	return cluster.DefaultTopic
+	// mayBeNew is the problem of topics without a measured size, unless the input is today's cluster. excess is that of topics that store
+	// more than is in use. Both may be nil.
+	mayBeNew, excess *calc.FieldError
 }
 
 // DiskUsed returns the value of [UsedKey] as it was typed, or "".
-func (in *Input) DiskUsed() string { return in.words.diskUsed }
+func (in *Input) DiskUsed() string { return in.used.typed.Value }
 
-// commandLine returns a command of the CLI. The changes follow --with.
-func commandLine(command string, files []cluster.File, settings, changes []calc.Pair) string {
-	words := []string{"partsize", command} //text:no
-	for _, f := range files {
-		words = append(words, quoting.Shell(f.Name))
+// readDiskUsed replaces [UsedKey] with the size of the remainder, and reports its problem.
+func (s *Scenario) readDiskUsed() {
+	if s.used.isPending {
+		s.used.isPending = false
+		s.addRemainder(s.used.size.Value, false)
 	}
-	for i, p := range slices.Concat(settings, changes) {
-		if i == len(settings) {
-			words = append(words, "--with")
+	if i := slices.IndexFunc(s.Settings, func(p calc.Pair) bool { return p.Key == UsedKey }); i >= 0 {
+		typed := s.Settings[i]
+		s.Settings = without(s.Settings, func(p calc.Pair) bool { return p == typed || p == s.used.size })
+		if problem := s.divideUsage(typed); problem != nil {
+			s.unreadable = append(slices.Clip(s.unreadable), problem)
+			s.InvalidGoals = append(s.InvalidGoals, problem)
 		}
-		words = append(words, quoting.Shell(p.Key+"="+p.Value))
 	}
-	return strings.Join(words, " ")
+	if problem := cmp.Or(s.used.mayBeNew, s.used.excess); problem != nil {
+		s.InvalidGoals = append(s.InvalidGoals, problem)
+	}
 }
+
+// divideUsage gives the remainder what the other topics leave of the used space.
+func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
+	share, problem := parseUsage(typed, strings.ToLower(strings.TrimSpace(typed.Value)))
+	if problem != nil {
+		return problem
+	}
+	if s.filesHavePlacement() {
+		return invalid(typed, "cannot be combined with files that show where the replicas are", "remove it, and use the output of kafka-log-dirs.sh --describe for the sizes")
+	}
+	name := cmp.Or(s.used.Topic, valueOf(s.Settings, "topic.name"), cluster.DefaultTopic)
+	if hasKey(s.Settings, "topic.size", "partition.size", name+":topic.size", name+":partition.size") {
+		return invalid(typed, "cannot be combined with a measured size that names no topic", "remove one of them, or use NAME:topic.size")
+	}
+	d := s.mergeAll(false).Description
+	brokers := cluster.BrokersOf(d)
+	if brokers.Disk() == 0 || d.BrokersAssumed() {
+		return invalid(typed, "needs the number of brokers and the size of their disks", "set brokers and disk, such as brokers=6 disk=2TB")
+	}
+	others := cluster.BesideDiskUsage(d, name)
+	hasSharedLoad := slices.ContainsFunc(s.Settings, func(p calc.Pair) bool {
+		return notation.IsLoad(p) && isTopicSetting(p) && p.Key != cluster.TotalKey
+	})
+	if hasSharedLoad && len(others.Topics) > 0 && !slices.Contains(s.Topics, name) {
+		return invalid(typed, "cannot be combined with one throughput for several topics", "use NAME:throughput for each topic, or remove disk.used")
+	}
+	if hasSharedLoad && s.changes == nil {
+		s.warn("beside %s, the throughput is that of the existing data; add new traffic with: partsize compare … --with NAME:throughput=RATE", UsedKey)
+	}
+
+	s.used = diskUsage{typed: typed, mayBeNew: mayBeNew(typed, others)}
+	total := calc.Bytes(intmath.MulDiv(int64(brokers.Capacity()), share, Whole))
+	stored := cluster.StoredToday(others)
+	// A typed share is rounded to a percent, and a typed throughput is rarely within 5 %.
+	if stored > total+total/20+brokers.Capacity()/200 {
+		units := format.Choose(s.written).For(brokers.Disk(), format.Decimal)
+		problem := fmt.Sprintf("is %s in total, but the topics alone store %s (%s)", units.Size(total), units.Size(stored), format.Share(stored, brokers.Capacity()))
+		s.used.excess = invalid(typed, problem, "correct it, or the topics' sizes, throughputs and retention times")
+	}
+	if rest := total - stored; rest > total/1000 { // less is only a rounding error
+		s.used.DiskUsage = cluster.DiskUsage{Topic: name, IsCounted: hasKey(slices.Concat(s.Settings, s.forAll), "partitions", name+":partitions")}
+		rest -= usage.OverheadOf(link.Input(s.Settings).Given).In(rest) // the simulation adds it again
+		s.addRemainder(rest.ShortText(), len(others.Topics) == 0 && s.Document == nil)
+	}
+	return nil
+}
+
+// filesHavePlacement reports whether the files say which broker has which replicas, or describe the whole cluster.
+func (s *Scenario) filesHavePlacement() bool {
+	isAssigned := func(t inventory.Topic) bool { return len(t.Replicas) > 0 }
+	return len(s.Inventory.Sizes) > 0 || slices.ContainsFunc(s.Inventory.Topics, isAssigned) || s.hasDescription()
+}
+
+// mayBeNew returns [diskUsage.mayBeNew]. Counting a new topic as part of today's usage would hide all that it adds.
+func mayBeNew(typed calc.Pair, d *cluster.Description) *calc.FieldError {
+	var names []string
+	for i := range d.Topics {
+		if t := &d.Topics[i]; cluster.SizeOf(t) == nil {
+			names = append(names, t.Name)
+		}
+	}
+	if names == nil {
+		return nil
+	}
+	return invalid(typed, fmt.Sprintf("may or may not include %s", cluster.TopicList(names)),
+		`use "partsize compare" with existing topics before --with and new ones after it, or set NAME:topic.size`)
+}
+
+// addRemainder adds the topic of the remainder with its size. If it is alone, the settings without a name describe it.
+func (in *Input) addRemainder(size string, isAlone bool) {
+	name := in.used.Topic
+	in.used.size = calc.Pair{Key: name + ":topic.size", Value: size}
+	switch {
+	case isAlone:
+		in.used.size.Key = "topic.size"
+	case !slices.Contains(in.Topics, name):
+		in.Topics = slices.Concat([]string{name}, in.Topics)
+		in.Settings = slices.Concat(givenTo(in.forAll, isTopicSetting, name), in.Settings) // a plan has given them to its rows
+	}
+	in.typedTopics.inferredFrom = nil // the remainder uses those settings
+	in.Settings = append(slices.Clip(in.Settings), in.used.size)
+}
+
+// AsToday returns the scenario as a side of a comparison. Its topics then exist, so [UsedKey] includes them.
+func (s *Scenario) AsToday() *Scenario {
+	if s.used.mayBeNew == nil {
+		return s
+	}
+	return s.Edited(func(in *Input) { in.used.mayBeNew = nil })
+}
+
+// readUsageOfPlan reads [UsedKey] in a plan's baseline, and returns the plan without it. Both the input and that of the baseline, plain, get
+// the same remainder.
+func (in *Input) readUsageOfPlan(plain *Input, d planfile.Document) planfile.Document {
+	if d.Baseline == nil || d.Baseline.Cluster.Get(UsedKey) == "" {
+		return d
+	}
+	before := *d.Baseline
+	isOneRow := d.Cluster.Get(UsedKey) == "" && len(before.Topics) == 1 // see [planfile.UsedKey]
+	if isOneRow {
+		plain.used.Topic = before.Topics[0].Label()
+	}
+	d.Cluster = d.Cluster.Without(UsedKey)
+	today := Load(plain.WithDocument(before)).AsToday()
+	if today.DiskUsed() == "" { // the baseline's own question reports the problem
+		return d
+	}
+	before.Cluster = before.Cluster.Without(UsedKey)
+	d.Baseline = &before
+	plain.used, in.used = today.used, today.used
+	plain.used.isPending = today.used.Topic != ""
+	isDeleted := isOneRow && slices.Contains(planfile.DeletedRows(d), today.used.Topic)
+	in.used.isPending = plain.used.isPending && !isDeleted
+	return d
+}
+
+// IsDiskUsage reports whether a name is that of the topic which stands for the remainder of [UsedKey].
+func (in *Input) IsDiskUsage(topic string) bool { return topic != "" && topic == in.used.Topic }

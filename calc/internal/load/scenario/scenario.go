@@ -86,6 +86,7 @@ type Input struct {
 	unreadable []*calc.FieldError // the settings that were removed because no key can hold them
 	asNames    []optionAsName
 	words      words
+	used       diskUsage
 	product    DiskProduct
 
 	// planned is the product of a plan's log directories, while the setting disk is plannedDisk.
@@ -347,7 +348,7 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 	}
 	o.Cache = s.cache
 	o.MaxUsage, o.SteadyToday = s.Goals.MaxUsage, s.Goals.SteadyToday
-	o.UsageTopic = s.usageTopic()
+	o.DiskUsage = s.used.DiskUsage
 	s.addRules(&o)
 	m := cluster.Merge(in, o)
 	m.Warnings = slices.Concat(s.Warnings, m.Warnings)

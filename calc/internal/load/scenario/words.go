@@ -27,7 +27,6 @@ type words struct {
 	averages    []string // "TOPIC:", or "" for all topics, if the throughput includes the daily peak
 	equalTopics int64    // topics=N, or 0
 	factors     []peakFactor
-	diskUsed    string // the value of [UsedKey], which has become a size
 }
 
 // peakFactor is a daily peak that was typed as a multiple of the throughput, such as 3x.

@@ -152,6 +152,8 @@ type Size struct {
 	Retention string
 	// DefaultRetention reports that nobody specified the retention time, so that Kafka's default explains the size.
 	DefaultRetention bool
+	// RetentionAssumed reports that neither the topic's config nor the brokers' shows that time.
+	RetentionAssumed bool
 }
 
 // Known reports whether the size gives a throughput to predict with.
@@ -159,11 +161,6 @@ func (t *Throughput) Known() bool { return t.High != Unbounded }
 
 // Applies reports whether the answer uses the inferred throughput. s may be nil.
 func (s *Size) Applies() bool { return s != nil && !s.Specified && s.Known() }
-
-// RetentionAssumed reports whether the inferred throughput rests on a retention time that nobody specified. s may be nil.
-func (s *Size) RetentionAssumed() bool {
-	return s != nil && (s.DefaultRetention || s.Source == NoSettings)
-}
 
 // Inferred returns the list for JSON: the throughputs that nobody specified and that the sizes at least bound. It is never nil.
 func Inferred(sizes ...*Size) []Throughput {

@@ -10,6 +10,8 @@ import (
 type StandIn struct {
 	PurgeAge units.Millis // at which an application deletes the records; 0 if none does
 	Size     units.Bytes  // at which storage that is not simulated keeps a replica; 0 if there is none
+	// IsDivisible reports that the log is only a share of some data whose partitions are unknown, and whose size includes their overhead.
+	IsDivisible bool
 }
 
 // Apply returns the config with which Kafka would limit a log in the same way.
@@ -20,5 +22,21 @@ func (s StandIn) Apply(log sim.LogConfig) sim.LogConfig {
 	if s.Size > 0 {
 		log.RetentionBytes = s.Size
 	}
+	if s.IsDivisible {
+		return divisible(log)
+	}
+	return log
+}
+
+// divisible returns a config without anything that applies per partition. The log then has what its retention time keeps, within 0.3 %.
+func divisible(log sim.LogConfig) sim.LogConfig {
+	const segments, shortestSegment = 400, 2 * units.Minute
+	log.SegmentBytes, log.SegmentMs, log.SegmentJitterMs = units.GiB, 7*units.Day, 0
+	if retention, _ := log.LocalRetention(); retention >= 0 {
+		log.SegmentMs = min(max(retention/segments, shortestSegment), log.SegmentMs)
+	}
+	log.RetentionBytes, log.LocalRetentionBytes = -1, -2
+	log.IndexIntervalBytes, log.SegmentIndexBytes = log.SegmentBytes, units.KiB
+	log.FileDeleteDelayMs, log.Preallocate = 0, false
 	return log
 }
