@@ -15,12 +15,11 @@ import (
 
 // plannedChange is what a plan knows about today.
 type plannedChange struct {
-	input       Input // without the plan and its arguments
-	before      planfile.Document
-	newRows     []string
-	isTyped     bool // otherwise files show the cluster
-	isOnlyUsage bool // [UsedKey] stands for the topics
-	modifies    bool // the plan differs from today
+	input    Input // without the plan and its arguments
+	before   planfile.Document
+	newRows  []string
+	isTyped  bool // otherwise files show the cluster
+	modifies bool // the plan differs from today
 }
 
 // withChange notes today's cluster of a plan, and returns the plan without the factors of its throughputs. plain is the input
@@ -38,13 +37,9 @@ func (in *Input) withChange(plain Input, d planfile.Document, hasArguments bool)
 		return d
 	}
 	plain.Settings = nil
-	isOnlyUsage := d.Baseline != nil && d.Baseline.Cluster.Get(UsedKey) != ""
-	if isOnlyUsage {
-		d.Cluster = d.Cluster.Without(UsedKey)
-		d = withUsedSize(plain, d)
-	}
+	d = in.readUsageOfPlan(&plain, d)
 	before, _ := d.BeforeChange()
-	in.plan = &plannedChange{input: plain, before: before, newRows: planfile.NewRows(d), isTyped: d.Baseline != nil, isOnlyUsage: isOnlyUsage}
+	in.plan = &plannedChange{input: plain, before: before, newRows: planfile.NewRows(d), isTyped: d.Baseline != nil}
 	asked := d
 	asked.Question = planfile.Fit
 	in.plan.modifies = hasArguments || factor != "" || d.Question == "brokers" || !sameValues(before.Resolved(), asked.Resolved())
@@ -70,28 +65,6 @@ func sameValues(a, b planfile.Document) bool {
 		b.Topics[i].Chosen = false
 	}
 	return a.Equal(b)
-}
-
-// withUsedSize replaces the share of the disks that a typed baseline uses by the size of its only topic, on both sides. That size then
-// stays if the change has other disks.
-func withUsedSize(plain Input, d planfile.Document) planfile.Document {
-	today := Load(plain.WithDocument(*d.Baseline))
-	if today.DiskUsed() == "" || len(d.Baseline.Topics) != 1 { // the baseline's own question reports the problem
-		return d
-	}
-	size, before := valueOf(today.Settings, "topic.size"), *d.Baseline
-	sized := func(rows []planfile.Row) []planfile.Row {
-		rows = slices.Clone(rows)
-		for i, row := range rows {
-			if row.Label() == before.Topics[0].Label() {
-				rows[i].Settings = row.Settings.With("topic.size", size)
-			}
-		}
-		return rows
-	}
-	d.Topics, before.Topics, before.Cluster = sized(d.Topics), sized(before.Topics), before.Cluster.Without(UsedKey)
-	d.Baseline = &before
-	return d
 }
 
 // PlannedChange returns the two sides of a plan that changes a running cluster. Both are nil for any other scenario, and for one that
@@ -128,7 +101,7 @@ func (s *Scenario) TypedToday() map[string]TypedToday {
 	}
 	before, all := s.plan.before.Resolved(), map[string]TypedToday{}
 	for _, row := range before.Topics {
-		all[row.Label()] = TypedToday{row.Settings, before.Cluster, s.plan.isOnlyUsage}
+		all[row.Label()] = TypedToday{row.Settings, before.Cluster, s.IsDiskUsage(row.Label())}
 	}
 	return all
 }
