@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -122,8 +123,10 @@ func (r retry) disks() *fit.Retry {
 	case a.disks != nil && a.Detail != nil: // a Diff has no Detail, and its disks are only for a projection
 		retried.Worst = a.disks.Worst
 		retried.Description = a.disks.Description()
+		retried.GrowsAfter = a.disks.HoldsUntil()
 	case a.judged != nil:
 		retried.Worst = a.judged.Worst
+		retried.GrowsAfter = a.judged.HoldsUntil()
 	default:
 		retried.Worst = usage.Case{Fullest: usage.Fullest{Peak: a.Fullest.Peak, Size: a.Fullest.Size}}
 	}
@@ -136,7 +139,11 @@ func (j *job) placeAgain(q Cluster, d *cluster.Description) *fit.Retry {
 		return nil
 	}
 	growing := slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return p.Growing })
-	return &fit.Retry{Placed: placed, Growing: growing, Description: d, Assumed: cluster.CountAssumptions(d)}
+	retried := &fit.Retry{Placed: placed, Growing: growing, Description: d, Assumed: cluster.CountAssumptions(d)}
+	if growing || slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return outcome.ThroughputGrows(p.Scenario) }) {
+		retried.GrowsAfter = w.Horizon
+	}
+	return retried
 }
 
 // resultWith returns the main fact of a question about the disks with other settings, or nil.

@@ -31,6 +31,10 @@ type Brief struct {
 	// Transition is nil except for a comparison with disks or brokers.
 	Transition *Transition `json:"transition,omitempty"`
 
+	// IfSteady reports that Headline holds only if today's usage is steady. The setting today=steady-state confirms that.
+	IfSteady bool `json:"-"`
+	// Undated reports that the times of Transition rest on an assumed retention, so that nothing should show them.
+	Undated bool `json:"-"`
 	// WhatIfLead and Lead are the first words of Headline, for a display that stresses them: those that name a what-if, if any, and
 	// after a space the verdict.
 	WhatIfLead string `json:"-"`
@@ -139,6 +143,9 @@ type Gap struct {
 	Next    string `json:"next"`    // the setting or command that completes it
 	Decides bool   `json:"decides"` // it could turn the verdict, so the status is "unknown"
 
+	// IfSteady reports that today=steady-state closes it too. A first screen does not ask for it.
+	IfSteady bool `json:"-"`
+
 	// At most one of these is set. None is for a flag of the CLI.
 	Setting string `json:"-"` // the first key to enter, as key or topic:key
 	Command string `json:"-"` // a complete command line, which may have placeholders
@@ -147,7 +154,7 @@ type Gap struct {
 }
 
 func gapOf(g gap.Gap, decides bool) Gap {
-	out := Gap{Missing: g.Missing, Next: g.Next.Text, Decides: decides}
+	out := Gap{Missing: g.Missing, Next: g.Next.Text, Decides: decides, IfSteady: g.IfSteady}
 	switch g.Next.Kind {
 	case gap.Setting:
 		out.Setting = strings.TrimPrefix(g.Next.Topic+":"+g.Next.Key, ":")
@@ -179,6 +186,7 @@ func (a *Answer) Brief() Brief {
 		Shortened:  a.shortened,
 		WhatIfLead: b.WhatIfLead, Lead: b.Lead, Gist: cmp.Or(b.Gist, a.Summary), LargeCauses: b.LargeCauses, Folded: b.Folded,
 		Remarks: b.UnlistedFindings(), Transition: transitionOf(b.Transition),
+		IfSteady: b.IfSteady(), Undated: b.Change != nil && !b.Change.HasDates,
 	}
 	if r := b.Remedy; r != nil {
 		out.Remedy = &Remedy{Text: r.Text, Loss: r.Loss, Note: r.Note, Balances: r.Balances, Free: r.Free, On: r.On, InFree: r.InFree, Command: r.Command, Check: r.Check}

@@ -229,7 +229,7 @@ func addYoungLog(d *brief.Draft, logs []cluster.Young, severalTopics bool, disk 
 	}
 	for _, condition := range own.Only {
 		switch condition.(type) {
-		case brief.WithRoomFor, explain.Formerly:
+		case brief.WithRoomFor:
 			fact.Only = append(fact.Only, condition)
 		case brief.InLogDirs: // it does not limit the solution
 		case brief.OnlyUntil: // the line below the headline has that time

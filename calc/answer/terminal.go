@@ -11,11 +11,12 @@ import (
 type Terminal struct {
 	Details bool // all figures, findings and assumptions follow the first screen
 	Color   bool
+	Strict  bool // only the status "ok" will do, so the screen names the setting that confirms a condition
 }
 
 // Write writes an answer.
 func (t Terminal) Write(w io.Writer, a *Answer) error {
-	screen := a.brief().Screen(brief.Style{Color: t.Color, Details: t.Details})
+	screen := a.brief().Screen(brief.Style{Color: t.Color, Details: t.Details, Strict: t.Strict})
 	if !t.Details {
 		_, err := io.WriteString(w, screen)
 		return err

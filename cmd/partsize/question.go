@@ -64,7 +64,7 @@ func (t *terminal) write(a *answer.Answer, format string, failed bool) (err erro
 		t.endProgress()
 	}
 	if format == "text" {
-		err = answer.Terminal{Details: t.details, Color: hasColor(t.out)}.Write(t.out, a)
+		err = answer.Terminal{Details: t.details, Color: hasColor(t.out), Strict: t.strict}.Write(t.out, a)
 	} else if format != "" {
 		err = a.Write(t.out, answer.Format(format))
 	}

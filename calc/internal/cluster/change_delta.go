@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"slices"
+	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -29,6 +30,8 @@ type Delta struct {
 	// Surplus is what a log directory holds today, on average, beyond the steady state of the specified throughputs. The simulation lets it expire.
 	Surplus calc.Bytes
 	AssumedToday
+	// Topics returns what the change does to each topic.
+	Topics func() []TopicChange
 
 	goals    usage.Goals
 	baseline *Baseline
@@ -51,6 +54,7 @@ var SteadyToday = calc.Assumption{
 // diagnose fills in the [Delta] of a description whose topics have received their data.
 func (b *Baseline) diagnose(d *Description, topics []continuation) {
 	delta := d.change
+	delta.Topics = sync.OnceValue(func() []TopicChange { return b.topicChanges(d) })
 	for _, c := range topics {
 		if counted, _ := Specified(c.past.Topic); counted && c.now.Partitions < c.past.Partitions {
 			delta.Shrunk = append(delta.Shrunk, c.now.Name)

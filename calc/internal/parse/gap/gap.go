@@ -29,6 +29,9 @@ type Gap struct {
 	Aside bool
 	// Small reports that the gap is about a small part of the data. It withholds an all-clear, but the figure leads as it is.
 	Small bool
+	// IfSteady reports that the answer holds if today's usage is steady. The headline then has that condition, and only the details ask
+	// for the input.
+	IfSteady bool
 	// HasFix reports that a fix of the answer has the missing value. The gap still withholds an all-clear, but nobody is asked for it.
 	HasFix bool
 	// Says, if not empty, is a sentence that names the gap below the headline, whatever the status is.

@@ -23,6 +23,8 @@ type Retry struct {
 	Placed  *usage.Evaluation
 	Growing bool
 	Worst   usage.Case
+	// GrowsAfter is the simulated time if a log or its throughput still grows then, and otherwise 0.
+	GrowsAfter calc.Millis
 
 	Description *cluster.Description // nil unless the question is about a cluster
 	Assumed     []calc.Assumption    // at least the partition counts

@@ -226,13 +226,12 @@ func (c *Cluster) judge(d *brief.Draft) (own brief.Entry, answered bool) {
 	if full := c.addBars(d); full.Fact != nil {
 		verdict = full
 	}
-	if outgrown, ok := c.outgrown(verdict); ok {
+	if outgrown, ok := c.outgrown(verdict); ok && c.Baseline == nil {
 		verdict = brief.Finding{Fact: outgrown}
 	}
 	if c.Baseline != nil {
 		verdict = c.fromToday().Qualify(verdict)
-	}
-	if c.KeepsReplicas() {
+	} else if c.KeepsReplicas() {
 		verdict = c.ofRealDisk(verdict)
 	}
 	own, answered = c.answer(d, verdict, topics)

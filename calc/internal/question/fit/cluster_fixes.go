@@ -3,6 +3,7 @@ package fit
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -41,10 +42,13 @@ func (c *Cluster) largest() (largest *cluster.Topic, share calc.Bytes) {
 
 // advise adds the cause and the fixes for disks that are too full.
 func (c *Cluster) advise(e *brief.Entry, all *diskFixes, t *cluster.Topic, share calc.Bytes) {
-	var name, prefix string
-	if len(c.input.Topics) > 1 || c.hasOwnSettings(t.Name) || len(c.Files) > 0 && !cluster.Unnamed(t) {
-		name = t.Name
-		prefix = name + ":"
+	prefix := c.prefixOf(t)
+	name := strings.TrimSuffix(prefix, ":")
+	var keepsRetention bool
+	if c.Baseline != nil && !c.AnswerOnly {
+		change := c.changeSearch()
+		all.ofChange, keepsRetention = change.fixes()
+		keepsRetention = keepsRetention || change.keepsRetentionOf(t.Name)
 	}
 	hottest := c.hottest()
 	switch {
@@ -57,13 +61,14 @@ func (c *Cluster) advise(e *brief.Entry, all *diskFixes, t *cluster.Topic, share
 		}
 	default:
 		s, full := c.searchFor(t, prefix, hottest), why.FullDisk()
+		s.KeepsRetention = s.KeepsRetention || keepsRetention
 		fixes, _ := s.Fixes(full.Problem(), full.Fixes)
 		if c.isBlocked(t) && cluster.HorizonAssumed(c.input.Description) {
 			all.others = append(all.others, c.hardwareToBuyTime()...)
 		}
 		for _, found := range fixes {
-			if found.Change.Loss == effect.Retained && c.onlyRetainsTooLong() {
-				continue
+			if c.isNew(t) && !found.Change.Restart {
+				found.Change = effect.Effect{} // it has no records yet
 			}
 			all.add(c.describe(s.Trial, found, prefix), c.Worst, found.WorstAfter())
 			if found.ChangesKafka() && c.Baseline == nil { // after --with, a setting explains no size
@@ -83,6 +88,8 @@ func (c *Cluster) advise(e *brief.Entry, all *diskFixes, t *cluster.Topic, share
 	case all.ofCause == nil && all.others != nil && onlyBalances(all.others[0]) && c.placed != nil && c.Worst.Failure == usage.NoFailure:
 		cause = brief.UnevenDisks{}
 	case cluster.KeysAssumed(c.result) && cluster.LogOf(c.input.Description, t).Compact: // its size is only a guess
+	case c.Baseline != nil && (hottest == nil || hottest.Cause() == nil || !c.isChanged(t)):
+		cause = c.changedShare()
 	case share < peak/10:
 		cause = brief.NoSingleTopic{Name: textfmt.Shown(t.Name), Bytes: share, Peak: peak}
 	case hottest != nil && hottest.Cause() != nil:
@@ -91,6 +98,20 @@ func (c *Cluster) advise(e *brief.Entry, all *diskFixes, t *cluster.Topic, share
 		cause = brief.LargestTopic{Topic: cluster.TopicList([]string{t.Name}), Bytes: share, Peak: peak, OnEveryDisk: c.fillsEvenly()}
 	}
 	e.Causes = []brief.Part{cause}
+}
+
+// prefixOf returns what a setting needs in front to change one topic.
+func (c *Cluster) prefixOf(t *cluster.Topic) string {
+	if len(c.input.Topics) > 1 || c.hasOwnSettings(t.Name) || len(c.Files) > 0 && !cluster.Unnamed(t) {
+		return t.Name + ":"
+	}
+	return ""
+}
+
+// HoldsUntil returns the simulated time if the usage still grows then, and otherwise 0.
+func (c *Cluster) HoldsUntil() calc.Millis {
+	until, _ := c.plannedTime(c.result.Growing != nil)
+	return until
 }
 
 // fillsEvenly reports whether every log directory has the peak of the fullest, with the same bytes of the same largest topic.

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
@@ -22,7 +21,7 @@ import (
 
 // Compare returns the draft for a changed topic, beside its baseline.
 func Compare(before, after *Topic) brief.Draft {
-	after.baseline = before.input
+	after.baseline = before
 	for _, f := range before.Why().Findings() {
 		after.unchanged = append(after.unchanged, brief.Words{Units: after.Units}.Sentences(f.Note))
 	}
@@ -53,7 +52,7 @@ func Compare(before, after *Topic) brief.Draft {
 	switch had, has := before.input.HasThroughput(), after.input.HasThroughput(); {
 	case had && has:
 		d.Figures = changedFigures(d.Words(), before.answer, after.answer, after.Worst.Size > 0)
-		d.IsInFigures = repeatsComparison(question)
+		d.IsInFigures = repeatsComparison
 	case !had && !has:
 		d.Figures = layout.Table{Indented: true, Rows: explain.BoundsTable(d.Words(), before.Why().Bounds(), after.Why().Bounds())}
 	}
@@ -64,10 +63,7 @@ func Compare(before, after *Topic) brief.Draft {
 		cost.Before = old.Cents
 		d.Price = cost
 	}
-	if before.Worst.Peak > 0 && after.Worst.Peak > 0 {
-		compareBars(&d, before, after)
-	}
-	after.fromToday(before).AddTo(&d)
+	after.fromToday(before).AddTo(&d, compareBars(&d, before, after))
 	if after.Cluster.Disk() > 0 && before.Why().TooOld() && !after.Why().TooOld() {
 		d.Gaps = append(d.Gaps, UnexplainedGap(before.input.Name))
 	}
@@ -80,7 +76,8 @@ func Compare(before, after *Topic) brief.Draft {
 func (t *Topic) fromToday(before *Topic) FromToday {
 	return FromToday{
 		Delta: t.input.Delta(), Way: t.placed.Transition, Reassigns: t.reassigns(before), SeveralTopics: t.placed.OtherTopics > 0,
-		Settles: t.input.HasThroughput() && t.Why().Settles() && t.input.OthersGrowUntil == 0,
+		Settles:    t.input.HasThroughput() && t.Why().Settles() && t.input.OthersGrowUntil == 0,
+		FewerDisks: t.Cluster.DirCount() < before.Cluster.DirCount(),
 	}
 }
 
@@ -164,18 +161,13 @@ func changedFigures(w brief.Words, before, after *calc.Answer, hasVerdict bool) 
 	return layout.Table{Indented: true, Rows: explain.SimulatedTable(w, figures(before), figures(after))}
 }
 
-// repeatsComparison returns [brief.Draft.IsInFigures] for a comparison of two simulations. Its table has both record ages, and
-// its bars show what a changed limit retains.
-func repeatsComparison(question explain.Changed) func(brief.Part) bool {
-	return func(sentence brief.Part) bool {
-		switch fact := sentence.(type) {
-		case explain.AgeChange, shorterLife:
-			return true
-		case explain.MostlyRetained:
-			return slices.ContainsFunc(question.Settings, func(changed [3]string) bool { return changed[0] == fact.Key })
-		}
-		return false
+// repeatsComparison is [brief.Draft.IsInFigures] for a comparison of two simulations. Its table has both record ages.
+func repeatsComparison(sentence brief.Part) bool {
+	switch sentence.(type) {
+	case explain.AgeChange, shorterLife:
+		return true
 	}
+	return false
 }
 
 // addSharedEdition explains an edition that one side would not assume by itself.
@@ -185,36 +177,20 @@ func addSharedEdition(d *brief.Draft, s *scenario.Scenario) {
 	}
 }
 
-// compareBars replaces the bars with the worst case before and after the change.
-func compareBars(d *brief.Draft, before, after *Topic) {
-	changed := after.Bar(after.Worst, calc.Never)
+// compareBars returns the worst case before and after the change, or nil unless both sides have one.
+func compareBars(d *brief.Draft, before, after *Topic) *Sides {
+	if before.Worst.Peak == 0 || after.Worst.Peak == 0 {
+		return nil
+	}
+	sides := &Sides{before.Bar(before.Worst, calc.Never), after.Bar(after.Worst, calc.Never)}
 	if len(d.Bars) == 1 && after.input.HasThroughput() {
-		changed = d.Bars[0] // it says when the disk is full
+		sides.After = d.Bars[0] // it says when the disk is full
 	}
-	setBars(d, before.Bar(before.Worst, calc.Never), changed)
 	if after.Why().AssumesKeys() {
-		d.Bars[1].Note = ifKeysAreUnique
+		sides.After.Note = ifKeysAreUnique
 	}
+	return sides
 }
 
 // ifKeysAreUnique is the note of a bar that is the worst case of a compacted topic.
 const ifKeysAreUnique = "if no key repeats" //text:yes
-
-func setBars(d *brief.Draft, old, changed brief.Bar) {
-	d.WasMeasured = isMeasured(d)
-	d.BarsTitle = changed.Label
-	old.Label = "Before"
-	old.Aside = true
-	changed.Label = "After"
-	d.Bars = []brief.Bar{old, changed}
-}
-
-// formerly returns the usage of the baseline's disk, as a condition of a verdict that has the same figure.
-func formerly(before *Topic, verdict brief.Finding) []brief.Part {
-	now, isUsage := verdict.Fact.(brief.Usage)
-	if !isUsage || now.Size == 0 || before.Worst.Size == 0 ||
-		format.Share(now.Bytes, now.Size) == format.Share(before.Worst.Peak, before.Worst.Size) {
-		return nil
-	}
-	return []brief.Part{explain.Formerly{Bytes: before.Worst.Peak, Size: before.Worst.Size}}
-}

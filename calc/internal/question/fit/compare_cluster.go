@@ -24,17 +24,19 @@ func (c *Cluster) AddBaseline(d *brief.Draft, said []calc.Pair) {
 	before := c.Baseline
 	c.nameChange(d)
 	d.Sum = nil
+	var sides *Sides
 	if len(d.Bars) > 0 && !cluster.UnknownRatesIn(before.result).NothingKnown() {
 		if c.ListsDisks {
 			d.DiskBars = d.Bars
 		}
-		c.compareFullest(d, before)
+		sides = c.compareFullest(d, before)
+		c.addDiskChange(d, before)
 	}
-	c.fromToday().AddTo(d)
+	c.fromToday().AddTo(d, sides)
 	c.addUnexplainedBaseline(d, before.input.Description, c.input.Description)
 	c.addLosses(d, before, said)
 	if !c.reassigns(before) && c.addsEmptyBrokers(before) {
-		balance := brief.Step{Type: balancedSetting, For: "see the disks after a reassignment"}
+		balance := brief.Step{Type: balancedSetting, For: "see the disks after balancing"}
 		d.Add(brief.Entry{Rank: brief.Cause, Causes: []brief.Part{changes.StayEmpty{}}, Next: []brief.Step{balance}})
 	}
 	for _, change := range c.Settings {
@@ -64,7 +66,8 @@ func (c *Cluster) GrowsAfter() (horizon calc.Millis, grows bool) {
 func (c *Cluster) fromToday() FromToday {
 	return FromToday{
 		Delta: cluster.DeltaOf(c.input.Description), Way: cluster.TransitionOf(c.result), Reassigns: c.reassigns(c.Baseline), SeveralTopics: len(c.input.Topics) > 1,
-		Settles: c.result.Growing == nil && !slices.ContainsFunc(c.input.Topics, c.throughputGrows),
+		Settles:    c.result.Growing == nil && !slices.ContainsFunc(c.input.Topics, c.throughputGrows),
+		FewerDisks: c.Cluster.DirCount() < c.Baseline.Cluster.DirCount(), NamesDisks: cluster.NamesBrokers(c.input.Description) && !c.Cluster.Balanced,
 	}
 }
 
@@ -94,19 +97,6 @@ func (c *Cluster) today(t *cluster.Topic) calc.Input {
 	return cluster.InputToday(c.input.Description, t)
 }
 
-// onlyRetainsTooLong reports whether a comparison raises a retention on disks that fit without the change. Raising it less is then
-// better than any fix that deletes today's records.
-func (c *Cluster) onlyRetainsTooLong() bool {
-	before := c.Baseline
-	if before == nil || before.Fails() || c.limit().Status(before.Worst.Peak, before.Worst.Size) != brief.OK {
-		return false
-	}
-	return slices.ContainsFunc(c.input.Topics, func(t cluster.Topic) bool {
-		undone := effect.Of(effect.ConfigOf(c.input.TopicInput(&t)), effect.ConfigOf(c.today(&t)))
-		return undone.Loss == effect.Retained
-	})
-}
-
 // unreachedBy returns the topics that keep their own value in spite of a change without a name.
 func (c *Cluster) unreachedBy(change calc.Pair) (topics []string) {
 	for _, own := range c.OwnValues(change) {
@@ -116,18 +106,22 @@ func (c *Cluster) unreachedBy(change calc.Pair) (topics []string) {
 	return topics
 }
 
-// compareFullest replaces the bars with the fullest disk of each side. With a disk size, the verdict on the changed cluster still leads.
-func (c *Cluster) compareFullest(d *brief.Draft, before *Cluster) {
+// compareFullest returns the fullest disk of each side.
+func (c *Cluster) compareFullest(d *brief.Draft, before *Cluster) *Sides {
 	changed := c.Bar(c.Worst, calc.Never)
 	for _, bar := range d.Bars { // the most urgent is first, and says when its disk is full
 		if !bar.Aside && brief.Worst(changed.Status, bar.Status) != brief.Worst(changed.Status) {
 			changed.Status, changed.Note = bar.Status, bar.Note
 		}
 	}
-	setBars(d, before.Bar(before.Worst, calc.Never), changed)
 	if cluster.KeysAssumed(c.result) && !cluster.KeysAssumed(before.result) {
-		d.Bars[1].Note = ifKeysAreUnique
+		changed.Note = ifKeysAreUnique
 	}
+	return &Sides{before.Bar(before.Worst, calc.Never), changed}
+}
+
+// addDiskChange leads with both peaks if the disks have no size, and so no verdict.
+func (c *Cluster) addDiskChange(d *brief.Draft, before *Cluster) {
 	size := why.DiskChange(before.forWhy(before.Worst), c.forWhy(c.Worst))
 	hasFigures := !cluster.UnknownRatesIn(c.result).Any() && !cluster.UnknownRatesIn(before.result).Any() && !cluster.KeysAssumed(c.result)
 	if c.Worst.Size > 0 || !hasFigures {

@@ -79,9 +79,8 @@ func (c *Cluster) AddToSolution(d *brief.Draft, said []calc.Pair) {
 	c.nameChange(d)
 	from.addDelta(d)
 	c.addLosses(d, c.Baseline, said)
-	if from.Reassigns {
-		d.Add(brief.Entry{Rank: brief.Risk, Says: brief.NeedsReassignment{}})
-	}
+	d.Change = &brief.Change{HasDates: from.hasDates()}
+	d.Add(brief.Entry{Rank: brief.Risk, Clause: from.reassignment()})
 	if full := c.addBars(&brief.Draft{Units: c.Units}); full.Fact != nil { // a search does not follow scheduled changes
 		d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Fails, Clause: from.Qualify(full).Fact})
 	}

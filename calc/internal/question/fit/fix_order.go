@@ -1,13 +1,15 @@
 package fit
 
 import (
+	"slices"
+
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 // diskFixes are the fixes for a disk that is too full.
-type diskFixes struct{ ofCause, others []brief.Fix }
+type diskFixes struct{ ofChange, ofCause, others []brief.Fix }
 
 // add adds a fix with the worst cases before and after it. One that only deletes expired records sooner is for the cause if those
 // records are over a fifth of the peak. Otherwise it merely gains the last few points, and is not worth more than hardware.
@@ -19,8 +21,14 @@ func (all *diskFixes) add(fix brief.Fix, before, after usage.Case) {
 	}
 }
 
-// inOrder returns the fix for the cause first, because it keeps the requested retention. The others follow by the records that they delete.
+// inOrder returns the most of a change first, or else the fix for the cause, because it keeps the requested retention. The others follow
+// by the records that they delete.
 func (all *diskFixes) inOrder() []brief.Fix {
+	if all.ofChange != nil {
+		rest := slices.Concat(all.ofCause, all.others)
+		brief.LosslessFirst(rest)
+		return append(all.ofChange, rest...)
+	}
 	brief.LosslessFirst(all.others)
 	return append(all.ofCause, all.others...)
 }

@@ -67,7 +67,7 @@ func (d Disks) reassignment(balanced *Retry) []brief.Fix {
 	if !ok {
 		return nil
 	}
-	return []brief.Fix{{Settings: []string{balancedSetting}, Effect: fmt.Sprintf("%s after a reassignment", d.peaksAt(worst))}}
+	return []brief.Fix{{Settings: []string{balancedSetting}, Effect: fmt.Sprintf("%s after balancing", d.peaksAt(worst))}}
 }
 
 // largerDisk proposes the smallest disk of a whole broker for the worst case.

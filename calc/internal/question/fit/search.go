@@ -107,7 +107,7 @@ func (t *Topic) try(changed calc.Scenario, change []calc.Pair) *remedy.Trial {
 func (t *Topic) Search() *remedy.Search {
 	s := t.search(trialOf(t.Why()), t.input.Name, t.answer.Scenario.Input())
 	s.Try = t.try
-	s.Today = cmp.Or(t.baseline, t.input).InputToday()
+	s.Today = cmp.Or(t.baseline, t).input.InputToday()
 	if s.TooFull {
 		s.GrowsAfter = max(s.GrowsAfter, t.neighbours().growAfter)
 	}
@@ -154,8 +154,14 @@ func (t *Topic) addFixes(e *brief.Entry, f *why.Finding) {
 		return
 	}
 	s := t.Search()
-	fixes, _ := s.Fixes(f.Problem(), f.Fixes)
 	var all diskFixes
+	if t.baseline != nil && f.Problem().Kind.IsOfDisk() {
+		change := t.changeSearch()
+		var lowersRetention bool
+		all.ofChange, lowersRetention = change.fixes()
+		s.KeepsRetention = s.KeepsRetention || lowersRetention || change.keepsRetentionOf(t.input.Name)
+	}
+	fixes, _ := s.Fixes(f.Problem(), f.Fixes)
 	for _, found := range fixes {
 		if f.Problem().Kind.IsOfDisk() {
 			found.Until = cmp.Or(found.Until, t.input.OthersGrowUntil)
@@ -220,6 +226,9 @@ func (d Disks) describe(before *remedy.Trial, found remedy.Fix, prefix string) b
 		from := effect.Life(before.Simulated)
 		if to := effect.Life(after.Simulated); to > 0 && predicts && max(to-from, from-to) > from/20 {
 			age = explain.StayEffect(to)
+		}
+		if d.IsCompared() && !usage.Differ(effect.Life(after.Simulated), after.Log.RetentionMs) { // it would repeat the setting
+			age = nil
 		}
 		if predicts {
 			age = cmp.Or(shortestStay(w, after.Simulated.Scenario, found.Settings), age)

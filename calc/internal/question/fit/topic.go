@@ -10,7 +10,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
-	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
@@ -33,10 +32,10 @@ type Topic struct {
 	answer     *calc.Answer
 	placed     *usage.Report
 	run        outcome.Runner
-	baseline   *scenario.Topic // of a comparison, or nil
-	unchanged  []string        // the findings of the baseline
-	waits      bool            // see [FromToday.WaitingIsEnough]
-	change     *Change         // see [Topic.changeFrom]
+	baseline   *Topic   // of a comparison, or nil
+	unchanged  []string // the findings of the baseline
+	waits      bool     // see [FromToday.WaitingIsEnough]
+	change     *Change  // see [Topic.changeFrom]
 	neighbours func() neighbours
 	why        *why.Topic               // see [Topic.Why]
 	trials     map[string]*remedy.Trial // by their change; see [Topic.try]
@@ -90,6 +89,14 @@ func (t *Topic) Fails() bool {
 		t.input.HasThroughput() && t.limit().Status(t.Worst.Peak, t.Worst.Size) == brief.Fails
 }
 
+// HoldsUntil returns the simulated time if the usage still grows then, and otherwise 0.
+func (t *Topic) HoldsUntil() calc.Millis {
+	if t.input.HasThroughput() && !t.Why().Settles() {
+		return t.answer.Timeline.Until()
+	}
+	return t.input.OthersGrowUntil
+}
+
 // IsObserved reports whether the input has the age or the size of the topic's log.
 func (t *Topic) IsObserved() bool { return t.input.Age > 0 || t.input.Measured != nil }
 
@@ -123,9 +130,6 @@ func (t *Topic) draft(before *Topic, whole bool) brief.Draft {
 		given.Topic.Verdict = t.fromToday(before).Qualify(given.Topic.Verdict)
 		if before.input.Age == t.input.Age && t.input.Measured == nil && !given.Before.TooOld() {
 			given.Topic.Age = 0 // it was measured with the settings of the baseline, which explain it
-		}
-		if t.changeFrom(before).Loss != effect.Retained { // the loss needs the room, and the bars have both figures
-			given.Topic.Verdict.Only = append(given.Topic.Verdict.Only, formerly(before, given.Topic.Verdict)...)
 		}
 	}
 	answer := cmp.Or(why.Ask(given), &why.Answer{Finding: &why.Finding{}})
@@ -281,6 +285,8 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 		causes = []brief.Part{brief.Text(format.Sentence(err.Error()))}
 	case t.Worst.Failure != usage.NoFailure && t.fullAt() == calc.Never && tooFull:
 		causes = []brief.Part{lostCause(t.placed.Evaluation, t.Worst)}
+	case predicts && t.baseline != nil && t.Worst.Size > 0:
+		causes = t.Why().CauseBesideChange()
 	case predicts && (tooFull || answer.Subject >= why.Size && !t.mostlyOverhead()):
 		causes = t.Why().Cause()
 	case t.input.HasThroughput():
@@ -299,6 +305,13 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 		d.Add(brief.Entry{Rank: brief.Detail, Says: brief.Text(m.Implies(t.Units))})
 	}
 	toFix := answer.ToFix()
+	isPlanned := t.baseline != nil && t.answer.Scenario.HorizonGiven()
+	if tight := answer.TightDisk(); isPlanned && tight != nil { // a longer horizon would fix nothing
+		toFix = tight
+	}
+	if t.baseline != nil && t.Worst.Size > 0 && toFix != nil && toFix.IsAboveLimit() { // the disk holds the excess
+		toFix = nil
+	}
 	if outcome.KeysAssumed(t.answer) { // no simulation can verify a fix
 		toFix = nil
 	}
@@ -311,6 +324,9 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 			entry.Says = f.Note
 		}
 		if f.CountsFiles() && (t.fullAt() != calc.Never && t.Why().Endless() || t.Why().AssumesKeys()) { // no log gets that far
+			entry.Rank = brief.Detail
+		}
+		if t.baseline != nil && t.Worst.Size > 0 && f.RepeatsGrowth() {
 			entry.Rank = brief.Detail
 		}
 		if f.IsAboveLimit() && (t.hasVolume() || !f.Warn) { // the table has the figure, or the excess is small

@@ -21,6 +21,38 @@ type FromToday struct {
 	// Settles reports that the logs reach a steady state, and Reassigns that the change moves or copies replicas.
 	Settles, Reassigns bool
 	SeveralTopics      bool
+	FewerDisks         bool
+	NamesDisks         bool // as in [brief.Change]
+}
+
+// Sides is the fullest disk before and after a change.
+type Sides struct{ Before, After brief.Bar }
+
+// Topics returns what the change does to each topic.
+func (f FromToday) Topics() []cluster.TopicChange {
+	if f.Delta == nil {
+		return nil
+	}
+	return f.Delta.Topics()
+}
+
+func (f FromToday) hasDates() bool {
+	return !slices.ContainsFunc(f.Topics(), cluster.TopicChange.HasAssumedPace)
+}
+
+func (f FromToday) startsTiering() bool {
+	return slices.ContainsFunc(f.Topics(), cluster.TopicChange.StartsTiering)
+}
+
+// reassignment returns what the change needs beside its settings, or nil. Copies add to a disk before a deletion frees it, unless they wait.
+func (f FromToday) reassignment() brief.Part {
+	addsReplicas := func(t cluster.TopicChange) bool { return t.Was != nil && t.Replication > t.Was.Replication }
+	copies := f.FewerDisks || slices.ContainsFunc(f.Topics(), addsReplicas)
+	waits := copies && slices.ContainsFunc(f.Topics(), cluster.TopicChange.Deletes)
+	if !waits && !f.Reassigns {
+		return nil
+	}
+	return brief.NeedsReassignment{AfterDeletion: waits}
 }
 
 // WaitingIsEnough reports whether the usage falls below the maximum by itself, and fills no disk before that.
@@ -55,13 +87,22 @@ func (f FromToday) startsEmpty() brief.IfStartsEmpty {
 	return brief.IfStartsEmpty{Topics: cluster.TopicList(f.Delta.Unknown), Several: len(f.Delta.Unknown) > 1}
 }
 
-// AddTo adds the other levels to a draft whose bars are those before and after the change.
-func (f FromToday) AddTo(d *brief.Draft) {
+// AddTo turns a draft into that of a change. sides is nil unless both have a fullest disk.
+func (f FromToday) AddTo(d *brief.Draft, sides *Sides) {
 	f.addDelta(d)
-	if full, _ := d.Answer().Headline.Fact.(brief.FillsUp); full.Reassigning && len(d.Bars) == 2 {
-		d.Bars[1].Note = "full" //text:yes
-	} else if f.Reassigns {
-		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.NeedsReassignment{}})
+	d.Change = &brief.Change{HasDates: f.hasDates(), NamesDisks: f.NamesDisks}
+	full, fills := d.Answer().Headline.Fact.(brief.FillsUp)
+	if !full.Reassigning {
+		d.Add(brief.Entry{Rank: brief.Risk, Clause: f.reassignment()})
+	}
+	if sides != nil {
+		if full.Reassigning || fills && !f.hasDates() {
+			sides.After.Note = "full" //text:yes
+		}
+		d.Change.After = brief.Amount{Bytes: sides.After.Peak, Size: sides.After.Size}
+		d.WasMeasured = isMeasured(d)
+		d.BarsTitle = sides.After.Label
+		d.Bars = f.bars(*sides)
 	}
 	way := f.Way
 	if way == nil {
@@ -71,9 +112,10 @@ func (f FromToday) AddTo(d *brief.Draft) {
 		d.Transition = &brief.Transition{Transition: way, Settles: f.Settles}
 	}
 	f.addWay(d)
-	if len(d.Bars) == 2 {
-		f.addBars(d)
-	} else if f.Settles && way.Overshoots() {
+	if way.AboveFrom != calc.Never {
+		d.Change.AboveFrom = way.AboveFrom
+	}
+	if sides == nil && f.Settles && way.Overshoots() && f.hasDates() {
 		d.Say(brief.Note, fmt.Sprintf("The size settles after about %s.", format.About(way.SettlesAt())))
 	}
 }
@@ -82,15 +124,22 @@ func (f FromToday) AddTo(d *brief.Draft) {
 func (f FromToday) addWay(d *brief.Draft) {
 	way := f.Way
 	if way.IsJudged && way.Overshoots() {
-		d.Add(brief.Entry{Rank: brief.Cause, Causes: []brief.Part{brief.OldRecordsStay{HighestAt: way.HighestAt()}}, Refutes: brief.ItsCause})
+		stay := brief.OldRecordsStay{Uploaded: f.startsTiering()}
+		if f.hasDates() {
+			stay.HighestAt = way.HighestAt()
+		}
+		d.Add(brief.Entry{Rank: brief.Cause, Causes: []brief.Part{stay}, Refutes: brief.ItsCause})
 	}
 	if f.Delta != nil && way.Highest.Peak < way.Highest.Size && way.Settled.Peak+f.Delta.Surplus >= way.Settled.Size {
 		says := fmt.Sprintf("The disks hold %s each beyond what the throughput explains. They fill up unless that expires.", d.Units.Size(f.Delta.Surplus))
 		d.Gaps = append(d.Gaps, gap.Gap{Missing: "today's exact throughput", Next: gap.Set("", "topic.produce=RATE"), About: gap.Usage, Says: says})
 	}
 	if f.WaitingIsEnough() && way.AboveUntil > 0 {
-		from := usage.FirstAt(way.Highest.Series, d.Limit.Of(way.Highest.Size)+1, way.Span)
-		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.AboveFor{Limit: d.Limit, From: from, Until: way.AboveUntil}})
+		above := brief.AboveFor{Limit: d.Limit}
+		if f.hasDates() {
+			above.Time = way.AboveUntil - way.AboveFrom
+		}
+		d.Add(brief.Entry{Rank: brief.Risk, Clause: above})
 	}
 }
 
@@ -125,9 +174,14 @@ func todaysDataGap(delta *cluster.Delta, severalTopics bool) gap.Gap {
 	return g
 }
 
-// addBars says when the level after the change is reached, and adds the levels that differ from both bars.
-func (f FromToday) addBars(d *brief.Draft) {
-	way, before, after := f.Way, d.Bars[0], d.Bars[1]
+// bars returns both sides with the time that the change takes, and the levels that differ from both.
+func (f FromToday) bars(sides Sides) []brief.Bar {
+	way, before, after := f.Way, sides.Before, sides.After
+	before.Label, after.Label = "Before", "After" //text:yes
+	before.Aside = true
+	if way == nil {
+		return []brief.Bar{before, after}
+	}
 	aside := func(label string, c usage.Case, at calc.Millis) brief.Bar {
 		return brief.Bar{Label: label, Peak: c.Peak, Size: c.Size, Aside: true, Note: f.noteOfTime(at)}
 	}
@@ -146,19 +200,21 @@ func (f FromToday) addBars(d *brief.Draft) {
 		}
 	case way.Overshoots() && (way.Highest.Size != today.Size || usage.Differ(way.Highest.Peak, today.Peak)):
 		bars = append(bars, aside("Highest", way.Highest, way.HighestAt()))
+	case max(after.Peak-before.Peak, before.Peak-after.Peak) < before.Peak/100: // a time beside equal bars would be that of no change
+		reached = 0
 	}
 	for i := range bars {
 		if bar := &bars[i]; !bar.Aside && bar.Note == "" && f.Settles && f.Delta.Unknown == nil {
 			bar.Note = f.noteOfTime(reached)
 		}
 	}
-	d.Bars = bars
+	return bars
 }
 
-// noteOfTime returns the note of a bar for a time, or "" if that is at once.
+// noteOfTime returns the note of a bar for a time, or "" if that is at once or not known.
 func (f FromToday) noteOfTime(at calc.Millis) string {
 	switch {
-	case at == 0:
+	case at == 0 || !f.hasDates():
 		return ""
 	case at <= f.Way.Span: // the series shows no shorter time
 		return fmt.Sprintf("within %s", format.RoundedUp(at))

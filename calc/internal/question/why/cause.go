@@ -12,7 +12,7 @@ import (
 )
 
 // Cause returns the main cause of the simulated peak, and then what scheduled changes free. There is no cause if retention
-// explains the peak and the disk is not too full.
+// explains the peak.
 func (t *Topic) Cause() []brief.Part {
 	if !t.hasRate() {
 		return nil
@@ -21,6 +21,25 @@ func (t *Topic) Cause() []brief.Part {
 		return slices.Concat([]brief.Part{growth.Fault}, growth.Fault.Describe(brief.Words{Units: t.Units}).More, Freed(t.Simulated))
 	}
 	return append(t.peakCause(), Freed(t.Simulated)...)
+}
+
+// CauseBesideChange is [Topic.Cause] for a comparison, in which the change is the cause. It leaves out what only repeats a setting, and an
+// overhead that is merely the last straw.
+func (t *Topic) CauseBesideChange() []brief.Part {
+	if growth := t.endlessGrowth(); growth != nil && growth.RepeatsGrowth() {
+		return nil
+	}
+	retained, _ := t.Retained()
+	return slices.DeleteFunc(t.Cause(), func(cause brief.Part) bool {
+		main, isMain := cause.(explain.MainCause)
+		return isMain && main.Kind != outcome.FutureTimestamp && main.Bytes < retained/4
+	})
+}
+
+// RepeatsGrowth reports whether a finding says only that the throughput grows, as the user has specified.
+func (f *Finding) RepeatsGrowth() bool {
+	growth, is := f.Fault.(explain.EndlessGrowth)
+	return is && growth.Reason == outcome.GrowthThroughput
 }
 
 // IsCause reports whether [Topic.Cause] states the finding.
@@ -50,27 +69,24 @@ func (t *Topic) peakCause() []brief.Part {
 	case outcome.FarAhead(a, t.Log) && !outcome.LimitedBySize(a):
 		return []brief.Part{explain.MainCause{Kind: outcome.FutureTimestamp, Time: a.Scenario.MostAhead()}}
 	}
-	retained, key := t.Retained()
+	retained, _ := t.Retained()
 	top := explain.MainCause(t.SizeCauses()[0])
 	switch {
 	case top.Bytes > retained && t.mostSize() > 0: // the peak is the measured data, which has its own finding
 		return nil
 	case top.Bytes > retained:
 		return []brief.Part{top}
-	case !tooFull:
+	case !tooFull || a.Scenario.Skewed():
 		return nil
-	case a.Scenario.Skewed():
-		return []brief.Part{explain.MostlyRetained{Key: key}}
 	}
 	room := u.Size
 	if !full {
 		room = remedy.Room(t.placed().Goals, t.placed().Worst, dir.Peak)
 	}
-	fact := explain.MostlyRetained{Key: key, Bytes: t.onDisk(outcome.Times(retained, u.Replicas)), Replicas: u.Replicas}
-	if fact.Bytes < room-dir.Others { // the retained data would fit
+	if t.onDisk(outcome.Times(retained, u.Replicas)) < room-dir.Others { // the retained data would fit
 		return []brief.Part{top}
 	}
-	return []brief.Part{fact}
+	return nil
 }
 
 // Freed returns what the scheduled changes of a simulation free.

@@ -160,6 +160,16 @@ func (a *Answer) ToFix() *Finding {
 	return first
 }
 
+// TightDisk returns the finding of a disk above the maximum usage, or nil.
+func (a *Answer) TightDisk() *Finding {
+	for _, f := range a.Others {
+		if table[f.row].kind == remedy.DiskTight {
+			return f
+		}
+	}
+	return nil
+}
+
 // FirstToFix returns the finding of a disk that is too full, else the first warning that can have fixes, else nil.
 func FirstToFix(all []*Finding) (first *Finding) {
 	for _, f := range all {

@@ -71,10 +71,26 @@ type Reassigned struct{}
 func (Reassigned) Phrase(w Words) Phrase { return w.Say("after a reassignment") }
 
 // NeedsReassignment is [Reassigned] as a clause.
-type NeedsReassignment struct{}
+type NeedsReassignment struct {
+	// AfterDeletion reports that the figures hold only if a shorter retention takes effect before replicas are copied.
+	AfterDeletion bool
+}
 
 // Phrase returns the clause.
-func (NeedsReassignment) Phrase(w Words) Phrase { return w.Say("this needs a reassignment") }
+func (n NeedsReassignment) Phrase(w Words) Phrase {
+	if n.AfterDeletion {
+		return w.Say("reassign after the old records are deleted")
+	}
+	return w.Say("this needs a reassignment")
+}
+
+// condition returns the same as words that continue a fact.
+func (n NeedsReassignment) condition(w Words) Phrase {
+	if n.AfterDeletion {
+		return w.Say("when you reassign after the deletion")
+	}
+	return Reassigned{}.Phrase(w)
+}
 
 // AfterBalancing begins a headline about the balanced placement.
 type AfterBalancing struct{}

@@ -28,6 +28,7 @@ type Draft struct {
 	DiskBars []Bar
 
 	Transition *Transition // nil outside a comparison
+	Change     *Change     // likewise
 	// WasMeasured reports that the disks of a comparison were measured, although its bars show only peaks.
 	WasMeasured bool
 

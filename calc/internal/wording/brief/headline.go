@@ -22,6 +22,8 @@ type headline struct {
 	finding Finding
 	clauses []Part
 	cost    Part
+	// condition ends the finding, and is never left out.
+	condition Part
 
 	below []Part // what was left out, and is shown before the causes
 }
@@ -31,7 +33,8 @@ func (b *Brief) writeHeadline(causes []Part) {
 	h := headline{Words: b.Words(), whatIf: b.whatIf(), finding: b.Leading(), cost: b.Price}
 	for _, e := range b.entries {
 		h.alerts = append(h.alerts, e.Alerts...)
-		if e.Clause != nil {
+		isRepeated := is[NeedsReassignment](e.Clause) && slices.ContainsFunc(h.clauses, is[NeedsReassignment])
+		if e.Clause != nil && !isRepeated {
 			h.clauses = append(h.clauses, e.Clause)
 		}
 	}
@@ -40,6 +43,13 @@ func (b *Brief) writeHeadline(causes []Part) {
 		h.finding, caveat = b.undecided()
 	}
 	h.finding.When = b.When
+	if b.Change != nil {
+		h.sayAsChange(*b.Change)
+	}
+	if b.IfSteady() {
+		h.condition = ifSteady{}
+		h.joinReassignment()
+	}
 	if _, isOpen := h.finding.Fact.(despite); isOpen { // the cause would read as that of the gap
 		h.moveReason()
 	}
@@ -86,17 +96,26 @@ func (b *Brief) writeHeadline(causes []Part) {
 // undecided returns the finding for input with a gap that can turn the verdict. If the disks were measured, a fact leads, and
 // caveat says that the answer is partial. Only a gap that may contradict the fact then stays in the headline. A skipped output never does.
 func (b *Brief) undecided() (_ Finding, caveat Part) {
-	if own := b.Leading(); own.Fact != nil && !slices.ContainsFunc(b.Gaps[:b.Deciding], func(g gap.Gap) bool { return !g.Small }) {
-		own.Verdict = nil
+	if b.figureLeads() {
+		own := b.Leading()
+		if !b.IfSteady() && !b.leadsAboveLimit() {
+			own.Verdict = nil
+		}
 		return own, nil
 	}
 	holder := b.holder()
-	open := slices.DeleteFunc(slices.Clone(b.Gaps[:b.Deciding]), func(g gap.Gap) bool {
+	open := slices.DeleteFunc(withoutSteady(b.Gaps[:b.Deciding]), func(g gap.Gap) bool {
 		return slices.ContainsFunc(holder.Despite, func(o Open) bool { return o.Gap == g })
 	})
 	holds := holder.Holds
 	if holds.Fact == nil {
+		if len(open) == 0 {
+			open = b.Gaps[:b.Deciding]
+		}
 		return Finding{Fact: unknownWithout(open)}, nil
+	}
+	if level, _ := holds.Fact.(Usage); level.Basis == LowerBound && b.leadsAboveLimit() {
+		return b.Leading(), Partial{}
 	}
 	if len(open) == 0 {
 		return holds, holder.Caveat
@@ -153,6 +172,9 @@ func (b *Brief) whatIf() Phrase {
 
 func (h *headline) text() string {
 	f := h.finding
+	if h.condition != nil && f.Fact != nil {
+		f.Premise = h.Join(", ", f.Premise, h.condition)
+	}
 	f.Also = slices.Concat(h.clauses, f.Also, []Part{h.cost})
 	text := h.Sentences(append(slices.Clone(h.alerts), f)...)
 	return textfmt.Sentences(h.whatIf.Capital(), format.SpellOut(strings.TrimSuffix(text, ".")))
@@ -223,14 +245,12 @@ func (h *headline) shorten() bool {
 		h.moveBelow(h.clauses[len(h.clauses)-1])
 		h.clauses = h.clauses[:len(h.clauses)-1]
 	case len(h.alerts) > 0 && f.Fact != nil && f.Verdict == nil: // the alerts are the verdict
-		h.moveBelow(*f)
-		*f = Finding{}
+		h.moveFinding()
 	case len(h.alerts) > 1:
 		h.moveBelow(h.alerts[len(h.alerts)-1])
 		h.alerts = h.alerts[:len(h.alerts)-1]
 	case len(h.alerts) == 1 && f.Fact != nil:
-		h.moveBelow(*f)
-		*f = Finding{}
+		h.moveFinding()
 	default:
 		return false
 	}
@@ -267,6 +287,11 @@ func (h *headline) moveLastFact() {
 		h.moveBelow(last)
 	}
 	f.Also = f.Also[:len(f.Also)-1]
+}
+
+func (h *headline) moveFinding() {
+	h.moveBelow(h.Join(", ", h.finding, h.condition))
+	h.finding = Finding{}
 }
 
 func (h *headline) moveReason() {

@@ -80,7 +80,7 @@ func (b *Brief) holder() Entry {
 			continue
 		}
 		for _, g := range b.Gaps {
-			if g.HasFix || g.Small {
+			if g.HasFix || g.Small || g.IfSteady {
 				e.Despite = append(slices.Clip(e.Despite), Open{Gap: g})
 				e.Holds.Verdict = nil
 			}

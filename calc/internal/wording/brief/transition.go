@@ -15,10 +15,16 @@ type Transition struct {
 }
 
 // OldRecordsStay is the cause of a usage that is higher on the way than where it settles.
-type OldRecordsStay struct{ HighestAt calc.Millis }
+type OldRecordsStay struct {
+	HighestAt calc.Millis
+	Uploaded  bool // the change turns on tiered storage
+}
 
 // Phrase returns the sentence.
 func (o OldRecordsStay) Phrase(w Words) Phrase {
+	if o.Uploaded {
+		return w.Say("today's records stay on the brokers until they are uploaded")
+	}
 	if o.HighestAt == 0 {
 		return w.Say("today's records stay until they expire")
 	}
@@ -27,16 +33,16 @@ func (o OldRecordsStay) Phrase(w Words) Phrase {
 
 // AboveFor is the time that a disk spends above the maximum usage, before it falls without any action.
 type AboveFor struct {
-	Limit       Limit
-	From, Until calc.Millis
+	Limit Limit
+	Time  calc.Millis // 0 if it is not known
 }
 
-// Phrase returns words such as "it stays above 80 % for 2 days".
+// Phrase returns words such as "the usage stays above 80 % for 2 days".
 func (a AboveFor) Phrase(w Words) Phrase {
-	if a.From == 0 {
-		return w.Say("it stays above %s for about %s", a.Limit, format.About(a.Until))
+	if a.Time == 0 {
+		return w.Say("the usage stays above %s until today's records expire", a.Limit)
 	}
-	return w.Say("it is above %s for about %s, starting in %s", a.Limit, format.About(a.Until-a.From), format.About(a.From))
+	return w.Say("the usage stays above %s for about %s", a.Limit, format.About(a.Time))
 }
 
 // IfStartsEmpty is the condition of a comparison that lacks today's data of some topics. Topics is "" if the cluster has no others.

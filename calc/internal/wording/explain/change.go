@@ -139,17 +139,6 @@ func (t AfterTime) Phrase(w brief.Words) brief.Phrase {
 	return w.Say("after %s of growth", about(calc.Millis(t)))
 }
 
-// Formerly is the usage of a disk before a change.
-type Formerly brief.Amount
-
-// ShownBelow marks it as a figure that the bars have.
-func (Formerly) ShownBelow() {}
-
-// Phrase returns words such as "instead of 72 %".
-func (f Formerly) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("instead of %s", format.Share(f.Bytes, f.Size))
-}
-
 // DeletesOlder is a change that shortens the retention time.
 type DeletesOlder calc.Millis
 

@@ -2,7 +2,6 @@ package explain
 
 import (
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -58,21 +57,6 @@ type MostlyPreallocated string
 // Phrase implements [brief.Part].
 func (p MostlyPreallocated) Phrase(w brief.Words) brief.Phrase {
 	return w.Say("most of the peak is preallocated files (%s)", string(p))
-}
-
-// MostlyRetained is a disk that is too full, mostly of data within retention.
-type MostlyRetained struct {
-	Key      string
-	Bytes    calc.Bytes // of all Replicas; 0 if they differ
-	Replicas int64
-}
-
-// Phrase implements [brief.Part].
-func (p MostlyRetained) Phrase(w brief.Words) brief.Phrase {
-	if p.Bytes == 0 {
-		return w.Say("most of the peak is data that %s retains", p.Key)
-	}
-	return w.Say("%s alone retains %s for %s on one disk", p.Key, p.Bytes, textfmt.Count(p.Replicas, "partition", "partitions"))
 }
 
 // CompactedPeak is the parts of a compacted partition at its peak.

@@ -1,0 +1,51 @@
+package fit
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file names the cause of a comparison whose disks are too full. That is the change, and not the largest topic.
+
+func isChanged(t cluster.TopicChange) bool { return t.IsTouched || t.Replication != t.Was.Replication }
+
+func (c *Cluster) isChanged(topic *cluster.Topic) bool {
+	return slices.ContainsFunc(c.fromToday().Topics(), func(t cluster.TopicChange) bool { return t.Name == topic.Name && isChanged(t) })
+}
+
+// isNew reports whether the input shows that a topic does not exist yet.
+func (c *Cluster) isNew(t *cluster.Topic) bool {
+	return slices.Contains(c.AddedTopics(), t.Name) || cluster.IsNew(c.input.Description, t)
+}
+
+// changedShare returns the part of the fullest disk that the changed topics use. It is nil if the change is for none or for nearly all of the
+// data, because the question already says that.
+func (c *Cluster) changedShare() brief.Part {
+	dir, peak := cluster.FullestDir(c.result)
+	var names []string
+	var bytes calc.Bytes
+	for _, t := range c.fromToday().Topics() {
+		if !isChanged(t) {
+			continue
+		}
+		isListed := false
+		for _, share := range dir.Filling {
+			if includes(t.Topic, share.Topic) {
+				bytes = intmath.Add(bytes, share.Bytes)
+				isListed = true
+			}
+		}
+		if !isListed || cluster.IsDiskUsage(t.Topic) {
+			return nil
+		}
+		names = append(names, t.Name)
+	}
+	if names == nil || bytes > peak-peak/20 {
+		return nil
+	}
+	return brief.LargestTopic{Topic: cluster.TopicList(names), Bytes: bytes, Peak: peak}
+}

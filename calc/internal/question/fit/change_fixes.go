@@ -1,0 +1,177 @@
+package fit
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file has the first fix of a comparison: the most of the change that fits. One topic and a cluster share it.
+
+// changeSearch is a change whose disks are too full.
+type changeSearch struct {
+	Disks
+	FromToday
+	before       Disks
+	today, worst usage.Case
+	horizon      calc.Millis
+	prefixOf     func(*cluster.Topic) string
+}
+
+// fixes returns at most one fix. lowersRetention reports that no other fix needs to shorten a retention.
+func (c changeSearch) fixes() (fixes []brief.Fix, lowersRetention bool) {
+	if c.Again == nil {
+		return nil, false
+	}
+	if fixes = c.uploadFirst(); fixes != nil {
+		return fixes, true
+	}
+	for _, l := range c.retentionLevers() {
+		if fixes = c.mostOf(l); fixes != nil {
+			return fixes, true
+		}
+	}
+	return c.mostOf(c.throughputLever()), false
+}
+
+// probe is the usage of the fullest disk, in millionths, for a value of the first setting of a lever.
+type probe struct{ value, share int64 }
+
+func shareOf(c usage.Case) int64 {
+	return intmath.MulDiv(int64(c.Peak), 1_000_000, int64(max(c.Size, 1)))
+}
+
+// mostOf returns the highest settings of a lever that fit. The usage is nearly linear in them, so interpolation needs few simulations.
+func (c changeSearch) mostOf(l lever) (best []brief.Fix) {
+	const mostProbes, margin = 8, 1500
+	if l == nil {
+		return nil
+	}
+	target := int64(c.limit())*100 - margin
+	low, high := probe{l[0].today, c.guessAtToday()}, probe{l[0].wanted, shareOf(c.worst)}
+	least := low.value + max(low.value/16, 1)
+	if low.value == 0 {
+		least = high.value / 50
+	}
+	for range mostProbes {
+		guess := least
+		if low.share < target && target < high.share {
+			guess = low.value + intmath.MulDiv(high.value-low.value, target-low.share, high.share-low.share)
+		}
+		value, settings := l.at(guess)
+		if settings == nil || value <= low.value || value >= high.value {
+			break
+		}
+		retry := c.Again(settings)
+		worst, found := c.worstOf(retry)
+		switch tried := (probe{value, shareOf(worst)}); {
+		case !found || c.isRefused(settings):
+			return best
+		case c.limit().Status(worst.Peak, worst.Size) == brief.OK:
+			low = tried
+			best = []brief.Fix{c.describeMost(settings, worst).OnlyUntil(retry.GrowsAfter)}
+		case best == nil && value <= least:
+			return nil
+		case best == nil: // the level at today's value was only a guess, and the line through both probes is a better one
+			low.share = tried.share - intmath.MulDiv(max(high.share-tried.share, 0), value-low.value, high.value-value)
+			high = tried
+		default:
+			high = tried
+		}
+	}
+	return best
+}
+
+// guessAtToday returns the share that today's data has on the new disks.
+func (c changeSearch) guessAtToday() int64 {
+	return intmath.MulDiv(shareOf(c.today), int64(c.before.Cluster.Capacity()), int64(max(c.Cluster.Capacity(), 1)))
+}
+
+// at returns the settings that each keep the same part of their raise, and the rounded value of the first. They are nil unless that is
+// above today's.
+func (l lever) at(first int64) (value int64, settings []calc.Pair) {
+	value, _ = l[0].round(first)
+	if value <= l[0].today {
+		return 0, nil
+	}
+	for _, r := range l {
+		exact := r.today + intmath.MulDiv(r.wanted-r.today, value-l[0].today, l[0].wanted-l[0].today)
+		own, text := r.round(exact)
+		if own < r.today || own == 0 {
+			return 0, nil
+		}
+		settings = append(settings, calc.Pair{Key: r.key, Value: text})
+	}
+	return value, settings
+}
+
+// isRefused reports whether the service rejects some settings for one of the changed topics.
+func (c changeSearch) isRefused(settings []calc.Pair) bool {
+	return c.Offer() != nil && slices.ContainsFunc(c.Topics(), func(t cluster.TopicChange) bool {
+		var own []calc.Pair
+		for _, p := range settings {
+			if p.Key = strings.TrimPrefix(p.Key, t.Name+":"); link.IsTopicSetting(p.Key) {
+				own = append(own, p)
+			}
+		}
+		return t.IsTouched && own != nil && c.ServiceRefuses(t.Input(), own)
+	})
+}
+
+func (c changeSearch) describeMost(settings []calc.Pair, worst usage.Case) brief.Fix {
+	const mostShown = 3
+	fix := brief.Fix{Settings: written(settings), Effect: c.peaksAt(worst)}
+	if len(settings) > mostShown {
+		fix.Short = fmt.Sprintf("%s and %d more", fix.Settings[0], len(settings)-1)
+	}
+	return fix
+}
+
+// uploadFirst proposes two steps for a change that turns on tiered storage, and takes away the room that today's records still need.
+func (c changeSearch) uploadFirst() []brief.Fix {
+	way := c.Way
+	if way == nil || !c.Settles || !c.startsTiering() || c.limit().Status(way.Settled.Peak, way.Settled.Size) != brief.OK {
+		return nil
+	}
+	hardware := link.Pairs(c.before.Settings).Only("disk", "volumes", "replication.factor").With("brokers", strconv.Itoa(len(c.before.Cluster.Brokers)))
+	if _, fits := c.fits(c.Again(hardware)); !fits {
+		return nil
+	}
+	effect := fmt.Sprintf("enable tiering now, and change the rest once the uploads have finished; settles at %s", format.Share(way.Settled.Peak, way.Settled.Size))
+	return []brief.Fix{{Settings: []string{}, Short: "upload first", Effect: effect}} // no setting does that
+}
+
+// keepsRetentionOf reports whether no further fix may shorten the retention of a topic. Nobody knows what it would delete if today's was
+// assumed. If the disks fit today, undoing a raise is better than any fix that deletes.
+func (c changeSearch) keepsRetentionOf(name string) bool {
+	fitsToday := c.limit().Status(c.today.Peak, c.today.Size) == brief.OK
+	return slices.ContainsFunc(c.Topics(), func(t cluster.TopicChange) bool {
+		isRaised := t.Was != nil && t.IsTouched && c.retentionsOf(t) != nil
+		return t.Name == name && t.RetentionAssumed || fitsToday && isRaised
+	})
+}
+
+// changeSearch returns the search of a cluster with a baseline.
+func (c *Cluster) changeSearch() changeSearch {
+	return changeSearch{c.Disks, c.fromToday(), c.Baseline.Disks, c.Baseline.Worst, c.Worst, c.result.Horizon, c.prefixOf}
+}
+
+// changeSearch returns the search of a topic with a baseline.
+func (t *Topic) changeSearch() changeSearch {
+	prefixOf := func(topic *cluster.Topic) string {
+		if topic.Name == t.input.Name {
+			return t.prefix()
+		}
+		return topic.Name + ":"
+	}
+	return changeSearch{t.Disks, t.fromToday(t.baseline), t.baseline.Disks, t.baseline.Worst, t.Worst, t.answer.Timeline.Until(), prefixOf}
+}

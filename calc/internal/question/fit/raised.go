@@ -1,0 +1,199 @@
+package fit
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file finds the settings that a change has raised.
+
+// raise is one such setting. today is 0 for a new topic.
+type raise struct {
+	key           string
+	today, wanted int64
+	// round returns the next lower value that a person would type, and its text.
+	round func(int64) (int64, string)
+}
+
+// lever is some raised settings that a fix lowers together.
+type lever []raise
+
+// retentionLevers returns the ways to retain less than the change asks for, but more than today. The simplest is first.
+func (c changeSearch) retentionLevers() (levers []lever) {
+	var raised, added lever
+	for _, t := range c.Topics() {
+		isUnnamed := cluster.IsDiskUsage(t.Topic) && len(c.Topics()) > 1
+		if isUnnamed || !mayLowerRetention(t) {
+			continue
+		}
+		for _, r := range c.retentionsOf(t) {
+			r.key = c.prefixOf(t.Topic) + r.key
+			if t.Was == nil {
+				added = append(added, r)
+			} else {
+				raised = append(raised, r)
+			}
+		}
+	}
+	if shared := c.sharedRetention(); shared != nil {
+		levers = append(levers, shared)
+	}
+	isShared := levers != nil && !slices.ContainsFunc(raised, func(r raise) bool { return r.today != levers[0][0].today })
+	if raised != nil && !isShared {
+		levers = append(levers, raised)
+	}
+	if added != nil {
+		levers = append(levers, slices.Concat(added, raised))
+	}
+	return levers
+}
+
+func mayLowerRetention(t cluster.TopicChange) bool {
+	return t.IsTouched && t.Log.Delete && !t.RetentionAssumed && (t.Was != nil || effect.MayCut(t.Name, t.Input()))
+}
+
+// retentionsOf returns the limits on a topic's local log that the change has raised.
+func (c changeSearch) retentionsOf(t cluster.TopicChange) (all []raise) {
+	timeKey, sizeKey := t.Log.LocalRetentionKeys()
+	time, size := t.Log.LocalRetention()
+	oldTime, oldSize := t.Old.LocalRetention()
+	if timeKey == "retention.ms" { // it also limits what is in remote storage today
+		oldTime = t.Old.RetentionMs
+	}
+	if sizeKey == "retention.bytes" {
+		oldSize = t.Old.RetentionBytes
+	}
+	if limit.IsForever(time) { // the peak is that at the end of the simulation
+		time = intmath.Add(oldTime, c.horizon)
+	}
+	if (t.Was == nil || limit.Expires(t.Old) && !limit.IsForever(oldTime)) && oldTime < time {
+		all = append(all, raise{timeKey, int64(oldTime), int64(time), roundTime})
+	}
+	if t.Old.Delete && !limit.IsUnlimited(oldSize) && !limit.IsUnlimited(size) && oldSize < size {
+		all = append(all, raise{sizeKey, int64(oldSize), int64(size), c.roundSize})
+	}
+	return all
+}
+
+// sharedRetention returns the retention time that the change sets without a name, or nil unless it raises that of every topic that it
+// reaches. It must then stay above the longest of today.
+func (c changeSearch) sharedRetention() lever {
+	typed := c.changedSettings()
+	i := slices.IndexFunc(typed, func(p calc.Pair) bool { return p.Key == "retention.ms" || p.Key == "local.retention.ms" })
+	if i < 0 {
+		return nil
+	}
+	shared := raise{key: typed[i].Key, round: roundTime}
+	for _, t := range c.Topics() {
+		hasOwn := slices.ContainsFunc(c.Settings, func(p calc.Pair) bool { return p.Key == t.Name+":"+shared.key })
+		if hasOwn || !t.Log.Delete {
+			continue
+		}
+		own := c.retentionsOf(t)
+		if own == nil || own[0].key != shared.key || !mayLowerRetention(t) {
+			return nil
+		}
+		shared.today = max(shared.today, own[0].today)
+		shared.wanted = max(shared.wanted, own[0].wanted)
+	}
+	if shared.wanted == 0 {
+		return nil
+	}
+	return lever{shared}
+}
+
+// factorOne is the value of a raise for today's throughput.
+const factorOne = 1000
+
+// throughputLever returns the factors and the rates above today's, in the form in which they were typed.
+func (c changeSearch) throughputLever() (l lever) {
+	for _, p := range c.Factors() {
+		if num, den, _ := notation.ThroughputFactor("topic.produce", p.Value); num > den {
+			l = append(l, raise{p.Key, factorOne, intmath.MulDiv(num, factorOne, den), roundFactor})
+		}
+	}
+	for _, p := range c.changedSettings() {
+		name, key, isNamed := strings.Cut(p.Key, ":")
+		if !isNamed {
+			key = p.Key
+		}
+		rate, err := calc.ParseRate(p.Value)
+		if err != nil || key != "topic.produce" && key != "produce" {
+			continue
+		}
+		r := raise{key: p.Key, wanted: int64(perDay(rate)), round: roundLike(rate, p.Value)}
+		for _, t := range c.Topics() {
+			if t.Was != nil && (isNamed && t.Name == name || !isNamed && t.Produce != t.Was.Produce) {
+				r.today = max(r.today, todaysPart(r.wanted, t))
+			}
+		}
+		if r.today < r.wanted {
+			l = append(l, r)
+		}
+	}
+	return l
+}
+
+// todaysPart scales a topic's new throughput, which may be that of a partition, to today's. Records and bytes cannot be compared, so
+// such a change counts as no raise.
+func todaysPart(wanted int64, t cluster.TopicChange) int64 {
+	if t.Produce.Zero() || t.Was.Produce.Zero() || t.Produce.Records() != t.Was.Produce.Records() {
+		return wanted
+	}
+	return intmath.MulDiv(wanted, int64(perDay(t.Was.Produce)), int64(max(perDay(t.Produce), 1)))
+}
+
+// changedSettings returns the settings that the baseline lacks.
+func (c changeSearch) changedSettings() []calc.Pair {
+	return slices.DeleteFunc(slices.Clone(c.Settings), func(p calc.Pair) bool { return slices.Contains(c.before.Settings, p) })
+}
+
+// roundTime gives up a few percent for a larger unit.
+func roundTime(ms int64) (int64, string) {
+	t := calc.Millis(ms)
+	for _, unit := range []calc.Millis{calc.Day, calc.Hour, 10 * calc.Minute, calc.Minute} {
+		if t%unit < t/25 || t >= 16*unit {
+			t -= t % unit
+			return int64(t), t.Text()
+		}
+	}
+	return 0, "" // so short a time is no advice
+}
+
+func (c changeSearch) roundSize(bytes int64) (int64, string) {
+	text := c.Units.SettingDown(calc.Bytes(bytes))
+	size, _ := calc.ParseBytes(text) // it has just been written
+	return int64(size), text
+}
+
+func roundFactor(factor int64) (int64, string) {
+	factor -= factor % (factorOne / 100)
+	return factor, notation.FactorText(factor, factorOne)
+}
+
+// roundLike rounds amounts per day, and writes them like a rate that was typed.
+func roundLike(typed calc.Rate, text string) func(int64) (int64, string) {
+	period := calc.Second
+	if perDay(typed)%86_400 != 0 || typed.PerSecond() < 100 {
+		period = calc.Day
+	}
+	return func(daily int64) (int64, string) {
+		amount := calc.Bytes(intmath.MulDiv(daily, int64(period), int64(calc.Day)))
+		if typed.Records() {
+			rate := units.RecordRateOf(int64(format.Decimal.Down(amount)), period)
+			return int64(perDay(rate)), rate.ShortText()
+		}
+		value := UnitsOfText(text).SettingDown(amount) + map[calc.Millis]string{calc.Second: "/s", calc.Day: "/d"}[period] //text:no
+		rate, _ := calc.ParseRate(value)                                                                                   // it has just been written
+		return int64(perDay(rate)), value
+	}
+}

@@ -1,0 +1,141 @@
+package brief
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// This file words the verdict on a change: it fits, it is above the limit from some day on, or a disk is full on some day.
+
+// Change is what the headline of a comparison needs beside its finding.
+type Change struct {
+	After     Amount      // the level that the change is judged by
+	AboveFrom calc.Millis // when a disk exceeds the limit; 0 if it does so at once, or if the time is not known
+	// HasDates is false if the times rest on an assumed retention.
+	HasDates bool
+	// NamesDisks reports that the replicas were measured where they are, so that the name of a disk means something.
+	NamesDisks bool
+}
+
+// sayAsChange rewords a verdict on the disks. It leaves any other finding as it is.
+func (h *headline) sayAsChange(c Change) {
+	f := &h.finding
+	verdict, isFit := f.Verdict.(Fit)
+	if !isFit {
+		return
+	}
+	fact := f.Fact
+	growing, grows := fact.(StillGrowing)
+	if grows {
+		fact = growing.Fact
+	}
+	switch known := fact.(type) {
+	case FillsUp:
+		f.Verdict, fact = c.full(h.Words, known)
+		f.Also = slices.DeleteFunc(slices.Clone(f.Also), is[MoreFillUp])
+	case Usage:
+		if known.Basis != Peak && known.Basis != Settles {
+			return
+		}
+		f.Verdict, fact = c.level(h.Words, verdict, known, len(h.alerts) > 0)
+		if verdict.Status == OK && verdict.Lost != usage.NoFailure {
+			f.Only = append([]Part{h.Say("even after %s", Lost(verdict.Lost))}, f.Only...)
+		}
+	default:
+		return
+	}
+	f.Fact = fact
+	if !is[FillsUp](fact) {
+		h.joinReassignment()
+	}
+	if grows {
+		growing.Fact = f.Fact
+		f.Fact = growing
+	}
+}
+
+func is[T Part](p Part) bool {
+	_, ok := p.(T)
+	return ok
+}
+
+// full returns the words for a disk that fills up.
+func (c Change) full(w Words, full FillsUp) (verdict, fact Part) {
+	if !c.NamesDisks {
+		full.Disk = w.Say("a disk")
+	}
+	if full.Now || full.Reassigning || full.At > 0 && c.HasDates || c.After.Size == 0 {
+		return nil, full
+	}
+	return w.Say("the change does not fit:"), w.Say("the fullest disk needs %s", format.Share(c.After.Bytes, c.After.Size))
+}
+
+// level returns the words for a disk without a time at which it is full. followsAlert reports that a sentence about the change precedes them.
+func (c Change) level(w Words, f Fit, u Usage, followsAlert bool) (verdict, fact Part) {
+	share, lost := format.Share(u.Bytes, u.Size), f.Lost != usage.NoFailure
+	switch {
+	case f.Status == OK:
+		verdict, fact = w.Say("the change fits"), w.Say("at %s", share)
+		if followsAlert {
+			verdict = w.Say("the data fits")
+		}
+		if u.Basis == Settles {
+			fact = w.Say("and settles at %s", share)
+		}
+		if f.Until > 0 {
+			fact = w.Say("%s for the next %s", fact, f.Until)
+		}
+		return verdict, fact
+	case f.Status != Tight && lost:
+		return w.Say("the change does not fit after %s:", Lost(f.Lost)), w.Say("the fullest disk needs %s", share)
+	case f.Status != Tight:
+		return w.Say("the change does not fit:"), w.Say("the fullest disk needs %s", share)
+	case lost:
+		verdict = w.Say("above the %s limit after %s:", f.Limit, Lost(f.Lost))
+	case c.AboveFrom > 0 && c.HasDates:
+		verdict = w.Say("above the %s limit after %s:", f.Limit, format.RoundedDown(c.AboveFrom))
+	default:
+		verdict = w.Say("above the %s limit:", f.Limit)
+	}
+	fact = w.Say("a disk reaches %s", share)
+	if u.Basis == Settles {
+		fact = w.Say("a disk settles at %s", share)
+	}
+	if f.Until > 0 {
+		fact = w.Say("%s within %s", fact, f.Until)
+	}
+	return verdict, fact
+}
+
+// joinReassignment makes the reassignment that a figure needs a part of the fact. The verdict then comes first, and no shorter headline
+// loses the condition.
+func (h *headline) joinReassignment() {
+	f := &h.finding
+	if is[AfterBalancing](f.When) {
+		f.Fact = h.Join(" ", f.Fact, f.When)
+		f.When = nil
+	}
+	i := slices.IndexFunc(h.clauses, is[NeedsReassignment])
+	if i < 0 {
+		return
+	}
+	f.Fact = h.Join(" ", f.Fact, h.clauses[i].(NeedsReassignment).condition(h.Words))
+	h.clauses = slices.Delete(slices.Clone(h.clauses), i, i+1)
+}
+
+// MayFillUp is a disk that gets full only at the upper end of a forecast. At is 0 if the time is not known.
+type MayFillUp struct {
+	Disk Part
+	At   calc.Millis
+}
+
+// Phrase returns words such as "broker 1 may fill up in 22 h or later".
+func (m MayFillUp) Phrase(w Words) Phrase {
+	if m.At == 0 {
+		return w.Say("%s may fill up", m.Disk)
+	}
+	return w.Say("%s may fill up in %s or later", m.Disk, format.RoundedDown(m.At))
+}

@@ -1,0 +1,41 @@
+package brief
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+)
+
+// This file has the one condition that stands for all gaps about whether measured topics still grow.
+
+type ifSteady struct{}
+
+func (ifSteady) Phrase(w Words) Phrase { return w.Say("if today's usage is steady") }
+
+// confirmSteady is the step that closes those gaps.
+var confirmSteady = Step{Type: "today=steady-state", For: "confirm that no topic is still filling up"}
+
+func holdsIfSteady(g gap.Gap) bool { return g.IfSteady }
+
+// withoutSteady returns the gaps that the condition does not stand for.
+func withoutSteady(gaps []gap.Gap) []gap.Gap {
+	return slices.DeleteFunc(slices.Clone(gaps), holdsIfSteady)
+}
+
+// figureLeads reports whether the question's own figure leads although some gaps can turn the verdict.
+func (b *Brief) figureLeads() bool {
+	hidesFigure := func(g gap.Gap) bool { return !g.Small && !g.IfSteady }
+	return b.Leading().Fact != nil && !slices.ContainsFunc(b.Gaps[:b.Deciding], hidesFigure)
+}
+
+// IfSteady reports whether the headline ends with the condition that today's usage is steady.
+func (b *Brief) IfSteady() bool {
+	return b.figureLeads() && slices.ContainsFunc(b.Gaps[:b.Deciding], holdsIfSteady)
+}
+
+// leadsAboveLimit reports whether a comparison exceeds the maximum usage, whatever its gaps add to that.
+func (b *Brief) leadsAboveLimit() bool {
+	verdict, _ := b.Leading().Verdict.(Fit)
+	mayLower := func(g gap.Gap) bool { return g.MayExcuse || g.About != gap.Usage }
+	return b.Change != nil && verdict.Status == Tight && !slices.ContainsFunc(b.Gaps[:b.Deciding], mayLower)
+}
