@@ -58,6 +58,9 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 		asked.in = s.in.AskedOf(service.ID)
 		s = &asked
 	}
+	if size, ok := q.(Size); ok && size.Baseline != nil {
+		return size.solveChange(ctx, s)
+	}
 	if size, ok := q.(Size); ok && s.link != nil {
 		s, q = size.ofLink(s)
 	}
@@ -159,6 +162,7 @@ type Answer struct {
 	othersGrowUntil calc.Millis // as in [scenario.Topic]
 	shortenedTo     []calc.Pair // the planned values of the keys in shortened, which may be from files
 	shortened       []calc.Pair // as in [Brief]; set by draft
+	namedLosses     []calc.Pair // those of shortened that the draft names before it becomes a comparison
 	paused          []string    // topics that must not get their solved retention yet
 
 	topic      *fit.Topic      // of a [Partition]

@@ -16,7 +16,7 @@ func CompareClusters(ctx context.Context, baseline, changed *Scenario) (*Answer,
 	if err := baseline.in.NeedsToday(); err != nil {
 		return nil, (&job{ctx, baseline}).refuse(err)
 	}
-	return compareClusters(ctx, baseline.asToday(), changed.asToday(), Cluster{})
+	return change{ctx: ctx, before: baseline.asToday(), after: changed.asToday()}.ask(Cluster{})
 }
 
 func compareClusters(ctx context.Context, baseline, changed *Scenario, q Cluster) (*Answer, error) {
@@ -49,7 +49,7 @@ func compareClusters(ctx context.Context, baseline, changed *Scenario, q Cluster
 	draft := a.draft
 	a.draft = func() brief.Draft {
 		d := draft()
-		a.disks.AddBaseline(&d, a.shortened)
+		a.disks.AddBaseline(&d, a.namedLosses)
 		d.Unused = unusedOnBothSides(d.Unused, baseline.in, func() []string { return before.draft().Unused })
 		return d
 	}

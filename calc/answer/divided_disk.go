@@ -10,7 +10,7 @@ import (
 )
 
 // addDividedDisk adds the other meaning of a disk size beside several log directories. They share that size, but many people mean
-// the size of each. So the headline has both results if the disks are too small.
+// the size of each. So the next step has that setting if the disks are too small.
 func addDividedDisk(d *brief.Draft, j *job, q Question, all *cluster.Description) {
 	isTooFull := func(bar brief.Bar) bool { return !bar.Aside && d.Limit.Status(bar.Peak, bar.Size) != brief.OK }
 	_, isSize := q.(Size)
@@ -19,19 +19,9 @@ func addDividedDisk(d *brief.Draft, j *job, q Question, all *cluster.Description
 		return
 	}
 	product, isDivided := j.in.DividedDisk(all)
-	if !isDivided {
+	if !isDivided || j.link != nil {
 		return
 	}
 	each := []calc.Pair{{Key: "disk", Value: product.Text()}}
-	result := j.resultWith(q, each...)
-	if result == nil {
-		return
-	}
-	entry := brief.Entry{Rank: brief.Doubt, Next: []brief.Step{{Type: arguments(each), For: fmt.Sprintf("if each log directory has %s", product.Each)}}}
-	if _, fillsAnyway := result.(brief.FillsUp); fillsAnyway { // the verdict is the same, so the headline keeps its room for the cause
-		entry.Says = d.Words().Say("with %s, %s", arguments(each), result)
-	} else {
-		entry.Clause = d.Words().Say("with %s, %s", arguments(each), result)
-	}
-	d.Add(entry)
+	d.Add(brief.Entry{Rank: brief.Doubt, Next: []brief.Step{{Type: arguments(each), For: fmt.Sprintf("if each log directory has %s", product.Each)}}})
 }

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -55,6 +54,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 		s = s.WithNewTopics()
 	case Size:
 		concerns, solved = gap.Capacity|gap.Usage, true
+		s = s.Solving()
 		if s.Document != nil {
 			s = s.ForSizing(string(q.For))
 		}
@@ -72,6 +72,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	case Metadata:
 		concerns, survive = gap.Configs, usage.NoFailure
 	}
+	_, asksForAges := q.(Partition) // it is about one log, and so about its age
 	o, disk := s.Omissions(plan), a.tightest(d)
 	a.addService(d, j, q, o)
 	addUnused(d, j, q, o)
@@ -82,7 +83,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 		concerns |= gap.Usage
 	}
 	if concerns&gap.Usage != 0 {
-		addSmallTopics(d, s, o)
+		addSmallTopics(d, s, o, disk, asksForAges)
 	}
 	if _, isCluster := q.(Cluster); !isCluster && !solved && disk.Peak < disk.Size {
 		fit.AddOverrun(d, o.Description, usage.Fullest{Peak: disk.Peak, Size: disk.Size})
@@ -129,20 +130,12 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	if !solved && disk.Peak < disk.Size {
 		fit.AddStillGrowing(d)
 	}
-	if disk.Peak < disk.Size {
-		addYoungLog(d, o.Young, len(o.Topics) > 1, disk, solved)
+	if disk.Peak < disk.Size && !s.Goals.SteadyToday {
+		addYoungLog(d, o, disk, asksForAges)
 	}
-}
-
-// addSmallTopics adds the gap for the small topics of unknown throughput, which every question counts at their measured size.
-func addSmallTopics(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions) {
-	names := cluster.NamesOf(cluster.UnknownRatesOf(o.Description).Small)
-	if len(names) == 0 || o.Selected >= 0 && slices.Contains(names, o.Topics[o.Selected].Name) {
-		return
+	if !asksForAges || s.Goals.SteadyToday {
+		assumeSteady(d, s)
 	}
-	g, counted := fit.ThroughputGap(names, true), brief.AtTodaysSize(cluster.TopicList(names))
-	g.Small = s.Given(scenario.GrowthKey) == nil // they may be what grows
-	d.Add(brief.Entry{Rank: brief.Detail, Says: counted, Despite: []brief.Open{{Gap: g, Tells: counted.Phrase(d.Words()).String()}}})
 }
 
 // addLostReplicas makes a draft fail if the failure that must be survived takes all replicas of a partition.
@@ -186,59 +179,4 @@ func (a *Answer) tightest(d *brief.Draft) (disk LogDir) {
 		}
 	}
 	return cmp.Or(disk, *a.Fullest)
-}
-
-// addYoungLog adds the second case of a measured size without an age, if a log that is still filling up can fill the disk.
-func addYoungLog(d *brief.Draft, logs []cluster.Young, severalTopics bool, disk LogDir, solved bool) {
-	if len(logs) == 0 {
-		return
-	}
-	worst := slices.MaxFunc(logs, func(x, y cluster.Young) int {
-		return cmp.Compare(x.CriticalAge(disk.Peak, disk.Size), y.CriticalAge(disk.Peak, disk.Size))
-	})
-	age := worst.CriticalAge(disk.Peak, disk.Size)
-	if age == 0 {
-		return
-	}
-	unit := calc.Minute
-	if age > 2*calc.Day {
-		unit = calc.Day
-	} else if age > 2*calc.Hour {
-		unit = calc.Hour
-	}
-	g := gap.Gap{Missing: "the age of the oldest record", Next: gap.Set("", "oldest.record=AGE"), About: gap.Usage}
-	if severalTopics && worst.Topic != cluster.DefaultTopic { // without the name, the age would be that of the others too
-		g.Next = gap.Set(worst.Topic, "oldest.record=AGE")
-	}
-	if slices.ContainsFunc(d.Gaps, func(other gap.Gap) bool { return other.AtMost == 0 && !other.Small }) { // the steady state is not known either
-		g.Aside = !solved // a younger log only needs more, so what the disks need at least can still lead
-		d.Gaps = append(d.Gaps, g)
-		return
-	}
-	risk := explain.FillsIfYoung{Topic: cluster.TopicList([]string{worst.Topic}), Younger: (age + unit - 1) / unit * unit}
-	young := brief.Entry{Rank: brief.Risk, Caveat: risk}
-	young.Despite = []brief.Open{{Gap: g, Tells: format.SpellOut(risk.Phrase(d.Words()).String())}}
-	own, settled := d.Answer().Headline, explain.IfSettled{Several: len(logs) > 1}
-	fact := brief.Finding{Fact: own.Fact}
-	if _, isUsage := own.Fact.(brief.Usage); !isUsage && !solved {
-		fact.Fact = brief.Usage{Disk: brief.FullestLogDir, Amount: brief.Amount{Bytes: disk.Peak, Size: disk.Size}, Basis: brief.Peak}
-		if own.Verdict == nil { // the risk comes before the answer to another question
-			young.Says = own
-		}
-		own.Only = nil
-	}
-	for _, condition := range own.Only {
-		switch condition.(type) {
-		case brief.WithRoomFor:
-			fact.Only = append(fact.Only, condition)
-		case brief.InLogDirs: // it does not limit the solution
-		case brief.OnlyUntil: // the line below the headline has that time
-			settled.Grows = true
-		default:
-			young.Holds.Only = append(young.Holds.Only, condition)
-		}
-	}
-	fact.Only = append(fact.Only, settled)
-	young.Holds.Fact = fact
-	d.Add(young)
 }

@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -57,19 +58,23 @@ func (j *job) askWithRange(q Question) (*Answer, error) {
 	if c == nil {
 		return a, nil
 	}
-	isUpper := false
+	var upper *Answer
 	var free calc.Bytes
 	if a.Fullest == nil && a.Status != Fails { // all logs are empty, and stay so
 		free = c.LeastUsable()
 	}
 	if hasRange(c) && a.Status != Fails && a.Fullest != nil && a.Fullest.Size > 0 {
-		var upper *Answer
 		upper, free = j.askIfFull(q, *a.Fullest)
-		isUpper = upper != nil
-		if isUpper {
-			a = upper
-			a.Assumed = append(a.Assumed, calc.Assumption{Key: "topic.produce", Why: upperEnd})
-		}
+	}
+	_, isCompare := q.(Compare)
+	_, isCluster := q.(Cluster)
+	isUpper := upper != nil
+	if isUpper && upper.Status == Fails && (isCompare || isCluster && j.in.IsCompared()) {
+		a.addUpperEnd(upper)
+		isUpper = false
+	} else if isUpper {
+		a = upper
+		a.Assumed = append(a.Assumed, calc.Assumption{Key: "topic.produce", Why: upperEnd})
 	}
 	full := j.fullVolume(q, c)
 	if full != nil {
@@ -81,6 +86,9 @@ func (j *job) askWithRange(q Question) (*Answer, error) {
 			if full != nil {
 				verdict := brief.Finding{Verdict: brief.Fit{Status: brief.Fails}, Fact: full}
 				d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Fails, Headline: verdict})
+			}
+			if fills, ok := d.Answer().Headline.Fact.(brief.FillsUp); ok && isUpper {
+				d.Add(mayFillUp(fills))
 			}
 			if isUpper && j.in.KeepsReplicas() { // the page shows a cause in place of the question
 				d.Add(brief.Entry{Rank: brief.Risk, Clause: d.Words().Say("this is at the upper end of the measured throughput")})
@@ -95,6 +103,40 @@ func (j *job) askWithRange(q Question) (*Answer, error) {
 		}
 	}
 	return a, nil
+}
+
+// addUpperEnd makes a comparison fail because a disk fills up at the upper end of the traffic. Its figures stay those at the mean, like
+// those of its baseline.
+func (a *Answer) addUpperEnd(upper *Answer) {
+	a.Status = Fails
+	draft := a.draft
+	a.draft = func() brief.Draft {
+		if a.disks != nil {
+			upper.disks.Baseline = a.disks.Baseline
+		}
+		d, high := draft(), upper.draft()
+		fills, isTimed := high.Answer().Headline.Fact.(brief.FillsUp)
+		if !isTimed {
+			fills.Disk = brief.FullestLogDir
+		}
+		entry := mayFillUp(fills)
+		entry.Causes = []brief.Part{d.Words().Say("that is at the upper end of the measured throughput, and the bars are at its mean")}
+		entry.Refutes = brief.ItsFixes
+		for _, fix := range high.Brief().Fixes {
+			fix.Effect = fmt.Sprintf("at the upper end, %s", fix.Effect)
+			entry.Fixes = append(entry.Fixes, fix)
+		}
+		d.Add(entry)
+		return d
+	}
+}
+
+func mayFillUp(full brief.FillsUp) brief.Entry {
+	may := brief.MayFillUp{Disk: full.Disk}
+	if !full.Within {
+		may.At = full.At
+	}
+	return brief.Entry{Rank: brief.Failure, Status: brief.Fails, Headline: brief.Finding{Fact: may}}
 }
 
 // hasRange reports whether the history of a cluster, which may be nil, shows the throughput of any topic.

@@ -135,7 +135,7 @@ func (c change) solve(q Size) (*Answer, error) {
 	draft := a.draft
 	a.draft = func() brief.Draft {
 		d := draft()
-		solved.disks.AddToSolution(&d, a.shortened)
+		solved.disks.AddToSolution(&d, a.namedLosses)
 		a.shortened = link.Override(solved.disks.ShortenedSinceToday(), a.shortened)
 		return d
 	}

@@ -2,6 +2,7 @@ package answer
 
 import (
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/question/solver"
@@ -33,7 +34,14 @@ func (a *Answer) addShortened(d *brief.Draft, q Question, o scenario.Omissions) 
 		return
 	}
 	cut := fit.CutOf(o, func(topic string) bool { return solved[topic] })
-	cut.AddTo(d, brokers, disk)
 	a.shortenedTo = cut.Planned
 	a.shortened = link.Override(a.shortened, cut.Today)
+	if delta := cluster.DeltaOf(o.Description); delta != nil && o.Selected < 0 {
+		for _, t := range delta.Topics() {
+			solved[t.Name] = solved[t.Name] || t.Was != nil && fit.Deletes(t.Old, t.Log) != ""
+		}
+		cut = fit.CutOf(o, func(topic string) bool { return solved[topic] })
+	}
+	cut.AddTo(d, brokers, disk)
+	a.namedLosses = link.Override(a.namedLosses, cut.Today)
 }

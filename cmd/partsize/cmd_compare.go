@@ -29,7 +29,11 @@ See ` + manualSite + `changes.html
       --with fraud:throughput=2MB/s fraud:retention=3d
 
   --with key=value  Start of the changes
-  --topic NAME      Topic to simulate, if the files contain several
+  --for disk|brokers|retention|throughput
+                    Find the value with which the change fits. The output and
+                    the exit code are those of "partsize size"
+  --topic NAME      Topic to simulate, if the files contain several; with --for,
+                    the topic whose value is solved (default: the new one)
 
 With --before: shows the disk effect of a change to all topics, such as a pull
 request. NEW and OLD are files or directories. Each side is read on its own, so
@@ -71,6 +75,7 @@ func compareScenarios(t *terminal, args []string) (*inquiry, error) {
 	source := topicFlags(flags).withService()
 	output := formatFlag(flags, "text", "json", "md")
 	maxIncrease := flags.String("max-increase", "", "")
+	target := flags.String("for", "", "")
 	flags.String("with", "", "") // these two are only for suggestions: splitAtFlag removes them
 	flags.String("before", "", "")
 	first, second, hasWith := splitAtFlag(args, "with")
@@ -91,17 +96,23 @@ func compareScenarios(t *terminal, args []string) (*inquiry, error) {
 	switch {
 	case err != nil:
 		return nil, err
+	case hasBefore && *target != "":
+		return nil, bad("use --with for the change", "--for conflicts with --before")
 	case hasBefore:
 		return &inquiry{instead: func() error { return t.compareVersions(source, first, second, *maxIncrease, format) }}, nil
 	}
 	in := t.input(source, first)
 	switch {
-	case !hasWith && slices.ContainsFunc(in.Files, answer.IsTerraformPlan):
+	case !hasWith && *target == "" && slices.ContainsFunc(in.Files, answer.IsTerraformPlan):
 		return &inquiry{instead: func() error { return t.comparePlans(in, *maxIncrease, format) }}, nil
 	case format == "md":
 		return nil, bad("use text or json, or --before", "unknown output format %q for --with", format)
 	case *maxIncrease != "":
 		return nil, bad("use: partsize compare NEW --before OLD --max-increase SIZE", "--max-increase needs --before")
+	}
+	if *target != "" {
+		change := t.change(source, &in, second)
+		return t.solveChange(in, change, *target, format)
 	}
 	if _, files := t.folder.splitArguments(first); !hasWith && len(files) == 2 && format == "text" {
 		return nil, bad(fmt.Sprintf("if %[1]s is the old version, use: partsize compare %[2]s --before %[1]s", files[0], files[1]), "compare: --before or --with is missing")
@@ -115,6 +126,21 @@ func compareScenarios(t *terminal, args []string) (*inquiry, error) {
 		return askCompare(today, changed, len(change.Files)+len(change.Problems) > 0)
 	}
 	return &inquiry{input: in, change: change, ask: ask, format: format}, nil
+}
+
+// solveChange returns the inquiry for --for.
+func (t *terminal) solveChange(in answer.Input, change *answer.Input, target, format string) (*inquiry, error) {
+	q, err := t.sizeQuestion(target, in.Topic, format)
+	if err != nil {
+		return nil, err
+	}
+	in.Topic = "" // all topics share the disks
+	ask := func(changed, today *answer.Scenario) (*answer.Answer, error) {
+		q := q
+		q.Baseline = today
+		return answer.Ask(context.Background(), changed, q)
+	}
+	return &inquiry{input: in, change: change, ask: ask, format: format, canFail: true}, nil
 }
 
 // askCompare compares the selected topic, or else all. An added file may be a new version of the topics, which only --before can compare.

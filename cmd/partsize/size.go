@@ -53,8 +53,9 @@ compression, and headroom=30% to keep that share of the disk free.
   --for disk|brokers|retention|retention.bytes|throughput
                     What to solve for (default: the one that is missing).
                     retention.bytes is the largest size limit per partition,
-                    and needs no throughput
-  --topic NAME      Solve the retention of this topic; the others keep theirs
+                    and needs no throughput. With measured sizes or disk.used,
+                    brokers and disk are those of today
+  --topic NAME      Solve only the retention or the throughput of this topic
   --service NAME    Apply a managed service's defaults, limits and sizes
   --seeds N         Size for the worst of N random placements (default: the
                     answer holds for 95 of 100)
@@ -104,14 +105,11 @@ func size(t *terminal, args []string) (*inquiry, error) {
 	if *service != "" {
 		fits = answer.Service{ID: *service, Sum: true}
 	}
-	q := answer.Size{For: sizing.Target(targetNames.Replace(strings.ToLower(*target))), Seeds: *seeds, FirstScreen: t.showsFirstScreen(format)}
-	if *topic != "" {
-		q.Topic = *topic
-		q.For = cmp.Or(q.For, sizing.Retention)
-		if q.For != sizing.Retention && q.For != "retention.bytes" {
-			return nil, bad("", "--topic selects the topic whose retention is solved for; remove it, or use --for retention")
-		}
+	q, err := t.sizeQuestion(*target, *topic, format)
+	if err != nil {
+		return nil, err
 	}
+	q.Seeds = *seeds
 	isOpen := q.For == "" && format != "cluster" // the answer need not be a solution
 	ask := func(s, _ *answer.Scenario) (*answer.Answer, error) {
 		if isOpen && slices.ContainsFunc(in.Settings, isAddDir) {
@@ -120,6 +118,19 @@ func size(t *terminal, args []string) (*inquiry, error) {
 		return askSize(s, q, fits, isOpen)
 	}
 	return &inquiry{input: in, ask: ask, format: format, canFail: true}, nil
+}
+
+// sizeQuestion returns the question for the values of --for and --topic.
+func (t *terminal) sizeQuestion(target, topic, format string) (answer.Size, error) {
+	q := answer.Size{For: sizing.Target(targetNames.Replace(strings.ToLower(target))), Topic: topic, FirstScreen: t.showsFirstScreen(format)}
+	if topic == "" {
+		return q, nil
+	}
+	q.For = cmp.Or(q.For, sizing.Retention)
+	if q.For == sizing.Disk || q.For == sizing.Brokers {
+		return q, bad("", "--topic selects the topic whose retention or throughput is solved for; remove it, or use --for retention")
+	}
+	return q, nil
 }
 
 // askSize solves a scenario. An open question yields to that of a saved plan, and to fits if nothing is left to solve for.

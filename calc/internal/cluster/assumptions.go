@@ -213,6 +213,9 @@ func (r *runner) warnings() (all []string) {
 // assumptions that can change it most, or "" if there are none.
 func Premise(assumed []calc.Assumption, topics int) string {
 	parts, ofTopics := Premises(assumed)
+	if slices.ContainsFunc(assumed, func(a calc.Assumption) bool { return a.Key == "oldest.record" }) {
+		parts = slices.Insert(parts, 0, "that the measured sizes are in their steady state") //text:yes
+	}
 	if parts == nil {
 		return ""
 	}
@@ -222,12 +225,10 @@ func Premise(assumed []calc.Assumption, topics int) string {
 	return ", assuming " + textfmt.And(parts)
 }
 
-// Premises returns the assumptions that [Premise] names. ofTopics reports whether some are settings of topics.
+// Premises returns the assumed settings that a headline names. ofTopics reports whether some are settings of topics.
 func Premises(assumed []calc.Assumption) (parts []string, ofTopics bool) {
 	for _, a := range assumed {
 		switch a.Key {
-		case "oldest.record":
-			parts = append(parts, "that the measured sizes are in their steady state")
 		case "produce", "retention.ms", "retention.bytes", "partitions", "replication.factor", "brokers", "record.value":
 			parts, ofTopics = append(parts, a.Key+"="+a.Value), ofTopics || a.Key != "brokers"
 		}

@@ -100,3 +100,16 @@ func KeepsSizeIfSteady(d *Description, t *Topic) bool {
 	}
 	return d.change == nil || !d.change.baseline.touches(d, t)
 }
+
+// holdSteady counts the compacted topics at their measured size, however large they are, unless they are known to grow or get more traffic.
+func (u *UnknownRates) holdSteady() {
+	var open []*Topic
+	for _, t := range u.Open {
+		if u.Others && KeepsSizeIfSteady(u.d, t) && t.size.Low == 0 && !t.isBusier {
+			u.Small = append(u.Small, t)
+		} else {
+			open = append(open, t)
+		}
+	}
+	u.Open = open
+}

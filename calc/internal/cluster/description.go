@@ -62,6 +62,7 @@ type Description struct {
 	series          SeriesEnd
 	racked          bool   // the racks were specified, even as one
 	onlyFullest     bool   // see [OnlyFullest]
+	solving         bool   // see [Rules.Solving]
 	steadyToday     bool   // see [IsSteadyToday]
 	usageTopic      string // see [DiskUsage.Topic]
 	change          *Delta // nil unless it is the new side of a comparison
@@ -140,6 +141,7 @@ type Topic struct {
 	added        int                 // the last partitions, which a change adds to those of today
 	stored       []usage.Stored      // in a comparison, today's data of each partition; it takes the place of Present
 	isSteady     bool                // stored is the steady state of its own settings
+	isBusier     bool                // a comparison multiplies its throughput by more than 1, even if that is unknown
 	rescaled     bool                // a comparison has derived its throughput from today's
 	isNew        bool                // the user's settings add it to existing topics
 	observed     *estimate.Topic     // what a snapshot shows; nil without one

@@ -123,6 +123,7 @@ func Merge(in Input, o Options) *Merged {
 	l.readDescription(in.Files)
 	l.cache = o.Cache
 	l.shown = o.Shown
+	l.solving = o.Solving
 	l.steadyToday, l.usageTopic = o.SteadyToday, o.DiskUsage.Topic
 	for _, f := range l.Inventory.Files {
 		if f.Error != "" {

@@ -29,6 +29,7 @@ type omission struct {
 	settings []string // that complete it; without any, the sizes must be measured
 	topics   []string
 	atMost   calc.Bytes
+	keepSize int // the number of those topics whose measured size stays the same with any value
 }
 
 func (o *omission) add(t *Topic, atMost calc.Bytes) {
@@ -38,6 +39,7 @@ func (o *omission) add(t *Topic, atMost calc.Bytes) {
 // gap asks once for a setting that all topics lack, and otherwise names the topics.
 func (o *omission) gap(d *Description) gap.Gap {
 	g := gap.Gap{Missing: fmt.Sprintf("%s of %s", o.what, TopicList(o.topics)), Of: o.topics[0], About: gap.Usage, AtMost: o.atMost % unbounded}
+	g.Small = o.keepSize == len(o.topics)
 	switch {
 	case o.settings == nil:
 		g.Next = gap.Advise("kafka-log-dirs.sh for all brokers")
@@ -77,6 +79,9 @@ func Missing(d *Description, ofDisks bool) (gaps []gap.Gap) {
 			continue // its defaults are the user's choice
 		}
 		log := LogOf(d, t)
+		if d.lacksRetention(t) && d.keepsMeasuredSize(t) {
+			retention.keepSize++
+		}
 		switch {
 		case !d.lacksRetention(t):
 		case t.isListed() && (d.Horizon == 0 || HorizonAssumed(d)): // it may have no limit at all
@@ -118,6 +123,12 @@ func Missing(d *Description, ofDisks bool) (gaps []gap.Gap) {
 		gaps = append(gaps, gap.Gap{Missing: "the size of the disks", Next: gap.Set("", "disk=SIZE"), About: gap.Capacity})
 	}
 	return gaps
+}
+
+// keepsMeasuredSize reports whether the throughput of a topic was inferred from its size with the retention that it still has. Any other
+// retention would explain the same size.
+func (d *Description) keepsMeasuredSize(t *Topic) bool {
+	return t.size.Applies() && t.size.Source == measured.FromSize && t.size.DefaultRetention && !d.TopicInput(t).IsSet("retention.ms")
 }
 
 // skipsBursts reports whether a step raises the throughput of a topic with bursts, which stay as they are.

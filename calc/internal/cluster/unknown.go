@@ -69,6 +69,9 @@ func UnknownRatesOf(d *Description) UnknownRates {
 	if u.Open != nil && areSmall(d, u.Open) {
 		u.Small, u.Open = u.Open, nil
 	}
+	if d.change != nil || d.steadyToday || d.solving {
+		u.holdSteady()
+	}
 	return u
 }
 

@@ -163,3 +163,13 @@ func (s *Scenario) HasTopic(name string) bool {
 	isNamed := func(t cluster.Topic) bool { return t.Name == name || cluster.HasMember(&t, name) }
 	return name != "" && len(s.Files)+len(s.TypedTopics()) > 0 && slices.ContainsFunc(s.mergeAll(false).Topics, isNamed)
 }
+
+// WithOpenThroughput returns a change whose new topic needs no throughput, because that is solved for. The search starts from any.
+func (s *Scenario) WithOpenThroughput(baseline *Scenario, topic string) *Scenario {
+	isNamed := slices.ContainsFunc(s.changes, func(p calc.Pair) bool { return strings.HasPrefix(p.Key, topic+":") })
+	if !isNamed || baseline.HasTopic(topic) || slices.Contains(s.AddedTopics(), topic) {
+		return s
+	}
+	start := calc.Pair{Key: topic + ":topic.produce", Value: "1MB/s"}
+	return baseline.With(nil, slices.Concat(s.changes, s.Factors(), []calc.Pair{start}))
+}

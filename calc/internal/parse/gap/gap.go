@@ -27,7 +27,8 @@ type Gap struct {
 	// Aside reports that the gap cannot contradict what is known, as with an output beside those that were read. It withholds an
 	// all-clear, but leaves the headline alone.
 	Aside bool
-	// Small reports that the gap is about a small part of the data. It withholds an all-clear, but the figure leads as it is.
+	// Small reports that the gap is about a small part of the data, or about data that counts at its measured size. It withholds an
+	// all-clear, but the figure leads as it is.
 	Small bool
 	// IfSteady reports that the answer holds if today's usage is steady. The headline then has that condition, and only the details ask
 	// for the input.

@@ -193,6 +193,9 @@ func (c Change) loss() brief.Entry {
 		if c.Loss == effect.Retained || !c.IsHarmless {
 			entry.Alerts = []brief.Part{explain.Loss{Expired: c.Loss == effect.Expired}}
 		}
+		if isOnly("retention.bytes") { // the sentence would only repeat the setting
+			break
+		}
 		sentence := brief.Text(advice.LossSentence(c.Effect))
 		entry.Causes = []brief.Part{sentence}
 		if c.Loss == effect.Expired && c.NewLife > 0 {

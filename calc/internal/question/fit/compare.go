@@ -145,7 +145,7 @@ func changedFigures(w brief.Words, before, after *calc.Answer, hasVerdict bool) 
 	rollsChange := old.SegmentBytes != now.SegmentBytes || old.SegmentMs != now.SegmentMs
 	showsAge := usage.Differ(effect.Life(before), effect.Life(after)) && (old.RetentionMs == now.RetentionMs || usage.Differ(effect.Life(after), now.RetentionMs))
 	figures := func(a *calc.Answer) (shown explain.Simulated) {
-		shown.Remote = a.Timeline.Peak().Remote.Bytes
+		shown.Remote = a.AllPartitions.Remote.Bytes
 		if showsAge {
 			shown.Age = effect.Life(a)
 		}

@@ -1,25 +1,23 @@
 package solver
 
 import (
+	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 )
 
-// This file solves the retention of one topic, while the others keep theirs.
+// This file solves the retention or the throughput of one topic, while the others keep theirs.
 
 // chooseTopic makes the topic of the question the only one whose retention is solved for.
 func (s *solver) chooseTopic() error {
 	name := s.question.Topic
-	i := slices.IndexFunc(s.topics.Topics, func(t cluster.Topic) bool { return t.Name == name })
-	if i < 0 {
-		var names []string
-		for _, t := range s.topics.Topics {
-			names = append(names, t.Name)
-		}
-		return scenario.InputError("topic", "unknown topic %q; the input has %s", name, cluster.TopicList(names))
+	i, err := s.chosenIndex()
+	if err != nil {
+		return err
 	}
 	t := &s.topics.Topics[i]
 	key := retentionKey(s.topics.TopicInput(t))
@@ -51,4 +49,65 @@ func (s *solver) chooseTopic() error {
 // solvesOneOfSeveral reports whether a chosen topic shares the disks with topics that keep their retention time.
 func (s *solver) solvesOneOfSeveral() bool {
 	return s.target == Retention && s.question.Topic != "" && len(s.topics.Topics) > 1
+}
+
+func (s *solver) chosenIndex() (int, error) {
+	var names []string
+	for i := range s.topics.Topics {
+		t := &s.topics.Topics[i]
+		if t.Name == s.question.Topic {
+			return i, nil
+		}
+		if !cluster.IsDiskUsage(t) {
+			names = append(names, t.Name)
+		}
+	}
+	if names == nil {
+		return 0, scenario.InputError("topic", "unknown topic %q; the input names no topic, so remove --topic", s.question.Topic)
+	}
+	return 0, scenario.InputError("topic", "unknown topic %q; the input has %s", s.question.Topic, cluster.TopicList(names))
+}
+
+// scalesOneTopic reports whether only the throughput of the question's topic is solved for.
+func (s *solver) scalesOneTopic() bool { return s.target == Throughput && s.question.Topic != "" }
+
+// checkScaledTopic requires a throughput that the search can start from.
+func (s *solver) checkScaledTopic() error {
+	i, err := s.chosenIndex()
+	if name := s.question.Topic; err == nil && s.topics.Topics[i].Produce.Zero() {
+		return scenario.InputError(name+":topic.produce", "topic %q has no write throughput; set one, or choose another topic", name)
+	}
+	return err
+}
+
+// isScaled reports whether the throughput of a topic is solved for.
+func (s *solver) isScaled(t *cluster.Topic) bool {
+	return s.target == Throughput && (!s.scalesOneTopic() || t.Name == s.question.Topic)
+}
+
+// withFactor multiplies the throughputs that are solved for.
+func (s *solver) withFactor(x int64) *cluster.Description {
+	scaled := cluster.WithFactor(s.topics, x, factorOne)
+	if !s.scalesOneTopic() {
+		return scaled
+	}
+	i, _ := s.chosenIndex() // the question is valid
+	own := scaled.Topics[i]
+	rates := slices.DeleteFunc(scaled.Settings, func(p calc.Pair) bool { return !slices.Contains(cluster.RateKeys, p.Key) })
+	own.Settings = append(rates, own.Settings...)
+	one := *s.topics
+	one.Topics = slices.Clone(one.Topics)
+	one.Topics[i] = own
+	return &one
+}
+
+// chosenRate returns the solved throughput of the question's topic in words.
+func (s *solver) chosenRate(a *attempt) string {
+	i, _ := s.chosenIndex() // the question is valid
+	t := &a.topics.Topics[i]
+	rate := s.topicRate(a).Down(s.units).Text(s.units)
+	if t.Produce.Records() {
+		rate = t.Produce.String()
+	}
+	return fmt.Sprintf("%s for %s", withScaledRates(rate, a.topics.TopicInput(t)), cluster.TopicList([]string{t.Name}))
 }

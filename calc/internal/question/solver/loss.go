@@ -26,7 +26,7 @@ func (s *solver) effectOf(settings []calc.Pair) (worst effect.Effect) {
 	}
 	for i := range s.topics.Topics {
 		t := &s.topics.Topics[i]
-		if own := slices.Concat(byTopic[""], byTopic[t.Name]); len(own) > 0 {
+		if own := slices.Concat(byTopic[""], byTopic[t.Name]); len(own) > 0 && !slices.Contains(s.scenario.AddedTopics(), t.Name) {
 			worst = worst.Or(effect.OfSettings(cluster.InputToday(s.topics, t), own...))
 		}
 		if worst.Loss == effect.Retained { // deleting retained records is the worst loss
@@ -49,6 +49,9 @@ func (s *solver) losses(a *attempt) (all []topicLoss) {
 	for i := range s.topics.Topics {
 		t, first := &s.topics.Topics[i], next
 		next += max(t.Count, 1)
+		if s.scenario.IsCompared() && t.Place.File == "" {
+			continue // only the baseline has today's value, and the comparison names the loss
+		}
 		if !slices.Contains(s.varied, i) {
 			continue // its retention is not solved for, and stays
 		}
@@ -128,6 +131,11 @@ func lossEntry(losses []topicLoss) brief.Entry {
 // mayLose reports whether the solved retention would delete records if a topic exists with a longer retention than the input shows. It
 // assumes the worst for such a topic: an unlimited retention time.
 func (s *solver) mayLose(a *attempt) bool {
+	if delta := cluster.DeltaOf(s.topics); delta != nil {
+		return slices.ContainsFunc(delta.Topics(), func(t cluster.TopicChange) bool {
+			return t.RetentionAssumed && slices.ContainsFunc(s.varied, func(i int) bool { return s.topics.Topics[i].Name == t.Name })
+		})
+	}
 	if s.target == SizeLimit { // any partition may be above the limit today
 		return true
 	}

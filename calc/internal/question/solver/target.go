@@ -114,6 +114,8 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 	// Choose the topics whose retention or size limit is solved for.
 	if s.question.Topic != "" && solvesLimit {
 		errs = append(errs, s.chooseTopic())
+	} else if s.scalesOneTopic() {
+		errs = append(errs, s.checkScaledTopic())
 	} else if s.target == Retention && !idle { // [solver.checkThroughput] reports idle topics
 		errs = append(errs, s.chooseVaried())
 	} else if s.target == SizeLimit {

@@ -247,7 +247,7 @@ func SimulatedTable(w brief.Words, before, after Simulated) (rows [][]string) {
 	if before.Topic != before.Replica || after.Topic != after.Replica {
 		add("Total for all replicas", before.Topic, after.Topic)
 	}
-	add("Remote storage per partition", before.Remote, after.Remote)
+	add("Remote storage", before.Remote, after.Remote)
 	if before.Age > 0 && after.Age > 0 {
 		add("Maximum record age", about(before.Age), about(after.Age))
 	}

@@ -99,17 +99,11 @@ func (h Holds) Explain(w brief.Words) Explanation {
 }
 
 // IfSettled is the condition of a figure for measured topics of unknown age.
-type IfSettled struct {
-	Several bool
-	Grows   bool // their throughput does, so they never stop growing
-}
+type IfSettled struct{ Several bool }
 
 // Phrase returns words such as "if the topic has stopped growing".
 func (c IfSettled) Phrase(w brief.Words) brief.Phrase {
-	switch {
-	case c.Grows:
-		return w.Say("if retention already deletes records")
-	case c.Several:
+	if c.Several {
 		return w.Say("if the topics have stopped growing")
 	}
 	return w.Say("if the topic has stopped growing")
