@@ -117,6 +117,9 @@ func (s *Scenario) automaticHorizons(settles Millis) []Millis {
 	}
 	// The longest comes first: the steady state, the local steady state, and the last scheduled change. The time at which
 	// the disk is full goes before or after the local steady state, according to its length.
+	if stored := s.storedSettlesBy(); stored > settles || settles == Never && stored > local { // today's data takes longer than the new records
+		try(stored)
+	}
 	try(settles)
 	full := s.timeToFillDisk()
 	if full < settles && full >= local { // a disk that would fill only after the steady state never fills

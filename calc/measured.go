@@ -1,9 +1,7 @@
 package calc
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -46,14 +44,14 @@ func (r *resolver) startFrom(s *Scenario, h history) {
 	if local, _ := s.log.LocalRetention(); s.log.TieredCopy() && local >= 0 && h.age > local {
 		h.age = 0 // the oldest record is only in remote storage, so the age of the local data is derived from the throughput
 	}
-	site := s.site()
-	if site.Stored != nil {
-		h = historyOf(slices.MaxFunc(site.Stored, func(a, b usage.Stored) int { return cmp.Compare(a.Bytes, b.Bytes) }).Kept(s.log))
-	}
 	startsEmpty := s.startsEmpty
-	if site.Stored != nil && site.Start != nil {
-		// The figures of a comparison leave out the transition. Only the disks show it; see [Scenario.fromStored].
-		startsEmpty = func(history) bool { return s.replacesStoredAt() != Never }
+	if site := s.site(); site.Stored != nil && (site.Start == nil || !s.isForecast()) { // only a forecast knows whether retention is blocked
+		kept := s.largestStored().Kept(s.log)
+		h = history{kept.Bytes, kept.Age}
+		if site.Start != nil {
+			// The figures of a comparison leave out the transition. Only the disks show it; see [Scenario.fromStored].
+			startsEmpty = func(history) bool { return s.settlingTime(s.localRetentionCycle) <= s.horizon }
+		}
 	}
 	if h.bytes == 0 || startsEmpty(h) {
 		return

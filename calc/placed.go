@@ -60,9 +60,11 @@ func (s *Scenario) measure(logs *partitionLogs, alive func() bool) (m measuremen
 	own := &usage.Workload{Axis: s.axis(), Profiles: slices.Clone(logs.profiles)}
 	profiles, _ := s.classes()
 	m.allPartitions = logs.peak
-	if site := s.site(); site.Continuer != nil && site.Continuer.Follows(site.Name, len(profiles)) {
-		// The topic comes from a snapshot of a running cluster, and continues from its observed logs, not from empty ones. Follows
-		// is false for a topic that a constant throughput describes well enough, which keeps the simulated profiles.
+	steadyFrom := own.SteadyFrom(s.log, s.settlingTime(s.localRetentionCycle))
+	for i := range own.Profiles {
+		own.Profiles[i].SteadyFrom = steadyFrom
+	}
+	if site := s.site(); s.isForecast() {
 		own.Profiles = s.continued(site, own.Axis, profiles)
 	} else if site.Stored != nil {
 		own.Profiles = s.fromStored(site.Stored, own.Profiles, profiles, alive)
@@ -106,6 +108,13 @@ func seekWhile(t *Timeline, alive func() bool, seek func(*Timeline)) {
 	}
 }
 
+// isForecast reports whether the topic comes from a snapshot of a running cluster, and continues from its observed logs. It is false for a topic
+// that a constant throughput describes well enough.
+func (s *Scenario) isForecast() bool {
+	site := s.site()
+	return site.Continuer != nil && site.Continuer.Follows(site.Name, int(s.partitions))
+}
+
 // continued returns a profile for each partition of a running topic, and sets their indexes.
 func (s *Scenario) continued(site *usage.Site, axis usage.Axis, indexes []int) (profiles []usage.Profile) {
 	c := usage.Conditions{Axis: axis, Log: s.log, Broker: s.Broker()}
@@ -114,9 +123,15 @@ func (s *Scenario) continued(site *usage.Site, axis usage.Axis, indexes []int) (
 	} else {
 		c.Rate = measured.Over(Bytes(intmath.MulDiv(int64(s.MeanRate()), s.partitions, 1)), Second) // topic.produce is not set
 	}
-	for i := range indexes {
+	c.AfterFirstCheck = site.Start != nil && len(site.Stored) == len(indexes)
+	_, classes := s.classes()
+	for i, class := range indexes {
+		p := site.Continuer.Continue(site.Name, i, c).Profile()
+		if c.AfterFirstCheck {
+			p = s.scaled(classes[class].scale).changed(site.Stored[i]).Forecast(axis, p)
+		}
 		indexes[i] = i
-		profiles = append(profiles, site.Continuer.Continue(site.Name, i, c).Profile())
+		profiles = append(profiles, p)
 	}
 	return profiles
 }

@@ -136,10 +136,19 @@ func (s Scenario) Plan() Plan {
 	if s.work.history.bytes > 0 && s.work.stamp.Kind == AbsentTimestamp {
 		source.storedAtAppendTime = true // timestamps stand for the modification times that give these segments their age
 	}
+	broker := s.broker
+	if backlog := source.w.backlog; backlog.stored && !slices.ContainsFunc(s.steps, isRestart) { // a broker with data has not just started
+		broker.InitialTaskDelay = min(broker.InitialTaskDelay, max(broker.RetentionCheckInterval, backlog.end+1))
+	}
 	return Plan{
-		Log: s.log, Broker: s.broker, Version: s.version, Epoch: Epoch, Until: s.horizon, Seed: s.seed,
+		Log: s.log, Broker: broker, Version: s.version, Epoch: Epoch, Until: s.horizon, Seed: s.seed,
 		Steps: source, Remote: s.remote, Cleaner: s.cleanerConfig(),
 	}
+}
+
+func isRestart(step Step) bool {
+	_, restarts := step.Do.(Restart)
+	return restarts
 }
 
 // Input returns the input that the scenario was created from.

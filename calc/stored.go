@@ -1,6 +1,9 @@
 package calc
 
 import (
+	"cmp"
+	"slices"
+
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
@@ -8,14 +11,24 @@ import (
 
 // This file continues the data that a topic has written with other settings.
 
-func historyOf(s usage.Stored) history { return history{s.Bytes, s.Age} }
+// largestStored returns the partition with the most data of today. The site must have some.
+func (s *Scenario) largestStored() usage.Stored {
+	return slices.MaxFunc(s.site().Stored, func(a, b usage.Stored) int { return cmp.Compare(a.Bytes, b.Bytes) })
+}
 
-// replacesStoredAt returns when new records have replaced those that the log starts with. It is Never if that is after the horizon.
-func (s *Scenario) replacesStoredAt() Millis {
-	if at := s.settlingTime(s.localRetentionCycle); at <= s.horizon {
-		return at
+// changed returns the simulated partition as a change to some data.
+func (s *Scenario) changed(stored usage.Stored) usage.Changed {
+	empty, work := *s, *s.work
+	work.history, empty.work = history{}, &work
+	return usage.Changed{Stored: stored, Plan: empty.Plan(), Rate: ByteRate(work.finalByteRate().PerSecond()), Cycled: s.settlingTime(s.localRetentionCycle)}
+}
+
+// storedSettlesBy is [usage.Changed.SettlesBy] for the new side of a comparison, and otherwise 0.
+func (s *Scenario) storedSettlesBy() Millis {
+	if site := s.site(); site.Stored == nil || site.Start == nil {
+		return 0
 	}
-	return Never
+	return s.changed(s.largestStored()).SettlesBy()
 }
 
 // fromStored returns the profiles of partitions that start with some data. simulated has the profile of each class, and indexes has the class
@@ -23,41 +36,43 @@ func (s *Scenario) replacesStoredAt() Millis {
 func (s *Scenario) fromStored(stored []usage.Stored, simulated []usage.Profile, indexes []int, alive func() bool) (profiles []usage.Profile) {
 	type start struct {
 		class int
-		history
+		usage.Stored
 	}
 	_, classes := s.classes()
 	known := map[start]int{}
 	for n, class := range indexes {
 		key := start{class: class}
 		if n < len(stored) {
-			key.history = historyOf(stored[n].Kept(s.log))
+			key.Stored = stored[n]
 		}
 		if len(known) > exactClasses {
-			key.bytes = Bytes(usage.Group(int64(key.bytes)))
+			key.Stored = key.Grouped()
 		}
 		if _, exists := known[key]; !exists {
 			known[key] = len(profiles)
-			profiles = append(profiles, s.scaled(classes[class].scale).startingWith(key.history, simulated[class], alive))
+			profiles = append(profiles, s.scaled(classes[class].scale).startingWith(key.Stored, simulated[class], alive))
 		}
 		indexes[n] = known[key]
 	}
 	return profiles
 }
 
-// startingWith returns the profile of a partition that starts with some data. It changes the workload.
-func (s *Scenario) startingWith(stored history, simulated usage.Profile, alive func() bool) usage.Profile {
-	axis, replaced := s.axis(), s.replacesStoredAt()
+// startingWith returns the profile of a partition that starts with some data.
+func (s *Scenario) startingWith(stored usage.Stored, simulated usage.Profile, alive func() bool) usage.Profile {
+	axis, changed := s.axis(), s.changed(stored)
 	switch {
-	case s.work.history.bytes > 0: // the simulated log has not started empty
-		replaced = Never
-	case stored.bytes == 0:
+	case s.work.history.bytes > 0: // the simulated log has not started empty, so it cannot stand for the settled one
+		changed.Cycled = Never
+	case stored.Bytes == 0:
 		return simulated
 	}
-	s.work.history = stored
-	p, _ := axis.FromStored(simulated, replaced, func(until Millis) usage.Profile {
-		plan := s.Plan()
+	if changed.Past == nil {
+		changed.Past = usage.PastOf(changed.Plan)
+	}
+	p, _, _ := changed.Follow(axis, simulated, func(until Millis) usage.Profile {
+		plan := changed.Plan
 		plan.Until = until
-		t, _ := sim.SurveyWhile(usage.Outlined(plan), nil, axis.Span, nil, alive)
+		t, _ := sim.SurveyWhile(changed.Continue(plan), nil, axis.Span, nil, alive)
 		_, high := axis.Series(t, s.sparseFiles)
 		p := usage.NewProfile(high)
 		p.Daily, p.Cleaning = simulated.Daily, axis.CleaningOf(t, high, s.sparseFiles, s.log, s.cleaner.threads)

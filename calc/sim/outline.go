@@ -37,17 +37,16 @@ type outlinedSteps interface{ AllowOutline() }
 func (s *Simulation) canOutline() bool {
 	const smallestSegment = 1000 * blockSize // one block of its time index is within 0.1 %
 	p, c := &s.plan, &s.plan.Log
-	_, allowed := p.Steps.(outlinedSteps)
 	first, appends := s.ahead.Do.(Append)
 	onlyDeletes := c.Delete && !c.Compact && !c.RemoteStorage && p.Cleaner == nil && p.Remote == nil
 	plainFiles := !c.Preallocate && c.SegmentJitterMs == 0 && c.SegmentBytes >= smallestSegment && c.FileDeleteDelayMs > 0
 	keepsActive := c.RetentionBytes != 0
-	if !allowed || !appends || !onlyDeletes || !plainFiles || !keepsActive {
+	if !appends || !onlyDeletes || !plainFiles || !keepsActive {
 		return false
 	}
-	// A single uniform run is fast-forwarded.
+	// A single uniform run is fast-forwarded, but not while older segments are deleted.
 	_, varies := s.steps.Clone().Next()
-	return varies || s.log.newAppendRun(s.ahead.At, first).uniform.full == 0
+	return varies || s.log.logEnd > 0 || s.log.newAppendRun(s.ahead.At, first).uniform.full == 0
 }
 
 // outline is [runner.run] for a survey. If it returns false, the plan needs a simulation by a new runner.
@@ -55,7 +54,9 @@ func (r *runner) outline() bool {
 	t := r.t
 	r.start()
 	o := outline{writes: writes{sim: r.sim, stretches: deque[stretch]{items: t.stretches[:0]}}, r: r}
-	o.stretches.push(stretch{begins: -1}) // the empty log
+	if !o.listExisting() {
+		return false
+	}
 	for !r.hasEnded() {
 		end := min(t.envelope[len(t.envelope)-1].To, t.plan.Until+1)
 		for !o.covers(end) && !r.cancelled {
@@ -114,10 +115,10 @@ func (o *outline) retainBefore(end Millis) {
 
 // checkFrom returns the first retention check at or after a time.
 func (o *outline) checkFrom(t Millis) Millis {
-	b := &o.sim.log.broker
-	late := Millis(uint64(max(t-b.InitialTaskDelay, 0)) % uint64(b.RetentionCheckInterval))
+	b, first := &o.sim.log.broker, o.sim.tasks.began
+	late := Millis(uint64(max(t-first, 0)) % uint64(b.RetentionCheckInterval))
 	if late == 0 {
-		return max(t, b.InitialTaskDelay)
+		return max(t, first)
 	}
 	return intmath.Add(t, b.RetentionCheckInterval-late)
 }

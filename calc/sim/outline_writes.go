@@ -142,13 +142,13 @@ func (w *writes) startRun() bool {
 		// The newest record is oldest just before the next call. The times of calls are rounded by up to 1 ms.
 		return l.epoch+f.arrival(1)+1-f.stamps.from < w.safeAge()
 	}
-	return f.arrival(f.Count-1) < l.broker.InitialTaskDelay // existing data is written before the first retention check
+	return f.arrival(f.Count-1) < w.sim.tasks.began // existing data is written before the first retention check
 }
 
 // nothingExpiresUntil reports whether the active segment and the producers outlast a pause that ends at a time.
 func (w *writes) nothingExpiresUntil(t Millis) bool {
 	l := w.sim.log
-	return l.active().empty() || t < l.broker.InitialTaskDelay || l.epoch+t-l.active().maxTs < w.safeAge()
+	return l.active().empty() || t < w.sim.tasks.began || l.epoch+t-l.active().maxTs < w.safeAge()
 }
 
 // safeAge returns an age of the newest record below which neither the active segment nor a producer expires. Producers take turns.

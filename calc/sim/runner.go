@@ -26,13 +26,15 @@ func SurveyUntil(p Plan, spent *Timeline, width Millis, enough func(now Millis, 
 // every few hundred steps. If it returns false, ok is false, and the figures of the timeline mean nothing.
 func SurveyWhile(p Plan, spent *Timeline, width Millis, enough func(now Millis, peak *Usage) bool, alive func() bool) (t *Timeline, ok bool) {
 	r := newSurvey(p, spent, width, enough, alive)
-	if r.sim.canOutline() {
+	if _, allowed := p.Steps.(outlinedSteps); allowed && r.sim.canOutline() {
 		if r.outline() {
+			r.t.countFromStart()
 			return r.t, !r.cancelled
 		}
 		r = newSurvey(p, spent, width, enough, alive)
 	}
 	r.run()
+	r.t.countFromStart()
 	if r.sim.remote != nil {
 		r.t.remote = r.sim.remote.segments.items
 	}
@@ -42,10 +44,11 @@ func SurveyWhile(p Plan, spent *Timeline, width Millis, enough func(now Millis, 
 
 // newSurvey returns the runner of [SurveyWhile].
 func newSurvey(p Plan, spent *Timeline, width Millis, enough func(Millis, *Usage) bool, alive func() bool) *runner {
-	t := &Timeline{plan: p, spacing: Never, runStats: runStats{width: width}}
+	s := surveyed(p)
+	t := &Timeline{plan: s.plan, spacing: Never, runStats: runStats{width: width}}
 	// Starting with pollWork makes the first poll call alive. Without steps, every 64th bucket calls it.
 	const bucketsPerPoll = 64
-	r := &runner{t: t, sim: NewSimulation(p), enough: enough, work: pollWork, bucketWork: pollWork / bucketsPerPoll}
+	r := &runner{t: t, sim: s, enough: enough, work: pollWork, bucketWork: pollWork / bucketsPerPoll}
 	if alive != nil {
 		r.progress = func(Millis) bool { return alive() }
 	}
@@ -54,7 +57,8 @@ func newSurvey(p Plan, spent *Timeline, width Millis, enough func(Millis, *Usage
 		back := &r.sim.log.segments.back
 		r.t.envelope, back.items = spent.envelope[:0], append(spent.segments[:0], back.items...)
 		if r.sim.remote != nil {
-			r.sim.remote.segments.items = spent.remote[:0]
+			uploaded := &r.sim.remote.segments
+			uploaded.items = append(spent.remote[:0], uploaded.items...)
 		}
 	}
 	return r
@@ -110,23 +114,24 @@ func (r *runner) hasEnded() bool { return r.cancelled || r.endsEarly }
 // start prepares the timeline, and opens its first bucket.
 func (r *runner) start() {
 	t := r.t
-	// The envelope divides the times 0 to Until into a fixed number of buckets, rounded up. A survey may ask for wider ones.
-	t.width = max(1, t.width, (t.plan.Until+buckets)/buckets)
+	start := r.sim.Now() // 0, unless a survey resumes a log
+	// The envelope divides the times from then to Until into a fixed number of buckets, rounded up. A survey may ask for wider ones.
+	t.width = max(1, t.width, (t.plan.Until-start+buckets)/buckets)
 	if t.spacing == 0 { // a survey has set it to Never
 		t.spacing = max(1, t.plan.Until/maxCheckpoints)
 	}
 	t.counts = Counts{FirstDeletion: Never}
 	t.cleaner = CleanerStats{First: Never, Last: Never, Latest: Cleaning{At: Never}}
 	r.watch = cleanerWatch{Never, Never, Never}
-	if n := int(t.plan.Until/t.width) + 1; cap(t.envelope) < n { // a survey may bring the memory of an earlier one
+	if n := int((t.plan.Until-start)/t.width) + 1; cap(t.envelope) < n { // a survey may bring the memory of an earlier one
 		t.envelope = make([]Bucket, 0, n)
 	}
 
-	// Record the empty log at time 0.
-	r.resetAges(0)
+	// Record the log at the start.
+	r.resetAges(start)
 	r.findOldest()
 	r.sim.use(&r.usage)
-	r.open(0)
+	r.open(start)
 	r.observe()
 	t.checkpoints = append(t.checkpoints, r.sim.Clone())
 }
@@ -204,7 +209,7 @@ func (r *runner) open(from Millis) {
 	b.Clean.Low, b.Clean.High = u.Clean, u.Clean
 	b.Dirty.Low, b.Dirty.High = u.Dirty, u.Dirty
 	b.Cleanings = 0
-	if !r.endsEarly && r.enough != nil && from > 0 { // the timeline keeps at least its first bucket
+	if !r.endsEarly && r.enough != nil && n > 0 { // the timeline keeps at least its first bucket
 		r.endsEarly = r.enough(from, &t.most)
 	}
 	r.poll(from, r.bucketWork)

@@ -5,7 +5,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/base/parallel"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
@@ -13,6 +13,9 @@ import (
 
 // Baseline is the cluster that a comparison starts from.
 type Baseline struct {
+	// Brokers are those of its description. A caller that places the topics itself sets them.
+	Brokers usage.Cluster
+
 	d      *Description
 	topics map[string]*baselineTopic
 	start  usage.Start
@@ -45,17 +48,19 @@ func NewBaseline(d *Description, today, changed usage.Goals, progress func(done,
 	if r.simulateAll(); r.stopped {
 		return nil, ErrStopped
 	}
-	b := &Baseline{d: r.d, topics: map[string]*baselineTopic{}, goals: changed}
-	steady := map[int]*usage.Stored{} // by class
+	b := &Baseline{Brokers: r.cluster, d: r.d, topics: map[string]*baselineTopic{}, goals: changed}
+	steady := r.steadyStates()
+	if r.stopped {
+		return nil, ErrStopped
+	}
+	profiles := r.sizes().Staggered(max(r.cluster.DirCount(), 1)).Profiles
 	for i := range r.d.Topics {
 		if t := &r.d.Topics[i]; t.born == 0 && !t.internal() {
-			past := &baselineTopic{Topic: t, stored: r.storedBy(t, steady)}
-			if t.Present == nil && slices.ContainsFunc(past.stored, func(s usage.Stored) bool { return s.Age > r.horizon }) {
-				past.stored, past.outlastsHorizon = nil, true // the change would seem to add what the baseline lacks
-			}
+			past := &baselineTopic{Topic: t}
+			past.stored, past.outlastsHorizon = r.storedBy(t, steady)
 			for n, class := range t.classes {
-				past.levels = append(past.levels, r.classes[class].levelToday(past.stored, n))
-				past.peaks = append(past.peaks, r.classes[class].load.Bytes)
+				past.levels = append(past.levels, r.classes[class].levelToday(past.stored, n, profiles[class].Peak))
+				past.peaks = append(past.peaks, profiles[class].Peak)
 			}
 			b.topics[t.Name] = past
 		}
@@ -71,68 +76,65 @@ func NewBaseline(d *Description, today, changed usage.Goals, progress func(done,
 	return b, b.place(r, today.Survive)
 }
 
-// storedBy returns [baselineTopic.stored]. steady remembers the steady state of each class.
-func (r *runner) storedBy(t *Topic, steady map[int]*usage.Stored) (stored []usage.Stored) {
+// storedBy returns [baselineTopic.stored] and [baselineTopic.outlastsHorizon]. steady has the steady state of each class.
+func (r *runner) storedBy(t *Topic, steady []steadyState) (stored []usage.Stored, outlastsHorizon bool) {
 	if t.Present != nil {
 		var age calc.Millis
 		if t.size != nil {
 			age = t.size.DataAge()
 		}
-		return r.d.presentAt(t, age)
-	}
-	for _, i := range t.classes {
-		if _, known := steady[i]; !known {
-			steady[i] = r.classes[i].steadyState()
+		for n, class := range t.classes[:min(len(t.classes), len(t.Present))] {
+			if lender, borrows := r.lenders[class]; borrows {
+				class = lender
+			}
+			stored = append(stored, r.classes[class].past().Measured(t.Present[n], age))
 		}
-		if steady[i] == nil {
-			return nil
-		}
-		stored = append(stored, *steady[i])
+		return stored, false
 	}
-	return stored
+	for _, class := range t.classes {
+		if time := steady[class].after; time > r.horizon {
+			return nil, time != calc.Never
+		}
+		stored = append(stored, steady[class].Stored)
+	}
+	return stored, false
 }
 
-// presentAt returns the measured data of a topic, with some age.
-func (d *Description) presentAt(t *Topic, age calc.Millis) []usage.Stored {
-	log := LogOf(d, t)
-	return convert(t.Present, func(size calc.Bytes) usage.Stored { return usage.StoredBy(log, size, age) })
+// steadyState is what a log stores once it has run with today's settings for long enough.
+type steadyState struct {
+	// after is that time. Stored is left out if it is beyond the horizon, because the change would seem to add what the baseline lacks.
+	after calc.Millis
+	usage.Stored
 }
 
-// steadyState returns what a log stores on average at today's throughput. It returns nil unless retention alone limits the log, and its traffic
-// has always been the same.
-func (c *class) steadyState() *usage.Stored {
-	s, log := c.scenario, c.scenario.Log()
-	_, hasSizeLimit := limit.OfReplica(log)
-	isPlain := (limit.Expires(log) || hasSizeLimit) && !log.Compact && !log.RemoteStorage
-	switch {
-	case c.idle() && !c.unknown && !c.input.IsSet("backlog"):
-		return &usage.Stored{}
-	case c.unknown || !isPlain || len(s.Steps()) > 0 || c.input.IsSet("backlog") || s.MostAhead() > 0 || s.MostBehind() > 0:
-		return nil
-	}
-	if slices.ContainsFunc(CurveKeys, c.input.IsSet) { // the average is that of whole weeks, before any growth
-		in := c.input
-		in.Reset("produce.growth")
-		var err error
-		if s, err = scenarioFor(in, 4*7*calc.Day); err != nil {
-			return nil
+// steadyStates simulates the past of each class.
+func (r *runner) steadyStates() []steadyState {
+	all := make([]steadyState, len(r.classes))
+	parallel.For(len(all), r.alive, func(i int) {
+		c := &r.classes[i]
+		all[i].after = c.timeToSteadyState(r.horizon)
+		if all[i].after <= r.horizon {
+			all[i].Stored = c.past().After(all[i].after)
 		}
-		if from, period, repeats := s.Steady(); !repeats || from > period {
-			return nil
-		}
+	})
+	return all
+}
+
+// timeToSteadyState returns [steadyState.after]. It is Never if the log does not settle, or if its settings tell its story from the start.
+func (c *class) timeToSteadyState(horizon calc.Millis) calc.Millis {
+	switch log := c.scenario.Log(); {
+	case c.unknown || c.running > 0 || c.input.IsSet("backlog"):
+		return calc.Never
+	case c.idle():
+		return 0
+	case c.input.IsSet("steps"):
+		return calc.Never
+	case log.Compact:
+		return min(c.settles, settledByCompaction(c.scenario, c.settles))
+	case log.TieredCopy() && c.growing && c.settles <= horizon: // its uploads fall behind
+		return calc.Never
 	}
-	const oldest = calc.Millis(century / 2)
-	daily := s.MeanBytes(calc.Day)
-	written := func(age calc.Millis) usage.Stored {
-		return usage.StoredBy(log, calc.Bytes(intmath.MulDiv(int64(daily), int64(age), int64(calc.Day))), age)
-	}
-	// Half a check interval has passed on average since Kafka has deleted anything.
-	wait := s.Broker().RetentionCheckInterval / 2
-	kept := written(oldest).Kept(log)
-	if kept.Age == oldest {
-		return nil // it never reaches its size limit
-	}
-	return new(written(min(kept.Age+wait, oldest)))
+	return c.past().TimeToFill(c.scenario.MostAhead())
 }
 
 // place finds the fullest disk of today. If a disk could not hold the steady state, the cluster has not reached it.
@@ -186,12 +188,12 @@ func (b *Baseline) StartOn(w *usage.Workload, c usage.Cluster, survive usage.Fai
 func (b *Baseline) of(t *Topic) *baselineTopic { return b.topics[t.Name] }
 
 // levelToday returns the level of a partition in this class. A log whose data is unknown counts at its peak, as it does after the change.
-func (c *class) levelToday(all []usage.Stored, partition int) level {
+func (c *class) levelToday(all []usage.Stored, partition int, peak calc.Bytes) level {
 	switch {
 	case all == nil && c.growing:
 		return level{}
 	case c.unknown || partition >= len(all):
-		return level{used: c.load.Bytes}
+		return level{used: peak}
 	}
 	overhead, stored := usage.OverheadOf(c.input.Given), all[partition]
 	indexes := max(c.load.Bytes-overhead.On(c.atPeak.Log+c.atPeak.AwaitingLog), 0)
@@ -199,13 +201,17 @@ func (c *class) levelToday(all []usage.Stored, partition int) level {
 	untilDeleted := calc.Bytes(intmath.MulDiv(int64(stored.Bytes), int64(min(wait, stored.Age)), int64(max(stored.Age, 1))))
 	// The rest of what its peak has beside the records, such as the copy of a cleaning, comes and goes.
 	ofStored := min(indexes, calc.Bytes(intmath.MulDiv(int64(indexes), int64(stored.Bytes), int64(max(c.atPeak.Log, 1)))), stored.Bytes/100)
-	return level{overhead.On(stored.Bytes) + ofStored, intmath.Add(overhead.On(stored.Segment+untilDeleted), indexes-ofStored)}
+	l := level{overhead.On(stored.Bytes) + ofStored, intmath.Add(overhead.On(stored.Segment+untilDeleted), indexes-ofStored)}
+	if _, _, repeats := c.scenario.Steady(); repeats && !c.input.IsSet("backlog") { // it returns to its peak with every busy hour or cleaning
+		l.swing = max(l.swing, peak-l.used)
+	}
+	return l
 }
 
 // mostInOneDir returns the sum of the largest replicas of the topic that Kafka can place in one log directory.
-func (t *baselineTopic) mostInOneDir(c usage.Cluster) calc.Bytes {
+func (t *baselineTopic) mostInOneDir(c usage.Cluster, replication int) calc.Bytes {
 	peaks := slices.Sorted(slices.Values(t.peaks))
-	onBroker := calc.MostReplicasPerBroker(int64(len(peaks)), int64(t.Replication), int64(max(len(c.Brokers), 1)))
+	onBroker := calc.MostReplicasPerBroker(int64(len(peaks)), int64(replication), int64(max(len(c.Brokers), 1)))
 	inDir := min(intmath.MulDivUp(onBroker, 1, int64(max(c.FewestDirs(), 1))), int64(len(peaks)))
 	return calc.Bytes(intmath.Mul(int64(total(peaks[int64(len(peaks))-inDir:])), int64(max(t.Count, 1))))
 }

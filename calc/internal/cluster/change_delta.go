@@ -18,12 +18,13 @@ type Delta struct {
 	Start usage.Start
 	// Unknown names the topics of the baseline whose data is not known, so that they start empty.
 	Unknown []string
-	// AtMost is what those topics can add to one log directory on the way. It is 0 if they only grow towards their new size.
+	// AtMost is what those topics can add to one log directory on the way. It is 0 if their data cannot turn the answer.
 	AtMost calc.Bytes
-	// DependsOnToday reports that today's data can raise the peak: some topic keeps its records for longer, or the horizon ends before they expire.
+	// DependsOnToday reports that today's data can raise the peak: some topic keeps its records for longer, the horizon ends before they expire,
+	// or AtMost is not 0.
 	DependsOnToday bool
-	// AssumesSteadyState reports that [SteadyToday] applies.
-	AssumesSteadyState bool
+	// Assumed is what the way from today rests on, such as [SteadyToday].
+	Assumed []calc.Assumption
 	// Shrunk names the topics that get fewer partitions, which Kafka cannot do. ShrinksMeasured reports that one of them is known to exist.
 	Shrunk          []string
 	ShrinksMeasured bool
@@ -56,7 +57,7 @@ func (b *Baseline) diagnose(d *Description, topics []continuation) {
 	delta := d.change
 	delta.Topics = sync.OnceValue(func() []TopicChange { return b.topicChanges(d) })
 	for _, c := range topics {
-		if counted, _ := Specified(c.past.Topic); counted && c.now.Partitions < c.past.Partitions {
+		if c.addedPartitions() < 0 {
 			delta.Shrunk = append(delta.Shrunk, c.now.Name)
 			delta.ShrinksMeasured = delta.ShrinksMeasured || c.past.Present != nil
 		}
@@ -66,10 +67,13 @@ func (b *Baseline) diagnose(d *Description, topics []continuation) {
 		}
 	}
 	b.weighUnknownData(d, topics)
-	delta.AssumesSteadyState = slices.ContainsFunc(topics, continuation.assumesSteadyState)
-	if delta.AssumesSteadyState {
-		d.assumed = append(slices.Clip(d.assumed), SteadyToday)
+	if slices.ContainsFunc(topics, continuation.assumesSteadyState) {
+		delta.Assumed = append(delta.Assumed, SteadyToday)
 	}
+	if upload, isAssumed := d.uploadAssumption(); isAssumed {
+		delta.Assumed = append(delta.Assumed, upload)
+	}
+	d.assumed = slices.Concat(d.assumed, delta.Assumed)
 }
 
 // assumesSteadyState reports whether the topic starts with data that nobody has measured.
@@ -81,27 +85,53 @@ func (c continuation) assumesSteadyState() bool {
 func (b *Baseline) weighUnknownData(d *Description, topics []continuation) {
 	delta := d.change
 	var unknown calc.Bytes
-	var mayOvershoot bool
+	var stays bool // some of that data is not replaced within the horizon
 	for _, c := range topics {
-		if !c.isSame && keepsLonger(LogOf(b.d, c.past.Topic), LogOf(d, c.now)) {
-			delta.DependsOnToday = true
-			mayOvershoot = mayOvershoot || !b.onlyGrows(c.past.Topic, d, c.now)
+		if c.hasOwnSize || c.past.stored != nil || Unknown(b.d, c.past.Topic) || b.isNegligible(c.past) {
+			continue
 		}
-		if !c.hasOwnSize && c.past.stored == nil && !Unknown(b.d, c.past.Topic) && !b.isNegligible(c.past) {
-			delta.Unknown = append(delta.Unknown, c.now.Name)
-			delta.DependsOnToday = delta.DependsOnToday || c.past.outlastsHorizon
-			unknown = intmath.Add(unknown, c.past.mostInOneDir(BrokersOf(d)))
+		delta.Unknown = append(delta.Unknown, c.now.Name)
+		delta.DependsOnToday = delta.DependsOnToday || c.past.outlastsHorizon
+		unknown = intmath.Add(unknown, c.past.mostInOneDir(BrokersOf(d), c.now.Replication))
+		stays = stays || c.past.grows() && !keepsLonger(LogOf(d, c.now), LogOf(b.d, c.past.Topic))
+	}
+	if delta.Unknown == nil {
+		return
+	}
+
+	// Today's data fits today. It can only overfill a disk if the change needs more room, and if the settled level does not cover it.
+	isNew := func(t Topic) bool { return b.of(&t) == nil && t.HasThroughput() }
+	needsRoom := hasLessRoom(b.Brokers, BrokersOf(d)) || slices.ContainsFunc(d.Topics, isNew)
+	mayOvershoot := stays
+	for _, c := range topics {
+		needsRoom = needsRoom || c.now.Replication > c.past.Replication
+		if c.isSame {
+			continue
 		}
+		isLonger := keepsLonger(LogOf(b.d, c.past.Topic), LogOf(d, c.now))
+		delta.DependsOnToday = delta.DependsOnToday || isLonger
+		needsRoom = needsRoom || isLonger || d.dailyBytes(c.now) > b.d.dailyBytes(c.past.Topic)
+		mayOvershoot = mayOvershoot || !b.onlyGrows(c.past.Topic, d, c.now)
 	}
-	if mayOvershoot {
-		delta.AtMost = unknown
+	if needsRoom && mayOvershoot {
+		delta.AtMost, delta.DependsOnToday = unknown, true
 	}
+}
+
+// hasLessRoom reports whether a change leaves fewer or smaller log directories.
+func hasLessRoom(old, now usage.Cluster) bool {
+	perDir := func(c usage.Cluster) calc.Bytes { return c.Capacity() / calc.Bytes(max(c.DirCount(), 1)) }
+	return now.DirCount() < old.DirCount() || perDir(now) < perDir(old)
+}
+
+// grows reports whether a topic whose data is unknown still grows at the horizon.
+func (t *baselineTopic) grows() bool {
+	return slices.ContainsFunc(t.levels, func(l level) bool { return l.used == 0 })
 }
 
 // isNegligible reports whether a topic levels off below 1 % of today's fullest disk. It then hardly matters that it starts empty.
 func (b *Baseline) isNegligible(t *baselineTopic) bool {
-	grows := slices.ContainsFunc(t.levels, func(l level) bool { return l.used == 0 })
-	return !grows && !t.outlastsHorizon && t.mostInOneDir(BrokersOf(b.d)) < b.start.Used/100
+	return !t.grows() && !t.outlastsHorizon && t.mostInOneDir(BrokersOf(b.d), t.Replication) < b.start.Used/100
 }
 
 // keepsLonger reports whether a change lifts a limit on the records in the brokers' disks.
@@ -118,6 +148,8 @@ func keepsLonger(old, now calc.LogConfig) bool {
 // than in its new steady state.
 func (b *Baseline) onlyGrows(old *Topic, d *Description, t *Topic) bool {
 	irregular := []string{"produce.series", "steps", "backlog"}
-	return t.Partitions == old.Partitions && d.dailyBytes(t) >= b.d.dailyBytes(old) && LogOf(b.d, old).Compact == LogOf(d, t).Compact &&
+	was, now := LogOf(b.d, old), LogOf(d, t)
+	isAlike := was.Compact == now.Compact && (was.TieredCopy() || !now.TieredCopy()) && was.SegmentBytes <= now.SegmentBytes && was.SegmentMs <= now.SegmentMs
+	return isAlike && t.Partitions == old.Partitions && d.dailyBytes(t) >= b.d.dailyBytes(old) &&
 		!hasKey(b.d.settingsOf(old), irregular...) && !hasKey(d.settingsOf(t), irregular...)
 }

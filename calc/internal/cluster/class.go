@@ -29,7 +29,8 @@ type class struct {
 	stored  usage.Stored
 	resolved
 	simulated
-	settled *simulated // without stored; nil unless new records replace that data
+	settled    *simulated  // see [usage.Profile.Settled]
+	steadyFrom calc.Millis // see [usage.Profile.SteadyFrom]
 }
 
 // resolved is what the settings of a class say without a simulation.
@@ -37,9 +38,10 @@ type resolved struct {
 	input    calc.Input // without the horizon
 	err      error      // of calc.NewScenario
 	scenario calc.Scenario
-	settles  calc.Millis // when the local log has been through a retention cycle; Never
-	events   int64       // until its own horizon
-	sawtooth *sawtooth   // nil unless the log is constant
+	settles  calc.Millis        // when the local log has been through a retention cycle; Never
+	events   int64              // until its own horizon
+	sawtooth *sawtooth          // nil unless the log is constant
+	past     func() *usage.Past // always the same one, so that its logs are remembered
 }
 
 // simulated is the result of a class.
@@ -430,15 +432,25 @@ func (c *class) idle() bool {
 		!c.input.IsSet("produce.series") && !c.input.IsSet("burst.rate") && !c.input.IsSet("topic.peak")
 }
 
-// record keeps the envelope of a class's simulation. It is called for several classes at once, and changes only c.
+// record keeps the result of a class's simulation. It is called for several classes at once, and changes only c.
 func (r *runner) record(c *class, t *calc.Timeline) {
+	r.recordSizes(c, t)
+	for i, change := range r.d.Changes {
+		if _, ok := change.Do.(Set); ok && change.At <= t.Until() {
+			c.returns = append(c.returns, returnOf(t, i, change.At))
+		}
+	}
+}
+
+// recordSizes is the part of [runner.record] that does not seek in the timeline.
+func (r *runner) recordSizes(c *class, t *calc.Timeline) {
 	axis, until := r.axis(), t.Until()
 	c.low, c.high = axis.Series(t, c.scenario.SparseFiles())
 	if c.running > 0 {
 		rate := c.topic.Produce
 		continued := c.topic.continuer.Continue(c.topic.Name, c.running-1, usage.Conditions{
 			Axis: axis, Log: c.scenario.Log(), Broker: c.scenario.Broker(), Rate: measured.Over(calc.Bytes(rate.Amount()), rate.Per()),
-			PeaksOnly: r.noBrokers,
+			PeaksOnly: r.noBrokers, AfterFirstCheck: c.stored.Bytes > 0,
 		})
 		profile := continued.Profile()
 		c.low, c.high, c.cleaning, until = continued.Low, profile.High, profile.Cleaning, r.horizon
@@ -474,11 +486,8 @@ func (r *runner) record(c *class, t *calc.Timeline) {
 	if !c.scenario.Rate().Zero() && !slices.ContainsFunc(CurveKeys, c.input.IsSet) {
 		c.daily = usage.DailyWrites(c.scenario.MeanBytes(calc.Day), c.atPeak)
 	}
-	c.files, c.maps = t.Counts().OpenFiles, t.Counts().MemoryMaps
-	for i, change := range r.d.Changes {
-		if _, ok := change.Do.(Set); ok && change.At <= until {
-			c.returns = append(c.returns, returnOf(t, i, change.At))
-		}
+	if !c.topic.divisible { // its segments stand for no files
+		c.files, c.maps = t.Counts().OpenFiles, t.Counts().MemoryMaps
 	}
 }
 

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -42,35 +43,58 @@ func (b *Baseline) HandOver(d *Description) {
 	d.change = &Delta{Start: b.start, goals: b.goals, baseline: b}
 	topics := b.continuations(d)
 	for _, c := range topics {
-		if counted, _ := Specified(c.past.Topic); counted && c.now.Partitions > c.past.Partitions {
-			c.now.added = c.now.Partitions - c.past.Partitions
+		if added := c.addedPartitions(); added > 0 {
+			c.now.added = added
 		}
 		if !c.hasOwnSize && c.past.stored != nil {
-			b.continueTopic(c.past, d, c.now)
-			c.now.isSteady = c.isSame
+			c.handOver(d)
 		}
 	}
+	d.shareUploadQuota()
 	b.diagnose(d, topics)
 	d.change.AssumedToday = b.assumedToday(d, topics)
 }
 
-// continueTopic gives a topic the data that it has in the baseline.
-func (b *Baseline) continueTopic(past *baselineTopic, d *Description, t *Topic) {
-	stored := past.stored
-	if counted, _ := Specified(past.Topic); t.Partitions < len(stored) || !counted && t.countAssumed && t.Partitions != len(stored) {
+// keepsPartitions reports whether today's records stay in their partitions. If the count is only assumed, each side has its own.
+func (c continuation) keepsPartitions() bool {
+	counted, _ := Specified(c.past.Topic)
+	return !c.now.countAssumed || counted && !(c.past.countAssumed && c.past.size != nil)
+}
+
+// addedPartitions returns by how many partitions the change raises a known count. It is negative if it lowers it.
+func (c continuation) addedPartitions() int {
+	if counted, _ := Specified(c.past.Topic); !counted || !c.keepsPartitions() {
+		return 0
+	}
+	return c.now.Partitions - c.past.Partitions
+}
+
+// handOver gives a topic the data that it has in the baseline.
+func (c continuation) handOver(d *Description) {
+	t, stored := c.now, c.past.stored
+	if t.Partitions < len(stored) || t.Partitions > len(stored) && !c.keepsPartitions() {
 		stored = respread(stored, t.Partitions)
 	}
-	// Retention may be blocked for a topic that keeps more than it explains, or that a scan's forecast follows.
-	isBlocked := past.size != nil && isUnexplained(past.size) || ContinuerOf(d, t) != nil || hasKey(d.settingsOf(t), "timestamp.shift")
-	if !isBlocked {
+	t.isSteady = c.isSame
+	if c.past.Present == nil {
+		if !Unknown(d, t) {
+			t.stored = stored
+		}
+		return
+	}
+
+	// Retention may be blocked for a topic that keeps more than it explains, so its data stays as it was measured. A scan's forecast, and
+	// a simulation of shifted timestamps, find out what is deleted.
+	keepsTooMuch := c.past.size != nil && isUnexplained(c.past.size)
+	isForecast := ContinuerOf(d, t) != nil
+	kept := stored
+	if !keepsTooMuch && !isForecast && !hasKey(d.settingsOf(t), "timestamp.shift") {
 		log := StandIn(d, t).Apply(LogOf(d, t))
-		stored = convert(stored, func(s usage.Stored) usage.Stored { return s.Kept(log) })
+		kept = convert(stored, func(s usage.Stored) usage.Stored { return s.Kept(log) })
 	}
-	if past.Present != nil {
-		t.Present = slices.Concat(convert(stored, func(s usage.Stored) calc.Bytes { return s.Bytes }), make([]calc.Bytes, t.Partitions-len(stored)))
-		t.age = slices.MaxFunc(stored, func(a, b usage.Stored) int { return int(a.Age - b.Age) }).Age
-	}
-	if isDated := past.Present == nil || t.age > 0; isDated && !isBlocked && !Unknown(d, t) && backlogOf(d, t) == 0 {
+	t.Present = slices.Concat(convert(kept, func(s usage.Stored) calc.Bytes { return s.Bytes }), make([]calc.Bytes, t.Partitions-len(kept)))
+	t.age = slices.MaxFunc(kept, func(a, b usage.Stored) int { return cmp.Compare(a.Age, b.Age) }).Age
+	if isDated := t.age > 0 || isForecast; isDated && !keepsTooMuch && !Unknown(d, t) && backlogOf(d, t) == 0 {
 		t.stored = stored
 	}
 }
@@ -79,7 +103,7 @@ func (b *Baseline) continueTopic(past *baselineTopic, d *Description, t *Topic) 
 func respread(stored []usage.Stored, partitions int) []usage.Stored {
 	var all usage.Stored
 	for _, s := range stored {
-		all = usage.Stored{Bytes: intmath.Add(all.Bytes, s.Bytes), Age: max(all.Age, s.Age), Segment: max(all.Segment, s.Segment)}
+		all = usage.Stored{Bytes: intmath.Add(all.Bytes, s.Bytes), Age: max(all.Age, s.Age), Segment: max(all.Segment, s.Segment), Past: cmp.Or(all.Past, s.Past)}
 	}
 	all.Bytes /= calc.Bytes(partitions)
 	return slices.Repeat([]usage.Stored{all}, partitions)
@@ -89,7 +113,8 @@ func respread(stored []usage.Stored, partitions int) []usage.Stored {
 func SetStored(in *calc.Input, d *Description, t *Topic) {
 	stored := t.stored
 	if stored == nil && t.age > 0 && d.change == nil && !isUnexplained(t.size) {
-		stored = d.presentAt(t, t.age)
+		log := StandIn(d, t).Apply(LogOf(d, t))
+		stored = convert(t.Present, func(size calc.Bytes) usage.Stored { return usage.StoredBy(log, size, t.age) })
 	}
 	if stored == nil && d.change == nil {
 		return

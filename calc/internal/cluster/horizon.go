@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -86,6 +87,7 @@ func (r *runner) resolveAnew(c *class) *resolved {
 	if v.scenario, v.err = scenarioFor(v.input, r.d.Horizon); v.err != nil {
 		return v
 	}
+	v.past = sync.OnceValue(func() *usage.Past { return usage.PastOf(v.scenario.Plan()) })
 	v.events = infer.Events(v.scenario)
 	v.settles = settlingTime(v.input, v.scenario, c.rates[len(c.rates)-1])
 	if c.running == 0 && !c.unknown {
@@ -161,8 +163,13 @@ func withMargin(t calc.Millis) calc.Millis {
 func (r *runner) steadyHorizon() (horizon calc.Millis) {
 	for i := range r.classes {
 		c := &r.classes[i]
-		if horizon = max(horizon, c.scenario.Horizon()); c.settles > minHorizon && c.settles != calc.Never {
-			horizon = max(horizon, withMargin(c.settles))
+		horizon = max(horizon, c.scenario.Horizon())
+		settles := c.settles
+		if c.stored.Bytes > 0 {
+			settles = c.changed().SettlesBy()
+		}
+		if settles > minHorizon && settles != calc.Never {
+			horizon = max(horizon, withMargin(settles))
 		}
 	}
 	return horizon

@@ -16,7 +16,7 @@ import (
 type partition struct {
 	rate    calc.Rate
 	present calc.Bytes
-	stored  usage.Stored // in place of present; see [runner.startFromStored]
+	stored  usage.Stored // in place of present, unless it is running; see [runner.startFromStored]
 	unknown bool         // its throughput is unknown, and rate is zero
 	running int          // its number plus 1, if a [usage.Continuer] follows it
 	// share is its throughput relative to the average partition, if a series or bursts are skewed; otherwise it is zero.
@@ -47,8 +47,9 @@ func (r *runner) partitionsOf(t *Topic) (partitions []partition, key string, err
 			return nil, "produce", fmt.Errorf("produce=%s: the share of partition %d (%d/%d) is out of range; specify the rate per second", t.Produce.Text(), i, w, sum)
 		}
 		if i < len(t.stored) {
-			p.stored = usage.Stored{Bytes: t.stored[i].Bytes, Age: t.stored[i].Age} // the simulation rolls its own segments
-		} else if i < len(t.Present) {
+			p.stored = t.stored[i]
+		}
+		if i < len(t.Present) && (running || i >= len(t.stored)) {
 			p.present = t.Present[i]
 		}
 		if p.unknown = unknown; unknown && t.size != nil && i < len(t.size.Rates) && t.size.Rates[i] != measured.Unbounded {
@@ -56,7 +57,7 @@ func (r *runner) partitionsOf(t *Topic) (partitions []partition, key string, err
 		}
 		if r.grouped {
 			p.rate, p.present, w = groupRate(p.rate), calc.Bytes(usage.Group(int64(p.present))), usage.Group(w)
-			p.stored.Bytes = calc.Bytes(usage.Group(int64(p.stored.Bytes)))
+			p.stored = p.stored.Grouped()
 		}
 		if scaled {
 			p.share.num, p.share.den = w*int64(t.Partitions), sum

@@ -193,15 +193,19 @@ func (r *runner) stagger() {
 	sizes := r.sizes()
 	r.unstaggered = slices.Clip(sizes.Profiles)
 	for i, p := range sizes.Staggered(dirs).Profiles {
-		c := &r.classes[i]
-		if c.cleaning == nil {
-			continue
+		if c := &r.classes[i]; c.cleaning != nil {
+			p.Cleaning = nil
+			c.setSizes(p)
 		}
-		c.high, c.load.Bytes, c.cleaning = p.High, p.Peak, nil
-		c.low = c.low.Expanded(max(len(c.low), len(c.high)))
-		for k := range c.low {
-			c.low[k] = min(c.low[k], c.high.At(k))
-		}
+	}
+}
+
+// setSizes replaces the maximum sizes, and keeps the minimum ones below them.
+func (s *simulated) setSizes(p usage.Profile) {
+	s.high, s.load.Bytes, s.cleaning = p.High, p.Peak, p.Cleaning
+	s.low = s.low.Expanded(max(len(s.low), len(s.high)))
+	for k := range s.low {
+		s.low[k] = min(s.low[k], s.high.At(k))
 	}
 }
 
@@ -222,7 +226,13 @@ func (r *runner) simulateAll() {
 		logs := &surveyor{alive: alive}
 		return func(i int) {
 			r.simulate(i, logs)
+			if _, borrows := r.lenders[i]; borrows { // the goroutine of its lender writes its result
+				return
+			}
 			r.startFromStored(&r.classes[i], logs)
+			for _, k := range r.borrowers[i] {
+				r.startFromStored(&r.classes[k], logs)
+			}
 		}
 	})
 	r.boundKeyless()

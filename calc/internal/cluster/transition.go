@@ -1,61 +1,96 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // This file simulates the time in which new records replace those of today.
 
-// startFromStored adds today's data to a class that has been simulated from an empty log.
+// changed returns a class as a change to today's data.
+func (c *class) changed() usage.Changed {
+	changed := usage.Changed{Stored: c.stored, Plan: c.scenario.Plan(), Rate: c.finalRate(), Cycled: c.settles}
+	switch {
+	case c.input.IsSet("produce.stop"):
+		changed.Rate = 0
+	case c.running == 0 && !c.series && len(c.rates) == 1: // the average of a daily pattern is not its base rate
+		changed.Rate = cmp.Or(c.past().Rate(), changed.Rate)
+	}
+	return changed
+}
+
+// startFromStored adds today's data to a class that has been simulated from an empty log, and finds where it settles. The forecast of a running
+// partition has that data already.
 func (r *runner) startFromStored(c *class, logs *surveyor) {
-	if c.stored.Bytes == 0 {
+	c.steadyFrom = r.axis().SteadyFrom(c.scenario.Log(), c.settles)
+	if c.stored.Bytes == 0 || c.high == nil { // a canceled run leaves classes without sizes
+		return
+	}
+	if c.running > 0 {
+		c.adopt(c.changed().Forecast(r.axis(), c.profile()))
 		return
 	}
 	empty := c.simulated
 	var early simulated
-	p, joined := r.axis().FromStored(empty.profile(), c.settles, func(until calc.Millis) usage.Profile {
-		if c.topic.isSteady && c.sawtooth != nil && c.sawtooth.period == 0 && c.cleaning == nil && until < r.horizon {
-			settled := int(c.settles/r.span()) + 1 // the log only repeats its later cycles, which need no second simulation
-			early = empty
-			early.low, early.high = empty.low.From(settled), empty.high.From(settled)
-			return early.profile()
-		}
+	p, joined, isReplaced := c.changed().Follow(r.axis(), empty.profile(), func(until calc.Millis) usage.Profile {
 		early = r.simulateStored(c, until, logs)
 		return early.profile()
 	})
-	if p.Settled != nil {
-		c.settled = &empty
-	}
 	if joined == r.axis().Len() {
 		c.simulated = early
+	} else {
+		c.low = early.low.Then(joined, empty.low)
+		c.files, c.maps = max(empty.files, early.files), max(empty.maps, early.maps)
+		if early.load.Bytes > empty.load.Bytes {
+			c.atPeak = early.atPeak
+		}
+	}
+	if isReplaced {
+		c.settled = &empty
+	}
+	c.adopt(p)
+}
+
+// adopt gives a class the sizes of a profile that starts from today's data.
+func (c *class) adopt(p usage.Profile) {
+	c.high, c.cleaning, c.load.Bytes, c.steadyFrom = p.High, p.Cleaning, p.Peak, p.SteadyFrom
+	if p.Settled == nil || c.settled != nil {
 		return
 	}
-	c.low, c.high, c.cleaning, c.load.Bytes = early.low.Then(joined, empty.low), p.High, p.Cleaning, p.Peak
-	c.files, c.maps = max(empty.files, early.files), max(empty.maps, early.maps)
-	if early.load.Bytes > empty.load.Bytes {
-		c.atPeak = early.atPeak
+	settled := c.simulated
+	settled.setSizes(*p.Settled)
+	for _, part := range []*calc.Bytes{&settled.atPeak.Log, &settled.atPeak.AwaitingLog} { // the same share of the lower peak
+		*part = calc.Bytes(intmath.MulDiv(int64(*part), int64(p.Settled.Peak), int64(max(p.Peak, 1))))
 	}
+	c.settled = &settled
 }
 
 // simulateStored follows a class from today's data until some time.
 func (r *runner) simulateStored(c *class, until calc.Millis, logs *surveyor) simulated {
+	if c.topic.isSteady && c.sawtooth != nil && c.sawtooth.period == 0 && until < r.horizon {
+		settled := int(c.settles/r.span()) + 1 // the log only repeats its later cycles, which need no second simulation
+		later := c.simulated
+		later.low, later.high, later.cleaning = c.low.From(settled), c.high.From(settled), c.cleaning.From(settled)
+		return later
+	}
 	simulate := func() (*simulated, bool) {
 		own := *c
 		own.sawtooth = nil
-		_ = own.input.Set("backlog", c.stored.Bytes.Text()) // these are valid values
-		_ = own.input.Set("backlog.rate", presentRate)
-		_ = own.input.Set("backlog.age", c.stored.Age.Text())
-		s, err := scenarioFor(own.input, until)
+		var err error
+		if until > c.scenario.Horizon() {
+			own.scenario, err = scenarioFor(c.input, until)
+		}
 		if err != nil { // it has too many segments to simulate, so none of them counts as deleted
-			own.high = usage.Raise(c.high.Expanded(len(c.high)), c.stored.Bytes)
-			own.load.Bytes, own.cleaning = slices.Max(own.high), nil
+			own.setSizes(usage.NewProfile(usage.Raise(slices.Clone(c.high), c.stored.Bytes)))
 			return &own.simulated, true
 		}
-		own.scenario, own.returns = s, nil
-		r.record(&own, logs.surveyUntil(s.Plan(), r.span(), nil))
+		plan := own.scenario.Plan()
+		plan.Until = until
+		r.recordSizes(&own, logs.surveyUntil(c.stored.Continue(plan), r.span(), nil))
 		return own.toRemember(), !logs.canceled
 	}
 	if r.d.changesConfig() { // the result then depends on more than its input

@@ -347,9 +347,10 @@ func (r *runner) topicOf(change Change, name string) *Topic {
 }
 
 // checkSizes reports log directories that are smaller than their initial contents in the files. A size from a
-// setting may be that on other disks, so it is no mistake: the log directory is then full from the start.
+// setting may be that on other disks, so it is no mistake: the log directory is then full from the start. Nor is a change
+// that overfills it.
 func (r *runner) checkSizes(c *placement.Cluster) {
-	if !slices.ContainsFunc(r.d.Topics, func(t Topic) bool { return t.Present != nil }) {
+	if r.d.change != nil || !slices.ContainsFunc(r.d.Topics, func(t Topic) bool { return t.Present != nil }) {
 		return
 	}
 	present := make([]calc.Bytes, len(c.Dirs()))

@@ -97,6 +97,7 @@ func (r *runner) workload() *Workload {
 func (r *runner) sizes() *usage.Workload {
 	w := &usage.Workload{Axis: r.axis(), Profiles: convert(r.classes, func(c class) usage.Profile {
 		p := c.profile()
+		p.SteadyFrom = c.steadyFrom
 		if c.settled != nil {
 			p.Settled = new(c.settled.profile())
 		}

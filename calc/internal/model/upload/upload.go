@@ -34,9 +34,11 @@ func Of(log sim.LogConfig, quota units.Bytes, rate units.ByteRate) Load {
 		return Load{}
 	}
 	segment := min(int64(log.SegmentBytes), intmath.MulDiv(int64(rate), int64(log.MaxSegmentMs()), int64(units.Second)))
-	allowed := max(int64(quota), segment/windowSeconds, 1)
-	return Load{rate, intmath.MulDiv(int64(rate), whole, allowed)}
+	return Load{rate, intmath.MulDiv(int64(rate), whole, allowed(quota, units.Bytes(segment)))}
 }
+
+// allowed returns the bytes per second that a quota lets through in segments of some size.
+func allowed(quota, segment units.Bytes) int64 { return int64(max(quota, segment/windowSeconds, 1)) }
 
 // Plus returns the load of both.
 func (l Load) Plus(other Load) Load {

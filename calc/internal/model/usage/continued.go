@@ -25,6 +25,8 @@ type Conditions struct {
 	Rate   measured.PerDay // of the whole topic
 	// PeaksOnly saves the simulation of the lower end, which is then 0.
 	PeaksOnly bool
+	// AfterFirstCheck leaves out what the first retention check deletes, as [Stored.Continue] does.
+	AfterFirstCheck bool
 }
 
 // Continued is the size of a replica in each interval.

@@ -5,7 +5,9 @@ import "github.com/partsize/partsize/calc/sim"
 // Outlined returns a plan whose survey is faster for a plain log. The timeline of such a log has only the peaks, the maximums of open
 // files and memory maps, and what [Axis.Series] reads.
 func Outlined(p sim.Plan) sim.Plan {
-	p.Steps = outlinedSteps{p.Steps}
+	if _, isOutlined := p.Steps.(resumedSteps); !isOutlined {
+		p.Steps = outlinedSteps{p.Steps}
+	}
 	return p
 }
 

@@ -1,6 +1,7 @@
 package usage
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -148,18 +149,25 @@ func (t *Transition) HighestAt() units.Millis {
 	return FirstAt(t.Highest.Series, t.Highest.Peak-t.Highest.Peak/500, t.Span)
 }
 
-// SettlesAt returns when the usage reaches the settled level. It means nothing for logs that keep growing.
+// SettlesAt returns when the usage reaches the range in which it stays. It means nothing for logs that keep growing.
 func (t *Transition) SettlesAt() units.Millis {
-	series := t.Highest.Series
-	level := t.Settled.Peak
-	if t.Highest.Broker != t.Settled.Broker || t.Highest.Path != t.Settled.Path || t.Highest.Seed != t.Settled.Seed {
-		level = min(level, slices.Max(series[len(series)*9/10:])) // another disk is the fullest in the end
+	var steadyFrom units.Millis
+	for i := range t.evaluation.Profiles {
+		steadyFrom = max(steadyFrom, t.evaluation.Profiles[i].SteadyFrom)
 	}
-	if t.Overshoots() {
-		return units.Millis(intervalsUntilWithin(series, 0, intmath.Add(level, level/100))) * t.Span
-	}
-	if series[0] >= level-t.tolerance() {
+	series := Series(t.Highest.Series)
+	steady := series.From(int(cmp.Or(steadyFrom, t.evaluation.Horizon/2)/t.Span) + 1)
+	least, most := slices.Min(steady), slices.Max(steady)
+	// The peaks of the partitions coincide in other ways on the way, and the end of a constant log is drawn at its peak.
+	margin := max(most/100, t.Highest.Peak/500)
+	at := intervalsUntilWithin(series, least-margin, intmath.Add(most, margin))
+	if at == 0 {
 		return 0
 	}
-	return FirstAt(series, min(level-level/200, t.Highest.Peak), t.Span)
+	// The usage enters that range a little before it stops rising or falling.
+	isRising := series[at-1] < least
+	for at+1 < len(series) && (isRising && series[at+1] > series[at] || !isRising && series[at] > max(series[at+1], most)) {
+		at++
+	}
+	return units.Millis(at) * t.Span
 }

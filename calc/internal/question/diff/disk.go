@@ -142,8 +142,8 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 	d.Exceeded = d.Exceeded || d.Filling != nil
 	r.Disk = d
 	r.Assumed = cluster.MergeAssumptions(r.Assumed, cluster.Assumed(after.Description))
-	if r.delta != nil && r.delta.AssumesSteadyState && !today.IsFull() {
-		r.Assumed = append(r.Assumed, cluster.SteadyToday)
+	if r.delta != nil && !today.IsFull() {
+		r.Assumed = append(r.Assumed, r.delta.Assumed...)
 	}
 	return nil
 }

@@ -74,6 +74,7 @@ func (r *Result) handOver(before, after *side, topics []Topic, progress func(don
 	if r.baseline, err = cluster.NewBaseline(before.describing(old), usage.Goals{}, usage.Goals{}, progress); err != nil {
 		r.baseline = new(cluster.Baseline) // there are no such topics, or their simulation reports the error
 	}
+	r.baseline.Brokers = cluster.BrokersOf(before.Description)
 	changed := after.describing(now)
 	changed.Brokers = after.Brokers
 	r.baseline.HandOver(changed)

@@ -116,12 +116,19 @@ func (l *Logs) Continue(name string, partition int, c sums.Conditions) sums.Cont
 	p, config := t.partitions[partition], t.planned
 	p.setTopicRate(estimate.PerDay(c.Rate))
 	config.log, config.broker = c.Log, c.Broker
+	skipsCheck := c.AfterFirstCheck && m.times[1] > 1
+	if skipsCheck {
+		m.times = slices.Insert(m.times, 1, min(sum(config.deletionTime(), calc.Second), m.times[1]-1))
+	}
 	r := *p.fullest()
 	r.partition = &p
 	r.pause = pause{} // it stands for all replicas; [Logs.Observed] reports the pause
 	buffer := slices.Grow(f.usage[:0], len(m.times))[:len(m.times)]
 	*f = forecaster{model: &m, usage: buffer, sizeSeries: f.sizeSeries, shapes: map[shape]*sample{}, noLow: c.PeaksOnly, noHigh: !l.upper}
 	u := f.usageOf(&r, &config)
+	if skipsCheck {
+		u = u[1:]
+	}
 
 	out := sums.Continued{Low: make([]calc.Bytes, c.Len()), High: make([]calc.Bytes, c.Len())}
 	// u has a level for each time, and out one for each span between two times. The mean and high of a level are the peak since the

@@ -1,0 +1,182 @@
+package usage
+
+import (
+	"reflect"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/memo"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file simulates the past of a log under today's settings, and continues that log with those of a change. So its segments keep their
+// bounds and their timestamps, and stay uploaded or cleaned.
+
+// Traffic is what the producers of a plan have written before its time 0.
+type Traffic interface {
+	// Pattern returns the bytes of an average day, and the time after which the throughput repeats. That is 0 if it is constant.
+	Pattern() (daily units.Bytes, period units.Millis)
+	// Lasting returns the appends of some time before today. They begin at or after time 0, and end before now.
+	Lasting(time units.Millis) (steps sim.StepSource, now units.Millis)
+	// AtOnce returns appends that write some bytes at time 0, with the timestamps of the time since some age.
+	AtOnce(size units.Bytes, age units.Millis) sim.StepSource
+}
+
+// Past is the settings and the traffic that have written today's log. Logs are remembered by its address.
+type Past struct {
+	plan    sim.Plan // without steps
+	traffic Traffic
+}
+
+// PastOf returns the past of a plan of package calc. Its steps have the traffic, because that package would have to keep an exported name forever.
+func PastOf(today sim.Plan) *Past {
+	traffic := today.Steps.(interface{ PastTraffic() Traffic }).PastTraffic()
+	today.Steps = nil
+	return &Past{today, traffic}
+}
+
+// Measured returns the data of a log with a known size. age is 0 if it is unknown.
+func (p *Past) Measured(size units.Bytes, age units.Millis) Stored {
+	log := p.plan.Log
+	local, _ := log.LocalRetention()
+	if log.TieredCopy() && local >= 0 && age > local { // the oldest record may be only in remote storage
+		age = min(age, max(local, p.timeToWrite(size)))
+	}
+	s := StoredBy(log, size, age)
+	s.Past = p
+	return s
+}
+
+// Rate returns the average throughput.
+func (p *Past) Rate() units.ByteRate {
+	daily, _ := p.traffic.Pattern()
+	return units.ByteRate(daily / units.Bytes(units.Day/units.Second))
+}
+
+func (p *Past) timeToWrite(size units.Bytes) units.Millis {
+	daily, _ := p.traffic.Pattern()
+	if daily == 0 {
+		return units.Never
+	}
+	return units.Millis(intmath.MulDiv(int64(size), int64(units.Day), int64(daily)))
+}
+
+// TimeToFill returns when a log that only retention limits has its average size, halfway between two deletions. ahead is by how much its
+// timestamps are in the future. The result is 0 if nothing was written, and Never if nothing limits the log.
+func (p *Past) TimeToFill(ahead units.Millis) units.Millis {
+	daily, period := p.traffic.Pattern()
+	if daily == 0 {
+		return 0
+	}
+	log := p.plan.Log
+	retention, sizeLimit := log.LocalRetention()
+	kept := units.Never
+	if !log.Delete && !log.TieredCopy() {
+		return kept
+	}
+	if retention >= 0 {
+		kept = intmath.Add(retention, ahead)
+	}
+	further := log.FileDeleteDelayMs // deleted files are part of today's usage
+	if sizeLimit >= 0 && p.timeToWrite(sizeLimit) < kept {
+		kept = p.timeToWrite(sizeLimit)
+		further = intmath.Add(further, period) // quiet hours need longer to reach the limit
+	}
+	roll := max(min(log.MaxSegmentMs(), p.timeToWrite(log.SegmentBytes)), 1)
+	halfway := intmath.Add(roll/2, p.plan.Broker.RetentionCheckInterval/2)
+	return intmath.Add(intmath.Add(kept, halfway), further/roll*roll)
+}
+
+// After returns the data of a log that has been written for some time.
+func (p *Past) After(time units.Millis) Stored {
+	if time == 0 {
+		return Stored{}
+	}
+	size := Stored{Past: p, written: time}.log().Usage().Log
+	s := StoredBy(p.plan.Log, size, min(time, p.timeToWrite(size)))
+	s.Past, s.written = p, time
+	return s
+}
+
+// recentPasts has the logs of today, up to a limit in bytes. Each fix that is tried, and each edit of a change, starts from the same ones.
+var recentPasts = memo.New(32<<20, func(_ Stored, log *sim.Simulation) int {
+	const perLog, perSegment = 2 << 10, 256
+	u := log.Usage()
+	return perLog + perSegment*int(u.OpenFiles+u.RemoteSegments)
+})
+
+// log returns the simulation that has written the data. It is shared, and must not be advanced.
+func (s Stored) log() *sim.Simulation {
+	plan := s.Past.plan
+	if s.written == 0 {
+		key := Stored{Past: s.Past, Bytes: s.Bytes, Age: s.Age}
+		return recentPasts.Get(key, func() *sim.Simulation { return s.writtenAtOnce(plan.Cleaner) })
+	}
+	return recentPasts.Get(Stored{Past: s.Past, written: s.written}, func() *sim.Simulation {
+		steps, now := s.Past.traffic.Lasting(s.written)
+		plan.Steps, plan.Until = steps, now-1
+		return atEnd(plan)
+	})
+}
+
+// writtenAtOnce returns a log with exactly the size and the age of the data. No retention check and no cleaning has seen it yet.
+func (s Stored) writtenAtOnce(cleaner *sim.CleanerConfig) *sim.Simulation {
+	var steps sim.StepList
+	var end units.Offset
+	appends := s.Past.traffic.AtOnce(s.Bytes, s.Age)
+	for step, ok := appends.Next(); ok; step, ok = appends.Next() {
+		run := step.Do.(sim.Append)
+		end += units.Offset(run.Count * run.Batches * run.Records)
+		steps = append(steps, step)
+	}
+	plan := s.Past.plan
+	if plan.Log.TieredCopy() {
+		steps = append(steps, sim.Step{Do: sim.CopiedTo{Offset: end - 2}}) // never the active segment
+	}
+	plan.Steps, plan.Until, plan.Cleaner = &steps, 0, cleaner
+	return atEnd(plan)
+}
+
+// atEnd simulates a plan without any statistics. Seeking skips over equal segments.
+func atEnd(plan sim.Plan) *sim.Simulation { return sim.Summary{}.Timeline(plan).At(plan.Until) }
+
+// Continue returns a plan that begins with the data, just after the first retention check under its settings. It is [Outlined], and only for
+// a survey.
+func (s Stored) Continue(plan sim.Plan) sim.Plan {
+	var past *sim.Simulation
+	if cleans := plan.Log.Compact || plan.Cleaner != nil; cleans && !reflect.DeepEqual(plan.Cleaner, s.Past.plan.Cleaner) {
+		past = s.writtenAtOnce(plan.Cleaner) // a log has one model of its keys, and the new one must not change today's size
+	} else {
+		past = s.log()
+	}
+	if s.AwaitsUpload(plan.Log) && plan.Remote != nil && s.uploadRate(plan) == s.QuotaShare {
+		shared := *plan.Remote
+		// The latency passes while the partition waits for the quota.
+		shared.Upload, shared.UploadLatency = units.RateOf(units.Bytes(s.QuotaShare), units.Second), 0
+		plan.Remote = &shared
+	}
+	plan.Steps = resumedSteps{outlinedSteps{plan.Steps}, past}
+	return plan
+}
+
+// resumedSteps passes today's log to package sim, as [outlinedSteps] passes its choice.
+type resumedSteps struct {
+	outlinedSteps
+	past *sim.Simulation
+}
+
+func (s resumedSteps) Past() *sim.Simulation { return s.past }
+
+// AwaitsUpload reports whether a config turns tiering on for the data.
+func (s Stored) AwaitsUpload(log sim.LogConfig) bool {
+	return s.Bytes > 0 && s.Past != nil && log.TieredCopy() && !s.Past.plan.Log.TieredCopy()
+}
+
+// uploadRate returns how fast a plan with remote storage uploads the data.
+func (s Stored) uploadRate(plan sim.Plan) units.ByteRate {
+	own := units.ByteRate(max(plan.Remote.Upload.PerSecond(), 1))
+	if s.QuotaShare > 0 {
+		return min(own, s.QuotaShare)
+	}
+	return own
+}

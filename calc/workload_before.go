@@ -1,0 +1,58 @@
+package calc
+
+import (
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// earlierTraffic is a workload before its time 0. It has the throughput of that time, and all that recurs. It is a [usage.Traffic].
+type earlierTraffic struct {
+	work         workload
+	atAppendTime bool // see [source.storedAtAppendTime]
+}
+
+// PastTraffic is for [usage.PastOf].
+func (s *source) PastTraffic() usage.Traffic {
+	w := *s.w
+	w.backlog, w.history, w.runCache = backlog{}, history{}, nil
+	w.growth, w.stop = 0, Never
+	if !w.burstsInPast() {
+		w.burst = Rate{}
+	}
+	if repeatsAll := w.cycle.repeats() && w.cycle.from == 0; len(w.series) > 0 && !repeatsAll {
+		w.rate = w.rateBeforeSeries()
+		w.series, w.cycle = nil, seriesCycle{}
+	}
+	w.setUnit()
+	// Timestamps stand for the modification times that give segments without any their age.
+	return &earlierTraffic{w, s.storedAtAppendTime || w.stamp.Kind == AbsentTimestamp}
+}
+
+func (p *earlierTraffic) Pattern() (daily Bytes, period Millis) {
+	if p.work.start > 0 { // the producers have yet to start
+		return 0, 0
+	}
+	amount, per := p.work.finalByteRate().Ratio()
+	return Bytes(intmath.MulDiv(amount, int64(Day), int64(max(per, 1)))), p.work.period()
+}
+
+func (p *earlierTraffic) Lasting(time Millis) (steps StepSource, now Millis) {
+	w := p.work
+	whole := 7 * Day // so that the pattern continues at the place where the change begins it
+	if w.cycle.repeats() {
+		whole = w.cycle.length()
+	}
+	now = (time/whole + 1) * whole
+	w.first = w.recurringBefore(now).first
+	w.start, w.until = max(now-time, w.start), now-1
+	return w.newSource(nil), now
+}
+
+func (p *earlierTraffic) AtOnce(size Bytes, age Millis) StepSource {
+	w := p.work
+	w.history = history{size, age}
+	w.start, w.until = 1, 0
+	source := w.played().newSource(nil)
+	source.storedAtAppendTime = p.atAppendTime
+	return source
+}
