@@ -158,16 +158,21 @@ func (t *Transition) SettlesAt() units.Millis {
 	series := Series(t.Highest.Series)
 	steady := series.From(int(cmp.Or(steadyFrom, t.evaluation.Horizon/2)/t.Span) + 1)
 	least, most := slices.Min(steady), slices.Max(steady)
-	// The peaks of the partitions coincide in other ways on the way, and the end of a constant log is drawn at its peak.
-	margin := max(most/100, t.Highest.Peak/500)
-	at := intervalsUntilWithin(series, least-margin, intmath.Add(most, margin))
-	if at == 0 {
+	margin := max(most/100, t.Highest.Peak/500) // the peaks of the partitions coincide in other ways on the way
+	// A log that has settled may be drawn flat at its peak, so the dips of its segments are missing from that range.
+	dips := max(intmath.Add(t.Today.Swing, t.Today.Swing), most/20)
+	at := intervalsUntilWithin(series, least-dips, intmath.Add(most, margin))
+	if at == 0 && series[0] >= least-t.tolerance() {
 		return 0
 	}
-	// The usage enters that range a little before it stops rising or falling.
-	isRising := series[at-1] < least
-	for at+1 < len(series) && (isRising && series[at+1] > series[at] || !isRising && series[at] > max(series[at+1], most)) {
-		at++
+	// The usage comes near that range a little before it stops rising or falling.
+	isRising := at == 0 || series[at-1] < least
+	for ; at+1 < len(series); at++ {
+		stillRises := isRising && series[at] < max(series[at+1]-margin/100, least-margin)
+		stillFalls := !isRising && series[at] > max(series[at+1], most)
+		if !stillRises && !stillFalls {
+			break
+		}
 	}
 	return units.Millis(at) * t.Span
 }
