@@ -100,14 +100,17 @@ func (q Service) check(j *job, c *scenario.ServiceCheck) (*Answer, error) {
 	return j.planned(q, a), nil
 }
 
-// boundKeyless replaces the throughput of the topics whose missing key count hardly matters by their size in the other questions. The
+// boundKeyless replaces the throughput of the topics whose missing key count or limit hardly matters by their size in the other questions. The
 // rules of a service would ask for the keys.
 func (j *job) boundKeyless(r *provider.Request) {
 	if r.Service == nil || len(r.Topics) < 2 || r.Limits().Scope != provider.BrokerStorage {
 		return
 	}
 	c, err := j.in.Cluster()
-	if err != nil || !slices.ContainsFunc(c.Topics, func(t cluster.Topic) bool { return t.HasThroughput() && cluster.LacksKeys(c.Description, &t) }) {
+	isUnbounded := func(t cluster.Topic) bool {
+		return t.HasThroughput() && (cluster.LacksKeys(c.Description, &t) || cluster.NeverDeleted(c.Description, &t))
+	}
+	if err != nil || !slices.ContainsFunc(c.Topics, isUnbounded) {
 		return
 	}
 	w, _, err := cluster.SimulateSizes(c.Description, func(int, int) bool { return r.Yield() })
@@ -116,7 +119,7 @@ func (j *job) boundKeyless(r *provider.Request) {
 	}
 	for _, t := range w.Topics {
 		i := slices.IndexFunc(r.Topics, func(own provider.Topic) bool { return own.Name == t.Name })
-		if p := &w.Profiles[t.Profiles[0]]; i >= 0 && cluster.KeysBounded(c.Description, w, t) {
+		if p := &w.Profiles[t.Profiles[0]]; i >= 0 && cluster.IsNegligible(w, t) {
 			r.Topics[i].Config.Reset("produce")
 			_ = r.Topics[i].Set("topic.produce", "0") // both values are valid
 			_ = r.Topics[i].Set("partition.size", p.Peak.Text())

@@ -10,7 +10,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/measured"
 )
 
-// This file handles compacted topics without a key count. The simulation takes every key as unique, so they never stop growing.
+// This file handles compacted topics without a key count. The simulation takes every key as unique, so they never stop growing. Such a
+// topic, or one with unlimited retention, decides nothing if it is negligible.
 
 // ExpectPeak says how full a solver is going to make the fullest log directory, whatever the topics of an attempt store.
 func ExpectPeak(d *Description, peak calc.Bytes) { d.expectedPeak = peak }
@@ -25,8 +26,13 @@ func assumesKeys(s *calc.Scenario) bool {
 	return compacts && c.Enabled && c.KeysAssumed
 }
 
-// isKeyless reports whether a class grows only because its keys are taken as unique. A scan has its own forecast of them.
-func (c *class) isKeyless() bool { return c.growing && c.running == 0 && assumesKeys(&c.scenario) }
+// isUnbounded reports whether nothing is known to limit a class: its keys are taken as unique, or its retention is unlimited.
+func (c *class) isUnbounded() bool {
+	if assumesKeys(&c.scenario) {
+		return c.growing || c.running > 0
+	}
+	return c.growing && c.settles == calc.Never && !c.input.IsSet("produce.growth")
+}
 
 // writtenIn returns what a partition receives in some time, also beyond the horizon, if each day is like its busiest.
 func (c *class) writtenIn(time calc.Millis) calc.Bytes {
@@ -34,46 +40,75 @@ func (c *class) writtenIn(time calc.Millis) calc.Bytes {
 	return measured.Over(c.scenario.MostBytes(day), day).In(time)
 }
 
-// boundKeyless counts the keyless topics as settled if their writes of a year, or of a longer horizon, are under 1 % of the fullest log
+// growthUntil returns the most that an unbounded replica gains from today until some time. A scan's forecast may be above its average writes.
+func (c *class) growthUntil(until, horizon calc.Millis) calc.Bytes {
+	if c.running == 0 {
+		return c.writtenIn(until)
+	}
+	return max(c.writtenIn(until), measured.Over(c.load.Bytes-c.high[0], horizon).In(until))
+}
+
+// boundKeyless counts the unbounded topics as settled if their writes of a year, or of a longer horizon, are under 1 % of the fullest log
 // directory. Unless a horizon was specified, they then have their size at the end of that year.
 func (r *runner) boundKeyless() {
-	if !slices.ContainsFunc(r.classes, func(c class) bool { return c.isKeyless() }) {
+	if !slices.ContainsFunc(r.classes, func(c class) bool { return c.isUnbounded() }) {
 		return
 	}
-	dirs, until := int64(max(BrokersOf(r.d).DirCount(), 1)), max(PlannedTime, r.d.Horizon)
-	var added, stored calc.Bytes
-	for _, t := range r.topics {
+	until := max(PlannedTime, r.d.Horizon)
+	for _, i := range r.negligibleClasses(until) {
+		c := &r.classes[i]
+		c.growing, c.keysBounded = false, true
+		if HorizonChosen(r.d) || c.running > 0 && limit.Expires(c.scenario.Log()) {
+			continue
+		}
+		c.load.Bytes += c.writtenIn(max(until-r.horizon, 0))
+		c.high = convert(c.high, func(calc.Bytes) calc.Bytes { return c.load.Bytes }) // a curve that creeps up would peak only at its end
+	}
+}
+
+// negligibleClasses returns the unbounded classes that [runner.boundKeyless] applies to. A topic that exceeds the limit by itself does not
+// count against the others.
+func (r *runner) negligibleClasses(until calc.Millis) (classes []int) {
+	dirs := int64(max(BrokersOf(r.d).DirCount(), 1))
+	isBounded := func(i int) bool { return i == internalClass || !r.classes[i].isUnbounded() }
+	var stored calc.Bytes
+	growths := make([]calc.Bytes, len(r.topics)) // in one log directory
+	for k, t := range r.topics {
 		var hottest calc.Bytes
 		for n, i := range t.classes {
-			if i != internalClass && r.classes[i].isKeyless() {
-				hottest = max(hottest, r.classes[i].writtenIn(until))
+			if !isBounded(i) {
+				hottest = max(hottest, r.classes[i].growthUntil(until, r.horizon))
 			} else if i != internalClass {
 				stored = intmath.Add(stored, calc.Bytes(intmath.Mul(int64(r.classes[i].load.Bytes), int64(t.replicasOf(n)))))
 			}
 		}
 		onOneDir := intmath.MulDivUp(int64(len(t.classes)), min(int64(t.mostReplicas()), dirs), dirs)
-		added = intmath.Add(added, calc.Bytes(intmath.Mul(int64(hottest), onOneDir)))
+		growths[k] = calc.Bytes(intmath.Mul(int64(hottest), onOneDir))
 	}
-	if added >= cmp.Or(r.d.expectedPeak, stored/calc.Bytes(dirs))/100 {
-		return
-	}
-	for i := range r.classes {
-		c := &r.classes[i]
-		if !c.isKeyless() {
+	most := cmp.Or(r.d.expectedPeak, stored/calc.Bytes(dirs)) / 100
+	var added calc.Bytes
+	matters := map[int]bool{} // topics can share a class
+	for k, t := range r.topics {
+		if growths[k] < most {
+			added, classes = intmath.Add(added, growths[k]), append(classes, t.classes...)
 			continue
 		}
-		c.growing, c.keysBounded = false, true
-		if r.horizon < until && !HorizonChosen(r.d) {
-			c.load.Bytes += c.writtenIn(until - r.horizon)
-			c.high = convert(c.high, func(calc.Bytes) calc.Bytes { return c.load.Bytes })
+		for _, i := range t.classes {
+			matters[i] = true
 		}
 	}
+	if added >= most {
+		return nil
+	}
+	slices.Sort(classes)
+	return slices.DeleteFunc(slices.Compact(classes), func(i int) bool { return isBounded(i) || matters[i] })
 }
 
-// KeysBounded reports whether a topic of a simulated description has no key count, but is too small for that to matter.
-func KeysBounded(d *Description, w *Workload, t WorkloadTopic) bool {
+// IsNegligible reports whether a simulated topic has no key count or no retention limit, but is too small for that to matter.
+func IsNegligible(w *Workload, t WorkloadTopic) bool {
 	p := &w.Profiles[t.Profiles[0]]
-	return !p.Growing && assumesKeys(&p.Scenario) && !limit.Expires(p.Scenario.Log()) && !d.isContinued(t.Name)
+	isUnlimited := p.Settles == calc.Never && p.Rate > 0
+	return !p.Growing && (assumesKeys(&p.Scenario) || isUnlimited) && !limit.Expires(p.Scenario.Log())
 }
 
 // Keyless returns the topics of a simulated description whose missing key count matters, by whether they have a measured size.
