@@ -1,5 +1,7 @@
 package answer
 
+import "github.com/partsize/partsize/calc/internal/load/scenario"
+
 // This file has what differs for the data of disk.used, which is no topic.
 
 // asToday is [scenario.Scenario.AsToday].
@@ -7,3 +9,14 @@ func (s *Scenario) asToday() *Scenario { return &Scenario{s.in.AsToday(), s.link
 
 // selectsDiskUsage reports whether a question about one topic would be about that data.
 func (s *Scenario) selectsDiskUsage() bool { return s.in.DiskUsed() != "" && s.in.Selected == "" }
+
+// besideDiskUsage returns a change with a baseline as that of the one existing topic which it names beside that data, if there is one.
+func (c Change) besideDiskUsage() Change {
+	c.Before, c.After = c.Before.asToday(), c.After.asToday()
+	name := changedTopic(c.Before.in.Settings, c.After.in.Settings)
+	if c.Before.selectsDiskUsage() && c.Before.in.HasTopic(name) && !c.After.in.ChangesUndescribed() && c.After.in.AddedTopics() == nil {
+		selects := func(in *scenario.Input) { in.Selected, in.SharesSettings = name, true }
+		c.Before, c.After = c.Before.edited(selects), c.After.edited(selects)
+	}
+	return c
+}

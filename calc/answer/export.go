@@ -42,6 +42,12 @@ func Export(ctx context.Context, c Change, format export.Format) (export.Output,
 // Export writes the change of __remote_log_metadata, if there is one, and then that of the selected topic. Every value in
 // it was read or specified, except those that keep the records of an internal topic in a resource. The error is an [*Invalid].
 func (c Change) Export(ctx context.Context, format export.Format) (o Exported, err error) {
+	if c.Before != nil {
+		c = c.besideDiskUsage()
+	}
+	if c.After.selectsDiskUsage() && c.After.in.AddedTopics() != nil && format != export.JSON && format != export.Properties {
+		return ExportTopics(ctx, c.After, nil, format)
+	}
 	write := c.Write
 	if write == nil {
 		write = func(t *TopicChange) export.Output { return t.Diff(t.Before).Write(format) }
@@ -76,7 +82,13 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 			topic.today.Add("remote.storage.enable", "false") // no default of the brokers turns it on
 		}
 		topic.today.Complete = topic.today.Complete || format == export.Properties // they replace the brokers' values
+		if o.leavesToService(c.After, topic) {
+			return o, nil
+		}
 		o.join(write(topic), format)
+		var order exportOrder
+		order.add(topic)
+		o.warn(order.warning(c.After))
 		o.addUndo(topic, format)
 		changed := topic.settings()
 		if format == export.Properties {

@@ -75,7 +75,7 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	if err != nil {
 		return Exported{}, s.invalid(ctx, err, warnings)
 	}
-	p := planExport{resolvedPlan: r, format: format, typedToday: s.in.TypedToday()}
+	p := planExport{resolvedPlan: r, format: format, typedToday: s.in.ExistingTopics()}
 	if lone := p.answered[""]; lone != nil && len(topics) == 1 { // the check of a service does not name it
 		p.answered[topics[0].Name] = lone
 	}
@@ -184,6 +184,7 @@ type planExport struct {
 	*resolvedPlan
 	format     export.Format
 	typedToday map[string]scenario.TypedToday
+	order      exportOrder
 
 	// Names of topics, for the warnings.
 	created, existing, losing, assumedPartitions, assumedReplicas, defaultRetention, unread []string
@@ -321,11 +322,16 @@ func (p *planExport) alterExisting(t *TopicChange, today calc.Input) {
 }
 
 func (p *planExport) alter(t *TopicChange) {
-	p.write(t)
-	p.addUndo(t, p.format)
+	if !p.leavesToService(p.source, t) {
+		p.write(t)
+		p.addUndo(t, p.format)
+	}
 }
 
 func (p *planExport) write(t *TopicChange) {
+	if !slices.Contains(p.created, t.Name) {
+		p.order.add(t)
+	}
 	o := t.Diff(t.Before).Write(p.format)
 	// Names such as a.b and a-b have the same label. The first keeps it, because Terraform replaces a topic whose label changes.
 	start := `resource "kafka_topic" "` + quote.TerraformLabel(t.Name) //text:no
@@ -396,7 +402,11 @@ func (p *planExport) review() {
 	}
 	about(assigned, "The replica assignment of %s is not included, so Kafka chooses the brokers.")
 	p.Incomplete = p.Incomplete || p.unread != nil || assigned != nil || scheduled
-	deletions := p.source.deletions(p.altered)
+	if p.source.in.ChangesUndescribed() {
+		first = append(first, "Changes to the existing topics are not included, because the plan has only their disk usage.")
+		p.Incomplete = true
+	}
+	deletions := append(p.source.deletions(p.altered), nonEmpty(p.order.warning(p.source))...)
 	p.Warnings = slices.Concat(deletions, first, p.Warnings)
 	if p.existing != nil && p.Text != "" && p.format != export.Properties {
 		p.Text = p.heading(deletions) + p.Text

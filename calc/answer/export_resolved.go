@@ -32,6 +32,9 @@ type resolvedPlan struct {
 // resolvePlan resolves a scenario with its answer, which may be nil, and with further files of the real cluster.
 func resolvePlan(ctx context.Context, s *Scenario, a *Answer, scan []inventory.Source) (r *resolvedPlan, err error) {
 	s = &Scenario{s.in.WithoutInferredTopic(), s.link, s.progress}
+	if s.in.DiskUsed() != "" && s.in.BeforeChange() != nil {
+		s = s.asToday()
+	}
 	if q := s.Question(); a == nil && q != nil {
 		if a, err = Ask(ctx, s, q); err != nil {
 			return nil, err

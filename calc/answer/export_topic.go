@@ -61,7 +61,7 @@ func (t *TopicChange) Diff(before calc.Input) *export.Change {
 	}
 	// A manifest may have fewer partitions than the running topic, and Kafka cannot reduce their number.
 	running := t.today.Input()
-	if n := partitionsIn(after); n != partitionsIn(before) && 0 < n && n < partitionsIn(running) {
+	if n := countIn(after, "partitions"); n != countIn(before, "partitions") && 0 < n && n < countIn(running, "partitions") {
 		copySetting(&today, running, "partitions")
 	}
 	change := export.Diff(today, after)
@@ -70,12 +70,12 @@ func (t *TopicChange) Diff(before calc.Input) *export.Change {
 	return change
 }
 
-// partitionsIn returns the partition count that an input specifies, or 0.
-func partitionsIn(in calc.Input) int {
-	if _, given := in.Given("partitions"); !given {
+// countIn returns the number of partitions or replicas that an input specifies, or 0.
+func countIn(in calc.Input, key string) int {
+	if _, given := in.Given(key); !given {
 		return 0
 	}
-	text, _ := in.KafkaValue("partitions")
+	text, _ := in.KafkaValue(key)
 	n, _ := strconv.Atoi(text) // an invalid count is reported elsewhere
 	return n
 }

@@ -77,14 +77,13 @@ func (e *Exported) addUndo(t *TopicChange, format export.Format) {
 	if e.Text != "" && (format == export.Properties || settings != nil && len(t.today.Overrides) > 0) { // otherwise it may have no file yet
 		revert = advice.RevertFile
 	}
-	title, command := advice.ExportUndo(t.Name, settings)
+	title, command := advice.ExportUndo(t.Name, settings, loss != "")
 	if isFile {
 		e.warn(textfmt.Sentences(revert, loss))
 	}
 	if isFile || command == "" {
 		return
 	}
-	title = textfmt.Sentences(loss, title)
 	if i := slices.IndexFunc(e.Undo, func(u Undo) bool { return u.Title == title }); i >= 0 {
 		e.Undo[i].Commands = append(e.Undo[i].Commands, command)
 	} else {

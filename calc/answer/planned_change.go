@@ -187,10 +187,8 @@ func (p *planExport) addTyped(t scenario.StatedTopic, own link.Pairs, today scen
 	}
 	change := &TopicChange{Name: t.Name, Typed: own, Before: link.Input(today.Settings), After: link.Input(own)}
 	switch {
-	case change.settings() == nil:
-	case today.StandsForAll:
-		p.warn("Changes to the existing topics are not included, because the plan has only their disk usage.")
-		p.Incomplete = true
+	case change.settings() == nil && !change.changesCounts():
+	case p.leavesToService(p.source, change):
 	case p.format != KafkaTopics:
 		p.warn("Changes to existing topics are not included, because their configs were typed, and not read. Export them as commands.")
 		p.Incomplete = true

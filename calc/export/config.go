@@ -111,9 +111,19 @@ func (c *Change) effect() effect.Effect {
 	return advice.EffectOf(effect.SetIn(c.before), settings...)
 }
 
+func isOfCompaction(c effect.Change) bool {
+	row, _, _ := calc.SettingOf(c.Key)
+	return row.Group == calc.Compacting
+}
+
 // consequences returns what the change deletes, and its side effects.
 func (c *Change) consequences() []string {
 	e := c.effect()
+	// Remote storage and compaction are named only if the input has them. The loss itself is named in any case.
+	e.Untiered = e.Untiered || !c.before.IsSet("remote.storage.enable") && !c.after.IsSet("remote.storage.enable")
+	if !c.after.IsSet("cleanup.policy") && !slices.ContainsFunc(e.Changes, isOfCompaction) {
+		e.Policy = effect.OnlyDelete
+	}
 	loss, others := advice.Consequences(e)
 	if e.Loss == effect.Retained && estimate.IsRepartition(c.Topic) {
 		loss = textfmt.Sentences(advice.LosesUnprocessed, loss)

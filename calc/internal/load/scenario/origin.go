@@ -74,7 +74,7 @@ func (t StatedTopic) With(origins ...Origin) link.Pairs {
 // [Scenario.Cluster].
 func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err error) {
 	if s.link != nil {
-		for _, name := range s.Topics {
+		for _, name := range without(s.Topics, s.IsDiskUsage) {
 			topics = append(topics, s.LinkTopic(name))
 		}
 		return topics, s.Warnings, nil
@@ -101,6 +101,9 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 	shared = without(shared, func(p calc.Pair) bool { return slices.Contains(s.Today("").Brokers, p) })
 	assumed := cluster.ChoicesOf(c.Description).Partitions
 	for _, t := range l.Topics {
+		if s.IsDiskUsage(t.Name) {
+			continue
+		}
 		if assumed[t.Name] > 0 {
 			t.Settings = t.Settings.Without("partitions")
 		}

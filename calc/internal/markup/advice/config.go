@@ -153,16 +153,20 @@ const PlaceholderTopic = "my-topic"
 
 // ExportUndo returns the command that undoes an [Export], or the one that shows the old values if they are unknown. It returns
 // none if nothing can be undone.
-func ExportUndo(topic string, settings []Setting) (title, command string) {
+func ExportUndo(topic string, settings []Setting, undoDeletes bool) (title, command string) {
+	caution := "deleted records do not return"
+	if undoDeletes {
+		caution = "this deletes any records that only the new value keeps"
+	}
 	topic = cmp.Or(topic, PlaceholderTopic)
 	switch back := undo(settings); {
 	case back == nil:
 		return "", ""
 	case CanUndo(settings) && len(back) < len(settings):
-		title = "To restore the old settings except tiered storage, which stays on (deleted records do not return):"
+		title = fmt.Sprintf("To restore the old settings except tiered storage, which stays on (%s):", caution)
 		return title, strings.Join(exported(topic, back), " ")
 	case CanUndo(settings):
-		return UndoTitle(true), strings.Join(exported(topic, back), " ")
+		return fmt.Sprintf("To restore the old setting (%s):", caution), strings.Join(exported(topic, back), " ")
 	}
 	command = "kafka-configs.sh" + exportedServer + " --describe --entity-type topics --entity-name " + quote.Shell(topic) //text:no
 	return "To be able to undo the change, first save the output of this command:", command
