@@ -28,6 +28,8 @@ jobs:
           java-version: "17"
       # Only root can mount the volumes that the tests of a full disk fill. A skipped test fails the job.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" make test-brokers
+      # Some tests of collect.sh need root or user namespaces, which Ubuntu restricts. The other job skips them.
+      - run: sudo env "PATH=$PATH" PARTSIZE_TESTS=full go test -count=1 -run '^TestScript' ./cmd/partsize
   release:
     needs: brokers
     runs-on: ubuntu-24.04

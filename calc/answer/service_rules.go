@@ -22,6 +22,9 @@ func (a *Answer) addService(d *brief.Draft, j *job, q Question, o scenario.Omiss
 	case Compare:
 		before, s = s, q.With
 	case Cluster:
+		if s.in.IsCompared() {
+			before = &Scenario{in: s.in.BeforeChange()}
+		}
 	default:
 		return
 	}

@@ -73,7 +73,7 @@ func (r *Request) fixed(rule *Rule, t *Topic) *Verdict {
 	}
 	if rule.Effect != Refused {
 		// The service accepts the change, so the verdict only states its consequence.
-		return stating(fmt.Sprintf("%s=%s was %s.", f.Key, a.text, was.text), rule.Says)
+		return stating(rule.Says, fmt.Sprintf("%s changes from %s to %s.", f.Key, was.text, a.text))
 	}
 	v := stating(fmt.Sprintf("%s %s on %s.", f.Key, verb, r.who()), fmt.Sprintf("The current value is %s, and the requested value is %s.", was.text, a.text))
 	v.Fixes = []Fix{set(f.Key, was.text)}

@@ -13,6 +13,7 @@ var (
 	mskStorage    = Source{Title: "AWS: managing Amazon MSK, storage (agent-toolkit-for-aws)", URL: "https://github.com/aws/agent-toolkit-for-aws", Edition: "managing-amazon-msk/references/manage-storage.md", Read: ReadOn, Confidence: PageRead}
 	mskExpand     = Source{Title: "AWS: automatic scaling of an MSK cluster's storage", URL: "https://docs.aws.amazon.com/msk/latest/developerguide/msk-autoexpand-details.html", Read: ReadOn, Confidence: ExcerptRead}
 	mskTiered     = Source{Title: "AWS: tiered storage, topic-level configuration", URL: "https://docs.aws.amazon.com/msk/latest/developerguide/msk-guidelines-tiered-storage-topic-level-config.html", Read: ReadOn, Confidence: ExcerptRead}
+	mskTieredOff  = Source{Title: "AWS: enable and disable tiered storage on a topic", URL: "https://docs.aws.amazon.com/msk/latest/developerguide/msk-enable-disable-topic-tiered-storage-cli.html", Read: "2027-01-01", Confidence: ExcerptRead}
 	mskServerless = Source{Title: "AWS: configuration of MSK Serverless", URL: "https://docs.aws.amazon.com/msk/latest/developerguide/serverless-config.html", Read: ReadOn, Confidence: ExcerptRead}
 	mskQuotas     = Source{Title: "AWS: Amazon MSK quota", URL: "https://docs.aws.amazon.com/msk/latest/developerguide/limits.html", Read: readLater, Confidence: ExcerptRead}
 	mskPractices  = Source{Title: "AWS: best practices for Amazon MSK", URL: "https://docs.aws.amazon.com/msk/latest/developerguide/bestpractices.html", Read: ReadOn, Confidence: ExcerptRead}
@@ -50,8 +51,9 @@ var amazonMSK = Service{
 		{ID: "tiered.small", Says: "Tiered storage is not available on t3.small brokers.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "small"}, Effect: Refused,
 			Bound: &Bound{Key: "remote.storage.enable", Least: noLeast, Most: noMost, OneOf: []string{"false"}}, Source: mskTiered,
 			Pass: "broker.size=small partitions=1", Break: "broker.size=small remote.storage.enable=true"},
-		{ID: "tiered.off", Says: "After you disable tiered storage for a topic, you cannot enable it again.", Plans: []string{"provisioned"}, Effect: Advised,
-			Fixed: &Fixed{Key: "remote.storage.enable", May: OnlyUp}, Source: mskTiered,
+		{ID: "tiered.off", Says: "Tiered storage cannot be enabled again, and local.retention.ms keeps deleting records. " +
+			"Disabling it needs remote.log.msk.disable.policy=Delete, which deletes the remote data.", Plans: []string{"provisioned"}, Effect: Advised,
+			Fixed: &Fixed{Key: "remote.storage.enable", May: OnlyUp}, Source: mskTieredOff,
 			Pass: "was:remote.storage.enable=false remote.storage.enable=true", Break: "was:remote.storage.enable=true remote.storage.enable=false"},
 		{ID: "tiered.closed", Says: "A segment is uploaded as soon as it rolls, and never before. Remote storage holds the full retention, and the disk also holds the local retention.", Plans: []string{"provisioned"}, When: Tiered, Effect: Noted,
 			Tier: &Tier{If: IfSlow}, Source: mskTiered,

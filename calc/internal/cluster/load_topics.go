@@ -436,6 +436,8 @@ func unknownTopicHint(name string, known []string) string {
 	switch meant := MeantInternal(name); {
 	case meant != "":
 		return fmt.Sprintf("did you mean %s?", meant)
+	case strings.HasPrefix(name, "__") && !IsCreatedByKafka(name):
+		return "a name that starts with __ is taken for an internal topic, so use another name for a new one"
 	case slices.Equal(known, []string{DefaultTopic}):
 		return fmt.Sprintf("the input has one topic, without a name; to add one, set %[1]s:throughput and %[1]s:partitions", textfmt.Shown(name))
 	}

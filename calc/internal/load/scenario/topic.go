@@ -103,6 +103,9 @@ func (s *Scenario) Topic(progress func(done, all int) bool) *Topic {
 	var err error
 	t.Scenario, err = calc.NewScenario(t.Input)
 	t.addProblems(early, calc.Problems(err))
+	if replicas := int64(own.Partitions) * int64(own.Replication); !t.Failed() && s.IsCompared() && len(m.Brokers) > 0 && replicas > cluster.MaxReplicas {
+		t.badArgument("", "", fmt.Sprintf("the cluster would exceed the limit of %d replicas", cluster.MaxReplicas), "use fewer partitions")
+	}
 	t.addService(s, svc)
 	t.warnFirst(notices)
 	return t
@@ -197,7 +200,7 @@ func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
 	case name == "" && hasSettings && !declared(&d.Topics[indexes[0]]): // a new topic among measured ones
 	case s.typedTopics.names != nil, len(s.Files) == 0 && s.words.equalTopics > 0:
 		t.NoSelection = name == ""
-		t.badArgument("--topic", name, fmt.Sprintf("the settings describe %s", cluster.TopicList(s.Topics)), "select a topic with --topic NAME")
+		t.badArgument("--topic", name, fmt.Sprintf("the settings describe %s", cluster.TopicList(without(s.Topics, s.IsDiskUsage))), "select a topic with --topic NAME")
 	case len(s.Files) == 0 && s.Document != nil:
 		t.NoSelection = name == ""
 		t.badArgument("--topic", name, err.Error(), "select a topic with --topic NAME")

@@ -30,7 +30,7 @@ type verifier struct {
 // Fixes returns the fixes for a finding, the least harmful first. exhausted reports that a candidate was skipped for its cost.
 func (s *Search) Fixes(target Problem, candidates Candidates) (all []Fix, exhausted bool) {
 	v := verifier{Search: s, target: target, trials: MaxTrials, events: max(maxEvents, 2*s.cost(s.Simulated.Scenario))}
-	configured := false // a Kafka setting helps
+	configured := false // a Kafka setting helps on today's disks
 	for _, o := range candidates(s) {
 		if o.hardware {
 			all = append(all, hardwareFixes(s.Hardware, s.Trial)...)
@@ -43,7 +43,8 @@ func (s *Search) Fixes(target Problem, candidates Candidates) (all []Fix, exhaus
 			fix.Caveat = o.caveat
 			fix.Change.Loss = max(fix.Change.Loss, o.loss)
 			all = append(all, *fix)
-			configured = configured || fix.ChangesKafka()
+			needsLargerDisk := slices.ContainsFunc(fix.Settings, func(p calc.Pair) bool { return p.Key == "disk" })
+			configured = configured || fix.ChangesKafka() && !needsLargerDisk
 		}
 	}
 	return all, v.exhausted

@@ -304,7 +304,11 @@ func (c *Service) addBars(d *brief.Draft) {
 		d.Bars = append(d.Bars, bar)
 	}
 	if u := c.Usage; u != nil && !u.Unbounded {
-		d.Bars = append(d.Bars, brief.Bar{Label: c.disk().Label(), Peak: u.Used, Size: u.Size, Aside: !c.Judged()})
+		bar := brief.Bar{Label: c.disk().Label(), Peak: u.Used, Size: u.Size, Aside: !c.Judged()}
+		if u.Scope == provider.InstanceStorage && u.Size > 0 { // elsewhere, disk is the size per broker
+			bar.Note = fmt.Sprintf("of %s in total", d.Units.Size(u.Size))
+		}
+		d.Bars = append(d.Bars, bar)
 	}
 }
 

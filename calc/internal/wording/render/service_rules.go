@@ -23,6 +23,8 @@ func (c *Service) AddVerdicts(d *brief.Draft, topic string) {
 		case leads && (v.Breach() || c.aboutInstance(v)):
 			leads = false
 			c.addLeading(d, v)
+		case rule.Fixed != nil && v.Effect == provider.Advised: // the service applies this change in its own way, so Kafka's findings may not hold
+			d.Add(brief.Entry{Rank: brief.Cause, Says: brief.OfTopic{Name: c.Request.Service.Name, Fact: statementOf(v)}, Refutes: brief.ItsFindings})
 		default:
 			d.Add(brief.Entry{Rank: brief.Warning, Says: brief.OfTopic{Name: v.Effect.Label(), Fact: statementOf(v)}})
 		}
