@@ -85,8 +85,11 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 		return nil, err
 	}
 	a.brief = sync.OnceValue(func() *brief.Brief { return a.decide(j, q) })
-	if compare, ok := q.(Compare); ok && (a.isAboutAll || compare.With.in.AddDir != "" || s.selectsDiskUsage()) {
+	if compare, ok := q.(Compare); ok && (a.isAboutAll || compare.With.in.AddDir != "" || compare.With.judgesWholeDisks()) {
 		return a.withVerdictOnAll(j, compare)
+	}
+	if _, ok := q.(Partition); ok && s.selectsDiskUsage() {
+		return a.withVerdictOnUsage(j)
 	}
 	if size, ok := q.(Size); ok && size.For == "" {
 		return a.leadingWithFit(j, size)

@@ -146,6 +146,9 @@ type Gap struct {
 	// IfSteady reports that today=steady-state closes it too. A first screen does not ask for it.
 	IfSteady bool `json:"-"`
 
+	// OfToday reports that Setting belongs to the baseline of a comparison, whose change depends on it.
+	OfToday bool `json:"-"`
+
 	// At most one of these is set. None is for a flag of the CLI.
 	Setting string `json:"-"` // the first key to enter, as key or topic:key
 	Command string `json:"-"` // a complete command line, which may have placeholders
@@ -154,7 +157,7 @@ type Gap struct {
 }
 
 func gapOf(g gap.Gap, decides bool) Gap {
-	out := Gap{Missing: g.Missing, Next: g.Next.Text, Decides: decides, IfSteady: g.IfSteady}
+	out := Gap{Missing: g.Missing, Next: g.Next.Text, Decides: decides, OfToday: g.OfToday, IfSteady: g.IfSteady}
 	switch g.Next.Kind {
 	case gap.Setting:
 		out.Setting = strings.TrimPrefix(g.Next.Topic+":"+g.Next.Key, ":")

@@ -63,6 +63,11 @@ func (a *Answer) withVerdictOnAll(j *job, q Compare) (*Answer, error) {
 	if err != nil {
 		return nil, err
 	}
+	return a.withVerdictOf(all), nil
+}
+
+// withVerdictOf gives the answer about one topic the brief and the text of an answer about the cluster.
+func (a *Answer) withVerdictOf(all *Answer) *Answer {
 	a.Status = all.Status
 	a.Summary = all.Summary
 	a.Fullest = all.Fullest
@@ -70,7 +75,7 @@ func (a *Answer) withVerdictOnAll(j *job, q Compare) (*Answer, error) {
 	a.brief = all.brief
 	a.details = all.details
 	delete(a.formats, Text) // it has the details of the one topic
-	return a, nil
+	return a
 }
 
 // compared is [scenario.Compared].

@@ -20,3 +20,21 @@ func (c Change) besideDiskUsage() Change {
 	}
 	return c
 }
+
+// judgesWholeDisks reports whether the new side of a comparison has a figure that only the simulation of a cluster uses.
+func (s *Scenario) judgesWholeDisks() bool {
+	isLimited := s.in.Selected != "" && s.in.ChangesAllTopics() // a cluster would apply that change to the other topics too
+	return s.selectsDiskUsage() || s.in.Goals.Growth > 0 && !isLimited
+}
+
+// withVerdictOnUsage gives a [Partition] answer the screen of [Cluster], unless that data has partitions to show.
+func (a *Answer) withVerdictOnUsage(j *job) (*Answer, error) {
+	if j.in.Given("partitions") != nil {
+		return a, nil
+	}
+	all, err := Ask(j.ctx, j.Scenario, Cluster{})
+	if err != nil {
+		return nil, err
+	}
+	return a.withVerdictOf(all), nil
+}

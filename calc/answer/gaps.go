@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -16,7 +14,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/question/solver"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
-	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // planned returns the answer to a planning question, whose brief has the gaps of the input. A scan and a diff find their own.
@@ -107,14 +104,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 		solver.AddStoredData(d, r, s, o.Description)
 	}
 	addLostReplicas(d, survive, o.Description)
-	if usual := usualReplication(o.Description); !solved && disk.Peak < disk.Size && j.failsWith(q, usual) {
-		fact := explain.FillsIfReplicated{Amount: brief.Amount{Bytes: disk.Peak, Size: disk.Size}, Replicas: min(3, len(o.Brokers))}
-		g := fit.ReplicationGap
-		if name, _, isNamed := strings.Cut(usual[0].Key, ":"); isNamed && len(usual) == 1 { // without the name, it would change the others too
-			g.Next = gap.Set(name, "replication.factor=N")
-		}
-		d.Add(brief.Entry{Rank: brief.Failure, Holds: brief.Finding{Fact: fact}, Despite: []brief.Open{{Gap: g}}})
-	}
+	j.doubtReplication(d, q, o.Description, disk)
 	var hidden calc.Bytes
 	for _, g := range o.Gaps {
 		hidden = intmath.Add(hidden, g.AtMost)
@@ -122,6 +112,9 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	for _, g := range o.Gaps {
 		if solved && hidden >= disk.Size-disk.Peak {
 			g.AtMost = 0 // no bar of a solution decides, so the brief cannot tell that its headroom is too small
+		}
+		if a.solvesRetentionOf(g, o.Description) {
+			continue
 		}
 		if g.About == 0 && concerns != gap.Capacity || g.About&concerns != 0 {
 			d.Gaps = append(d.Gaps, g)
@@ -138,34 +131,21 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	}
 }
 
+// solvesRetentionOf reports whether a gap asks for the retention time that the answer has solved for. A measured size still needs today's.
+func (a *Answer) solvesRetentionOf(g gap.Gap, d *cluster.Description) bool {
+	r, isSized := a.Detail.(*solver.Result)
+	if !isSized || r.SolvedFor != solver.Retention || g.Next.Key != "retention.ms" || cluster.Sizes(d) != nil {
+		return false
+	}
+	isOpen := func(t solver.TopicResult) bool { return t.Config == nil && cluster.LacksRetention(d, t.Name) }
+	return cluster.LacksRetention(d, g.Of) && !slices.ContainsFunc(r.Topics, isOpen)
+}
+
 // addLostReplicas makes a draft fail if the failure that must be survived takes all replicas of a partition.
 func addLostReplicas(d *brief.Draft, survive usage.Failure, all *cluster.Description) {
 	if survive != usage.NoFailure {
 		fit.Survive(d, survive, all.Brokers, fit.AtFewestReplicas(all), cluster.AssumesOneReplica(all))
 	}
-}
-
-// usualReplication returns the settings that give the usual replication factor to the topics without one.
-func usualReplication(d *cluster.Description) (settings []calc.Pair) {
-	for i := range d.Topics {
-		if _, specified := cluster.Specified(&d.Topics[i]); !specified && len(d.Brokers) > 1 && !d.BrokersAssumed() {
-			settings = append(settings, calc.Pair{Key: d.Topics[i].Name + ":replication.factor", Value: strconv.Itoa(min(3, len(d.Brokers)))})
-		}
-	}
-	if len(settings) > 0 && len(settings) == len(d.Topics) {
-		return []calc.Pair{{Key: "replication.factor", Value: settings[0].Value}}
-	}
-	return settings
-}
-
-// failsWith reports whether the answer fails with some further settings, if there are any.
-func (j *job) failsWith(q Question, settings []calc.Pair) bool {
-	if len(settings) == 0 || j.in.IsRetry {
-		return false
-	}
-	after, q := j.afterChange(q)
-	a, err := after.again(q, supposing(settings...)).ask()
-	return err == nil && a.Status == Fails
 }
 
 // tightest returns the disk with the least room, in the worst case that decides the verdict.

@@ -49,13 +49,15 @@ func (r *runner) topicAssumptions() []calc.Assumption {
 		if !t.HasThroughput() && c.idle() {
 			assume("topic.produce", "", "The write throughput is unknown, so the simulation adds no data. A size limit counts in full.")
 		}
-		if a, ok := inferenceAssumption(t); ok {
+		if a, ok := inferenceAssumption(t); ok && !IsDiskUsage(t) {
 			list.add(t, a)
+		} else if ok && !r.d.steadyToday {
+			list.add(t, steadyUsage)
 		}
 		if t.unset.partitions && t.Partitions == 1 && (!t.countAssumed || CountAssumptions(r.d) == nil) {
 			assume("partitions", "1", "No partition count was specified.")
 		}
-		if t.unset.replication && t.Replication == 1 {
+		if t.unset.replication && t.Replication == 1 && (!t.divisible || !t.size.Applies()) {
 			assume("replication.factor", "1", "No replication factor was specified.")
 		}
 		if c.staysEmpty(t) {
@@ -65,7 +67,8 @@ func (r *runner) topicAssumptions() []calc.Assumption {
 		for _, a := range in.Assumed() {
 			list.add(t, a)
 		}
-		if !in.IsSet("retention.ms") && !r.d.hasBrokerConfig && c.scenario.Log().Delete && (!c.unknown || r.highest > 0 && LogOf(r.d, t).Delete) {
+		isAnyRetention := r.d.keepsMeasuredSize(t) && (IsDiskUsage(t) || r.d.change != nil)
+		if !in.IsSet("retention.ms") && !r.d.hasBrokerConfig && !isAnyRetention && c.scenario.Log().Delete && (!c.unknown || r.highest > 0 && LogOf(r.d, t).Delete) {
 			assume("retention.ms", in.Get("retention.ms"), "No retention time was specified, so Kafka's default is used.")
 		}
 		if c.idle() && total(t.Present) > 0 && limit.Expires(c.scenario.Log()) {
@@ -84,11 +87,14 @@ func (r *runner) topicAssumptions() []calc.Assumption {
 	}
 	for i, a := range list.all {
 		if names := list.topics[a.Key]; len(names) < count {
-			list.all[i].Why += " " + fmt.Sprintf("This applies to %s.", TopicList(names))
+			list.all[i].Why += " " + fmt.Sprintf("This applies to %s.", InWords(r.d, names...))
 		}
 	}
 	return list.all
 }
+
+// steadyUsage is assumed for the data of disk.used, in place of an age.
+var steadyUsage = calc.Assumption{Key: SteadyToday.Key, Value: SteadyToday.Value, Why: "The disk usage is assumed to have stopped growing."}
 
 // staysEmpty reports whether the partitions of a topic in this class are empty with any settings.
 func (c *class) staysEmpty(t *Topic) bool { return c.idle() && t.Present == nil && !c.unknown }
@@ -108,7 +114,11 @@ func KeysAssumed(r *Result) bool {
 
 // assumptions lists the inputs that a cluster's result depends on and that nobody specified.
 func (r *runner) assumptions() []calc.Assumption {
-	all := append(r.topicAssumptions(), r.d.assumed...)
+	all := r.topicAssumptions()
+	if slices.Contains(r.d.assumed, SteadyToday) {
+		all = slices.DeleteFunc(all, func(a calc.Assumption) bool { return a.Key == steadyUsage.Key })
+	}
+	all = append(all, r.d.assumed...)
 	var smallest calc.Bytes
 	unsized, dirs := 0, 0
 	for _, b := range r.d.Brokers {
@@ -275,7 +285,7 @@ func (r *Result) growingText() string {
 	case slices.Equal(r.Growing, []string{DefaultTopic}):
 		return fmt.Sprintf("Disk usage is still growing after %s.", format.Duration(r.Horizon))
 	}
-	return fmt.Sprintf("Disk usage is still growing after %s (%s).", format.Duration(r.Horizon), TopicList(r.Growing))
+	return fmt.Sprintf("Disk usage is still growing after %s (%s).", format.Duration(r.Horizon), InWords(r.layout.d, r.Growing...))
 }
 
 // UnevenPlacement returns a sentence if Kafka's placement puts more replicas on a broker than an even
@@ -288,7 +298,7 @@ func (r *Result) UnevenPlacement() string {
 			total++
 		}
 	}
-	if total == 0 || !r.Drawn() {
+	if total == 0 || !r.Drawn() || HasDivisible(r.layout.d) {
 		return ""
 	}
 	most, even := slices.Max(slices.Collect(maps.Values(counts))), calc.ReplicasPerBroker(total, int64(len(r.layout.d.Brokers)))

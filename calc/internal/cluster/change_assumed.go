@@ -1,22 +1,149 @@
 package cluster
 
-import "github.com/partsize/partsize/calc/internal/model/measured"
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+)
 
 // This file finds the values of today that a change to measured data depends on, but that no input shows.
 
 // AssumedToday is the part of a [Delta] that names them.
 type AssumedToday struct {
-	// Undated names the measured topics that get a new retention time, although no file shows today's.
-	Undated []string
+	Needs []Need // at most one for each key
 }
+
+// Need is a value of today that was assumed for some topics.
+type Need struct {
+	Key   string // retention.ms, replication.factor or partitions
+	Value string // the assumed one, or "" if none is worth naming
+	// Topics names them in words, and is "" for the data of disk.used or the only topic. Setting is what specifies the value for the first.
+	Topics  string
+	Setting gap.Next
+	// AtMost is what another value can add to one log directory. It is 0 if the assumed one is the worst case.
+	AtMost calc.Bytes
+}
+
+// dependency says whether a change depends on an assumed value of a topic, and returns [Need.AtMost].
+type dependency func(d *Description, c continuation) (atMost calc.Bytes, depends bool)
 
 // assumedToday compares the topics of a description with those of the baseline.
 func (b *Baseline) assumedToday(d *Description, topics []continuation) (assumed AssumedToday) {
-	for _, c := range topics {
-		lacksConfig := c.past.size != nil && c.past.size.Source == measured.NoSettings
-		if lacksConfig && !c.past.HasThroughput() && hasKey(d.settingsOf(c.now), "retention.ms") {
-			assumed.Undated = append(assumed.Undated, c.now.Name)
+	add := func(need Need, dependsOnIt dependency) {
+		var lacking []*Topic
+		for _, c := range topics {
+			if !IsUserTopic(c.now) {
+				continue
+			}
+			if atMost, depends := dependsOnIt(d, c); depends {
+				lacking, need.AtMost = append(lacking, c.past.Topic), intmath.Add(need.AtMost, atMost)
+			}
+		}
+		if lacking != nil {
+			assumed.Needs = append(assumed.Needs, b.addressed(need, lacking))
 		}
 	}
+	add(Need{Key: "retention.ms", Value: new(calc.Input).Get("retention.ms")}, b.needsRetention)
+	add(Need{Key: "replication.factor", Value: "1"}, b.needsReplicas)
+	add(Need{Key: "partitions"}, b.needsPartitions)
 	return assumed
+}
+
+// addressed completes a need with its topics. A setting without a name would replace the values that a file has for the others.
+func (b *Baseline) addressed(need Need, topics []*Topic) Need {
+	key, placeholder := need.Key, "=N" //text:no
+	if key == "retention.ms" {
+		placeholder = "=TIME" //text:no
+	}
+	isUnnamed := len(b.d.Topics) == 1 || slices.ContainsFunc(topics, IsDiskUsage)
+	row, _, _ := calc.SettingOf(key)
+	switch {
+	case !isUnnamed:
+		need.Topics = TopicList(NamesOf(topics))
+		need.Setting = gap.Set(topics[0].Name, key+placeholder)
+	case len(b.d.Topics) > 1 && slices.ContainsFunc(b.d.Topics, func(t Topic) bool { return t.declared }):
+		need.Setting = gap.Set("", row.Inherits[0].Key+placeholder)
+	default:
+		need.Setting = gap.Set("", key+placeholder)
+	}
+	return need
+}
+
+// needsRetention is the [dependency] on the retention time. A size needs it to tell its throughput, and a throughput to tell its share of
+// disk.used. A typed value is a change even if it equals the assumed one.
+func (b *Baseline) needsRetention(d *Description, c continuation) (atMost calc.Bytes, depends bool) {
+	size := c.past.size
+	isShare := size == nil && b.d.usageTopic != ""
+	if c.isSame || !isShare && !RetentionAssumed(c.past.Topic) || !b.d.assumesRetention(c.past.Topic) {
+		return 0, false
+	}
+	in, log := d.TopicInput(c.now), LogOf(d, c.now)
+	hasNewRetention := in.IsSet("retention.ms") || log.TieredCopy() && in.IsSet("local.retention.ms")
+	switch {
+	case isShare:
+		return max(c.past.mostInOneDir(BrokersOf(d), c.now.Replication), 1), hasNewRetention
+	case size.Specified || size.Source != measured.FromSize && size.Source != measured.NoSettings:
+		return 0, false
+	case !hasNewRetention && (c.now.size == nil || !c.now.size.Specified || c.now.Produce.Zero()):
+		return 0, false // the data stays as it is, or follows a factor
+	case hasNewRetention && c.now.size != nil && c.now.size.Specified:
+		return 0, false // the new size follows from the change alone
+	}
+	kept, _ := log.LocalRetention()
+	if kept < 0 || !hasNewRetention {
+		return unbounded, true
+	}
+	return max(measured.Over(size.Bytes, YoungestLog).In(kept), 1), true
+}
+
+// needsReplicas is the [dependency] on the replication factor, which a size with all replicas needs to tell that of one.
+func (b *Baseline) needsReplicas(_ *Description, c continuation) (atMost calc.Bytes, depends bool) {
+	_, wasKnown := Specified(c.past.Topic)
+	_, isKnown := Specified(c.now)
+	return 0, isKnown && !wasKnown && hasKey(b.d.settingsOf(c.past.Topic), "topic.size") && !b.isNegligible(c.past)
+}
+
+// perPartitionKeys are the configs whose effect on a topic's size is proportional to its partitions.
+var perPartitionKeys = []string{"segment.bytes", "segment.ms", "retention.bytes", "local.retention.bytes"}
+
+// needsPartitions is the [dependency] on the number of partitions.
+func (b *Baseline) needsPartitions(d *Description, c continuation) (atMost calc.Bytes, depends bool) {
+	if c.isSame || !c.past.sizeTyped || c.past.size == nil || !c.past.unset.partitions {
+		return 0, false
+	}
+	old, now := b.d.TopicInput(c.past.Topic), d.TopicInput(c.now)
+	isChanged := func(key string) bool {
+		before, _ := old.KafkaValue(key)
+		after, _ := now.KafkaValue(key)
+		return before != after && !hasKey(c.now.defaults, key)
+	}
+	if _, isLimited := limit.OfReplica(LogOf(b.d, c.past.Topic)); isLimited && b.touches(d, c.now) {
+		return unbounded, true // that limit may be what decides today's size
+	}
+	// In enough partitions, no size limit is reached, and every segment stays active for segment.ms.
+	log := LogOf(d, c.now)
+	kept, _ := log.LocalRetention()
+	most := measured.PerDay(d.dailyBytes(c.now)).In(intmath.Add(max(kept, 0), log.MaxSegmentMs()))
+	return max(most, c.past.size.Bytes, 1), slices.ContainsFunc(perPartitionKeys, isChanged)
+}
+
+// RiseWithoutChange returns what the simulation itself adds to an average log directory of the baseline, from today to its peak.
+func (delta *Delta) RiseWithoutChange() (rise calc.Bytes) {
+	for _, t := range delta.baseline.topics {
+		for n, peak := range t.peaks {
+			more := max(peak-t.levels[n].used-t.levels[n].swing, 0)
+			rise = intmath.Add(rise, calc.Bytes(intmath.Mul(int64(more), int64(t.replicasOf(n)))))
+		}
+	}
+	return rise / calc.Bytes(max(delta.Start.Dirs, 1))
+}
+
+// AddsLittle reports whether all that a new topic retains is under 1 % of today's fullest disk.
+func AddsLittle(d *Description, t *Topic) bool {
+	retained := d.retainedBy(t)
+	return d.change != nil && 0 < retained && retained < d.change.Start.Used/100
 }

@@ -1,10 +1,12 @@
 package cluster
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
@@ -27,6 +29,43 @@ func DiskUsageOf(d *Description) *Topic {
 		return nil
 	}
 	return &d.Topics[i]
+}
+
+// DiskUsageLabel stands for the name of that topic in a table.
+const DiskUsageLabel = "Existing data"
+
+// LabelOf returns the name of a topic for a table.
+func LabelOf(d *Description, name string) string {
+	if name == d.usageTopic {
+		return DiskUsageLabel
+	}
+	return name
+}
+
+// InWords is [TopicList] for topics of which one may be the data of disk.used.
+func InWords(d *Description, names ...string) string {
+	named := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == d.usageTopic })
+	switch {
+	case len(named) == len(names):
+		return TopicList(names)
+	case len(named) == 0:
+		return "the existing data"
+	}
+	return fmt.Sprintf("%s and the other data", TopicList(named))
+}
+
+// markDiskUsage lets the input of a topic tell whether it is that data, and be simulated like it.
+func markDiskUsage(in *calc.Input, t *Topic) {
+	if IsDiskUsage(t) {
+		site := usage.DefaultSite()
+		site.Measured, site.StandIn.IsDivisible = t.size, t.divisible
+		*private.Of(in) = site
+	}
+}
+
+// HasDivisible reports whether [IsDivisible] holds for a topic of a description. Nobody then knows how many replicas or files it has.
+func HasDivisible(d *Description) bool {
+	return slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.divisible })
 }
 
 // IsDivisible reports whether a topic is the data of disk.used in an unknown number of partitions. It then has the same share of every disk,

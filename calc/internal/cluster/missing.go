@@ -156,6 +156,11 @@ func (d *Description) lacksRetention(t *Topic) bool {
 	return hidden && limiting == "retention.ms" && log.Delete
 }
 
+// LacksRetention reports whether the files hide the retention time of the topic with some name.
+func LacksRetention(d *Description, name string) bool {
+	return slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.Name == name && d.lacksRetention(&t) })
+}
+
 // OfUnknownRetention returns the indexes of the running topics that have a throughput, and whose retention time nothing shows.
 func OfUnknownRetention(d *Description) (topics []int) {
 	for i := range d.Topics {

@@ -56,7 +56,7 @@ func (r Tables) Largest(d *Dir) string {
 	}
 	var parts []string
 	for _, s := range d.Filling[:min(len(d.Filling), 3)] {
-		parts = append(parts, textfmt.Clip(s.Topic, 30)+" "+r.Units.Size(s.Bytes))
+		parts = append(parts, textfmt.Clip(LabelOf(r.layout.d, s.Topic), 30)+" "+r.Units.Size(s.Bytes))
 	}
 	return strings.Join(parts, ", ")
 }
@@ -177,7 +177,7 @@ func (r Tables) FreedSpace() (t output.Table) {
 		} else if one.Last > one.First {
 			after += " to " + one.Last.String() //text:yes
 		}
-		t.Rows = append(t.Rows, []string{one.Topic, r.Changes[one.Change].At.String(), after, freed})
+		t.Rows = append(t.Rows, []string{LabelOf(r.layout.d, one.Topic), r.Changes[one.Change].At.String(), after, freed})
 	}
 	return t
 }

@@ -37,13 +37,16 @@ func writeTables(l output.Writer, r *Result) {
 			topics, replicas = topics+1, replicas+len(t.classes)*t.Replication
 		}
 	}
-	l.Paragraph(fmt.Sprintf("%s, %s; %s simulated for %s", textfmt.Count(topics, "topic", "topics"), textfmt.Count(replicas, "replica", "replicas"),
-		textfmt.Count(r.Classes, "distinct partition", "distinct partitions"), format.Duration(r.Horizon)))
+	isCounted := !HasDivisible(r.layout.d)
+	if isCounted {
+		l.Paragraph(fmt.Sprintf("%s, %s; %s simulated for %s", textfmt.Count(topics, "topic", "topics"), textfmt.Count(replicas, "replica", "replicas"),
+			textfmt.Count(r.Classes, "distinct partition", "distinct partitions"), format.Duration(r.Horizon)))
+	}
 	shared, order := Tables{r, UnitsOf(r)}, ByUrgency(r)
 	dirs := shared.LogDirs(order[:min(len(order), maxRows)])
 	dirs.More = seeJSON(len(order) - maxRows)
 	tables := []output.Table{dirs, r.contentTable(), InferredTable(r.layout.d, UnitsOf(r))}
-	if !r.layout.unknownRates.Any() { // they are forecasts
+	if isCounted && !r.layout.unknownRates.Any() { // they are forecasts
 		if tables = append(tables, shared.BrokerLimits(slices.Clone(r.Brokers))); len(r.Dirs) > len(r.Brokers) { // otherwise there is no choice
 			tables = append(tables, shared.Strategies())
 		}
@@ -169,7 +172,11 @@ func (r *Result) contentTable() output.Table {
 	}
 	for _, i := range order[:min(len(order), maxRows)] {
 		d := &r.Dirs[i]
-		t.Rows = append(t.Rows, []string{dirLabel(d), strconv.Itoa(d.Replicas), Tables{r, UnitsOf(r)}.Largest(d)})
+		replicas := strconv.Itoa(d.Replicas)
+		if HasDivisible(r.layout.d) {
+			replicas = "?"
+		}
+		t.Rows = append(t.Rows, []string{dirLabel(d), replicas, Tables{r, UnitsOf(r)}.Largest(d)})
 	}
 	return t
 }

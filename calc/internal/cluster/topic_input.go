@@ -28,7 +28,7 @@ func InputOf(d *Description, t *Topic) calc.Input {
 		set("topic.produce", t.Produce.ShortText())
 	}
 	SetSize(&in, t)
-	SetStandIn(&in, usage.StandIn{IsDivisible: t.divisible})
+	markDiskUsage(&in, t)
 	if len(d.Changes) == 0 {
 		return in
 	}

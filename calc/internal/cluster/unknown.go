@@ -60,7 +60,7 @@ func UnknownRatesOf(d *Description) UnknownRates {
 		t := &d.Topics[i]
 		if !Unknown(d, t) {
 			u.Others = u.Others || d.isWritten(t)
-		} else if hasLimit(LogOf(d, t)) && (!hasSteps && !hasKey(t.Settings, "steps") || staysLimited(d, t)) {
+		} else if !t.divisible && hasLimit(LogOf(d, t)) && (!hasSteps && !hasKey(t.Settings, "steps") || staysLimited(d, t)) {
 			u.Limited = append(u.Limited, t)
 		} else {
 			u.Open = append(u.Open, t)
@@ -191,16 +191,16 @@ func (u UnknownRates) OpenText(clause string, units format.Units) string {
 	open := slices.Clone(u.Open)
 	slices.SortStableFunc(open, func(a, b *Topic) int { return cmp.Compare(bytes(b), bytes(a)) })
 	t, prefix := open[0], ""
-	if len(u.d.Topics) > 1 {
+	if len(u.d.Topics) > 1 && !IsDiskUsage(t) {
 		prefix = calc.Printable(t.Name) + ":"
 	}
-	text := fmt.Sprintf("%s, because the throughput of %s is unknown.", clause, TopicList(NamesOf(open)))
+	text := fmt.Sprintf("%s, because the throughput of %s is unknown.", clause, InWords(u.d, NamesOf(open)...))
 	if prefix == "" && t.Name == DefaultTopic {
 		text = fmt.Sprintf("%s, because the throughput is unknown.", clause)
 	}
 	if t.size != nil {
 		why, remedy := t.size.WhyUnknown(prefix)
-		return fmt.Sprintf("%s The size of %s does not give the throughput, because %s. %s", text, TopicList([]string{t.Name}), why, remedy)
+		return fmt.Sprintf("%s The size of %s does not give the throughput, because %s. %s", text, InWords(u.d, t.Name), why, remedy)
 	}
 	delay := CheckInterval(u.d, t)
 	if s, err := calc.NewScenario(InputOf(u.d, t)); err == nil { // every question reports an error itself
@@ -385,13 +385,13 @@ func MismatchText(d *Description, units format.Units) string {
 	}
 	all := []string{totalText(d, units)}
 	if smaller != nil {
-		all = append(all, fmt.Sprintf("The measured size of %s is less than the throughput explains, so it is assumed to be still growing.", TopicList(smaller)))
+		all = append(all, fmt.Sprintf("The measured size of %s is less than the throughput explains, so it is assumed to be still growing.", InWords(d, smaller...)))
 	}
 	if larger != nil {
-		all = append(all, fmt.Sprintf("The measured size of %s is larger than the settings explain.", TopicList(larger)))
+		all = append(all, fmt.Sprintf("The measured size of %s is larger than the settings explain.", InWords(d, larger...)))
 	}
 	if older != nil {
-		all = append(all, fmt.Sprintf("The oldest record of %s is older than the settings explain.", TopicList(older)))
+		all = append(all, fmt.Sprintf("The oldest record of %s is older than the settings explain.", InWords(d, older...)))
 	}
 	if larger != nil || older != nil {
 		all = append(all, "The figures assume that retention works; \"partsize simulate\" lists the possible causes.")
@@ -401,7 +401,7 @@ func MismatchText(d *Description, units format.Units) string {
 
 // InferredTable lists the inferred throughputs. It has no rows if there are none.
 func InferredTable(d *Description, units format.Units) (t output.Table) {
-	all := slices.DeleteFunc(Sizes(d), func(s *measured.Size) bool { return s.Specified || s.Bytes == 0 })
+	all := slices.DeleteFunc(Sizes(d), func(s *measured.Size) bool { return s.Specified || s.Bytes == 0 || s.IsDiskUsage })
 	if len(all) == 0 {
 		return t
 	}

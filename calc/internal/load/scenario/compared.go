@@ -79,7 +79,7 @@ func Compared(before, after *Scenario, oneTopic bool, progress func(done, all in
 	if after.comparison != nil { // it is asked again, and the counts of its baseline may differ
 		after = after.Edited(func(in *Input) { in.comparison = nil })
 	}
-	if facts := after.factsOfToday(); len(facts) > 0 {
+	if facts := after.factsOfToday(before.Goals.Growth > 0); len(facts) > 0 {
 		before = before.Supposing(facts)
 		after = after.Edited(func(in *Input) {
 			in.changes = without(in.changes, func(p calc.Pair) bool { return slices.Contains(facts, p) })
@@ -109,12 +109,12 @@ func Compared(before, after *Scenario, oneTopic bool, progress func(done, all in
 	return before, after.startingFrom(before, progress) // a measured size is explained with the shared assumptions too
 }
 
-// factsOfToday returns the changes that can only describe the baseline: [TodayKey], and the ages of the oldest records, unless they belong
-// to another size.
-func (s *Scenario) factsOfToday() (facts []calc.Pair) {
+// factsOfToday returns the changes that can only describe the baseline: [TodayKey], a growth that it lacks, and the ages of the oldest
+// records, unless they belong to another size.
+func (s *Scenario) factsOfToday(hasGrowth bool) (facts []calc.Pair) {
 	hasOtherSize := setsSize(without(s.changes, isAge))
 	for _, p := range s.ofBaseline(s.changes) {
-		if p.Key == TodayKey || isAge(p) && !hasOtherSize {
+		if p.Key == TodayKey || p.Key == GrowthKey && !hasGrowth || isAge(p) && !hasOtherSize {
 			facts = append(facts, p)
 		}
 	}

@@ -33,6 +33,8 @@ type Gap struct {
 	// IfSteady reports that the answer holds if today's usage is steady. The headline then has that condition, and only the details ask
 	// for the input.
 	IfSteady bool
+	// OfToday reports that Next is a setting of the baseline of a comparison, and not of its change.
+	OfToday bool
 	// HasFix reports that a fix of the answer has the missing value. The gap still withholds an all-clear, but nobody is asked for it.
 	HasFix bool
 	// Says, if not empty, is a sentence that names the gap below the headline, whatever the status is.

@@ -127,7 +127,7 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	if needsFix && largest != nil {
 		c.advise(&own, &fixes, largest, share)
-		c.addCreation(&own, &fixes)
+		c.addCreation(&d, &own, &fixes)
 	}
 	c.addEndless(&d, &own, &fixes)
 	c.addRelief(&d)

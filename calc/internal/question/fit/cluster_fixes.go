@@ -50,7 +50,10 @@ func (c *Cluster) advise(e *brief.Entry, all *diskFixes, t *cluster.Topic, share
 		all.ofChange, keepsRetention = change.fixes()
 		keepsRetention = keepsRetention || change.keepsRetentionOf(t.Name)
 	}
-	hottest := c.hottest()
+	var hottest *why.Topic
+	if !cluster.IsDiskUsage(t) || !cluster.IsDivisible(t) && prefix == "" { // otherwise it has no partition, or no name for a fix
+		hottest = c.hottest()
+	}
 	switch {
 	case c.placed == nil || c.AnswerOnly:
 	case hottest == nil:
@@ -83,6 +86,8 @@ func (c *Cluster) advise(e *brief.Entry, all *diskFixes, t *cluster.Topic, share
 
 	var cause brief.Part
 	switch _, peak := cluster.FullestDir(c.result); {
+	case c.Worst.Failure != usage.NoFailure && !c.result.Full() && cluster.HasDivisible(c.input.Description):
+		cause = brief.Words{}.Say("that is once you reassign the lost replicas. Kafka moves none by itself")
 	case c.Worst.Failure != usage.NoFailure && !c.result.Full():
 		cause = lostCause(c.placed, c.Worst)
 	case all.ofCause == nil && all.others != nil && onlyBalances(all.others[0]) && c.placed != nil && c.Worst.Failure == usage.NoFailure:
@@ -90,6 +95,7 @@ func (c *Cluster) advise(e *brief.Entry, all *diskFixes, t *cluster.Topic, share
 	case cluster.KeysAssumed(c.result) && cluster.LogOf(c.input.Description, t).Compact: // its size is only a guess
 	case c.Baseline != nil && (hottest == nil || hottest.Cause() == nil || !c.isChanged(t)):
 		cause = c.changedShare()
+	case cluster.IsDiskUsage(t) && hottest == nil:
 	case share < peak/10:
 		cause = brief.NoSingleTopic{Name: textfmt.Shown(t.Name), Bytes: share, Peak: peak}
 	case hottest != nil && hottest.Cause() != nil:

@@ -28,9 +28,14 @@ func Compare(before, after *Topic) brief.Draft {
 	after.waits = after.fromToday(before).WaitingIsEnough()
 	d := after.draft(before, true)
 	question := explain.Changed{Baseline: before.question(), Settings: after.relativeChanges(before.Disks)}
+	oldDisk, newDisk := link.Pairs(before.Settings).Get("disk"), link.Pairs(after.Settings).Get("disk")
+	hasTypedDisks := oldDisk != "" && newDisk != ""
+	if hasTypedDisks && oldDisk != newDisk {
+		question.Settings = append(question.Settings, [3]string{"disk", oldDisk, newDisk})
+	}
 	for _, s := range outcome.ChangedSettings(before.answer, after.answer) {
 		// The topic has the disk of a whole broker, and the throughput that results from a factor or from another compression.
-		isDerived := s.Key == "disk" && after.Given("disk") != nil && link.Pairs(before.Settings).Get("disk") == link.Pairs(after.Settings).Get("disk") ||
+		isDerived := s.Key == "disk" && hasTypedDisks ||
 			after.input.IsRescaled() && (s.Key == "topic.produce" || s.Key == "produce" || slices.Contains(cluster.RateKeys, s.Key))
 		if !isDerived {
 			question.Settings = append(question.Settings, [3]string{s.Key, withUnit(s.Key, s.Before), withUnit(s.Key, s.After)})

@@ -185,6 +185,9 @@ func (c *Cluster) valueOf(key string, except []string) string {
 	var values []string
 	for i := range c.input.Topics {
 		if t := &c.input.Topics[i]; isNamed && t.Name == name || !isNamed && cluster.IsUserTopic(t) && !slices.Contains(except, t.Name) {
+			if setting == "partitions" && cluster.IsDivisible(t) {
+				continue
+			}
 			values = append(values, cluster.InputOf(c.input.Description, t).Get(setting))
 		}
 	}
@@ -201,7 +204,7 @@ func (c *Cluster) addLosses(d *brief.Draft, before *Cluster, said []calc.Pair) {
 	now := c.sides()
 	hasSafeMetadata := sync.OnceValue(c.hasSafeMetadata)
 	var all Change
-	var losers changes.Names
+	var losers losers
 	for i := range c.input.Topics {
 		name := c.input.Topics[i].Name
 		was, existed := old[name]
@@ -211,7 +214,7 @@ func (c *Cluster) addLosses(d *brief.Draft, before *Cluster, said []calc.Pair) {
 		change := changeOf(effect.Of(effect.ConfigOf(was.input), effect.ConfigOf(now[name].input)), was, now[name], hasSafeMetadata)
 		isSaid := slices.ContainsFunc(said, func(p calc.Pair) bool { return strings.HasPrefix(p.Key, name+":") })
 		if change.Loss == effect.Retained && !isSaid {
-			losers = append(losers, calc.Printable(name))
+			losers.add(&c.input.Topics[i], change)
 		}
 		if all.Loss == change.Loss && all.Policy != change.Policy {
 			all.Policy = effect.AnyPolicy
@@ -223,13 +226,42 @@ func (c *Cluster) addLosses(d *brief.Draft, before *Cluster, said []calc.Pair) {
 		all.SafeMetadata = all.SafeMetadata || change.SafeMetadata
 	}
 	all.addCautions(d)
-	switch loss := (changes.Deletes{Partly: losers}); {
-	case losers == nil:
+	switch loss := losers.loss(len(old)); {
+	case loss == nil:
 	case len(said) > 0:
 		d.Add(brief.Entry{Rank: brief.Loss, Says: loss})
 	default:
 		d.Add(brief.Entry{Rank: brief.Loss, Alerts: []brief.Part{loss}})
 	}
+}
+
+// losers are the topics that lose retained records.
+type losers struct {
+	names      changes.Names
+	hasUnnamed bool
+	ages       []calc.Millis // beyond which each loses them; negative unless the retention time alone decides that
+}
+
+func (l *losers) add(t *cluster.Topic, change Change) {
+	age := change.Retention
+	if change.Without("retention.ms").Loss == effect.Retained {
+		age = calc.Unlimited
+	}
+	l.names, l.ages = append(l.names, calc.Printable(t.Name)), append(l.ages, age)
+	l.hasUnnamed = l.hasUnnamed || cluster.IsDiskUsage(t) || t.Name == cluster.DefaultTopic
+}
+
+// loss returns what they lose, or nil. It needs no names if they are all of a baseline's topics.
+func (l *losers) loss(topics int) brief.Part {
+	switch {
+	case l.names == nil:
+		return nil
+	case (l.hasUnnamed || len(l.names) == topics) && l.ages[0] >= 0 && slices.Min(l.ages) == slices.Max(l.ages):
+		return explain.DeletesOlder(l.ages[0])
+	case l.hasUnnamed:
+		return brief.DeletesRecords{}
+	}
+	return changes.Deletes{Partly: l.names}
 }
 
 // sides returns the topics by name.

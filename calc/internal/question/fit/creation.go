@@ -4,13 +4,15 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 // addCreation says if the verdict needs the topics to be created in one request, and proposes to create them one at a time. A broker then
 // receives the replicas of each topic in a row, and so spreads them evenly over its log directories.
-func (c *Cluster) addCreation(own *brief.Entry, all *diskFixes) {
+func (c *Cluster) addCreation(d *brief.Draft, own *brief.Entry, all *diskFixes) {
 	seed := c.result.Seed
 	if c.Worst.Failure != usage.NoFailure {
 		seed = c.Worst.Seed
@@ -29,11 +31,27 @@ func (c *Cluster) addCreation(own *brief.Entry, all *diskFixes) {
 	if !found || worst.Scaled > apart.GiveUpAbove || statusApart == status || !usage.Differ(worst.Peak, c.Worst.Peak) {
 		return
 	}
+	isUnplaced := func(t cluster.Topic) bool { return t.Present != nil && t.Dirs == nil && !cluster.IsDiskUsage(&t) }
+	if slices.ContainsFunc(c.input.Topics, isUnplaced) {
+		askForPlacement(d)
+		return
+	}
 	own.Headline.Only = append(own.Headline.Only, brief.CreatedTogether{})
-	exist := c.Baseline != nil || slices.ContainsFunc(apart.Topics, func(t usage.Topic) bool { return t.Assignment != nil })
+	exist := c.Baseline != nil || c.DiskUsed() != "" || slices.ContainsFunc(apart.Topics, func(t usage.Topic) bool { return t.Assignment != nil })
 	if until, bounded := c.plannedTime(c.result.Growing != nil); statusApart == brief.OK && bounded && !exist && !c.AnswerOnly {
 		fix := brief.Fix{Settings: []string{}, Short: "one topic at a time"} // no setting does that
 		fix.Effect = fmt.Sprintf("create each topic in its own request; the fullest disk then %s", c.peaksAt(worst))
 		all.ofCause = slices.Insert(all.ofCause, 0, fix.OnlyUntil(until))
+	}
+}
+
+// askForPlacement leaves the verdict open for topics that exist. The bars are only a bad case of where their replicas may be.
+func askForPlacement(d *brief.Draft) {
+	g := gap.Gap{Missing: "the placement of the replicas", Next: gap.RunTool("kafka-log-dirs.sh --describe"), MayExcuse: true}
+	d.Gaps = slices.Insert(d.Gaps, 0, g)
+	for i := range d.Bars {
+		if bar := &d.Bars[i]; bar.Used > bar.Size {
+			bar.Note = "if unevenly placed" //text:yes
+		}
 	}
 }

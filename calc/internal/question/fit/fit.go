@@ -90,6 +90,7 @@ func (d Disks) Finding(c usage.Case) brief.Finding {
 		fact.Lost = c.Failure
 		return brief.Finding{Fact: fact}
 	case verdict.Status == brief.OK:
+		verdict.OrBroker = c.Failure == usage.BrokerLost && d.Goals.OfDisks().Survive == usage.RackLost
 		verdict.Lost = d.Goals.OfDisks().Survive
 	}
 	return brief.Finding{Verdict: verdict, Fact: fact}
@@ -151,8 +152,7 @@ func (d Disks) addPremise(draft *brief.Draft, judged, fits bool, topics int) {
 	decisive, ofTopics := cluster.Premises(factors)
 	values := decisive
 	if fits {
-		isEven := func(a calc.Assumption) bool { return a.Key == "partitions" && d.Scenario != nil && d.DiskUsed() != "" } // with any count
-		values, ofTopics = cluster.Premises(slices.DeleteFunc(slices.Clone(draft.Assumed), isEven))
+		values, ofTopics = cluster.Premises(draft.Assumed)
 	}
 	draft.Premise = brief.Assuming{Values: values, Decisive: decisive, OnlyWhere: ofTopics && topics > 1}
 }

@@ -37,14 +37,25 @@ func (c *Cluster) addRelief(d *brief.Draft) {
 // one, and within the time to plan for.
 func (c *Cluster) observedFill() (at calc.Millis, decides bool) {
 	at = calc.Never
-	if c.Goals.Growth == 0 || c.IsCompared() || cluster.Sizes(c.input.Description) == nil {
+	delta := cluster.DeltaOf(c.input.Description)
+	if c.Goals.Growth == 0 || delta == nil && cluster.Sizes(c.input.Description) == nil {
 		return at, false
 	}
 	simulated := calc.Never
+	var explained calc.Bytes
+	if delta != nil {
+		explained = delta.RiseWithoutChange()
+	}
 	for i, used := range cluster.Present(c.result) {
-		if dir := &c.result.Dirs[i]; dir.Size > 0 {
-			at = min(at, calc.Millis(intmath.MulDiv(int64(max(dir.Size-used, 0)), int64(calc.Day), int64(c.Goals.Growth))))
-			simulated = min(simulated, dir.Crosses[len(cluster.Levels)-1])
+		dir := &c.result.Dirs[i]
+		if dir.Size == 0 {
+			continue
+		}
+		simulated = min(simulated, dir.Crosses[len(cluster.Levels)-1])
+		if delta == nil {
+			at = min(at, timeToGrow(dir.Size-used, c.Goals.Growth))
+		} else {
+			at = min(at, c.fillAfterChange(dir, delta, explained))
 		}
 	}
 	planned := c.result.Horizon
@@ -52,6 +63,30 @@ func (c *Cluster) observedFill() (at calc.Millis, decides bool) {
 		planned = max(planned, cluster.PlannedTime)
 	}
 	return at, at < simulated && at <= planned
+}
+
+func timeToGrow(free, daily calc.Bytes) calc.Millis {
+	return calc.Millis(intmath.MulDiv(int64(max(free, 0)), int64(calc.Day), int64(max(daily, 1))))
+}
+
+// fillAfterChange returns when a log directory is full if disk.growth comes on top of a change. The new disks share what today's gain.
+// explained is the part of that growth which the simulation has already.
+func (c *Cluster) fillAfterChange(dir *cluster.Dir, delta *cluster.Delta, explained calc.Bytes) calc.Millis {
+	daily := c.Goals.Growth
+	isAssigned := func(t cluster.Topic) bool { return t.Assignment != nil }
+	staysEmpty := len(c.result.Dirs) > delta.Start.Dirs && !c.Cluster.Balanced && slices.ContainsFunc(c.input.Topics, isAssigned)
+	if !staysEmpty {
+		daily = calc.Bytes(intmath.MulDivUp(int64(daily), int64(max(delta.Start.Dirs, 1)), int64(len(c.result.Dirs))))
+	}
+	at := calc.Never
+	for i, level := range dir.High {
+		start := calc.Millis(i) * c.result.Span
+		at = max(timeToGrow(intmath.Add(dir.Size-level, explained), daily), start)
+		if at < start+c.result.Span {
+			break
+		}
+	}
+	return at
 }
 
 // FillsAsObserved reports whether disk.growth fills a disk that the simulation does not fill as soon.
@@ -73,9 +108,14 @@ func (c *Cluster) addObservedGrowth(d *brief.Draft) {
 		return
 	}
 	// The simulation does not explain that growth, so its peaks and fixes do not hold.
+	verdict := brief.Finding{Verdict: brief.Fit{Status: brief.Fails}, Fact: fact}
+	if c.IsCompared() { // its levels still show what the change itself does
+		cause := d.Words().Say("the levels leave out the growth of %s per day", c.Goals.Growth)
+		d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Fails, Headline: verdict, Causes: []brief.Part{cause}, Refutes: brief.ItsCause | brief.ItsFixes})
+		return
+	}
 	_, today := cluster.FullestToday(c.result)
 	bar := brief.Bar{Label: c.Fullest().Label(), Used: today.Used, Peak: today.Size, Size: today.Size, Note: full.FullAt.Phrase(d.Words()).String()}
-	verdict := brief.Finding{Verdict: brief.Fit{Status: brief.Fails}, Fact: fact}
 	d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Fails, Headline: verdict, Bars: []brief.Bar{bar}, Refutes: brief.ItsCause | brief.ItsFixes | brief.ItsFigures})
 }
 

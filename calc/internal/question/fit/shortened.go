@@ -49,7 +49,7 @@ func CutOf(o scenario.Omissions, solved func(topic string) bool) (cut Cut) {
 		clause = loss
 	}
 	if losers != nil {
-		cut.Loss = brief.DeletesRecordsOf{Topics: cluster.TopicList(losers), Loss: clause}
+		cut.Loss = brief.DeletesRecordsOf{Topics: cluster.InWords(o.Description, losers...), Loss: clause}
 	}
 	return cut
 }

@@ -155,11 +155,7 @@ func (f FromToday) addDelta(d *brief.Draft) {
 		}
 		d.Add(fewer)
 	}
-	if undated := f.Delta.Undated; undated != nil {
-		missing := fmt.Sprintf("today's retention time of %s (before --with)", cluster.TopicList(undated))
-		g := gap.Gap{Missing: missing, Next: gap.Set(undated[0], "retention.ms=TIME"), About: gap.Usage}
-		d.Gaps = slices.Insert(d.Gaps, 0, g)
-	}
+	f.addNeeds(d)
 	if f.Delta.AtMost > 0 {
 		d.Gaps = append(d.Gaps, todaysDataGap(f.Delta, f.SeveralTopics))
 	}

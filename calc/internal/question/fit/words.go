@@ -29,6 +29,9 @@ func Topics(units format.Units, names []string, topics ...calc.Input) string {
 
 // TopicsWithout is [Topics] without one setting, whose value is not part of the question: it is solved for, or assumed.
 func TopicsWithout(key string, units format.Units, names []string, topics ...calc.Input) string {
+	if slices.ContainsFunc(topics, isDiskUsage) {
+		return withDiskUsage(key, units, names, topics)
+	}
 	all := allTopics(units, topics)
 	all.Names = names
 	var part brief.Part = all
@@ -63,6 +66,9 @@ func TypedNames(s *scenario.Scenario, d *cluster.Description) (names []string) {
 
 // ListDefaults lists as assumed what [Topics] shows of a single topic, unless it was specified or is listed already.
 func ListDefaults(d *brief.Draft, shown calc.Input, isSpecified func(key string) bool) {
+	if isDiskUsage(shown) {
+		return
+	}
 	_, settings := retentionOf(shown)
 	for _, setting := range append(settings, "partitions", "replication.factor") {
 		key, _, _ := strings.Cut(setting, "=")

@@ -339,7 +339,7 @@ func (s *solver) topicLines(c *clusterSum, sum *format.Sum, most int) (lines []L
 			line.Value = sum.Add(line.Bytes)
 			return append(lines, line)
 		}
-		lines = append(lines, Line{"topic", "", t.Name, s.topicFormula(c, t, sum.Unit), sum.AddResult(t.product, t.product), t.product})
+		lines = append(lines, Line{"topic", "", cluster.LabelOf(s.topics, t.Name), s.topicFormula(c, t, sum.Unit), sum.AddResult(t.product, t.product), t.product})
 	}
 	return lines
 }

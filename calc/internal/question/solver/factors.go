@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 )
 
@@ -17,6 +18,9 @@ import (
 func (s *solver) topicFormula(c *clusterSum, t topicSum, unit format.Unit) string {
 	l, replicas := c.first(t), textfmt.Count(t.Replication, "replica", "replicas")
 	p := &format.Product{Unit: unit, Bytes: t.product}
+	if used := cluster.DiskUsageOf(s.topics); used != nil && used.Name == t.Name && cluster.SizeOf(used).Applies() {
+		return "from the disk usage, with all replicas"
+	}
 	switch t.basis {
 	case byMeasuredSize:
 		return "current size, without a throughput"

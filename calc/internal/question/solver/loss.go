@@ -56,7 +56,7 @@ func (s *solver) losses(a *attempt) (all []topicLoss) {
 			continue // its retention is not solved for, and stays
 		}
 		today, shown := s.keptToday(t)
-		loss := topicLoss{topic: t.Name, clause: fit.Deletes(today, cluster.LogOf(a.topics, &a.topics.Topics[i]))}
+		loss := topicLoss{topic: cluster.InWords(s.topics, t.Name), clause: fit.Deletes(today, cluster.LogOf(a.topics, &a.topics.Topics[i]))}
 		if !shown || loss.clause == "" {
 			continue // nothing shows that the topic has records, or the new settings delete none
 		}
@@ -115,7 +115,7 @@ func lossEntry(losses []topicLoss) brief.Entry {
 	const named = 3
 	e := brief.Entry{Rank: brief.Loss, Alerts: []brief.Part{brief.DeletesRecords{}}}
 	for i, loss := range losses[:min(len(losses), named)] {
-		topic := cluster.TopicList([]string{loss.topic})
+		topic := loss.topic
 		if i == 0 {
 			e.Causes = append(e.Causes, brief.DeletesRecordsOf{Topics: topic, Loss: loss.clause})
 		} else {
@@ -169,5 +169,5 @@ func (s *solver) keptToday(t *cluster.Topic) (log calc.LogConfig, shown bool) {
 		return log, false
 	}
 	// A file that defines the topic, or an entered retention.ms, shows today's retention.
-	return log, t.Place.File != "" || in.IsSet("retention.ms")
+	return log, t.Place.File != "" && !in.IsUnknown("retention.ms") || in.IsSet("retention.ms")
 }

@@ -13,8 +13,10 @@ import (
 type Fit struct {
 	Status string        // OK or Tight; anything else does not fit
 	Lost   usage.Failure // the case that is judged or, if the disks fit, the failure that they survive
-	Until  calc.Millis   // if not 0, the usage still grows after this simulated time
-	Limit  Limit         // the one that Tight exceeds
+	// OrBroker reports that disks which survive a lost rack are fullest after a lost broker.
+	OrBroker bool
+	Until    calc.Millis // if not 0, the usage still grows after this simulated time
+	Limit    Limit       // the one that Tight exceeds
 }
 
 // Phrase returns words such as "the data fits:".
@@ -25,6 +27,8 @@ func (f Fit) Phrase(w Words) Phrase {
 		fits = w.Say("the data fits for the next %s", f.Until)
 	}
 	switch {
+	case f.Status == OK && f.OrBroker:
+		return w.Say("%s, even after a lost rack or broker:", fits)
 	case f.Status == OK && lost:
 		return w.Say("%s, even after %s:", fits, Lost(f.Lost))
 	case f.Status == OK:

@@ -1,0 +1,84 @@
+package answer
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
+)
+
+// This file keeps Kafka's default of one replica from deciding a verdict.
+
+// doubtReplication asks for the replication factor of the topics without one, if the usual one would fill a disk. For a topic that a change
+// adds, it is enough that the usual one would exceed the maximum usage, or alter a solution.
+func (j *job) doubtReplication(d *brief.Draft, q Question, all *cluster.Description, disk LogDir) {
+	if j.in.IsRetry || disk.Peak >= disk.Size || len(all.Brokers) < 2 || all.BrokersAssumed() {
+		return
+	}
+	after, q := j.afterChange(q)
+	var lacking, added []string
+	for i := range all.Topics {
+		t := &all.Topics[i]
+		if _, specified := cluster.Specified(t); specified {
+			continue
+		}
+		lacking = append(lacking, t.Name)
+		if slices.Contains(after.in.AddedTopics(), t.Name) && !cluster.AddsLittle(all, t) {
+			added = append(added, t.Name)
+		}
+	}
+	if _, isSolved := q.(Size); isSolved || lacking == nil {
+		askForReplicas(d, added)
+		return
+	}
+	usual := min(3, len(all.Brokers))
+	a, err := after.again(q, supposing(withReplicas(all, lacking, usual)...)).ask()
+	switch {
+	case err != nil:
+	case a.Status == Fails:
+		g := fit.ReplicationGap
+		if len(added) == 1 {
+			lacking = added
+		}
+		if len(lacking) == 1 && len(all.Topics) > 1 && !after.in.IsDiskUsage(lacking[0]) { // without the name, it would change the others too
+			g.Next = gap.Set(lacking[0], "replication.factor=N")
+		}
+		fact := explain.FillsIfReplicated{Amount: brief.Amount{Bytes: disk.Peak, Size: disk.Size}, Replicas: usual}
+		d.Add(brief.Entry{Rank: brief.Failure, Holds: brief.Finding{Fact: fact}, Despite: []brief.Open{{Gap: g}}})
+	case d.Limit.Status(disk.Peak, disk.Size) == brief.OK && a.exceeds(d.Limit):
+		askForReplicas(d, added)
+	}
+}
+
+// exceeds reports whether the fullest disk is above the maximum usage, in normal operation or after a failure that it must survive.
+func (a *Answer) exceeds(limit brief.Limit) bool {
+	if a.disks != nil {
+		return limit.Status(a.disks.Worst.Peak, a.disks.Worst.Size) != brief.OK
+	}
+	return a.Fullest != nil && limit.Status(a.Fullest.Peak, a.Fullest.Size) != brief.OK
+}
+
+// askForReplicas makes the headline ask for the replication factor of some new topics, if there are any.
+func askForReplicas(d *brief.Draft, topics []string) {
+	if topics != nil {
+		missing := fmt.Sprintf("the replication factor of %s", cluster.TopicList(topics))
+		d.Gaps = slices.Insert(d.Gaps, 0, gap.Gap{Missing: missing, Of: topics[0], Next: gap.Set(topics[0], "replication.factor=N")})
+	}
+}
+
+// withReplicas returns the settings that give some topics a replication factor.
+func withReplicas(d *cluster.Description, topics []string, replicas int) (settings []calc.Pair) {
+	if len(topics) == len(d.Topics) {
+		return []calc.Pair{{Key: "replication.factor", Value: strconv.Itoa(replicas)}}
+	}
+	for _, name := range topics {
+		settings = append(settings, calc.Pair{Key: name + ":replication.factor", Value: strconv.Itoa(replicas)})
+	}
+	return settings
+}

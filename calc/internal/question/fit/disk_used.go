@@ -1,0 +1,47 @@
+package fit
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file has the words for the data of disk.used. They repeat only what the user has typed.
+
+// isDiskUsage is [cluster.IsDiskUsage] for a result of [cluster.InputOf].
+func isDiskUsage(in calc.Input) bool {
+	site := *private.Of(&in)
+	return site != nil && site.Measured != nil && site.Measured.IsDiskUsage
+}
+
+// withDiskUsage is [TopicsWithout] for topics of which one is that data.
+func withDiskUsage(key string, units format.Units, names []string, topics []calc.Input) string {
+	var w brief.Words
+	if named := slices.DeleteFunc(slices.Clone(topics), isDiskUsage); len(named) > 0 {
+		names = slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == cluster.DefaultTopic })
+		return w.Say("%s, and other data", TopicsWithout(key, units, names, named...)).String()
+	}
+	in, site := topics[0], *private.Of(&topics[0])
+	topic, parts := oneTopic(in), []brief.Part{w.Say("existing data")}
+	if site.Measured.Specified {
+		parts = append(parts, w.Say("%s", topic.Throughput))
+	}
+	for _, setting := range topic.Settings {
+		if name, _, _ := strings.Cut(setting, "="); name != key && in.IsSet(name) {
+			parts = append(parts, w.Say("%s", setting))
+		}
+	}
+	if site.Measured.Counted {
+		parts = append(parts, w.Say("%s", textfmt.Count(topic.Partitions, "partition", "partitions")))
+	}
+	if in.IsSet("replication.factor") {
+		parts = append(parts, w.Say("%s", textfmt.Count(topic.Replicas, "replica", "replicas")))
+	}
+	return w.Join(", ", parts...).Capital()
+}
