@@ -11,7 +11,14 @@ import (
 
 // This file names the cause of a comparison whose disks are too full. That is the change, and not the largest topic.
 
-func isChanged(t cluster.TopicChange) bool { return t.IsTouched || t.Replication != t.Was.Replication }
+// isChanged leaves out a topic that the change only shrinks.
+func isChanged(t cluster.TopicChange) bool {
+	if t.Was == nil || t.Replication > t.Was.Replication || t.Produce.Above(t.Was.Produce) {
+		return true
+	}
+	isOnlyQuieter := t.Log == t.Old && t.Was.Produce.Above(t.Produce)
+	return t.IsTouched && !t.Deletes() && !t.StartsTiering() && !isOnlyQuieter
+}
 
 func (c *Cluster) isChanged(topic *cluster.Topic) bool {
 	return slices.ContainsFunc(c.fromToday().Topics(), func(t cluster.TopicChange) bool { return t.Name == topic.Name && isChanged(t) })

@@ -187,7 +187,7 @@ func compareBars(d *brief.Draft, before, after *Topic) *Sides {
 	if before.Worst.Peak == 0 || after.Worst.Peak == 0 {
 		return nil
 	}
-	sides := &Sides{before.Bar(before.Worst, calc.Never), after.Bar(after.Worst, calc.Never)}
+	sides := &Sides{Before: before.Bar(before.Worst, calc.Never), After: after.Bar(after.Worst, calc.Never)}
 	if len(d.Bars) == 1 && after.input.HasThroughput() {
 		sides.After = d.Bars[0] // it says when the disk is full
 	}

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/partsize/partsize/calc/internal/markup/layout"
+
 	"github.com/partsize/partsize/calc/internal/question/why"
 
 	"github.com/partsize/partsize/calc"
@@ -24,6 +26,7 @@ func (c *Cluster) AddBaseline(d *brief.Draft, said []calc.Pair) {
 	before := c.Baseline
 	c.nameChange(d)
 	d.Sum = nil
+	d.Figures = layout.Table{Indented: true, Rows: explain.SimulatedTable(d.Words(), before.remoteFigure(), c.remoteFigure())}
 	var sides *Sides
 	if len(d.Bars) > 0 && !cluster.UnknownRatesIn(before.result).NothingKnown() {
 		if c.ListsDisks {
@@ -46,6 +49,10 @@ func (c *Cluster) AddBaseline(d *brief.Draft, said []calc.Pair) {
 		}
 	}
 	addSharedEdition(d, c.Scenario)
+}
+
+func (c *Cluster) remoteFigure() explain.Simulated {
+	return explain.Simulated{Remote: StorageOf(0, cluster.WorkloadOf(c.result)).Remote}
 }
 
 // nameChange makes the question of a draft name the change and its baseline.
@@ -117,7 +124,7 @@ func (c *Cluster) compareFullest(d *brief.Draft, before *Cluster) *Sides {
 	if cluster.KeysAssumed(c.result) && !cluster.KeysAssumed(before.result) {
 		changed.Note = ifKeysAreUnique
 	}
-	return &Sides{before.Bar(before.Worst, calc.Never), changed}
+	return &Sides{Before: before.Bar(before.Worst, calc.Never), After: changed}
 }
 
 // addDiskChange leads with both peaks if the disks have no size, and so no verdict.

@@ -190,7 +190,7 @@ func roundLike(typed calc.Rate, text string) func(int64) (int64, string) {
 		amount := calc.Bytes(intmath.MulDiv(daily, int64(period), int64(calc.Day)))
 		if typed.Records() {
 			rate := units.RecordRateOf(int64(format.Decimal.Down(amount)), period)
-			return int64(perDay(rate)), rate.ShortText()
+			return int64(perDay(rate)), strings.ReplaceAll(rate.ShortText(), " ", "") // one word for a shell
 		}
 		value := UnitsOfText(text).SettingDown(amount) + map[calc.Millis]string{calc.Second: "/s", calc.Day: "/d"}[period] //text:no
 		rate, _ := calc.ParseRate(value)                                                                                   // it has just been written

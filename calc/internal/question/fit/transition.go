@@ -26,7 +26,10 @@ type FromToday struct {
 }
 
 // Sides is the fullest disk before and after a change.
-type Sides struct{ Before, After brief.Bar }
+type Sides struct {
+	Before, After brief.Bar
+	Others        []brief.Bar // fuller disks that the change does not affect; the levels on the way would be theirs
+}
 
 // Topics returns what the change does to each topic.
 func (f FromToday) Topics() []cluster.TopicChange {
@@ -175,8 +178,8 @@ func (f FromToday) bars(sides Sides) []brief.Bar {
 	way, before, after := f.Way, sides.Before, sides.After
 	before.Label, after.Label = "Before", "After" //text:yes
 	before.Aside = true
-	if way == nil {
-		return []brief.Bar{before, after}
+	if way == nil || len(sides.Others) > 0 {
+		return append([]brief.Bar{before, after}, sides.Others...)
 	}
 	aside := func(label string, c usage.Case, at calc.Millis) brief.Bar {
 		return brief.Bar{Label: label, Peak: c.Peak, Size: c.Size, Aside: true, Note: f.noteOfTime(at)}
