@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/link"
@@ -156,7 +157,7 @@ func (b *builder) caption() {
 		b.inputs = append(b.inputs, fmt.Sprintf("%s for %s", textfmt.Clip(rate, 32), name))
 		given = given.Without("topic.produce", "topic.name")
 	}
-	if inputs := slices.Concat(b.inputs, phrases(append(given, b.shownOptions.Without(link.Service)...))); len(inputs) > 0 {
+	if inputs := slices.Concat(b.inputs, phrases(append(given, b.shownOptions.Without(link.Service, link.SolveTopic, scenario.TodayOption)...))); len(inputs) > 0 {
 		b.Inputs = strings.Join(inputs, ", ") + "."
 	}
 	var sentences []string
@@ -168,6 +169,9 @@ func (b *builder) caption() {
 	}
 	if len(b.ignored) > 0 {
 		sentences = append(sentences, fmt.Sprintf("Not simulated: %s.", strings.Join(b.ignored, ", ")))
+	}
+	if b.answer.Brief().IfSteady { // the headline says that
+		b.omitAssumed("oldest.record", scenario.TodayKey)
 	}
 	var assumed []calc.Pair
 	for _, a := range b.assumed {

@@ -20,17 +20,17 @@ func changeLink(changed string) string {
 func TestCardOfAChangeDrawsItsCurve(t *testing.T) {
 	t.Parallel()
 	for changed, marks := range map[string]string{
-		"topic.produce=2MB/s&retention.ms=12d": "Today 66 %. Full after 8 d. Would settle at 53 %.",
-		"topic.produce=2MB/s&retention.ms=8d":  "Today 66 %. Peak 87 % after 5 d. Settles at 35 % after 8 d.",
-		"throughput.factor=1.2x":               "Today 66 %. Settles at 79 % after 3 d.",
-		"view=sizing&retention.ms=6d":          "Today 1.31 TB. Settles at 80 % after 3 d.",
-		"service=amazon-msk&view=service":      "Today 66 %. Stays at 66 %.",
+		"topic.produce=2MB/s&retention.ms=12d": "Today 66 %. Above 80 % after 3 d 9 h. Full after 8 d. Peak 104 %. With the change, it would end at 53 %.",
+		"topic.produce=2MB/s&retention.ms=8d":  "Today 66 %. Above 80 % after 3 d 9 h. Peak 87 %. With the change, it settles at 35 %.",
+		"throughput.factor=1.2x":               "Today 66 %. With the change, it settles at 79 %.",
+		"view=sizing&retention.ms=6d":          "Today 1.31 TB. With the change, it settles at 80 %.",
+		"service=amazon-msk&view=service":      "Today 66 %. With the change, it stays at 66 %.",
 	} {
 		c := mustDraw(t, "", changeLink(changed))
-		require.Len(t, c.Charts, 1, changed)
-		assert.True(t, strings.HasSuffix(spaced(c.Charts[0].Summary), marks), "%s: %s", changed, c.Charts[0].Summary)
+		require.NotNil(t, c.Drawing, changed)
+		assert.True(t, strings.HasSuffix(spaced(c.Summary.String()), marks), "%s: %s", changed, c.Summary)
 		assert.NotContains(t, c.Alt(), "log.dirs", "only the link's own changes are named")
-		assert.Equal(t, c.Charts, mustDraw(t, "", c.Fragment).Charts, "the card's own link has today too")
+		assert.Equal(t, c.SVG("light"), mustDraw(t, "", c.Fragment).SVG("light"), "the card's own link has today too")
 	}
 
 	_, err := draw(card.Log, changeLink("retention.ms=6d"))

@@ -5,8 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/fleet"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
@@ -31,14 +33,14 @@ func (b *builder) cluster() error {
 		}
 		form = answer.LoadCluster(b.settings, b.options, answer.Input{Progress: b.progress})
 	}
-	a, err := answer.Ask(b.ctx, form.Scenario, q)
+	a, err := b.ask(form.Scenario, q)
 	if err != nil {
 		return err
 	}
-	if b.files == nil {
+	if b.files == nil && len(form.Problems) == 0 { // a command may be valid where its link is not
 		b.describeCluster(form.Description)
 	}
-	b.Warnings, b.assumed = a.Warnings, a.Assumed
+	b.warnings, b.assumed = a.Warnings, a.Assumed
 	b.top(a)
 	cause := b.Summary
 	if deciding := b.drawPlan(a); b.varied {
@@ -47,6 +49,14 @@ func (b *builder) cluster() error {
 		b.note(cause.String())
 	}
 	return nil
+}
+
+// sizeText writes a size as it would be typed, or rounds one that a division has left.
+func sizeText(size calc.Bytes) string {
+	if exact := size.ShortText(); len(exact) <= len("1000GiB") {
+		return exact
+	}
+	return format.UnitsOf(size, format.Decimal).Size(size)
 }
 
 func addsDir(c fleet.Change) bool {
@@ -67,7 +77,7 @@ func (b *builder) describeCluster(d *fleet.Description) {
 	if slices.ContainsFunc(d.Brokers, func(o placement.BrokerSpec) bool { return o.Dirs[0].Size != dirs[0].Size }) {
 		b.inputs, b.settings = append(b.inputs, fmt.Sprintf("disks of %s", textfmt.Clip(b.options.Get(link.ClusterSize), 40))), b.settings.Without("disk")
 	} else if dirs[0].Size > 0 && (len(dirs) > 1 || b.settings.Get("disk") == "" || b.options.Get(link.ClusterSize) != "") {
-		b.inputs = append(b.inputs, fmt.Sprintf("%s of %s per broker", textfmt.Count(len(dirs), "log directory", "log directories"), dirs[0].Size.ShortText()))
+		b.inputs = append(b.inputs, fmt.Sprintf("%s of %s per broker", textfmt.Count(len(dirs), "log directory", "log directories"), sizeText(dirs[0].Size)))
 	}
 	topics := d.Topics
 	if b.options.Get(link.ClusterSource) == link.FromScenario {

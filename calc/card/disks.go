@@ -11,8 +11,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/load/planlink"
 	"github.com/partsize/partsize/calc/internal/picture/diskview"
-	"github.com/partsize/partsize/calc/internal/wording/brief"
-	"github.com/partsize/partsize/calc/internal/wording/render"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
@@ -74,10 +72,10 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 	deciding = plan.Cases[max(0, slices.IndexFunc(plan.Cases, func(c answer.PlanCase) bool { return c.Deciding }))]
 	if deciding.Change != nil && b.isChange() && !b.varied {
 		disk := deciding.Disks[deciding.Fullest]
-		b.show(chart.Outlook{
+		b.drawCurve(chart.Outlook{
 			Usage: deciding.Course, Span: deciding.Span, Change: deciding.Change,
 			Size: disk.Size, SizeText: disk.SizeText, Limit: a.UsageLimit(disk.Size), BinaryUnits: plan.BinaryUnits,
-		}.Chart())
+		})
 		b.omitAssumed(link.MaxUsage) // the chart labels it
 		b.describeChange(a)
 	} else if b.disks = diskview.OfPlan(plan, a.Units()).Picture(deciding); b.disks != nil {
@@ -92,17 +90,30 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 	return deciding
 }
 
+// drawCurve makes the course of a change the card's drawing.
+func (b *builder) drawCurve(o chart.Outlook) {
+	b.Summary = plain(o.Chart().Summary)
+	b.Drawing = func(width, height float64) (string, float64) {
+		sized := o
+		sized.Width, sized.Height = width, height
+		return sized.Chart().Plot, height
+	}
+}
+
 // describeChange makes the caption name the change and today's cluster, in place of the settings after the change.
 func (b *builder) describeChange(a *answer.Answer) {
-	b.note(format.Sentence(a.Brief().Question))
+	b.note(format.Sentence(answer.UsualNames(a.Brief().Question)))
 	b.inputs, b.perTopic, b.shownOptions = nil, nil, b.shownOptions.Only(link.Survive)
-	for _, p := range b.settings {
+	for _, p := range slices.Concat(b.settings, cmp.Or(b.files, &answer.Input{}).Settings) {
 		b.unlisted = append(b.unlisted, p.Key)
 	}
 }
 
 // isChange reports whether the card's link or saved plan has a typed cluster of today beside the changed one.
 func (b *builder) isChange() bool {
+	if b.given != nil {
+		return b.given.compares
+	}
 	return b.options.Get(planlink.BaselineOption) != "" || b.files != nil && slices.ContainsFunc(b.files.Files, func(f inventory.Source) bool {
 		if !answer.IsDocument(f.Data) {
 			return false
@@ -117,28 +128,4 @@ func (b *builder) nameTopics(count int) {
 	if count > 1 {
 		b.Legend = slices.DeleteFunc(slices.Clone(b.disks.Legend), func(item chart.LegendItem) bool { return item.Swatch == "" }) // the caption has that
 	}
-}
-
-// drawReservation draws the storage that the service of a check reserves, and reports whether it reserves any.
-func (b *builder) drawReservation(checked *answer.Answer) bool {
-	r := checked.Reservation()
-	if r == nil {
-		return false
-	}
-	b.disks = diskview.OfReservation(r, checked.Instance.Units).Picture(sizing.Normal)
-	b.Summary = b.disks.Sentence
-	b.note(reservedFormula(checked))
-	b.note("Sizes are without replicas.")
-	b.omitAssumed(append([]string{"brokers", "replication.factor", "segment.ms", "throughput"}, brokerOptions...)...) // they reserve nothing
-	return true
-}
-
-// reservedFormula returns the service's formula for the first topic of a check, as a sentence.
-func reservedFormula(checked *answer.Answer) string {
-	r := checked.Instance.Request
-	var formula brief.Part = render.ReservedTerms(r, 0)
-	if len(r.Topics) > 1 {
-		formula = brief.OfTopic{Name: cmp.Or(r.Topics[0].Name, "the first topic"), Fact: formula}
-	}
-	return brief.Words{Units: render.UnitsOfTopics(&r)}.Sentences(formula)
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/picture/diskview"
 	"github.com/partsize/partsize/calc/internal/picture/logview"
 	"github.com/partsize/partsize/calc/link"
@@ -32,17 +33,25 @@ func NewFigure(key string, variants []Variant) (*Figure, error) {
 	if len(variants) == 0 {
 		return nil, errors.New("a figure needs at least one variant")
 	}
-	f := &Figure{key: key}
+	var values []string
+	for _, v := range variants {
+		values = append(values, v.Value)
+	}
+	return figureOf(key, values, func(i int) (*builder, error) { return collect(variants[i].Source, len(variants) > 1) })
+}
+
+// figureOf builds the card of each value.
+func figureOf(key string, values []string, build func(i int) (*builder, error)) (*Figure, error) {
+	f := &Figure{key: key, values: values}
 	var builders []*builder
 	var errs []error
-	for _, v := range variants {
-		b, err := collect(v.Source, len(variants) > 1)
+	for i := range values {
+		b, err := build(i)
 		switch {
 		case err == nil:
 			builders = append(builders, b)
 			f.Cards = append(f.Cards, &b.Card)
-			f.values = append(f.values, v.Value)
-		case errors.Is(err, ErrStopped) || len(variants) == 1:
+		case errors.Is(err, ErrStopped) || len(values) == 1:
 			return nil, err
 		case !slices.ContainsFunc(errs, func(known error) bool { return known.Error() == err.Error() }):
 			errs = append(errs, err)
@@ -59,11 +68,14 @@ func NewFigure(key string, variants []Variant) (*Figure, error) {
 func shareScale(builders []*builder) {
 	var rows []*logview.Row
 	var disks []*diskview.Picture
+	var largest calc.Bytes
 	for _, b := range builders {
 		if b.row != nil {
 			rows = append(rows, b.row)
 		} else if b.disks != nil {
 			disks = append(disks, b.disks)
+		} else if b.formula != nil {
+			largest = max(largest, b.formula.Each())
 		}
 	}
 	for _, b := range builders {
@@ -71,6 +83,8 @@ func shareScale(builders []*builder) {
 			b.Drawing = b.row.Drawing(rows)
 		} else if b.disks != nil {
 			b.Drawing = b.disks.Drawing(disks)
+		} else if b.formula != nil {
+			b.Drawing = b.formula.Drawing(largest)
 		}
 		for _, other := range builders {
 			if other != b {
@@ -105,8 +119,8 @@ func (f *Figure) label(code func(key string) string) string {
 	return code(oneLine(f.key))
 }
 
-// Markdown returns one paragraph: the first picture, and a link to the picture of each value. The fragment of such a link is its
-// scenario, and the title its sentence.
+// Markdown returns one paragraph: the first picture, and a line for each value, with a link to its picture and its headline. The
+// fragment of such a link is its scenario.
 func (f *Figure) Markdown(p Placement) string {
 	if len(f.Cards) == 1 {
 		return f.Cards[0].Markdown(p)
@@ -117,11 +131,11 @@ func (f *Figure) Markdown(p Placement) string {
 		if i == 0 {
 			text = "**" + text + "**"
 		}
-		links = append(links, fmt.Sprintf(`[%s](%s%s "%s")`, text, c.image(f.placement(p, i)), c.URL(""), escapeMarkdown(c.headline()))) //text:no
+		links = append(links, fmt.Sprintf(`[%s](%s%s "%s"): %[4]s`, text, c.image(f.placement(p, i)), c.URL(""), escapeMarkdown(c.headline()))) //text:no
 	}
 	label := f.label(func(key string) string { return "`" + strings.ReplaceAll(key, "`", "") + "`" })
 	const lineBreak = "  \n"
-	return f.Cards[0].markdownPicture(f.placement(p, 0)) + lineBreak + label + ": " + strings.Join(links, " · ") + "\n"
+	return f.Cards[0].markdownPicture(f.placement(p, 0)) + lineBreak + label + ":" + lineBreak + strings.Join(links, lineBreak) + "\n"
 }
 
 // HTML returns the figure as a partsize-figure element, which is also valid MDX. Without scripts, each value links to its
@@ -139,9 +153,9 @@ func (f *Figure) HTML(p Placement) string {
 		if c.Linked {
 			href = fmt.Sprintf(` href="%s"`, Attribute(c.URL(p.Site)))
 		}
-		links = append(links, fmt.Sprintf(`<a%s title="%s" data-picture="%s">%s</a>`,
-			href, Attribute(c.headline()), Attribute(c.image(f.placement(p, i))), escapeMarkdown(oneLine(f.values[i]))))
+		links = append(links, fmt.Sprintf(`<a%s title="%s" data-picture="%s">%s</a>: %s`,
+			href, Attribute(c.headline()), Attribute(c.image(f.placement(p, i))), escapeMarkdown(oneLine(f.values[i])), escapeMarkdown(c.headline())))
 	}
 	label := f.label(func(key string) string { return "<code>" + escapeMarkdown(key) + "</code>" })
-	return element("partsize-figure", nil, p, first.htmlPicture(f.placement(p, 0))+"<br />"+label+": "+strings.Join(links, " · "))
+	return element("partsize-figure", nil, p, first.htmlPicture(f.placement(p, 0))+"<br />"+label+":<br />"+strings.Join(links, "<br />"))
 }

@@ -34,7 +34,8 @@ func (b *builder) addFiles(files *fleet.Input, state link.State, changes link.Pa
 			nameTopic(b.changes, in.Topic)
 		}
 	}
-	in.Settings = slices.Concat(in.Settings, options.Only(link.SizingKeys...).Without(link.SolveFor, "spread"), options.Only("volumes"))
+	in.Settings = slices.Concat(in.Settings, options.Only(link.SizingKeys...).Without(link.SolveFor, "spread", scenario.TodayOption),
+		options.Only("volumes").With(scenario.TodayKey, options.Get(scenario.TodayOption)))
 	inLink := scenario.Input{Input: *files, Selected: in.Topic, ServiceID: in.Service, KafkaDefaults: b.View == Service}
 	inLink.Topics, inLink.Settings = in.Topics, slices.DeleteFunc(slices.Clone(in.Settings), func(p calc.Pair) bool {
 		return b.View == Metadata && isOfMetadata(p)

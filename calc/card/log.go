@@ -27,7 +27,7 @@ func (b *builder) log() error {
 		return err
 	}
 	b.shownOptions = append(b.shownOptions, b.options.Only(link.InstanceKeys...).Without(link.ServiceTopics)...)
-	if log.Metadata != nil && log.Metadata.Verdict == calc.VerdictAtRisk && b.Status != chart.Error {
+	if log.Metadata != nil && log.Metadata.Verdict == calc.VerdictAtRisk && b.Status != chart.Error && !b.verbatim {
 		b.top(log.Check)
 	}
 	switch {

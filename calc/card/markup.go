@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/load/fields"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -86,6 +87,9 @@ func (c *Card) markdownPicture(p Placement) string {
 	} else if c.View == Log {
 		parameters = append(parameters, "Segment files") //text:no
 	}
+	if names := c.fieldNames(); names != "" {
+		parameters = append(parameters, "fields="+escapeMarkdown(names)) //text:no
+	}
 	if p.Theme == chart.Light || p.Theme == chart.Dark {
 		parameters = append(parameters, string(p.Theme)+" theme") //text:no
 	}
@@ -106,13 +110,13 @@ func Attribute(text string) string {
 }
 
 // HTML returns the picture inside a partsize-card element, which loads the live card on request. It is
-// also valid MDX. Without scripts, it is a linked picture.
+// also valid MDX. Without scripts, it is a linked picture and its headline.
 func (c *Card) HTML(p Placement) string {
-	picture := c.htmlPicture(p)
+	picture := c.htmlPicture(p) + "<br />" + escapeMarkdown(c.headline()) //text:no
 	if !c.Linked {
 		return picture + "\n"
 	}
-	parameters := link.Pairs{}.With(link.Lock, strings.Join(p.Lock, ","))
+	parameters := link.Pairs{}.With(link.Lock, strings.Join(p.Lock, ",")).With(fields.Option, c.fieldNames())
 	if c.View == Metadata {
 		parameters = parameters.With(link.View, link.PartMetadata)
 	} else if c.View == Log {

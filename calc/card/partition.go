@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/internal/load/fields"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/link"
@@ -74,7 +75,7 @@ func (b *builder) tiered() error {
 	return nil
 }
 
-const metadataRetention = "rlmm.config.remote.log.metadata.topic.retention.ms"
+const metadataRetention = fields.MetadataRetention
 
 func (b *builder) metadata() error {
 	_, err := b.scenario()

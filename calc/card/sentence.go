@@ -23,8 +23,13 @@ import (
 
 var statuses = map[string]chart.Status{"ok": chart.OK, "tight": chart.Warning, "fails": chart.Error, "unknown": chart.Unknown}
 
-// top sets the status and the headline of an answer, and names the missing input that could turn its verdict.
+// top sets the status and the headline of an answer, and names the missing input that could turn its verdict. Only the author is
+// asked for it.
 func (b *builder) top(a *answer.Answer) {
+	if b.given != nil {
+		a = b.given.said
+	}
+	b.answer, b.requests = a, nil
 	brief := a.Brief()
 	b.Status, b.Note = statuses[brief.Status], nil
 	judged := slices.ContainsFunc(brief.Bars, func(bar answer.Bar) bool { return bar.Size > 0 && !bar.Aside })
@@ -35,10 +40,17 @@ func (b *builder) top(a *answer.Answer) {
 		brief.Headline = strings.TrimSuffix(brief.Headline, ".") + "."
 	}
 	b.Headline, b.Summary = svgtext.StrongFigures(brief.Headline), plain(format.KeepUnits(brief.Cause))
-	if len(brief.Gaps) > 0 && brief.Gaps[0].Decides {
-		b.note(fmt.Sprintf("To complete the answer: %s.", strings.TrimSuffix(brief.Gaps[0].Next, ".")))
+	if brief.IfSteady {
+		b.requests = append(b.requests, "if today's usage is steady, add today=steady-state to remove that condition")
+	}
+	if i := slices.IndexFunc(brief.Gaps, isOpen); i >= 0 {
+		b.note(fmt.Sprintf("Unknown: %s.", strings.TrimSuffix(brief.Gaps[i].Missing, ".")))
+		b.requests = append(b.requests, fmt.Sprintf("to complete the answer: %s", strings.TrimSuffix(brief.Gaps[i].Next, ".")))
 	}
 }
+
+// isOpen reports whether a gap could turn the verdict, and the headline does not end with it as a condition.
+func isOpen(g answer.Gap) bool { return g.Decides && !g.IfSteady }
 
 func (b *builder) warns() bool { return b.Status != chart.NoStatus && b.Status != chart.OK }
 
@@ -54,7 +66,7 @@ func (b *builder) sayPeak(a *calc.Answer, stay calc.Millis) {
 	remote := a.Timeline.Peak().Remote.Bytes
 	peaks := steady && remote == 0 || stay > 0 && (steady || !in.IsSet("horizon"))
 	asksMore := slices.ContainsFunc([]string{"topic.size", "partition.size", "oldest.record", "steps", "produce.growth"}, in.IsSet)
-	if b.Status != chart.NoStatus || !in.HasThroughput() || asksMore || !peaks || a.Timeline.Peak().Log.Bytes == 0 {
+	if b.verbatim || b.Status != chart.NoStatus || !in.HasThroughput() || asksMore || !peaks || a.Timeline.Peak().Log.Bytes == 0 {
 		return
 	}
 	size := answer.UnitsOf(a).Size
@@ -94,6 +106,9 @@ func (b *builder) sayMoment(log *logview.Log) {
 
 // sayUsage compares the fullest disk with the emptiest, if the disks in normal operation decide the verdict.
 func (b *builder) sayUsage(c answer.PlanCase) {
+	if b.verbatim || b.isChange() || len(b.answer.Brief().Shortened) > 0 { // the headline may name a loss
+		return
+	}
 	if c.Kind != sizing.Normal || c.Percent == "" || len(c.Disks) < 2 || statuses[c.Status] != b.Status {
 		return
 	}

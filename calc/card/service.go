@@ -87,7 +87,7 @@ func (b *builder) drawBrokers(checked *answer.Answer) bool {
 	if a, err := answer.Ask(b.ctx, b.load(), answer.Cluster{SameBrokers: true}); err == nil && a.Fullest != nil && (b.isChange() || *a.Fullest == *checked.Fullest) {
 		b.drawPlan(a)
 	}
-	return b.disks != nil || b.Charts != nil
+	return b.disks != nil || b.Drawing != nil
 }
 
 // showInstance charts the disk of a service that deletes by disk usage.

@@ -29,10 +29,10 @@ func (b *builder) sizing() error {
 		b.describeTopics()
 		_, example = answer.SizeOfLink(b.settings, b.options)
 	}
-	a, err := answer.Ask(b.ctx, b.load(), answer.Size{For: sizing.Target(b.options.Get(link.SolveFor)), Leading: true})
+	a, err := b.ask(b.load(), answer.Size{For: sizing.Target(b.options.Get(link.SolveFor)), Leading: true})
 	// The topic's settings are valid, so its only problem can be that the example never stops growing.
 	invalid, _ := errors.AsType[*answer.Invalid](err)
-	if example && (invalid == nil || !slices.ContainsFunc(invalid.Problems, func(p answer.Problem) bool { return p.Topic == "" })) {
+	if example && b.given == nil && (invalid == nil || !slices.ContainsFunc(invalid.Problems, func(p answer.Problem) bool { return p.Topic == "" })) {
 		return b.sizePerThroughput()
 	}
 	if err != nil {
@@ -45,11 +45,11 @@ func (b *builder) sizing() error {
 		b.unused = ""
 	}
 	b.top(a)
-	b.Warnings, b.assumed = r.Warnings, append(b.assumed, r.Assumed...)
+	b.warnings, b.assumed = r.Warnings, append(b.assumed, r.Assumed...)
 	if r.Brokers == nil { // the disks would be those at which the search has ended
 		return nil
 	}
-	if b.drawPlan(a); b.disks == nil && b.Charts == nil && r.Fits && b.options.Get(link.Service) != "" {
+	if b.drawPlan(a); b.disks == nil && b.Drawing == nil && r.Fits && b.options.Get(link.Service) != "" {
 		b.drawSolvedInstance(r)
 	}
 	return nil

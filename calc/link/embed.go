@@ -66,6 +66,7 @@ func ParseEmbed(fragment string) (e *Embed, scenario string) {
 			e.addParts(value)
 		case key == Lock:
 			e.lock(value)
+		case key == "fields": // of a card, which checks the names
 		case key == Background:
 			e.Opaque = value == "opaque"
 		case key == Theme:

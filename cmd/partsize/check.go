@@ -41,8 +41,8 @@ FILE is any file that "partsize read" accepts. key=value sets an instance option
 (storage=2TB) or a setting of all topics (segment.bytes=1GiB). NAME:key=value
 sets it for one topic, which it creates if there is no file. Topics with a
 throughput are simulated.
-disk is the size per broker. racks, log.dirs and placement are as in "cluster",
-and the verdict is for the fullest log directory.
+disk is the size per broker, or of the whole instance on ApsaraMQ. racks,
+log.dirs and placement are as in "cluster". The fullest log directory decides.
 Services and options: ` + manualSite + `services.html
 
   --service NAME    The service to check, or all

@@ -9,7 +9,6 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"slices"
 	"strconv"
@@ -17,21 +16,20 @@ import (
 	"sync"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/card"
-	"github.com/partsize/partsize/calc/link"
 )
 
 const docsHelp = `usage: partsize docs FILE|DIR … [--check] [FLAG …]
 
 Keeps pictures in Markdown up to date. For each fenced block with the language
 "partsize", it writes the card as an SVG beside the file, and keeps a linked
-picture under the block. It changes nothing but its own text and pictures.
+picture and its headline under the block. It changes nothing else.
 A directory stands for its .md, .markdown and .mdx files at any depth.
 
-A block contains a link, or settings as for "partsize render", or both:
-  view=sizing
-  throughput=50MB/s partitions=24 replication.factor=3
-  brokers=6 retention.ms=3d   # a comment
+A block contains a command, a link or settings, as for "partsize render":
+  size topics.csv brokers=6   # a comment
+  fields=brokers,orders:retention
+Files are relative to the Markdown file, and must be inside its repository.
+fields names up to three inputs that readers can change.
 name=NAME names the picture (default: its number in the file), and theme=THEME
 sets its theme. To hide a block from readers, put it between the lines
 "<!-- partsize" and "-->" instead of fences.
@@ -140,7 +138,6 @@ type picture struct {
 	files    []svgFile
 	varied   bool
 	markdown string
-	headline string // not written, because it contradicts a card that the reader has edited
 	warnings []string
 	errs     []error
 }
@@ -210,7 +207,7 @@ func (d *document) update() {
 		}
 		rewrite, failures := false, len(d.errs)
 		for n, file := range p.files {
-			textIsCurrent := n > 0 || b.shows(p.markdown, p.headline) // it is reported with the first picture
+			textIsCurrent := n > 0 || b.shows(p.markdown) // it is reported with the first picture
 			rewrite = d.updatePicture(b, file, textIsCurrent) || rewrite
 		}
 		if !rewrite || len(d.errs) > failures {
@@ -303,96 +300,46 @@ func drawAll(documents []*document) {
 	}
 }
 
-var pictureName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$`)
-
 func (d *document) draw(b *markdownBlock, number int) (p picture) {
 	if b.problem != "" {
 		return picture{errs: d.at(b.line, errors.New(b.problem))}
 	}
-	in, name := &cardInput{}, strconv.Itoa(number)
+	in := &blockInput{name: strconv.Itoa(number)}
 	errorLine := b.line // for the problems of the scenario
 	for i, line := range b.content {
-		var errs []error
-		if isLink(line) && strings.Contains(line, "v=") && !strings.HasPrefix(line, "# ") || strings.HasPrefix(line, "http") {
-			address := line
-			if words := blockKeyword.FindStringIndex(line); words != nil {
-				address = line[:words[0]]
-			}
-			if in.fromLink || len(in.pairs) > 0 {
-				errs = append(errs, errors.New("a block can have one link, before its settings"))
-			} else {
-				view := in.view
-				errs = append(errs, in.readLink(address))
-				p.varied = p.varied || in.vary != nil
-				in.view = cmp.Or(view, in.view)
-			}
-			line = line[len(address):]
-		}
-		pairs, err := blockSettings(line)
-		errs = append(errs, err)
-		for _, pair := range pairs {
-			if pair.Key == varyKey {
-				p.varied, errorLine = true, b.line+1+i
-			}
-			switch {
-			case pair.Key == "name" && !pictureName.MatchString(pair.Value):
-				errs = append(errs, errors.New("invalid name; use up to 64 letters, digits, - and _"))
-			case pair.Key == "name":
-				name = pair.Value
-			case slices.Contains(in.typed, realSetting(pair).Key):
-				errs = append(errs, fmt.Errorf("%s is set twice; remove one", pair.Key))
-			default:
-				errs = append(errs, in.set(pair))
-			}
-		}
-		if err := errors.Join(errs...); err != nil {
+		if err := in.readLine(line); err != nil {
 			p.errs = append(p.errs, d.at(b.line+1+i, err)...)
 		}
+		if errorLine == b.line && (in.varied || in.fields != "") {
+			errorLine = b.line + 1 + i
+		}
 	}
-	if p.errs == nil && !in.fromLink && len(in.pairs) == 0 && !p.varied {
-		p.errs = d.at(b.line, errors.New("the block has no settings; add a link or settings such as retention.ms=7d"))
+	p.varied = in.varied
+	if p.errs == nil && in.command == nil && !in.fromLink && len(in.pairs) == 0 && !p.varied {
+		p.errs = d.at(b.line, errors.New("the block has no settings; add a link, or a command such as: simulate throughput=1MB/s retention=7d"))
 	}
 	if p.errs != nil {
 		return p
 	}
-	var figure *card.Figure
-	variants, err := in.variants(nil)
-	if err == nil {
-		figure, p.warnings, err = in.figure(variants)
+	silent := &terminal{folder: folderOf(d.name)} // blocks are drawn in parallel
+	figure, warnings, err := silent.figure(in.command, &in.cardInput, nil)
+	if _, isOfCommand := errors.AsType[*usageError](err); isOfCommand && !p.varied {
+		errorLine = b.line
 	}
 	if err != nil {
 		p.errs = d.at(errorLine, err)
 		return p
 	}
+	p.warnings = warnings
 	// The extension is part of the name unless it is .md, so that a.md and a.mdx do not share pictures.
-	file := strings.TrimSuffix(filepath.Base(d.name), ".md") + ".partsize-" + name + ".svg"
-	placement := d.flags.placement(in)
+	file := strings.TrimSuffix(filepath.Base(d.name), ".md") + ".partsize-" + in.name + ".svg"
+	placement := d.flags.placement(&in.cardInput)
 	placement.Image, placement.Theme = "./"+url.PathEscape(file), cmp.Or(in.theme, placement.Theme)
 	for i, c := range figure.Cards {
 		p.files = append(p.files, svgFile{figure.Image(file, i), svgSignature + "\n" + c.SVG(placement.Theme)})
 	}
-	p.markdown, p.headline, _ = strings.Cut(strings.TrimSpace(figure.Markdown(placement)), "\n\n")
+	p.markdown = strings.TrimSpace(figure.Markdown(placement))
 	return p
-}
-
-// blockKeyword ends a link. Other words may belong to it, because the values of a link can have spaces.
-var blockKeyword = regexp.MustCompile(`\s(vary|view|name|theme)=`)
-
-// blockWord matches key=value, with the value in double quotes if it has spaces, or any other word.
-var blockWord = regexp.MustCompile(`([^\s="]+)\s*=(?:"([^"]*)"|(\S*))|\S+`)
-
-// blockSettings reads the settings in one line of a block.
-func blockSettings(line string) (pairs link.Pairs, err error) {
-	for _, m := range blockWord.FindAllStringSubmatch(line, -1) {
-		switch {
-		case strings.HasPrefix(m[0], "#"):
-			return pairs, nil
-		case m[1] == "":
-			return pairs, errors.New(`expected key=value; write a value with spaces as key="a b"`)
-		}
-		pairs = append(pairs, calc.Pair{Key: m[1], Value: m[2] + m[3]})
-	}
-	return pairs, nil
 }
 
 // writeAtomically replaces a file, so that a reader sees either the old content or the new. It keeps the

@@ -59,7 +59,7 @@ func joinBare(lines []string) string {
 // generatedPicture matches a paragraph that is only a picture of "partsize docs", with the links of a figure. Its first group is
 // the alt text, whose length sets it apart from a picture that the author has placed.
 var generatedPicture = regexp.MustCompile(`^\[?!\[(.{80,}?)\]\(<?\./[^\]]*\.partsize-[\w\\-]+\.svg>?\)(\]\([^\]]*\))?` +
-	`([^\[]{1,100}:( (· )?\[[^\]]+\]\(<?\./[^\]]*\.svg#v=[^\]]*\))+)?$`)
+	`([^\[]{1,100}:\\?( (· )?\[[^\]]+\]\(<?\./[^\]]*\.svg#v=[^\]]*\)(: [^\[]+\.\\?)?)+)?$`)
 
 // findGenerated looks for the generated text below the block, and for the duplicates that follow it.
 func (b *markdownBlock) findGenerated(lines []string) {
@@ -74,7 +74,7 @@ func (b *markdownBlock) findGenerated(lines []string) {
 		if m == nil {
 			return
 		}
-		// Stored files can repeat the start of the alt text as a headline.
+		// The headline repeats the start of the alt text. Stored files may lack it.
 		headline, _, headlineEnd := paragraphAt(lines, end)
 		if strings.HasSuffix(headline, ".") && strings.HasPrefix(unformatted(m[1]), unformatted(headline)) {
 			text, end = text+" "+headline, headlineEnd
@@ -114,13 +114,9 @@ func unformatted(markdown string) string {
 	}, markdown)
 }
 
-// shows reports whether the block is followed by exactly one copy of a picture, with or without its headline.
-func (b *markdownBlock) shows(picture, headline string) bool {
-	if len(b.generated) != 1 {
-		return false
-	}
-	text := unformatted(b.generated[0])
-	return text == unformatted(picture) || text == unformatted(picture+headline)
+// shows reports whether the block is followed by exactly one copy of some Markdown.
+func (b *markdownBlock) shows(markdown string) bool {
+	return len(b.generated) == 1 && unformatted(b.generated[0]) == unformatted(markdown)
 }
 
 // generatedText returns the lines that follow a block, for the given Markdown and line ending.

@@ -122,30 +122,29 @@ func TestDocsAfterAFormatter(t *testing.T) {
 	_, written := docs(block)
 	generated := strings.TrimPrefix(written, block)
 	headline := regexp.MustCompile(`!\[(.*?\.) `).FindStringSubmatch(generated)[1]
-	require.Equal(t, 1, strings.Count(generated, headline), "the headline is only in the alt text")
-	released := strings.Replace(generated, endMarker, headline+"\n\n"+endMarker, 1)
+	require.Equal(t, 2, strings.Count(generated, headline), "the headline is in the alt text, and below the picture")
+	released := strings.Replace(generated, headline+"\n\n", "", 1)
 
 	for formatter, format := range formatters {
-		for _, text := range []string{generated, released} {
-			formatted := block + format.Replace(text) + after
-			code, _ := docs(formatted, "--check")
-			assert.Equal(t, exitDone, code, formatted)
-			_, result := docs(formatted)
-			assert.Equal(t, formatted, result, formatter)
+		formatted := block + format.Replace(generated) + after
+		code, _ := docs(formatted, "--check")
+		assert.Equal(t, exitDone, code, formatted)
+		_, result := docs(formatted)
+		assert.Equal(t, formatted, result, formatter)
 
-			for _, stale := range []string{
-				block + text + format.Replace(text) + format.Replace(text) + after,
-				strings.Replace(formatted, "#v=1", "#v=1&partitions=2", 1),
-			} {
-				code, _ = docs(stale, "--check")
-				assert.Equal(t, exitFinding, code, stale)
-				code, result = docs(stale)
-				assert.Equal(t, exitDone, code, stale)
-				if formatter == "Prettier" {
-					assert.Equal(t, block+format.Replace(generated)+after, result)
-				} else {
-					assert.Equal(t, block+generated+after, result, formatter)
-				}
+		for _, stale := range []string{
+			block + format.Replace(released) + after,
+			block + generated + format.Replace(released) + format.Replace(generated) + after,
+			strings.Replace(formatted, "#v=1", "#v=1&partitions=2", 1),
+		} {
+			code, _ = docs(stale, "--check")
+			assert.Equal(t, exitFinding, code, stale)
+			code, result = docs(stale)
+			assert.Equal(t, exitDone, code, stale)
+			if formatter == "Prettier" {
+				assert.Equal(t, block+format.Replace(generated)+after, result)
+			} else {
+				assert.Equal(t, block+generated+after, result, formatter)
 			}
 		}
 	}

@@ -21,20 +21,21 @@ import (
 	"github.com/partsize/partsize/calc/provider"
 )
 
-const renderHelp = `usage: partsize render [LINK | FILE …] [key=value …] [FLAG …]
+const renderHelp = `usage: partsize render COMMAND [ARGUMENT …] [FLAG …]
+       partsize render [LINK | FILE …] [key=value …] [FLAG …]
 
 Draws one answer as a card for documentation: a sentence, a drawing, and a
 caption with the inputs and assumptions. Equal input produces equal bytes.
 
-LINK is an address copied from the page, in quotes. Files are anything that
-"partsize read" accepts. Settings override the link and the files. The sizing
-view also accepts the settings of "partsize size", and the values of its --for,
-such as for=brokers.
-The service view needs service=NAME, and accepts its options.
-For the metadata view, set __remote_log_metadata:retention.ms=TIME.
-The log view shows the segment files at one moment, which at=TIME selects.
-vary=segment.ms:7d,1d,6h draws a card for each of two to five values. With
---format html, readers get a button for each.
+COMMAND is size, cluster, compare, simulate or check, with its own files,
+settings and flags. These settings describe the figure:
+  fields=KEY,TOPIC:KEY  up to three inputs that readers can change
+  vary=KEY:7d,1d,6h     a card for each of two to five values; with
+                        --format html, readers get a button for each
+  at=TIME               the moment at which the segment files are drawn
+
+Without a command, --view selects the question. LINK is an address copied from
+the page, in quotes. Settings override the link and the files.
 
   --view partition|sizing|tiered|metadata|service|cluster|log
                     The question to answer (default: that of the link or the
@@ -53,7 +54,7 @@ vary=segment.ms:7d,1d,6h draws a card for each of two to five values. With
   --topic NAME      The topic to use, if the files contain several
 
 Example:
-  partsize render throughput=50MB/s partitions=24 retention.ms=3d
+  partsize render size throughput=50MB/s retention=3d replicas=3 brokers=6
 
 See ` + manualSite + `embedding.html
 Exit codes: 0 a card, whatever its verdict, 2 bad input.
@@ -103,6 +104,7 @@ func render(t *terminal, args []string) error {
 	image, input := flags.String("image", "", ""), &inputFlags{flags: flags, contents: map[string][]byte{}}
 	selectionFlag(flags, &input.topic, "topic")
 	service := selectionFlag(flags, new(string), "service")
+	args, command := cutCommand(args)
 	others, err := parseArguments(flags, args)
 	if err != nil {
 		return t.asked(err, renderHelp)
@@ -142,38 +144,51 @@ func render(t *terminal, args []string) error {
 	if err := errors.Join(errs...); err != nil {
 		return err
 	}
-	variants, err := in.variants(func(source *card.Source, settings []calc.Pair) error {
+	addFiles := func(source *card.Source, settings []calc.Pair) error {
 		if len(files) == 0 && input.topic == "" && (len(links) > 0 || !slices.ContainsFunc(settings, namesTopic)) {
 			return nil
 		}
 		return t.addCardFiles(source, input, files, settings)
-	})
-	if err != nil {
-		return err
 	}
-	figure, warnings, err := in.figure(variants)
+	figure, warnings, err := t.figure(command, in, addFiles)
 	if err != nil {
 		return t.refuse(err, "text")
 	}
 	t.warn(warnings)
-	c := figure.Cards[0]
-
+	if !figure.Cards[0].Linked && *format != "svg" && command == nil {
+		t.report("warning: a link cannot hold this scenario, so the picture has no link")
+	}
 	p := common.placement(in)
 	p.Image = *image
-	out := c.SVG(p.Theme)
-	switch *format {
+	return t.printFigure(figure, p, *format)
+}
+
+// figure draws a command, or without one, the view of in. addFiles is as in [cardInput.variants].
+func (t *terminal) figure(command []string, in *cardInput, addFiles func(*card.Source, []calc.Pair) error) (*card.Figure, []string, error) {
+	if command != nil {
+		return t.commandFigure(command, in)
+	}
+	variants, err := in.variants(addFiles)
+	if err != nil {
+		return nil, nil, err
+	}
+	return in.figure(variants)
+}
+
+func (t *terminal) printFigure(figure *card.Figure, p card.Placement, format string) error {
+	var out string
+	switch format {
 	case "md":
 		out = figure.Markdown(p)
 	case "html":
 		out = figure.HTML(p)
+	default:
+		out = figure.Cards[0].SVG(p.Theme)
+		if len(figure.Cards) > 1 {
+			t.report(`warning: an SVG shows only the first value of vary; use --format html or "partsize docs" for all`)
+		}
 	}
-	if in.vary != nil && *format == "svg" {
-		t.report(`warning: an SVG shows only the first value of vary; use --format html or "partsize docs" for all`)
-	}
-	if !c.Linked && *format != "svg" {
-		t.report("warning: a link cannot hold this scenario, so the picture has no link")
-	}
-	_, err = io.WriteString(t.out, out)
+	_, err := io.WriteString(t.out, out)
 	return err
 }
 
@@ -191,7 +206,7 @@ func (t *terminal) addCardFiles(source *card.Source, flags *inputFlags, files []
 	}
 	if len(in.Files) == 1 && len(settings) == 0 && answer.IsDocument(in.Files[0].Data) {
 		if plan, _ := answer.DecodeDocument("", in.Files[0].Data); plan.Baseline != nil { // only the link of the plan itself holds both sides
-			source.State = answer.LinkOfDocument(plan)
+			source.State = answer.LinkOfDocument(plan).With(fieldsKey, source.State.Options.Get(fieldsKey))
 			return nil
 		}
 	}
@@ -252,6 +267,7 @@ type cardInput struct {
 	given    []calc.Pair // the settings that override files
 	written  link.Pairs  // the same, under the names that were typed
 	vary     *variation
+	fields   string
 	changes  link.Pairs // one value of vary
 	fromLink bool
 	view     card.View
@@ -305,10 +321,16 @@ func (in *cardInput) readLink(text string) (err error) {
 	return errors.Join(errs...)
 }
 
-// set applies a setting, an option of a link, the view, the theme or vary.
+// set applies a setting, an option of a link, the view, the theme, vary or fields.
 func (in *cardInput) set(p calc.Pair) (err error) {
 	if p.Key == varyKey {
 		return in.setVary(p.Value)
+	}
+	if p.Key == fieldsKey {
+		return in.setFields(p.Value)
+	}
+	if p == (calc.Pair{Key: link.Today, Value: "steady-state"}) { // in a link, that key has the configs of pasted files
+		p.Key = "today.state"
 	}
 	in.written = append(slices.Clip(in.written), p)
 	p = realSetting(p)
@@ -317,6 +339,14 @@ func (in *cardInput) set(p calc.Pair) (err error) {
 	}
 	in.given = append(in.given, p)
 	return in.apply(p)
+}
+
+func (in *cardInput) setFields(list string) error {
+	if in.fields != "" || list == "" {
+		return bad("write it as fields=throughput,retention", "fields needs one list of names")
+	}
+	in.fields = list
+	return nil
 }
 
 // checkNotation reports a usual name, such as retention, with an invalid value. The card reports all other problems.
@@ -369,7 +399,7 @@ func (in *cardInput) apply(p calc.Pair) (err error) {
 }
 
 func (in *cardInput) source() card.Source {
-	source := card.Source{View: in.view, Changes: in.changes}
+	source := card.Source{View: in.view, Changes: in.changes, State: link.State{}.With(fieldsKey, in.fields)}
 	has := func(key string) bool { return in.pairs.Get(key) != "" || in.changes.Get(key) != "" }
 	implied := link.WithKeys(in.written)[len(in.written):] // what the names say beyond their keys
 	for _, p := range append(in.keyedPairs(), implied...) {

@@ -15,6 +15,7 @@ import (
 
 const (
 	varyKey     = "vary"
+	usedKey     = "disk.used"
 	varyExample = "write it as vary=segment.ms:7d,1d,6h"
 	mostValues  = 5 // whose buttons fit on a phone
 )
@@ -53,7 +54,7 @@ func (in *cardInput) setVary(text string) error {
 	vary := &variation{topic, name, values}
 	name = realSetting(calc.Pair{Key: name, Value: values[0]}).Key
 	switch {
-	case name == link.View || !isSettingKey(name) && !link.IsOption(name):
+	case name == link.View || !isSettingKey(name) && !link.IsOption(name) && name != "cluster.produce" && name != usedKey:
 		hint := `use at, or a key that "partsize settings" lists`
 		if near := answer.NearestName(name); near != "" {
 			hint = fmt.Sprintf("did you mean %s?", near)
@@ -125,13 +126,5 @@ func (in *cardInput) figure(variants []card.Variant) (f *card.Figure, warnings [
 	if variants[0].Source.State.Options.Get(key) != "" && !slices.Contains(card.OptionsOf(view), key) {
 		return nil, nil, fmt.Errorf("vary: the %s view ignores %s; vary another setting, or select another view", view, key)
 	}
-	warnings = in.unused(view)
-	for _, c := range f.Cards {
-		for _, warning := range c.Warnings {
-			if !slices.Contains(warnings, warning) {
-				warnings = append(warnings, warning)
-			}
-		}
-	}
-	return f, warnings, nil
+	return f, append(in.unused(view), warningsOf(f)...), nil
 }

@@ -23,7 +23,7 @@ func TestDocsWritesAPictureForEachValue(t *testing.T) {
 	require.Zero(t, runDocs(t, name))
 	text, err := os.ReadFile(name)
 	require.NoError(t, err)
-	assert.Regexp(t, "\r\n> `segment.ms`: .*"+`\[6h\]\(./a.partsize-quiet-3.svg#v=1\S*&segment.ms=6h\S* "A partition peaks at 106`, string(text))
+	assert.Regexp(t, "\r\n> `segment.ms`:  \r\n(> .*\r\n){2}> "+`\[6h\]\(./a.partsize-quiet-3.svg#v=1\S*&segment.ms=6h\S* "A partition peaks at 106.*\): A partition peaks at 106`, string(text))
 
 	// Formatters remove the markers, and write the line break in another way.
 	formatted := regexp.MustCompile(`\[partsize-\w+\]:[^\r]*`).ReplaceAllString(strings.ReplaceAll(string(text), "  \r", "\\\r"), "")

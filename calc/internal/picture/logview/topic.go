@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/present"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
 	"github.com/partsize/partsize/calc/internal/question/scan"
@@ -45,6 +46,9 @@ func NewStage(t, changed *Topic, alive func() bool) *Stage {
 		return s
 	}
 	s.Today = newLog(source, t.Surroundings)
+	if source.Basis == present.Illustrated && t.Simulated.Scenario.Input().IsSet("retention.bytes") { // the invented throughput selects no units
+		s.Today.units = answer.UnitsOf(t.Simulated)
+	}
 	if changed != nil && changed.isDrawable() && source.Basis != present.None {
 		s.Today.Yield = alive
 		s.try(t, changed)

@@ -1,0 +1,195 @@
+package card
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sort"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/load/fields"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/internal/load/planlink"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/report"
+)
+
+// Field is an input of an interactive card.
+type Field struct {
+	Name       string // KEY or TOPIC:KEY, with any name for the key
+	Key, Value string
+	// Fix searches for the nearest round value that suffices alone, and deletes no record. It returns "" if there is none, or if the card
+	// needs none.
+	Fix func() string
+}
+
+// Fields returns the inputs that the option "fields" has chosen, and the usual ones to choose from.
+func (c *Card) Fields() (chosen, offered []Field) {
+	b := c.source
+	if b == nil || !c.Linked {
+		return nil, nil
+	}
+	convert := func(list []fields.Field) (all []Field) {
+		for _, f := range list {
+			all = append(all, Field{f.Name, f.Key, f.Value, func() string { return b.fix(f) }})
+		}
+		return all
+	}
+	return convert(b.chosen), convert(b.form().Offered())
+}
+
+// fieldNames returns the value of the attribute that tells web/card.js the fields, or "".
+func (c *Card) fieldNames() string {
+	if c.source == nil {
+		return ""
+	}
+	var names []string
+	for _, f := range c.source.chosen {
+		names = append(names, f.Name)
+	}
+	return strings.Join(names, ",")
+}
+
+var errVariedFields = errors.New("fields cannot be combined with vary, whose buttons load no simulator; remove one of them")
+
+// choose checks the fields that the author has named.
+func (b *builder) choose() (err error) {
+	switch {
+	case b.fieldList == "":
+	case b.varied:
+		err = errVariedFields
+	case !b.Linked:
+		err = errors.New("fields needs a link, which cannot hold this input; start with a command, such as cluster, or remove fields")
+	default:
+		b.chosen, err = b.form().Choose(b.fieldList)
+	}
+	return err
+}
+
+// form returns the inputs of a finished card.
+func (b *builder) form() fields.Form {
+	a := b.answer
+	form := fields.Form{Unused: append(a.Brief().Unused, b.unused)}
+	if a.Instance != nil {
+		form.Assumed = a.Instance.Defaults
+	}
+	for _, assumed := range a.Assumed {
+		form.Assumed = form.Assumed.With(assumed.Key, assumed.Value)
+	}
+	state, _ := link.Parse(b.Fragment)
+	if b.showsAllTopics() {
+		form.Plan = fields.WithDiskPerBroker(fields.PlanOf(state))
+		return form
+	}
+	own, shared := link.SplitSettings(state.Entered())
+	form.Plan = planfile.Document{Cluster: slices.Concat(shared, state.Options), Topics: []planfile.Row{{Name: own.Get("topic.name"), Settings: own}}}
+	if b.View == Metadata {
+		for _, t := range link.FurtherTopics(state.Options) {
+			form.Plan.Topics = append(form.Plan.Topics, planfile.Row{Name: t.Name, Settings: t.Settings})
+		}
+	}
+	return form
+}
+
+// edited returns a link with the values that a reader has entered into its fields.
+func (b *builder) edited(state link.State, edits link.Pairs) (link.State, error) {
+	var entered []fields.Field
+	var errs []error
+	for _, edit := range edits {
+		f, err := fields.Read(edit)
+		if problem, ok := errors.AsType[*calc.FieldError](err); ok {
+			err = errors.New(report.ProblemText(problem))
+		}
+		entered, errs = append(entered, f), append(errs, err)
+	}
+	if err := errors.Join(errs...); err != nil {
+		return state, err
+	}
+	if b.showsAllTopics() {
+		plan := fields.PlanOf(state.With(link.View, b.View.Tab()))
+		for _, f := range entered {
+			plan = fields.Enter(plan, f)
+		}
+		return fields.LinkOf(plan), nil
+	}
+	var changes link.Pairs
+	for _, f := range entered {
+		if link.IsOption(f.Key) {
+			state = state.With(f.Key, f.Value)
+		} else {
+			changes = changes.With(strings.TrimPrefix(f.Topic+":"+f.Key, ":"), f.Value)
+		}
+	}
+	return b.changed(state, changes)
+}
+
+// fix is [Field.Fix]. It asks the card's own question, so the rules of a service count too.
+func (b *builder) fix(f fields.Field) string {
+	deletesRemoteData := b.View == Metadata && f.Key != fields.MetadataRetention
+	if !lacksRoom(b.answer.Brief()) || b.View == Sizing || deletesRemoteData {
+		return ""
+	}
+	steps := fields.Steps(f)
+	i := firstThat(len(steps), func(i int) bool { return !lacksRoom(b.verdictWith(f.Name, steps[i])) })
+	if i == len(steps) {
+		return ""
+	}
+	verdict := b.verdictWith(f.Name, steps[i])
+	if verdict.Status != answer.StatusOK && !fitsIfSteady(verdict) || len(verdict.Shortened) > 0 {
+		return ""
+	}
+	return steps[i]
+}
+
+// firstThat is like [sort.Search], but starts with the nearest values. The farthest ones can take long to simulate.
+func firstThat(n int, holds func(int) bool) int {
+	low, high := 0, 1
+	for high < n && !holds(high) {
+		low, high = high+1, 4*high
+	}
+	return low + sort.Search(min(high, n)-low, func(i int) bool { return holds(low + i) })
+}
+
+// lacksRoom also looks at the disks, because a verdict with a condition is unknown even if one is tight.
+func lacksRoom(verdict answer.Brief) bool {
+	isOver := func(status string) bool { return status == answer.StatusTight || status == answer.StatusFails }
+	return isOver(verdict.Status) || slices.ContainsFunc(verdict.Bars, func(bar answer.Bar) bool { return !bar.Aside && isOver(bar.Status) })
+}
+
+// fitsIfSteady reports whether only the condition in the headline keeps a verdict from being an all-clear.
+func fitsIfSteady(verdict answer.Brief) bool {
+	return verdict.Status == answer.StatusUnknown && verdict.IfSteady && !slices.ContainsFunc(verdict.Gaps, isOpen)
+}
+
+// verdictWith answers the card's question with another value of a field. The result has no status if that value is invalid.
+func (b *builder) verdictWith(name, value string) (none answer.Brief) {
+	trial := &builder{Card: Card{View: b.View}, yield: b.yield}
+	trial.ctx, trial.cancel = context.WithCancel(context.Background())
+	defer trial.cancel()
+	state, _ := link.Parse(b.Fragment)
+	state, err := trial.edited(state, link.Pairs{{Key: name, Value: value}})
+	if err != nil {
+		return none
+	}
+	trial.settings, trial.options = state.Entered(), state.Options
+	s := trial.load()
+	var q answer.Question = answer.Partition{}
+	switch b.View {
+	case Cluster:
+		s = answer.LoadDocument(planlink.Read(state), answer.Input{Progress: trial.progress})
+		fits, _ := s.Question().(answer.Cluster)
+		fits.AnswerOnly = true
+		q = fits
+	case Service:
+		q = answer.Service{ID: b.options.Get(link.Service), FirstScreen: true}
+	case Metadata:
+		q = answer.Metadata{}
+	}
+	a, err := answer.Ask(trial.ctx, s, q)
+	if err != nil {
+		return none
+	}
+	return a.Brief()
+}

@@ -1,0 +1,205 @@
+// Package commandplan restates the arguments of a command as a plan, which a link can hold. The plan has only settings that Partsize knows,
+// and no text of a file.
+//
+// A plan cannot say all that a command can. So the caller asks its question again, and compares the answers.
+package commandplan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/fields"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// Plan is a command's input without its question.
+type Plan struct {
+	planfile.Document
+	Typed     link.Pairs // the arguments after the change, under their keys
+	FromFiles int        // the number of topics that files name
+	Lost      []string   // clauses that say what the plan lacks
+}
+
+// Of returns the plan of an input after a change, which may be empty. With keepsToday, the input is the plan's baseline.
+func Of(in scenario.Input, change cluster.Input, keepsToday bool) *Plan {
+	// Loading turns the usage of the disks into data, which a plan derives again.
+	used := link.Pairs(in.Settings).Only(scenario.UsedKey)
+	in.Settings = link.Pairs(in.Settings).Without(scenario.UsedKey)
+	p := &Plan{}
+	saved := takeSavedPlan(&in)
+	today := scenario.Load(in)
+	changed := today.With(change.Files, change.Settings)
+	c := converter{Plan: p, saved: saved, used: used, added: changed.AddedTopics()}
+
+	p.Document = c.convert(changed)
+	for _, factor := range changed.Factors() {
+		topic, _ := fields.Split(factor.Key)
+		p.Document = fields.WithFactor(p.Document, cmp.Or(topic, in.Selected), factor.Value)
+	}
+	if keepsToday && p.Baseline == nil { // a saved plan may have its own
+		p.Baseline = new(c.convert(today))
+	}
+	p.Typed = slices.DeleteFunc(slices.Concat(changed.Settings, used, changed.Factors()), func(p calc.Pair) bool { return !isKnown(p.Key) })
+	if changed.AddDir != "" {
+		p.Typed = p.Typed.With(cluster.AddDirKey, changed.AddDir)
+		p.Lost = append(p.Lost, "a link cannot hold add_dir")
+	}
+	if in.Series != nil {
+		p.Lost = append(p.Lost, "a link cannot hold --series")
+	}
+	return p
+}
+
+// isKnown reports whether a setting may be published. The value of any other may be a secret.
+func isKnown(key string) bool {
+	return scenario.IsStorageKey(key) || key == "seed" || key == cluster.TotalKey
+}
+
+// takeSavedPlan removes the only file of an input if it is a plan without files of its own, and returns that plan or nil.
+func takeSavedPlan(in *scenario.Input) *planfile.Document {
+	if len(in.Files) != 1 || !planfile.Is(in.Files[0].Data) {
+		return nil
+	}
+	d, err := planfile.Decode(in.Files[0].Name, in.Files[0].Data)
+	if err != nil || len(d.Files) > 0 {
+		return nil
+	}
+	in.Files, in.Inventory = nil, nil
+	for _, row := range d.Topics {
+		in.Topics = append(slices.Clip(in.Topics), row.Label())
+	}
+	return &d
+}
+
+// converter has what both sides of a change share.
+type converter struct {
+	*Plan
+	saved *planfile.Document
+	used  link.Pairs
+	added []string
+}
+
+// convert returns one side. As in a command, a setting for all topics overrides the files, and a topic's own overrides that.
+func (c converter) convert(s *scenario.Scenario) planfile.Document {
+	d := c.ofFiles(s)
+	d.Question = planfile.Fit
+	d.Cluster = link.Override(d.Cluster, c.used.With(link.Service, s.ServiceID))
+	for _, name := range s.Topics {
+		if !slices.Contains(c.added, name) {
+			addRow(&d, name)
+		}
+	}
+	if len(d.Topics) == 0 {
+		addRow(&d, s.Selected)
+	}
+	var named link.Pairs
+	for _, p := range s.Settings {
+		topic, key := fields.Split(p.Key)
+		switch {
+		case scenario.IsDirSize(p.Key) || topic == "was":
+			c.Lost = append(c.Lost, fmt.Sprintf("a link cannot hold %s", p.Key))
+		case !isKnown(key):
+		case topic != "":
+			named = append(named, p)
+		default:
+			c.setUnnamed(&d, s.Selected, calc.Pair{Key: key, Value: p.Value})
+		}
+	}
+	for _, p := range named {
+		topic, key := fields.Split(p.Key)
+		setOwn(addRow(&d, topic), calc.Pair{Key: key, Value: p.Value})
+	}
+	return fields.WithDiskPerDir(d)
+}
+
+// setUnnamed enters a setting that names no topic. The plan has no added topics yet.
+func (c converter) setUnnamed(d *planfile.Document, selected string, p calc.Pair) {
+	isSize := slices.Contains(cluster.SizeKeys, p.Key)
+	isAlone := len(d.Topics) == 1 && c.used == nil
+	switch {
+	case p.Key == "seed":
+		d.Cluster = d.Cluster.With(link.ClusterSeed, p.Value)
+	case p.Key == cluster.TotalKey && isAlone:
+		setOwn(&d.Topics[0], calc.Pair{Key: "topic.produce", Value: p.Value})
+	case !link.IsTopicSetting(p.Key):
+		d.Cluster = d.Cluster.With(p.Key, p.Value)
+	case p.Key == "topic.name":
+		d.Topics[0].Name = p.Value
+	case selected != "":
+		setOwn(addRow(d, selected), p)
+	case isSize || isAlone && (len(c.added) == 0 || notation.IsLoad(p)): // an added topic must not inherit it
+		for i := range d.Topics {
+			setOwn(&d.Topics[i], p)
+		}
+	default:
+		d.Cluster = link.Override(d.Cluster, link.Pairs{p})
+		for i, row := range d.Topics {
+			if !cluster.IsCreatedByKafka(row.Label()) || !cluster.AltersTopic(p) {
+				d.Topics[i].Settings = link.Override(row.Settings, link.Pairs{p}).Without(p.Key)
+			}
+		}
+	}
+}
+
+func setOwn(row *planfile.Row, p calc.Pair) {
+	row.Settings = link.Override(row.Settings, link.Pairs{p})
+}
+
+// addRow returns the row of a topic, which it adds if there is none.
+func addRow(d *planfile.Document, name string) *planfile.Row {
+	row := planfile.Row{Name: name}
+	if name == cluster.DefaultTopic {
+		row.Name = ""
+	}
+	i := fields.RowOf(*d, row.Label())
+	if i < 0 {
+		i, d.Topics = len(d.Topics), append(d.Topics, row)
+	}
+	return &d.Topics[i]
+}
+
+// ofFiles returns what the files of a scenario say. Its disk is that of a whole broker.
+func (c converter) ofFiles(s *scenario.Scenario) (d planfile.Document) {
+	if c.saved != nil {
+		d = fields.WithDiskPerBroker(*c.saved)
+		d.Topics, c.FromFiles = slices.Clone(d.Topics), len(d.Topics)
+		return d
+	}
+	if len(s.Files) == 0 {
+		return d
+	}
+	alone := cluster.Input{Files: s.Files, Inventory: s.Inventory}
+	l, _, _ := scenario.Load(scenario.Input{Input: alone, Read: s.Read, KafkaDefaults: true}).Link() // the settings may complete the files
+	if len(l.Lost) > 0 || s.Document != nil {
+		c.Lost = append(c.Lost, "a link cannot hold the replicas and brokers that the files show")
+	}
+	d.Cluster = l.Shared.Without(link.ClusterSource, link.ClusterDirs).With("log.dirs", l.Shared.Get(link.ClusterDirs))
+	for _, t := range l.Topics {
+		for _, p := range t.Settings.Only("retention.ms", "local.retention.ms", "segment.ms") { // the unit of a size would select that of the answer
+			t.Settings = t.Settings.With(p.Key, fields.Readable(p.Key, p.Value))
+		}
+		if t.Name == "" {
+			d.Cluster = link.Override(d.Cluster, t.Settings)
+		} else {
+			d.Topics = append(d.Topics, planfile.Row{Name: t.Name, Settings: t.Settings, Origins: t.Origins.Only(link.Unknown)})
+		}
+	}
+	c.FromFiles = max(c.FromFiles, len(d.Topics))
+	return d
+}
+
+// TopicLink returns the link for a view about one topic. Such a view spreads the partitions only if there is a disk to fit.
+func (p *Plan) TopicLink(selected string) link.State {
+	state := fields.LinkOf(p.Document).WithMainTopic(fields.RowOf(p.Document, selected) - 1)
+	if len(p.Topics) == 1 && strings.TrimSpace(p.Cluster.Get("disk")) == "" && !p.Grows() {
+		state = state.With("spread", "")
+	}
+	return state.With(link.View, link.PartitionView)
+}

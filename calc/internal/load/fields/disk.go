@@ -1,0 +1,68 @@
+package fields
+
+import (
+	"math"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/internal/load/planlink"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file converts between the disk of a command or a link, which is that of a broker, and the disk of a plan, which is one log directory.
+
+// sharingDirs returns the number of log directories that share a broker's disk. Beside volumes, every disk is the size of one.
+func sharingDirs(d planfile.Document) int {
+	if d.Cluster.Get("volumes") != "" || planfile.DiskSizes(d.Cluster.Get("disk")) != nil {
+		return 1
+	}
+	return d.DisksPerBroker()
+}
+
+// WithDiskPerDir returns the plan for one whose disk is that of a broker.
+func WithDiskPerDir(d planfile.Document) planfile.Document {
+	d.Cluster = d.Cluster.With("disk", planlink.ScaledSize(d.Cluster.Get("disk"), 1, sharingDirs(d)))
+	return d
+}
+
+// WithDiskPerBroker undoes [WithDiskPerDir], and its rounding: three directories of 1.3333TB are 4TB.
+func WithDiskPerBroker(d planfile.Document) planfile.Document {
+	each, dirs := d.Cluster.Get("disk"), sharingDirs(d)
+	total := planlink.ScaledSize(each, dirs, 1)
+	number, unit := cutUnit(total)
+	if round := withUnit(math.Round(100*number)/100, unit); planlink.ScaledSize(round, 1, dirs) == each {
+		total = round
+	}
+	d.Cluster = d.Cluster.With("disk", total)
+	return d
+}
+
+// PlanOf is [planlink.Read], but keeps the key volumes, beside which a typed disk is the size of each.
+func PlanOf(state link.State) planfile.Document {
+	d := planlink.Read(state)
+	if volumes := state.Options.Get("volumes"); volumes != "" && d.Cluster.Get("log.dirs") == volumes {
+		d.Cluster = d.Cluster.Without("log.dirs").With("volumes", volumes)
+	}
+	return d
+}
+
+// LinkOf is [planlink.Write] with the disk of [WithDiskPerBroker].
+func LinkOf(d planfile.Document) link.State {
+	state := planlink.Write(d)
+	if sharingDirs(d) > 1 && d.Cluster.Get("disk") != "" {
+		_ = state.Settings.Set("disk", WithDiskPerBroker(d).Cluster.Get("disk")) // the question reports an invalid one
+	}
+	return state
+}
+
+// cutUnit returns the number that a value starts with, or 0, and the rest.
+func cutUnit(value string) (number float64, unit string) {
+	unit = strings.TrimLeft(value, "0123456789.")
+	number, _ = strconv.ParseFloat(strings.TrimSuffix(value, unit), 64)
+	return number, unit
+}
+
+func withUnit(number float64, unit string) string {
+	return strconv.FormatFloat(number, 'f', -1, 64) + unit
+}

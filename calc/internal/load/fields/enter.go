@@ -1,0 +1,124 @@
+package fields
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// Read returns the field of a reader's edit, with its value in plain notation. An empty one is an error, because a default must not take its place.
+func Read(edit calc.Pair) (Field, error) {
+	f := Named(edit.Key)
+	f.Value = strings.TrimSpace(edit.Value)
+	if f.Value == "" {
+		return f, errors.New("enter a value in each field")
+	}
+	if isFactor(f.Key, f.Value) || !notation.IsKey(f.Key) {
+		return f, nil // the question checks it
+	}
+	r, problem := notation.Read(f.Key, f.Value)
+	if problem != nil {
+		problem.Key = f.Name
+		return f, problem
+	}
+	f.Value = r.Value
+	return f, nil
+}
+
+func isFactor(key, value string) bool {
+	_, _, is := notation.ThroughputFactor(key, value)
+	return is
+}
+
+// Enter returns a plan with the value of a field.
+func Enter(d planfile.Document, f Field) planfile.Document {
+	if d.Baseline == nil && ChangesMeasuredData(d, f.Key) {
+		today := d
+		today.Question = planfile.Fit
+		d.Baseline = &today
+	}
+	row, value := rowFor(d, f), link.Pairs{{Key: f.Key, Value: f.Value}}
+	switch {
+	case row >= 0:
+		d.Topics = slices.Clone(d.Topics)
+		d.Topics[row].Settings = link.Override(d.Topics[row].Settings, value)
+	case f.Key == throughput && d.Baseline != nil && (isFactor(f.Key, f.Value) || d.Cluster.Get(throughput) == ""):
+		d.Cluster = d.Cluster.With(throughput, d.Baseline.Cluster.Get(throughput)).With(planfile.FactorKey, f.Value)
+	case f.Key == "disk" || f.Key == "log.dirs":
+		d = WithDiskPerBroker(d)
+		d.Cluster = d.Cluster.With(f.Key, f.Value)
+		d = WithDiskPerDir(d)
+	case f.Key == throughput:
+		d.Cluster = link.Override(d.Cluster.Without(planfile.FactorKey), value)
+	default:
+		d.Cluster = link.Override(d.Cluster, value)
+	}
+	if d.Baseline != nil && describesToday(f.Key) {
+		d.Baseline = new(Enter(*d.Baseline, f))
+	}
+	return d
+}
+
+// describesToday reports whether a key is a measurement, which no change can alter.
+func describesToday(key string) bool {
+	return key == scenario.UsedKey || slices.Contains(cluster.SizeKeys, key)
+}
+
+// ChangesMeasuredData reports whether a new value would explain a measured size anew, so that the disks would seem to stay as full as they are.
+func ChangesMeasuredData(d planfile.Document, key string) bool {
+	if describesToday(key) {
+		return false
+	}
+	isMeasured := func(r planfile.Row) bool { return len(r.Settings.Only("topic.size", "partition.size")) > 0 }
+	_, synonym, _ := calc.SettingOf(key)
+	return d.Cluster.Get(scenario.UsedKey) != "" || (link.IsTopicSetting(key) || synonym != nil) && slices.ContainsFunc(d.Topics, isMeasured)
+}
+
+// WithFactor multiplies today's throughput of a topic, or of all for "".
+func WithFactor(d planfile.Document, topic, factor string) planfile.Document {
+	row := RowOf(d, topic)
+	if row < 0 {
+		d.Cluster = d.Cluster.With(planfile.FactorKey, factor)
+		return d
+	}
+	d.Topics = slices.Clone(d.Topics)
+	d.Topics[row].Settings = link.Override(d.Topics[row].Settings, link.Pairs{{Key: throughput, Value: factor}})
+	return d
+}
+
+// RowOf returns the index of a topic, or -1.
+func RowOf(d planfile.Document, topic string) int {
+	return slices.IndexFunc(d.Topics, func(r planfile.Row) bool { return r.Label() == topic })
+}
+
+// rowFor returns the row that holds a field, or -1 for the cluster. Only a lone topic needs no name.
+func rowFor(d planfile.Document, f Field) int {
+	isFactorOfAll := f.Key == throughput && d.Cluster.Get(planfile.FactorKey) != ""
+	if f.Topic == "" && len(d.Topics) == 1 && link.IsTopicSetting(f.Key) && d.Cluster.Get(scenario.UsedKey) == "" && !isFactorOfAll {
+		return 0
+	}
+	return RowOf(d, f.Topic)
+}
+
+func addedTopics(d planfile.Document) []string {
+	if d.Baseline == nil {
+		return nil
+	}
+	return planfile.NewRows(d)
+}
+
+// followsFactor reports whether [planfile.FactorKey] applies to a row of a change. It does to -1, which is all topics.
+func followsFactor(d planfile.Document, row int) bool {
+	if row < 0 {
+		return true
+	}
+	old := RowOf(*d.Baseline, d.Topics[row].Label())
+	return old >= 0 && d.Baseline.Topics[old].Settings.Get(throughput) == d.Topics[row].Settings.Get(throughput)
+}

@@ -1,0 +1,130 @@
+package main
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// blockInput is the content of a block: a command, or a link and settings.
+type blockInput struct {
+	cardInput
+	command []string // with its arguments; nil if the block has none
+	name    string
+	varied  bool // also if its values are invalid
+}
+
+// readLine adds one line of the block.
+func (in *blockInput) readLine(line string) error {
+	words, err := commandWords(line)
+	for _, prompt := range []string{"$", "partsize"} { // as copied from a terminal
+		if in.command == nil && len(words) > 0 && words[0] == prompt {
+			words = words[1:]
+		}
+	}
+	canStart := !in.fromLink && len(in.pairs.Without(link.At)) == 0
+	if in.command != nil || canStart && len(words) > 0 && isCommand(words[0]) {
+		return errors.Join(err, in.readCommand(words))
+	}
+	line, err = in.cutLink(line)
+	pairs, wordErr := blockSettings(line)
+	errs := []error{err, wordErr}
+	for _, pair := range pairs {
+		errs = append(errs, in.setOnce(pair))
+	}
+	return errors.Join(errs...)
+}
+
+func (in *blockInput) readCommand(words []string) error {
+	var errs []error
+	for _, word := range words {
+		key, value, isSetting := strings.Cut(word, "=")
+		if isSetting && (key == "name" || isFigureKey(key)) {
+			errs = append(errs, in.setOnce(calc.Pair{Key: key, Value: value}))
+		} else {
+			in.command = append(in.command, word)
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// cutLink reads the link that a line starts with, if any, and returns the rest.
+func (in *blockInput) cutLink(line string) (rest string, err error) {
+	startsWithLink := isLink(line) && strings.Contains(line, "v=") && !strings.HasPrefix(line, "# ") || strings.HasPrefix(line, "http")
+	if !startsWithLink {
+		return line, nil
+	}
+	if words := blockKeyword.FindStringIndex(line); words != nil {
+		line, rest = line[:words[0]], line[words[0]:]
+	}
+	if in.fromLink || len(in.pairs) > 0 {
+		return rest, errors.New("a block can have one link, before its settings")
+	}
+	view := in.view
+	err = in.readLink(line)
+	in.varied = in.varied || in.vary != nil
+	in.view = cmp.Or(view, in.view)
+	return rest, err
+}
+
+var pictureName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$`)
+
+func (in *blockInput) setOnce(pair calc.Pair) error {
+	in.varied = in.varied || pair.Key == varyKey
+	switch {
+	case pair.Key == "name" && !pictureName.MatchString(pair.Value):
+		return errors.New("invalid name; use up to 64 letters, digits, - and _")
+	case pair.Key == "name":
+		in.name = pair.Value
+		return nil
+	case slices.Contains(in.typed, realSetting(pair).Key):
+		return fmt.Errorf("%s is set twice; remove one", pair.Key)
+	}
+	return in.set(pair)
+}
+
+var (
+	// commandWord matches an argument, or a quote that is not closed. A list continues after a comma and a space.
+	commandWord = regexp.MustCompile(`(?:"[^"]*"|'[^']*'|, +|[^\s"'])+|["']`)
+	quotedPart  = regexp.MustCompile(`"([^"]*)"|'([^']*)'`)
+)
+
+// commandWords splits one line of a command. It has a shell's quotes and comments, and may end with a backslash. Nothing is expanded.
+func commandWords(line string) (words []string, err error) {
+	for _, word := range commandWord.FindAllString(strings.TrimSuffix(line, `\`), -1) {
+		switch {
+		case strings.HasPrefix(word, "#"):
+			return words, nil
+		case word == `"` || word == "'":
+			return words, errors.New("a quote is not closed; close it on the same line")
+		}
+		words = append(words, quotedPart.ReplaceAllString(word, "$1$2"))
+	}
+	return words, nil
+}
+
+// blockKeyword ends a link. Other words may belong to it, because the values of a link can have spaces.
+var blockKeyword = regexp.MustCompile(`\s(vary|fields|view|name|theme)=`)
+
+// blockWord matches key=value, with the value in double quotes if it has spaces, or any other word.
+var blockWord = regexp.MustCompile(`([^\s="]+)\s*=(?:"([^"]*)"|(\S*))|\S+`)
+
+// blockSettings reads the settings in one line of a block.
+func blockSettings(line string) (pairs link.Pairs, err error) {
+	for _, m := range blockWord.FindAllStringSubmatch(line, -1) {
+		switch {
+		case strings.HasPrefix(m[0], "#"):
+			return pairs, nil
+		case m[1] == "":
+			return pairs, errors.New(`expected key=value; write a value with spaces as key="a b", or start with a command to use files and flags`)
+		}
+		pairs = append(pairs, calc.Pair{Key: m[1], Value: m[2] + m[3]})
+	}
+	return pairs, nil
+}

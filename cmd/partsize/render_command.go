@@ -1,0 +1,90 @@
+package main
+
+import (
+	"errors"
+	"flag"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/card"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file draws a planning command, for render and docs.
+
+const fieldsKey = "fields"
+
+// isFigureKey reports whether a key describes the figure, and is no argument of its command.
+func isFigureKey(key string) bool {
+	return slices.Contains([]string{fieldsKey, varyKey, link.View, link.At, link.Theme}, key)
+}
+
+func isCommand(word string) bool { return slices.Contains(commandNames(), word) }
+
+// cutCommand separates a command and its arguments from the flags and settings of render. Without one, command is nil.
+func cutCommand(args []string) (own, command []string) {
+	for i := 0; i < len(args); i++ {
+		name, _, hasValue := strings.Cut(args[i], "=")
+		isOwnFlag := strings.HasPrefix(name, "-") && slices.Contains([]string{"format", "image", "site", "theme", "view"}, strings.TrimLeft(name, "-"))
+		switch {
+		case isOwnFlag && !hasValue && i+1 < len(args):
+			own = append(own, args[i], args[i+1])
+			i++
+		case isOwnFlag, hasValue && isFigureKey(name), name == "--help", name == "-h":
+			own = append(own, args[i])
+		default:
+			command = append(command, args[i])
+		}
+	}
+	if len(command) == 0 || !isCommand(command[0]) || anyPath.has(command[0]) {
+		return args, nil
+	}
+	return own, command
+}
+
+// commandFigure draws a command with its arguments. in has the settings of the figure.
+func (t *terminal) commandFigure(words []string, in *cardInput) (*card.Figure, []string, error) {
+	c, _ := findCommand(words[0])
+	if c.inquire == nil {
+		return nil, nil, bad("start with size, cluster, compare, simulate or check", "%s has no figure", c.name)
+	}
+	drawn := card.Command{Options: in.pairs.With(link.View, string(in.view)).With(fieldsKey, in.fields)}
+	args := words[1:]
+	if in.vary != nil {
+		for _, value := range in.vary.values {
+			drawn.Vary = append(drawn.Vary, calc.Pair{Key: in.vary.topic + in.vary.name, Value: value})
+		}
+		if c.name == "compare" && in.vary.name != usedKey { // the values may be the whole change
+			args = append(slices.Clip(args), "--with", drawn.Vary[0].Key+"="+drawn.Vary[0].Value)
+		}
+	}
+	q, err := c.inquire(t, args)
+	switch {
+	case errors.Is(err, flag.ErrHelp):
+		return nil, nil, bad("remove it", "--help has no figure")
+	case err != nil:
+		return nil, nil, err
+	case q.instead != nil:
+		return nil, nil, bad("use compare --with", "two versions of the files, as with --before, have no figure")
+	}
+	drawn.Input, drawn.Change, drawn.Ask = q.input, q.change, q.ask
+	figure, err := drawn.Figure()
+	t.endProgress()
+	if err != nil {
+		return nil, nil, t.refuse(err, "text")
+	}
+	return figure, slices.DeleteFunc(warningsOf(figure), isLimitOfTiering), nil
+}
+
+// warningsOf returns each warning of a figure's cards once.
+func warningsOf(f *card.Figure) (warnings []string) {
+	for _, c := range f.Cards {
+		for _, warning := range c.Warnings {
+			if !slices.Contains(warnings, warning) {
+				warnings = append(warnings, warning)
+			}
+		}
+	}
+	return warnings
+}
