@@ -3,7 +3,7 @@
 //   <script async src="https://HOST/PATH/web/card.js"></script>
 //   <partsize-card><a href="https://HOST/PATH/#v=1&amp;retention.ms=1d"><img src="card.svg" alt="…" /></a></partsize-card>
 //
-// The link holds the scenario. The attributes view, lock and theme are passed on; see docs/embedding.md.
+// The link holds the scenario. The attributes view, fields, lock and theme are passed on; see docs/embedding.md.
 //
 // <partsize-figure> has a picture for each value of a setting, and buttons that swap them. It never loads the simulator.
 // calc/card/figure.go writes its content.
@@ -19,7 +19,7 @@
 
   // The sizes of a live card, as in calc/chart/card.go. Pictures of version 0.6 and earlier have these sizes too.
   const wide = { width: 688, height: 420 }, narrow = { width: 360, height: 540 };
-  const pictureHeight = 310, rowHeight = 44;
+  const pictureHeight = 310, rowHeight = 44, compactHeight = 162;
   const patience = 30000; // in milliseconds, until a failure is reported
 
   const sheet = new CSSStyleSheet();
@@ -44,7 +44,15 @@
     .short img{height:calc(100% - ${rowHeight}*var(--px))} .light{color-scheme:light} .dark{color-scheme:dark}
     .short .open{display:block;position:absolute;right:calc(var(--margin)*var(--px));bottom:0;
       font:12px/calc(${rowHeight}*var(--px)) system-ui,sans-serif;color:light-dark(#16191c,#eceef0)}
-    @media print{.row{display:none}}`);
+    .headline{display:none;margin:8px 0 0}
+    .unlinked :is(.row,.open){display:none} .short.unlinked img{height:100%} .box.short.unlinked{aspect-ratio:${wide.width}/${pictureHeight}}
+    @container (max-width:480px){
+      .box.short.unlinked{aspect-ratio:1}
+      :host([compact]) .short:not(.live){aspect-ratio:${narrow.width}/${compactHeight + rowHeight}}
+      :host([compact]) .short.unlinked{aspect-ratio:${narrow.width}/${compactHeight}}
+      :host([compact]) .box:not(.live) + .headline{display:block}
+    }
+    @media print{:host{break-inside:avoid} .row,.short .open{display:none} .box{color-scheme:only light}}`);
 
   /**
    * @template {keyof HTMLElementTagNameMap} Tag
@@ -60,7 +68,7 @@
   };
 
   class Card extends HTMLElement {
-    static observedAttributes = ["view", "lock", "theme"];
+    static observedAttributes = ["view", "fields", "lock", "theme"];
     #changes = new MutationObserver(() => this.#draw());
     #box = document.createElement("div");
     #button = document.createElement("button");
@@ -100,15 +108,15 @@
       const link = this.querySelector("a"), picture = this.querySelector("img");
       clearTimeout(this.#timer);
       this.#frame = null;
-      if (!link || !picture) {
+      if (!picture) {
         this.shadowRoot?.replaceChildren(document.createElement("slot"));
         return;
       }
       const parameters = Card.observedAttributes.filter((key) => this.hasAttribute(key))
         .map((key) => `&${key}=${encodeURIComponent(this.getAttribute(key) ?? "")}`);
-      this.#address = `${site}embed/${link.hash || "#v=1"}${parameters.join("")}&view=card`;
+      this.#address = `${site}embed/${link?.hash || "#v=1"}${parameters.join("")}&view=card`;
 
-      const copy = Object.assign(document.createElement("a"), { href: link.href });
+      const copy = Object.assign(document.createElement("a"), link && { href: link.href });
       const image = make("img", { src: picture.src, alt: picture.alt });
       image.onload = () => this.#box.classList.toggle("short", image.naturalHeight === pictureHeight);
       copy.append(image, make("u", { className: "open" }, "{{open}}"));
@@ -116,10 +124,11 @@
       row.append(this.#button, this.#status);
       const theme = this.getAttribute("theme");
       this.#box.className = `box ${theme === "light" || theme === "dark" ? theme : "auto"}`;
-      this.#box.classList.toggle("short", (picture.naturalHeight || Number(picture.getAttribute("height"))) === pictureHeight);
+      this.#box.classList.toggle("short", (picture.naturalHeight || Number(picture.getAttribute("height") ?? pictureHeight)) === pictureHeight);
+      this.#box.classList.toggle("unlinked", !link);
       this.#box.replaceChildren(copy, row);
       this.#show("{{interact}}", "", false);
-      this.shadowRoot?.replaceChildren(this.#box);
+      this.shadowRoot?.replaceChildren(this.#box, make("p", { className: "headline", ariaHidden: "true" }, this.textContent ?? ""));
     }
 
     /**
@@ -185,7 +194,10 @@
     .failed{border-color:light-dark(#b3261e,#ff7a70)}
     .pending{animation:late .3s step-end} @keyframes late{from{opacity:0}}
     .figure:has(.pending) img{opacity:.35;transition:opacity 0s .3s}
+    .headlines{display:none;margin:8px 0 0;padding:0;list-style:none}
+    @media print{:host{break-inside:avoid} .figure{color-scheme:only light} .headlines{display:block}}
     @container (max-width:480px){
+      :host([compact]) img{aspect-ratio:${wide.width}/${pictureHeight}} :host([compact]) .headlines{display:block}
       img{aspect-ratio:1} .control{padding:6px 13px 12px} .values{order:1;width:100%} label{flex:1;padding:9px 2px}
     }`);
 
@@ -241,7 +253,8 @@
       Object.assign(this.#picture, { src: picture.src, alt: picture.alt });
       Object.assign(this.#open, { href: link?.href ?? "", hidden: !link });
       const control = make("div", { className: "control" }, make(this.querySelector("code") ? "code" : "span", {}, key), group, this.#open);
-      this.shadowRoot?.replaceChildren(make("div", { className: "figure" }, this.#picture, control, this.#status));
+      const headlines = make("ul", { className: "headlines" }, ...values.map((value) => make("li", {}, make("b", {}, value.text), `: ${value.title}`)));
+      this.shadowRoot?.replaceChildren(make("div", { className: "figure" }, this.#picture, control, this.#status), headlines);
     }
 
     /**
@@ -284,13 +297,36 @@
     const element = document.createElement(tag);
     if (title.startsWith("Metadata")) element.setAttribute("view", "metadata");
     if (title.startsWith("Segment")) element.setAttribute("view", "log");
+    const fields = /\bfields=(\S+?)(?:, |$)/.exec(title)?.[1];
+    if (fields) element.setAttribute("fields", fields);
     const theme = /\b(light|dark) theme$/i.exec(title)?.[1];
     if (theme) element.setAttribute("theme", theme.toLowerCase());
     return element;
   };
 
   /**
-   * Wraps a picture in an element if it starts a figure, or if it is a card that links to this site.
+   * Hides the paragraph that repeats a picture's headline, because it would contradict an edited card. Returns its text.
+   * @param {HTMLImageElement} picture
+   */
+  const takeHeadline = (picture) => {
+    const next = picture.closest("p")?.nextElementSibling, text = next?.textContent?.trim() ?? "";
+    const [headline, alt] = [text, picture.alt].map((words) => words.replace(/[^\p{L}\p{N}]/gu, "")); // generators change the punctuation
+    if (!(next instanceof HTMLParagraphElement) || !headline || !text.endsWith(".") || !alt.startsWith(headline)) return "";
+    next.style.display = "none";
+    return text;
+  };
+
+  /**
+   * Reports whether the reader already sees an element. On a phone, it must then keep its low picture, or the text below would jump.
+   * @param {Element} element
+   */
+  const isInSight = (element) => {
+    const { bottom } = element.getBoundingClientRect();
+    return performance.getEntriesByName("first-contentful-paint").length > 0 && bottom > 0 && bottom < innerHeight;
+  };
+
+  /**
+   * Wraps a picture in an element if it starts a figure, or if it is a card that links to this site or to none.
    * @param {EventTarget | null} picture
    */
   const upgrade = (picture) => {
@@ -298,14 +334,18 @@
     if (document.readyState === "loading" || !(picture instanceof HTMLImageElement) || picture.closest(`${name}, ${figureName}`)) return;
     const link = picture.closest("a"), paragraph = picture.closest("p");
     const hasCardSize = picture.naturalWidth === wide.width && [wide.height, pictureHeight].includes(picture.naturalHeight);
+    const isGenerated = /\.partsize-[\w-]+\.svg$/.test(picture.src); // its height is reserved before it arrives
     if (paragraph && paragraph.querySelectorAll(valueLinks).length > 1) {
       const figure = elementFor(figureName, link?.title ?? "");
+      figure.toggleAttribute("compact", isInSight(paragraph));
       figure.append(...paragraph.childNodes);
       paragraph.append(figure);
-    } else if (link && hasCardSize && link.href.split("#")[0] === site.href) {
-      const card = elementFor(name, link.title);
-      link.replaceWith(card);
-      card.append(link);
+    } else if (link ? (hasCardSize || isGenerated) && link.href.split("#")[0] === site.href : isGenerated) {
+      const card = elementFor(name, link?.title ?? ""), content = link ?? picture;
+      card.toggleAttribute("compact", isInSight(picture));
+      const headline = takeHeadline(picture);
+      content.replaceWith(card);
+      card.append(content, headline);
     }
   };
   const upgradeAll = () => document.querySelectorAll("img").forEach(upgrade);

@@ -71,6 +71,7 @@ func fixView(rendered []byte, view, title string) ([]byte, error) {
 func fixEmbed(rendered []byte) ([]byte, error) {
 	return fix(rendered, func(page, head *html.Node) {
 		setAttr(page, "class", "embed")
+		addScriptNotice(page)
 		for n := range head.Descendants() {
 			switch attr(n, "src") {
 			case "web/theme.js":
@@ -83,6 +84,17 @@ func fixEmbed(rendered []byte) ([]byte, error) {
 		head.AppendChild(element(atom.Base, "href", "../"))
 		head.AppendChild(element(atom.Meta, "name", "robots", "content", "noindex"))
 	}, "manifest", "apple-touch-icon")
+}
+
+// addScriptNotice tells a reader without scripts why an embed has no answer. web/card.css then hides the prerendered example.
+func addScriptNotice(page *html.Node) {
+	notice := element(atom.Noscript, "id", "no-scripts")
+	notice.AppendChild(&html.Node{Type: html.TextNode, Data: text["noScripts"]})
+	for n := range page.ChildNodes() {
+		if n.DataAtom == atom.Body {
+			n.AppendChild(notice)
+		}
+	}
 }
 
 // fix turns go-app's HTML into a page of the static site. It rejects the elements that fail [check], sorts the attributes so that

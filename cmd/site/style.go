@@ -12,7 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/chart"
 )
 
-// completeStyle adds the charts' rules to the site's style sheet, and a rule for each data-style of the prerendered start
+// completeStyle adds the rules of charts and cards to the site's style sheet, and a rule for each data-style of the prerendered start
 // page. That is geometry from the engine, which the content security policy forbids as inline style.
 func completeStyle(dir string) error {
 	page, err := os.ReadFile(filepath.Join(dir, "index.html"))
@@ -29,7 +29,15 @@ func completeStyle(dir string) error {
 			geometry = fmt.Appendf(geometry, "#%s{%s}\n", attr(n, "id"), style)
 		}
 	}
+	part := filepath.Join(dir, "web", "card.css")
+	cards, err := os.ReadFile(part)
+	if err != nil {
+		return err
+	}
+	if err := os.Remove(part); err != nil {
+		return err
+	}
 	return rewrite(filepath.Join(dir, styleSheet), func(css []byte) ([]byte, error) {
-		return slices.Concat([]byte(chart.CSS), geometry, css), nil
+		return slices.Concat([]byte(chart.CSS), geometry, css, cards), nil
 	})
 }

@@ -17,6 +17,7 @@ var text = map[string]string{
 	"sketch":      "A sketch, not the result",
 	"retention":   "Retention",
 
+	"noScripts": "This calculator needs JavaScript.",
 	"interact":  "Make interactive",
 	"loading":   "Loading…",
 	"retry":     "Retry",

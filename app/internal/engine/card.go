@@ -14,6 +14,7 @@ import (
 
 func init() {
 	handle(view.CardPanel, (*job).card)
+	handle(view.CardFixesPanel, (*job).cardFixes)
 	handle(view.HeadlinePanel, func(j *job) string {
 		state, _ := link.Parse(j.Item)
 		c, err := card.New(card.Source{State: state, Yield: j.alive})
@@ -36,8 +37,13 @@ func (j *job) card() (v view.Card) {
 	p := card.Placement{Site: j.Options.Get(view.CardSite), Theme: cmp.Or(chart.Theme(j.Options.Get(link.Theme)), chart.Auto)}
 	c := figure.Cards[0]
 	v.SVG, v.Picture, v.Text, v.Alt = c.SVG(p.Theme), c.DataURL(p.Theme), c.Text(), c.Alt()
+	chosen, offered := c.Fields()
+	v.Link, v.Fields = c.Fragment, cardFields(chosen)
 	if p.Site == "" {
 		return v
+	}
+	if len(figure.Cards) == 1 { // the buttons of several load no simulator
+		v.Offered = cardFields(offered)
 	}
 	v.HTML = figure.HTML(p)
 	// The checksum keeps the pictures of different figures apart in one directory.
@@ -49,6 +55,27 @@ func (j *job) card() (v view.Card) {
 	return v
 }
 
+func cardFields(fields []card.Field) (all []view.CardField) {
+	for _, f := range fields {
+		all = append(all, view.CardField{Name: f.Name, Key: f.Key, Value: f.Value})
+	}
+	return all
+}
+
+func (j *job) cardFixes() (fixes view.Pairs) {
+	figure, err := card.NewFigure(j.variants())
+	j.check()
+	if err != nil {
+		return nil // the card reports it
+	}
+	chosen, _ := figure.Cards[0].Fields()
+	for _, f := range chosen {
+		fixes = fixes.With(f.Name, f.Fix())
+		j.check()
+	}
+	return fixes
+}
+
 // variants returns the scenario of a card. For the snippets of a log, Try follows. key is the setting that it changes, if
 // that is only one.
 func (j *job) variants() (key string, variants []card.Variant) {
@@ -58,7 +85,7 @@ func (j *job) variants() (key string, variants []card.Variant) {
 	}
 	changes := view.Tried(j.Options)
 	if len(changes) == 0 || j.Item != link.PartLog || j.Options.Get(view.CardSite) == "" {
-		return "", []card.Variant{variant("", nil)}
+		return "", []card.Variant{variant("", link.Decode(j.Options.Get(view.CardEdits)))}
 	}
 	ctx, today, tried := j.scenarios()
 	before, after := j.topicOf(ctx, today), j.topicOf(ctx, tried)

@@ -8,6 +8,20 @@ var CardPanel = Panel[Card]{Name: "card"}
 // snippets, which also show Try.
 const CardSite = "site"
 
+// Further options of such a request.
+//
+//text:no
+const (
+	CardFields = "fields" // the names of the inputs that readers can change, separated by commas
+	CardEdits  = "edits"  // their values by name, as a link
+)
+
+// CardFixesPanel has, by the name of a field, a value that suffices alone. Its request is that of [CardPanel].
+var CardFixesPanel = Panel[Pairs]{Name: "card-fixes", Background: true}
+
+// CardField is an input of a card. Name is KEY or TOPIC:KEY, with any name for the key.
+type CardField struct{ Name, Key, Value string }
+
 // Card is a view's answer as a picture, with the snippets that embed it.
 type Card struct {
 	Problems []string // if there are any, the other fields are empty
@@ -16,6 +30,9 @@ type Card struct {
 	Text, Alt      string // the answer, and the answer with its caption
 	HTML, Markdown string
 	Files          []Download // the pictures that Markdown refers to
+
+	Link            string      // the fragment, with the edits
+	Fields, Offered []CardField // those of [CardFields]; with [CardSite], those that an author can choose
 }
 
 // Download is a file with its content as a URL.

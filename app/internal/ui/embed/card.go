@@ -26,12 +26,30 @@ func Picture(id string, c *view.Card) ui.Node {
 // Card is the live card: the static card's picture, with up to three fields in its last row.
 type Card struct {
 	shown *view.Card // the last card without problems
+
+	edits, valid view.Pairs   // of the chosen fields: as typed, and those of shown
+	authored     view.Request // that the edits belong to
+}
+
+// request returns the request for the card with the reader's edits. Another address discards them.
+func (c *Card) request(p *ui.Page) view.Request {
+	name := cmp.Or(ui.If(p.Embed.Has(link.PartMetadata), link.PartMetadata), ui.If(p.Embed.Has(link.PartLog), link.PartLog))
+	r := CardRequest(p, name, p.Embed.Theme)
+	r.Options = r.Options.With(view.CardFields, chosenFields(p))
+	if name == link.PartLog && p.Cursor != view.AutoCursor {
+		r.Options = r.Options.With(link.At, p.Cursor.Text())
+	}
+	if !store.SameRequest(r, c.authored) {
+		c.authored, c.edits = r, nil
+	}
+	r.Options = r.Options.With(view.CardEdits, link.Encode(c.edits))
+	return r
 }
 
 // Render draws the card. Until the first answer it has no height, which tells web/card.js to keep the static picture.
 func (c *Card) Render(p *ui.Page) any {
-	metadata := p.Embed.Has(link.PartMetadata)
-	result := store.Use(p.Store, view.CardPanel, CardRequest(p, ui.If(metadata, link.PartMetadata), p.Embed.Theme))
+	r := c.request(p)
+	result := store.Use(p.Store, view.CardPanel, r)
 	if result.Data == nil && (p.Busy() || !app.IsClient) {
 		return nil
 	}
@@ -49,9 +67,15 @@ func (c *Card) Render(p *ui.Page) any {
 	for _, problem := range problems[:min(len(problems), 3)] {
 		notices = append(notices, view.Noticef(view.Error, "%s", problem))
 	}
+	var fields any
+	if chosenFields(p) == "" {
+		fields = cardFields(p, p.Embed.Has(link.PartMetadata))
+	} else {
+		fields = c.renderChosen(p, r, !result.Stale && len(problems) == 0, !result.Stale && len(problems) > 0)
+	}
 	return ui.El("div.live-card", ui.Attrs{"class", ui.If(result.Stale || len(problems) > 0, "outdated")}, picture,
 		ui.El("div#card-notices", ui.Attrs{"role", "status"}, ui.Each(notices, ui.Notice), ui.When(c.shown != nil && len(notices) == 0, ui.El("span.vh", c.text()))),
-		cardFields(p, metadata))
+		fields)
 }
 
 func cardFields(p *ui.Page, metadata bool) ui.Node {
@@ -123,6 +147,8 @@ func cardKeys(p *ui.Page, metadata bool) []string {
 	switch name := p.ViewName(); {
 	case metadata:
 		return []string{view.MetadataRetention, "retention.ms", throughput}
+	case name != link.SizingView && !authored.HasThroughput() && view.InstanceOf(p.Options).Limits().Scope == view.ReservedStorage:
+		return []string{"retention.bytes", "segment.bytes", "partitions"} // the terms of the reservation
 	case name == link.TieredView:
 		return []string{throughput, "local.retention.ms", "retention.ms"}
 	case name == link.SizingView && p.Text(link.SolveFor) == "throughput",

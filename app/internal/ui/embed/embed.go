@@ -3,6 +3,7 @@
 package embed
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/partsize/partsize/app/internal/ui"
@@ -81,6 +82,8 @@ func RenderParts(p *ui.Page, parts Parts) (content []any) {
 }
 
 // OpenLink returns a link to the full page with the same scenario.
-func OpenLink(p *ui.Page) ui.Node {
-	return ui.El("p.cap.whole", ui.Attrs{"class", ui.If(p.Embed.Opaque, "opaque")}, ui.Anchor("./#"+p.Link(), "Open in Partsize"))
+func OpenLink(p *ui.Page) ui.Node { return openLink(p, p.Link()) }
+
+func openLink(p *ui.Page, fragment string) ui.Node {
+	return ui.El("p.cap.whole", ui.Attrs{"class", ui.If(p.Embed.Opaque, "opaque")}, ui.Anchor("./#"+cmp.Or(fragment, view.DefaultLink), "Open in Partsize"))
 }

@@ -4,6 +4,7 @@ package share
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"github.com/partsize/partsize/app/internal/browser"
 	"github.com/partsize/partsize/app/internal/store"
@@ -30,6 +31,8 @@ const (
 type Dialog struct {
 	theme  string // "light", "dark", or empty to follow the reader's system
 	status string
+	fields []string // the names of those that are ticked
+	link   string   // of the scenario that has these fields
 }
 
 var themes = []view.Choice{
@@ -45,13 +48,14 @@ func (d *Dialog) Render(p *ui.Page, heading string, result *view.Result) ui.Node
 			return d.withoutLink(p, heading, result)
 		}
 		frameURL, frame := Frame(p, browser.SiteURL(), d.theme)
+		figure := d.figure(p)
 		return []any{
 			ui.When(p.ShowsScannedTopic(), ui.Notice(view.Noticef(view.Info, "A link holds the name and the settings of this topic, but not its scanned log."))),
 			snippet(linkID, "Link", "The scenario is in the part after the #, which is never sent to a server.", browser.SiteURL()+"#"+p.Link(), 2),
 			ui.El("div.choices", ui.El("h3", "Figure for your documentation"), d.themeChoices()),
-			figureSection(d.figure(p)),
+			d.fieldChoices(figure.Data), figureSection(figure),
 			ui.El("div.choices", ui.El("h3", "Live calculator"), ui.El("p.cap", ui.Anchor(frameURL, "Preview in a new tab"))),
-			snippet("share-frame", "HTML iframe", "Readers can enter their own values. It loads the simulator, a few megabytes.", frame, 3),
+			snippet("share-frame", "HTML iframe", "Readers can enter their own values. It loads the simulator (9 MB).", frame, 3),
 			ui.El("p.small#share-said", ui.Attrs{"role", "status"}, d.status),
 		}
 	})
@@ -71,7 +75,7 @@ func (d *Dialog) withoutLink(p *ui.Page, heading string, result *view.Result) []
 	default:
 		notice = view.Noticef(view.Warning, "%s Its reader would see another cluster. Send the plan's file, or this report.",
 			view.Strong("A link cannot hold the pasted files."))
-		picture = ui.El("p.cap", view.Sprintf("To draw a card of the files, run %s.", view.Code("partsize render --view cluster FILE")))
+		picture = ui.El("p.cap", view.Sprintf("To draw a card of the files, run %s.", view.Code("partsize render cluster FILE")))
 	}
 	if p.ShowsPlan() {
 		notice = notice.With(view.Action{Label: "Save as a file", Act: view.ActSavePlan})
@@ -95,11 +99,14 @@ func downloads(files []view.Download) ui.Node {
 
 // figure returns the figure of what the page draws.
 func (d *Dialog) figure(p *ui.Page) store.Result[view.Card] {
+	if d.link != p.Link() {
+		d.link, d.fields = p.Link(), nil
+	}
 	r := embed.CardRequest(p, ui.If(p.ShowsOneTopic(), link.PartLog), d.theme)
 	if p.Cursor != view.AutoCursor && !p.ShowsScannedTopic() {
 		r.Options = r.Options.With(link.At, p.Cursor.Text())
 	}
-	r.Options = r.Options.With(view.CardSite, browser.SiteURL())
+	r.Options = r.Options.With(view.CardSite, browser.SiteURL()).With(view.CardFields, strings.Join(d.fields, ","))
 	return store.Use(p.Store, view.CardPanel, r)
 }
 
@@ -118,7 +125,7 @@ func figureSection(result store.Result[view.Card]) ui.Node {
 		ui.When(len(c.Files) > 1, ui.El("p.small#share-varies", "Readers can switch between Today and Try.")),
 		snippet("share-markdown", "Markdown", "For a README. Save each picture below beside the Markdown file.", ui.If(!result.Stale, c.Markdown), 2),
 		downloads(c.Files),
-		snippet("share-card", "HTML or MDX", "It needs no other files.", ui.If(!result.Stale, c.HTML), 3))
+		snippet("share-card", "HTML or MDX", "It needs no other files. The simulator (9 MB) loads only when a reader asks for it.", ui.If(!result.Stale, c.HTML), 3))
 
 }
 
@@ -144,6 +151,8 @@ func (d *Dialog) Handle(p *ui.Page, e ui.Event) bool {
 		d.copy(p, e.Key)
 	case e.Act == ui.ActInput && e.Key == themeField:
 		d.theme = e.Value
+	case e.Act == ui.ActInput && strings.HasPrefix(e.Key, fieldChoice):
+		d.toggleField(strings.TrimPrefix(e.Key, fieldChoice))
 	default:
 		return false
 	}

@@ -125,7 +125,7 @@ func (sh *Shell) onToggle(e app.Event) {
 func (sh *Shell) handle(e ui.Event) {
 	browser.SetBusy(true)
 	p := sh.Page
-	if sh.paste.Handle(p, e) || sh.menu.Handle(p, e) || sh.share.Handle(p, e) || sh.tab(sh.ViewName()).View.Handle(p, e) || p.Handle(e) {
+	if sh.card.Handle(p, e) || sh.paste.Handle(p, e) || sh.menu.Handle(p, e) || sh.share.Handle(p, e) || sh.tab(sh.ViewName()).View.Handle(p, e) || p.Handle(e) {
 		return
 	}
 	switch e.Act {

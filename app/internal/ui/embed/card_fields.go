@@ -1,0 +1,105 @@
+package embed
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/ui"
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file draws the fields that a card's author has chosen. The scenario stays as it is, and each request carries the reader's edits.
+
+// chosenFields returns the embed's parameter [view.CardFields], or "".
+func chosenFields(p *ui.Page) string {
+	return link.Decode(p.Embed.Fragment(link.State{})).Get(view.CardFields)
+}
+
+// PlaysLog reports whether the page is the card of [LogCard]. With chosen fields, the log is a picture below its headline.
+func PlaysLog(p *ui.Page) bool {
+	return p.Embed != nil && p.Embed.Has(link.PartCard) && p.Embed.Has(link.PartLog) && chosenFields(p) == ""
+}
+
+// Handle takes the edits and the fixes of chosen fields.
+func (c *Card) Handle(p *ui.Page, e ui.Event) bool {
+	if c.shown == nil || !slices.ContainsFunc(c.shown.Fields, func(f view.CardField) bool { return f.Name == e.Key }) {
+		return false
+	}
+	if e.Act == ui.ActInput || e.Act == view.ActFix {
+		c.edits = append(c.edits.Without(e.Key), view.Pair{Key: e.Key, Value: e.Value})
+		p.Resume()
+	}
+	return true
+}
+
+// renderChosen draws each field above its fix. isCurrent reports that the picture has the values of the fields.
+func (c *Card) renderChosen(p *ui.Page, r view.Request, isCurrent, isInvalid bool) any {
+	if c.shown == nil {
+		return nil
+	}
+	var fixes view.Pairs
+	if isCurrent {
+		if result := store.Use(p.Store, view.CardFixesPanel, r); result.Data != nil && !result.Stale {
+			fixes = *result.Data
+		}
+		c.valid = c.edits
+	}
+	var fields []ui.Node
+	for i, f := range c.shown.Fields {
+		id, label, text := "card-field-"+strconv.Itoa(i+1), labelAmong(f, c.shown.Fields), f.Value
+		isSuspect := false
+		for _, edit := range c.edits.Only(f.Name) {
+			text, isSuspect = edit.Value, !slices.Contains(c.valid, edit)
+		}
+		like := cmp.Or(ui.If(isFactor(f), view.FactorKey), f.Key)
+		input := ui.Input(id, f.Name, text, ui.LikeAttribute, like, "aria-invalid", ui.Bool(isInvalid && isSuspect), "title", f.Name)
+		fields = append(fields, ui.El("div", ui.Attrs{"data-focus-after", id}, ui.El("label", ui.El("span", label), input), fixButton(f, label, fixes.Get(f.Name))))
+	}
+	return ui.El("div.card-fields.chosen-fields", fields, openLink(p, c.shown.Link))
+}
+
+func isFactor(f view.CardField) bool { return f.Key == store.PerTopic && view.IsFactor(f.Value) }
+
+func fixButton(f view.CardField, label, value string) any {
+	if value == "" {
+		return nil
+	}
+	text := fmt.Sprintf("Fits with %s", value)
+	if f.Key == view.MetadataRetention {
+		text = fmt.Sprintf("Safe with %s", value)
+	}
+	return ui.Button(".card-fix", view.Action{Label: text, Act: view.ActFix, Key: f.Name, Value: value}, "aria-label", label+": "+text)
+}
+
+// TopicOf returns the topic that a field names, or "".
+func TopicOf(f view.CardField) string {
+	topic, _, isNamed := strings.Cut(f.Name, ":")
+	return ui.If(isNamed && f.Key != view.MetadataRetention, topic)
+}
+
+// labelAmong names the topic of a field, unless several fields are all about that topic.
+func labelAmong(f view.CardField, all []view.CardField) string {
+	isOther := func(other view.CardField) bool { return TopicOf(other) != TopicOf(f) }
+	if TopicOf(f) == "" || len(all) > 1 && !slices.ContainsFunc(all, isOther) {
+		return Label(f)
+	}
+	return fmt.Sprintf("%s (%s)", Label(f), TopicOf(f))
+}
+
+var chosenLabels = map[string]string{
+	store.PerTopic: "Write throughput", "disk": "Disk size", view.UsedKey: "Disk usage today", view.MetadataRetention: "Metadata retention",
+	link.MaxUsage: "Usage limit", link.Racks: "Racks", "volumes": "Disks per broker",
+}
+
+// Label returns the name of a field's setting in words.
+func Label(f view.CardField) string {
+	if isFactor(f) {
+		return "Throughput factor"
+	}
+	return cmp.Or(chosenLabels[f.Key], shortLabels[f.Key], store.Help(f.Key).Label, f.Key)
+}
