@@ -10,7 +10,7 @@ import (
 )
 
 // addDividedDisk adds the other meaning of a disk size beside several log directories. They share that size, but many people mean
-// the size of each. So the next step has that setting if the disks are too small.
+// the size of each. So the next step has that setting, and the headline has both results if only one of them fails.
 func addDividedDisk(d *brief.Draft, j *job, q Question, all *cluster.Description) {
 	isTooFull := func(bar brief.Bar) bool { return !bar.Aside && d.Limit.Status(bar.Peak, bar.Size) != brief.OK }
 	_, isSize := q.(Size)
@@ -24,4 +24,11 @@ func addDividedDisk(d *brief.Draft, j *job, q Question, all *cluster.Description
 	}
 	each := []calc.Pair{{Key: "disk", Value: product.Text()}}
 	d.Add(brief.Entry{Rank: brief.Doubt, Next: []brief.Step{{Type: arguments(each), For: fmt.Sprintf("if each log directory has %s", product.Each)}}})
+	if !nothingFits && !d.OnlyDisksFail() {
+		return
+	}
+	result := j.resultWith(q, each...)
+	if _, fillsAnyway := result.(brief.FillsUp); result != nil && !fillsAnyway {
+		d.Add(brief.Entry{Rank: brief.Doubt, Clause: d.Words().Say("with %s, %s", arguments(each), result)})
+	}
 }

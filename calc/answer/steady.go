@@ -31,7 +31,7 @@ func addSmallTopics(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions, 
 		switch {
 		case o.Selected >= 0 && t.Name == o.Topics[o.Selected].Name:
 			return
-		case cluster.LogOf(o.Description, t).Compact && grown < disk.Size/20:
+		case !isGrowing && cluster.LogOf(o.Description, t).Compact && grown < disk.Size/20:
 			negligible = append(negligible, t.Name)
 			most = grown
 		case isGrowing || !cluster.KeepsSizeIfSteady(o.Description, t) || asks && !s.Goals.SteadyToday:

@@ -41,18 +41,18 @@ func findingWithID(findings []Finding, id string) *Finding {
 // findingCases has every kind of finding. says is a pattern for its text, and fix one for its first remedy; "" means none.
 var findingCases = []struct{ scenario, id, says, fix string }{
 	// The disk.
-	{"disk=100GiB", "disk-full", `full after 1 d 4 h.*retention.ms alone retains 591 GiB`, `^disk=743GiB$`},
+	{"disk=100GiB", "disk-full", `full after 1 d 4 h.*The peak is 594 GiB`, `^disk=743GiB$`},
 	{"disk=100GB", "disk-full", `The 100 GB disk`, `^disk=798GB$`},
 	{"retention.bytes=8GiB disk=10Gi produce=50MB/s horizon=1h", "disk-full", `between retention checks`, `^log.retention.check.interval.ms=\S+ file.delete.delay.ms=\S+ segment.bytes=\S+ disk=12081MiB$`},
 	{"retention.bytes=1GiB disk=2GiB produce=100kB/s", "disk-full", `only whole segments`, `^segment.bytes=128MiB$`},
 	{"retention.ms=1h file.delete.delay.ms=1d disk=20GiB", "disk-full", `file.delete.delay.ms`, `^file.delete.delay.ms=`},
-	{"disk=20GiB remote.storage.enable=true local.retention.ms=1d", "disk-full", `local.retention.ms alone`, `^local.retention.ms=4h$`},
+	{"disk=20GiB remote.storage.enable=true local.retention.ms=1d", "disk-full", `first segment only after 1 d`, `^local.retention.ms=4h$`},
 	{"disk=20GiB retention.ms=-1", "disk-full", ``, `^retention.ms=4h$`},
 	{"partitions=60 produce=0 disk=1GiB disk.sparse.files=false", "disk-full", `preallocated files \(segment.index.bytes\)`, `^segment.index.bytes=`},
 	{"partitions=12 produce=10B/s preallocate=true disk=10GiB disk.sparse.files=false", "disk-full", `preallocated files \(preallocate\)`, `^preallocate=false`},
 	{"partitions=12 replication.factor=3 brokers=6 disk=2TB", "disk-full", `fullest broker's 2 TB disk.*for 6 replicas`, `^disk=4.78TB$`},
 	{"remote.storage.enable=true local.retention.ms=1h disk=20GiB|10d remote-down 12h", "disk-full", `remote storage outage`, `^disk=54GiB$`},
-	{"topic.produce=5MB/s partitions=6 brokers=2 retention.ms=1d skew=zipf disk=100GB horizon=2d", "disk-full", `Most of the peak is data that retention.ms retains`, `^disk=\d+GB$`},
+	{"topic.produce=5MB/s partitions=6 brokers=2 retention.ms=1d skew=zipf disk=100GB horizon=2d", "disk-full", `The peak is 275 GB`, `^disk=\d+GB$`},
 	{"disk=620GiB", "disk-nearly-full", `96 %`, `^disk=743GiB$`},
 
 	// The horizon.

@@ -103,9 +103,10 @@ func KeepsSizeIfSteady(d *Description, t *Topic) bool {
 
 // holdSteady counts the compacted topics at their measured size, however large they are, unless they are known to grow or get more traffic.
 func (u *UnknownRates) holdSteady() {
+	hasLoad := u.Others && !u.d.hasTrialRates
 	var open []*Topic
 	for _, t := range u.Open {
-		if u.Others && KeepsSizeIfSteady(u.d, t) && t.size.Low == 0 && !t.isBusier {
+		if hasLoad && KeepsSizeIfSteady(u.d, t) && t.size.Low == 0 && !t.isBusier {
 			u.Small = append(u.Small, t)
 		} else {
 			open = append(open, t)

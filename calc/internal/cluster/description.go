@@ -62,6 +62,7 @@ type Description struct {
 	series          SeriesEnd
 	racked          bool   // the racks were specified, even as one
 	onlyFullest     bool   // see [OnlyFullest]
+	hasTrialRates bool // see [WithThroughput]
 	solving         bool   // see [Rules.Solving]
 	steadyToday     bool   // see [IsSteadyToday]
 	usageTopic      string // see [DiskUsage.Topic]

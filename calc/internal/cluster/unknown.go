@@ -278,6 +278,7 @@ func WithFactor(d *Description, num, den int64) *Description {
 		return convert(pairs, func(p calc.Pair) calc.Pair { return scaledRate(p, num, den) })
 	}
 	with := *d
+	with.hasTrialRates = true
 	with.Settings, with.Topics = scaled(d.Settings), slices.Clone(d.Topics)
 	for i := range with.Topics {
 		if t := &with.Topics[i]; t.HasThroughput() || d.isWritten(t) {

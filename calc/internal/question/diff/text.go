@@ -76,7 +76,7 @@ func (r *Result) Draft(s *scenario.Scenario, again fit.Again) brief.Draft {
 	}
 	d.Add(own)
 	if r.Disk != nil && !r.Disk.unknown() {
-		change.AddTo(&d, &fit.Sides{Before: d.Bars[0], After: d.Bars[1], Others: d.Bars[2:]})
+		change.AddTo(&d, &fit.Sides{Title: d.BarsTitle, Before: d.Bars[0], After: d.Bars[1], Others: d.Bars[2:]})
 	}
 	d.Add(r.faults()...)
 	if r.hotTopics != nil {

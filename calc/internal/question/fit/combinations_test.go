@@ -69,7 +69,7 @@ func TestFiguresOfCombinedSettings(t *testing.T) {
 	t.Parallel()
 	const unexplained = "simulate topic.produce=10/s record.value=1000 topic.size=14GB "
 	for line, want := range map[string]string{
-		"simulate disk=250MB overhead=80%":                                                "alone retains 311 MB",
+		"simulate disk=250MB overhead=80%":                                                "132 % 329 MB",
 		"simulate topic.produce=10B/s retention.ms=-1 disk=1TB overhead=100%":             "adds 6.31 GB",
 		"cluster topic.produce= timestamp.shift=30d message.timestamp.type=LogAppendTime": "needs 346 GB",
 		"cluster topic.produce= steps=1d~retention.ms=20d":                                "needs 3.46 TB",

@@ -74,7 +74,8 @@ func (c *Cluster) fromToday() FromToday {
 	return FromToday{
 		Delta: cluster.DeltaOf(c.input.Description), Way: cluster.TransitionOf(c.result), Reassigns: c.reassigns(c.Baseline), SeveralTopics: len(c.input.Topics) > 1,
 		Settles:    c.result.Growing == nil && !slices.ContainsFunc(c.input.Topics, c.throughputGrows),
-		FewerDisks: c.Cluster.DirCount() < c.Baseline.Cluster.DirCount(), NamesDisks: cluster.NamesBrokers(c.input.Description) && !c.Cluster.Balanced,
+		FewerDisks: c.Cluster.DirCount() < c.Baseline.Cluster.DirCount(),
+		NamesDisks: c.AddDir != "" || cluster.NamesBrokers(c.input.Description) && !c.Cluster.Balanced,
 	}
 }
 

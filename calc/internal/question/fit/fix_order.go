@@ -3,6 +3,7 @@ package fit
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -26,9 +27,14 @@ func (all *diskFixes) add(fix brief.Fix, before, after usage.Case) {
 func (all *diskFixes) inOrder() []brief.Fix {
 	if all.ofChange != nil {
 		rest := slices.Concat(all.ofCause, all.others)
+		rest = slices.DeleteFunc(rest, func(f brief.Fix) bool { return hasSameKeys(f, all.ofChange[0]) })
 		brief.LosslessFirst(rest)
 		return append(all.ofChange, rest...)
 	}
 	brief.LosslessFirst(all.others)
 	return append(all.ofCause, all.others...)
+}
+
+func hasSameKeys(a, b brief.Fix) bool {
+	return slices.EqualFunc(pairsOf(a.Settings), pairsOf(b.Settings), func(x, y calc.Pair) bool { return x.Key == y.Key })
 }

@@ -101,7 +101,7 @@ func TestEveryFormatStatesTheVerdictOnce(t *testing.T) {
 	const input = " brokers=3 partitions=3 disk=170MB survive=broker"
 	for _, line := range []string{"simulate" + input, "cluster" + input, "compare" + input + " retention.ms=1d --with retention.ms=2d"} {
 		a := ask(t, line)
-		const verdict = "The data does not fit after a lost broker"
+		const verdict = "does not fit after a lost broker"
 		assert.Contains(t, a.Summary, verdict)
 		for format, times := range map[answer.Format]int{answer.Text: 1, answer.Markdown: 1, answer.JSON: 2} {
 			var out strings.Builder

@@ -1,6 +1,7 @@
 package fit
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -27,6 +28,7 @@ type FromToday struct {
 
 // Sides is the fullest disk before and after a change.
 type Sides struct {
+	Title         string // "" for the label of After
 	Before, After brief.Bar
 	Others        []brief.Bar // fuller disks that the change does not affect; the levels on the way would be theirs
 }
@@ -66,6 +68,10 @@ func (f FromToday) WaitingIsEnough() bool {
 // Qualify returns the verdict on the disks in the words of a change.
 func (f FromToday) Qualify(verdict brief.Finding) brief.Finding {
 	full, fills := verdict.Fact.(brief.FillsUp)
+	if fills && full.Within && f.startsFull() {
+		full.FullAt = brief.FullAt{}
+		verdict.Fact = full
+	}
 	if fills && full.At == 0 && !full.Now && f.Reassigns {
 		full.Reassigning = true
 		verdict.Fact = full
@@ -81,6 +87,15 @@ func (f FromToday) Qualify(verdict brief.Finding) brief.Finding {
 		verdict.Only = append(verdict.Only, f.startsEmpty())
 	}
 	return verdict
+}
+
+// startsFull reports whether today's data overfills a disk, even without what the first interval adds.
+func (f FromToday) startsFull() bool {
+	if f.Way == nil || len(f.Way.Highest.Series) < 2 {
+		return false
+	}
+	series := f.Way.Highest.Series
+	return series[0]-max(series[1]-series[0], 0) >= f.Way.Highest.Size
 }
 
 func (f FromToday) startsEmpty() brief.IfStartsEmpty {
@@ -99,12 +114,12 @@ func (f FromToday) AddTo(d *brief.Draft, sides *Sides) {
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: f.reassignment()})
 	}
 	if sides != nil {
-		if full.Reassigning || fills && !f.hasDates() {
+		if fills && !full.Now && (full.At == 0 || !f.hasDates()) {
 			sides.After.Note = "full" //text:yes
 		}
 		d.Change.After = brief.Amount{Bytes: sides.After.Peak, Size: sides.After.Size}
 		d.WasMeasured = isMeasured(d)
-		d.BarsTitle = sides.After.Label
+		d.BarsTitle = cmp.Or(sides.Title, sides.After.Label)
 		d.Bars = f.bars(*sides)
 	}
 	way := f.Way

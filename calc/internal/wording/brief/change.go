@@ -16,7 +16,7 @@ type Change struct {
 	AboveFrom calc.Millis // when a disk exceeds the limit; 0 if it does so at once, or if the time is not known
 	// HasDates is false if the times rest on an assumed retention.
 	HasDates bool
-	// NamesDisks reports that the replicas were measured where they are, so that the name of a disk means something.
+	// NamesDisks reports that the replicas were measured where they are, or that a disk is added, so that its name means something.
 	NamesDisks bool
 }
 
@@ -49,6 +49,10 @@ func (h *headline) sayAsChange(c Change) {
 	}
 	f.Fact = fact
 	if !is[FillsUp](fact) {
+		if is[AfterBalancing](f.When) { // the verdict comes first
+			f.Fact = h.Join(" ", f.Fact, f.When)
+			f.When = nil
+		}
 		h.joinReassignment()
 	}
 	if grows {
@@ -110,14 +114,9 @@ func (c Change) level(w Words, f Fit, u Usage, followsAlert bool) (verdict, fact
 	return verdict, fact
 }
 
-// joinReassignment makes the reassignment that a figure needs a part of the fact. The verdict then comes first, and no shorter headline
-// loses the condition.
+// joinReassignment makes the reassignment that a figure needs a part of the fact, so that no shorter headline loses it.
 func (h *headline) joinReassignment() {
 	f := &h.finding
-	if is[AfterBalancing](f.When) {
-		f.Fact = h.Join(" ", f.Fact, f.When)
-		f.When = nil
-	}
 	i := slices.IndexFunc(h.clauses, is[NeedsReassignment])
 	if i < 0 {
 		return

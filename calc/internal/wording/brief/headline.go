@@ -114,7 +114,7 @@ func (b *Brief) undecided() (_ Finding, caveat Part) {
 		}
 		return Finding{Fact: unknownWithout(open)}, nil
 	}
-	if level, _ := holds.Fact.(Usage); level.Basis == LowerBound && b.leadsAboveLimit() {
+	if level, isUsage := holds.Fact.(Usage); isUsage && (level.Basis == LowerBound || level.Basis == Peak) && b.leadsAboveLimit() {
 		return b.Leading(), Partial{}
 	}
 	if len(open) == 0 {

@@ -1,0 +1,149 @@
+package answer_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/sizing"
+)
+
+// adviceForms describe the same cluster, whose disks are about half full.
+func adviceForms(days int) map[string]string {
+	const shared = "brokers=6 disk=2TB replicas=3 "
+	orders := fmt.Sprintf("orders:retention=%dd orders:partitions=12 ", days)
+	rate := fmt.Sprintf("orders:throughput=%dGB/d ", 800/days)
+	const logs = "logs:retention=2d logs:partitions=12 "
+	return map[string]string{
+		"typed":    shared + orders + rate + logs + "logs:throughput=600GB/d",
+		"measured": shared + orders + logs + "orders:topic.size=2.4TB logs:topic.size=3.6TB",
+		"usage":    shared + orders + rate + "disk.used=50% retention=2d",
+	}
+}
+
+func shareAfter(b answer.Brief) float64 {
+	for _, bar := range b.Bars {
+		if !bar.Aside {
+			return float64(bar.Peak) / float64(bar.Size)
+		}
+	}
+	return 0
+}
+
+func TestFirstFixIsTheMostOfTheChangeThatFits(t *testing.T) {
+	t.Parallel()
+	random := rand.New(rand.NewPCG(130, 4))
+	for range testsize.Pick(1, 4) {
+		days, times := 2+random.IntN(6), 3+random.IntN(4)
+		for form, today := range adviceForms(days) {
+			for key, change := range map[string]string{
+				"orders:retention.ms": fmt.Sprintf("orders:retention=%dd", days*times),
+				"orders:throughput":   fmt.Sprintf("orders:throughput=%dx", times),
+				"throughput":          fmt.Sprintf("throughput=%dx", times),
+				"fraud:retention.ms":  fmt.Sprintf("fraud:throughput=%dMB/s fraud:partitions=12 fraud:retention=9d", times),
+				"_state:topic.produce": fmt.Sprintf("_state:throughput=%dMB/s _state:partitions=12 _state:retention=9d", times),
+			} {
+				b, name := comparedClusters(t, today, change), form+" "+change
+				assert.Regexp(t, `^(Above the 80 % limit|A disk is full) after \d`, b.Headline, name)
+				assert.NotContains(t, b.Cause, "logs", name)
+				require.NotEmpty(t, b.Fixes, name)
+				fix := strings.Join(b.Fixes[0].Settings, " ")
+				assert.Regexp(t, `^`+key+`=\S+$`, fix, name)
+				assert.False(t, b.Fixes[0].DeletesRecords, name)
+
+				fixed := comparedClusters(t, today, change+" "+fix)
+				assert.Regexp(t, `^The change fits at`, fixed.Headline, name)
+				assert.InDelta(t, 0.78, shareAfter(fixed), 0.02, name)
+				assert.Empty(t, fixed.Fixes, name)
+			}
+		}
+	}
+}
+
+func TestAnAssumedRetentionGivesNeitherADateNorAFix(t *testing.T) {
+	t.Parallel()
+	for _, data := range []string{"disk.used=70%", "topic.size=8.4TB partitions=12", "throughput=400GB/d partitions=12"} {
+		for retention, isAssumed := range map[string]bool{"": true, "retention=7d": false} {
+			today := "brokers=6 disk=2TB replicas=3 " + data + " " + retention
+			b := comparedClusters(t, today, "throughput=2x")
+			assert.Equal(t, isAssumed, b.Undated, today)
+			assert.Equal(t, isAssumed, !strings.Contains(fmt.Sprint(b.Headline, b.Bars), "after"), today)
+			assert.Equal(t, isAssumed, !strings.Contains(fmt.Sprint(comparedClusters(t, today, "retention=14d").Fixes), "retention."), today)
+		}
+	}
+}
+
+func TestConfirmingASteadyUsageChangesNoFigure(t *testing.T) {
+	t.Parallel()
+	forms := adviceForms(4)
+	const state = " state:cleanup.policy=compact state:topic.size=600GB state:partitions=6"
+	for _, today := range []string{forms["measured"], forms["usage"], forms["measured"] + state} {
+		for change, status := range map[string]string{"orders:retention=5d": "ok", "orders:retention=11d": "tight"} {
+			open, confirmed := comparedClusters(t, today, change), comparedClusters(t, today+" today=steady-state", change)
+			assert.Equal(t, "unknown", open.Status, today)
+			assert.Equal(t, status, confirmed.Status, today)
+			assert.Equal(t, confirmed.Headline+", if today's usage is steady", open.Headline)
+			assert.Equal(t, open.Bars, confirmed.Bars, today)
+			assert.Equal(t, open.Fixes, confirmed.Fixes, today)
+		}
+	}
+	for today, change := range map[string]string{
+		state: "state:min.compaction.lag.ms=30d",
+		" audit:retention=-1 audit:topic.size=600GB audit:partitions=6": "orders:retention=5d",
+	} {
+		assert.Equal(t, "unknown", comparedClusters(t, forms["measured"]+" today=steady-state"+today, change).Status, today)
+	}
+}
+
+func TestOnlyStrictAndDetailsAskAboutASteadyUsage(t *testing.T) {
+	t.Parallel()
+	today := load(adviceForms(4)["measured"])
+	a, err := answer.CompareClusters(t.Context(), today, today.With(nil, pairs("orders:retention=5d")...))
+	require.NoError(t, err)
+	for _, terminal := range []answer.Terminal{{}, {Strict: true}, {Details: true}} {
+		var screen strings.Builder
+		require.NoError(t, terminal.Write(&screen, a))
+		assert.Contains(t, screen.String(), "Assumed  today=steady-state")
+		assert.Equal(t, terminal.Details, strings.Contains(screen.String(), "oldest.record=AGE"))
+		assert.Equal(t, terminal.Details || terminal.Strict, strings.Contains(screen.String(), "Next     today=steady-state"))
+	}
+}
+
+func TestSolvedChangeJustFits(t *testing.T) {
+	t.Parallel()
+	const change = "fraud:throughput=5MB/s fraud:partitions=12 fraud:retention=2d"
+	for form, settings := range adviceForms(4) {
+		for _, q := range []answer.Size{
+			{For: sizing.Disk}, {For: sizing.Retention}, {For: "throughput"}, {For: sizing.Retention, Topic: "orders"}, {For: "throughput", Topic: "orders"},
+		} {
+			q.Baseline, q.AnswerOnly = load(settings), true
+			a := ask(t, q.Baseline.With(nil, pairs(change)...), q)
+			require.Len(t, a.Plan().Solved, 1, form)
+			solved := a.Plan().Solved[0]
+			assert.True(t, strings.HasPrefix(solved.Key, q.Topic), solved)
+			assert.NotContains(t, a.Brief().Headline, "delet", form)
+			assert.InDelta(t, 0.79, shareAfter(comparedClusters(t, settings, change+" "+solved.Key+"="+solved.Value)), 0.01, "%s %s", form, solved)
+		}
+	}
+}
+
+func TestTheOrderOfAChangeIsNamed(t *testing.T) {
+	t.Parallel()
+	const tiering = " orders:remote.storage.enable=true orders:local.retention.ms=6h"
+	for form, today := range adviceForms(4) {
+		assert.Contains(t, comparedClusters(t, today, "orders:replicas=4 orders:retention=1d").Headline, "reassign after the deletion", form)
+		assert.Contains(t, comparedClusters(t, today, "orders:replicas=4").Headline, "after a reassignment", form)
+
+		b := comparedClusters(t, today, "brokers=3 disk=1.9TB"+tiering)
+		assert.Equal(t, "fails", b.Status, form)
+		require.NotEmpty(t, b.Fixes, form)
+		assert.Contains(t, b.Fixes[0].Effect, "once the uploads have finished", form)
+		assert.NotContains(t, fmt.Sprint(comparedClusters(t, today, "brokers=3 disk=1.3TB"+tiering).Fixes), "uploads", form)
+	}
+}
