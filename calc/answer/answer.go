@@ -161,6 +161,7 @@ type Answer struct {
 	storage func() []solver.Line // may be nil
 
 	sharedVolume    string      // a warning for exports; see [job.doubtSharedVolume]
+	failsAtUpperEnd bool        // a disk fills up only at the upper end of the measured traffic
 	overQuota       bool        // the upload quota fills the disks, which no figure shows
 	othersGrowUntil calc.Millis // as in [scenario.Topic]
 	shortenedTo     []calc.Pair // the planned values of the keys in shortened, which may be from files

@@ -96,7 +96,7 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 		}
 		warnings = slices.Concat(topic.warnings, cmp.Or(c.Running, c.After).deletions(changed))
 		if o.Text != "" {
-			warnings = append(warnings, c.applied(topic.Name, changed).fullDisk(ctx)...)
+			warnings = append(warnings, c.applied(topic.Name, changed).fullDisk(ctx, c.After.in.BeforeChange())...)
 		}
 		if others := c.ofOtherTopics(topic.Name); others != nil {
 			o.Incomplete = true

@@ -53,7 +53,7 @@ func ExportTopics(ctx context.Context, s *Scenario, a *Answer, format export.For
 		r.addPlacement(&e, format)
 		e.warn(r.simulated.sharedVolume)
 	case e.Text != "" && (r.answer == nil || r.answer.Status == Fails):
-		e.Warnings = append(e.Warnings, r.solved().fullDisk(ctx)...)
+		e.Warnings = append(e.Warnings, r.solved().fullDisk(ctx, r.source.in.BeforeChange())...)
 	}
 	r.warnOfUnbalanced(ctx, &e, format)
 	return e, err

@@ -3,11 +3,13 @@ package answer
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/rollout"
 	"github.com/partsize/partsize/calc/inventory"
@@ -127,14 +129,17 @@ func (s *Scenario) forSelected() *Scenario {
 	return s.forTopic(s.in.Selected)
 }
 
-// fullDisk returns a warning if a disk of the scenario fills up.
-func (s *Scenario) fullDisk(ctx context.Context) []string {
+// fullDisk returns a warning if a disk of the scenario fills up. today is the cluster that it changes, or nil.
+func (s *Scenario) fullDisk(ctx context.Context, today *scenario.Scenario) []string {
 	if c, err := s.in.Cluster(); err != nil || cluster.BrokersOf(c.Description).Disk() == 0 {
 		return nil
 	}
-	a, err := Ask(ctx, s, Cluster{AnswerOnly: true})
+	a, err := s.disksAfter(ctx, today)
 	if err != nil {
 		return nil // a change of one topic does not need a valid cluster
+	}
+	if a.failsAtUpperEnd {
+		return []string{"After this change, a disk may fill up: it does at the upper end of the measured throughput."}
 	}
 	first := calc.Never
 	for _, dir := range a.Detail.(*fleet.Result).Dirs {
@@ -144,10 +149,26 @@ func (s *Scenario) fullDisk(ctx context.Context) []string {
 		return a.fullOtherwise()
 	}
 	sentence := "After this change, a disk is full %s."
-	if cluster.Sizes(a.disks.Description()) == nil { // the simulation starts with empty logs
+	delta := cluster.DeltaOf(a.disks.Description())
+	if delta != nil && slices.ContainsFunc(delta.Topics(), cluster.TopicChange.HasAssumedPace) {
+		return nonEmpty("After this change, a disk fills up.", a.sharedVolume)
+	}
+	if cluster.Sizes(a.disks.Description()) == nil && (delta == nil || delta.Unknown != nil) { // the simulation starts with empty logs
 		sentence = "After this change, a disk is full %s, or sooner if it has data already."
 	}
 	return nonEmpty(fmt.Sprintf(sentence, rollout.When(first)), a.sharedVolume)
+}
+
+// disksAfter simulates the disks, from the data of today if that is a valid cluster. A plan with both sides does so by itself.
+func (s *Scenario) disksAfter(ctx context.Context, today *scenario.Scenario) (*Answer, error) {
+	q := Cluster{AnswerOnly: true}
+	if today != nil && s.in.Document == nil && s.link == nil {
+		before := &Scenario{in: today, progress: s.progress}
+		if a, err := compareClusters(ctx, before.forSelected().asToday(), s.asToday(), q); err == nil {
+			return a, nil
+		}
+	}
+	return Ask(ctx, s, q)
 }
 
 // fullOtherwise returns a warning if a disk of a [Cluster] answer fills up for a reason that the simulation of normal operation

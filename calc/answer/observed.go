@@ -76,6 +76,7 @@ func (j *job) askWithRange(q Question) (*Answer, error) {
 		a = upper
 		a.Assumed = append(a.Assumed, calc.Assumption{Key: "topic.produce", Why: upperEnd})
 	}
+	a.failsAtUpperEnd = upper != nil && upper.Status == Fails
 	full := j.fullVolume(q, c)
 	if full != nil {
 		a.Status = Fails

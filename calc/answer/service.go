@@ -82,6 +82,9 @@ func (q Service) check(j *job, c *scenario.ServiceCheck) (*Answer, error) {
 		a.Summary = fmt.Sprintf("A limit is exceeded on %d of %d plans.", len(violations), len(r.Rows))
 	} else {
 		checkOne(r, c)
+		if !j.in.HasMeasuredSizes() && j.in.Given("partitions") != nil { // otherwise a partition may be larger than its throughput explains
+			r.IsUnreached = func(f provider.Fix) bool { return fit.SetsUnreachedLimit(r.Request, f) }
+		}
 		a.Summary = r.Summary()
 		a.Detail = r.Verdicts
 		if r.Usage != nil {

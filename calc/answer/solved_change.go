@@ -20,6 +20,6 @@ func (q Size) solveChange(ctx context.Context, changed *Scenario) (*Answer, erro
 	if added := changed.in.AddedTopics(); q.Topic == "" && len(added) == 1 { // the existing topics are not in question
 		q.Topic = added[0]
 	}
-	changed = &Scenario{in: changed.in.ReachingSomeTopic(today.in), progress: changed.progress}
+	changed = &Scenario{in: changed.in.ReachingSomeTopic(today.in).ForSolving(string(q.For), q.Topic), progress: changed.progress}
 	return change{ctx: ctx, before: today, after: changed}.solve(q)
 }

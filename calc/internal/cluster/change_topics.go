@@ -68,7 +68,7 @@ func (c TopicChange) Input() calc.Input { return c.d.TopicInput(c.Topic) }
 // HasAssumedPace reports whether the time that the change takes for this topic rests on an assumed retention. A size needs one to tell
 // its throughput, and a throughput to tell what is stored today.
 func (c TopicChange) HasAssumedPace() bool {
-	if !c.IsTouched || !c.RetentionAssumed {
+	if !c.RetentionAssumed || c.Produce == c.Was.Produce && c.Log == c.Old { // months of growth take as long with any
 		return false
 	}
 	if size := c.Was.size; size != nil {

@@ -173,3 +173,16 @@ func (s *Scenario) WithOpenThroughput(baseline *Scenario, topic string) *Scenari
 	start := calc.Pair{Key: topic + ":topic.produce", Value: "1MB/s"}
 	return baseline.With(nil, slices.Concat(s.changes, s.Factors(), []calc.Pair{start}))
 }
+
+// ForSolving returns a change as a plan has it while a value is solved, for one topic or for all.
+func (s *Scenario) ForSolving(target, topic string) *Scenario {
+	return s.Edited(func(in *Input) {
+		if target == "throughput" && topic == "" { // the solution is that factor
+			in.factors = maps.Clone(in.factors)
+			delete(in.factors, "")
+		}
+		if target == "brokers" && s.Given("placement") == nil && cluster.NamesBrokers(s.mergeAll(false).Description) { // the replicas must move
+			in.Settings = append(slices.Clip(in.Settings), calc.Pair{Key: "placement", Value: "balanced"})
+		}
+	})
+}

@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/link"
 )
 
 // This file names the cause of a comparison whose disks are too full. That is the change, and not the largest topic.
@@ -35,8 +36,10 @@ func (c *Cluster) changedShare() brief.Part {
 	dir, peak := cluster.FullestDir(c.result)
 	var names []string
 	var bytes calc.Bytes
+	// Beside a change for all topics, those with their own are the cause.
+	isAnyNamed := slices.ContainsFunc(c.fromToday().Topics(), func(t cluster.TopicChange) bool { return isChanged(t) && c.namesInChange(t) })
 	for _, t := range c.fromToday().Topics() {
-		if !isChanged(t) {
+		if !isChanged(t) || isAnyNamed && !c.namesInChange(t) {
 			continue
 		}
 		isListed := false
@@ -55,4 +58,10 @@ func (c *Cluster) changedShare() brief.Part {
 		return nil
 	}
 	return brief.LargestTopic{Topic: cluster.TopicList(names), Bytes: bytes, Peak: peak}
+}
+
+// namesInChange reports whether the change has more for a topic than the factor for all.
+func (c *Cluster) namesInChange(t cluster.TopicChange) bool {
+	hasOwnFactor := link.Pairs(c.Factors()).Get(t.Name+":throughput") != ""
+	return t.Was == nil || t.Log != t.Old || hasOwnFactor || !cluster.IsRescaled(t.Topic)
 }

@@ -128,7 +128,7 @@ func (c changeSearch) isRefused(settings []calc.Pair) bool {
 }
 
 func (c changeSearch) describeMost(settings []calc.Pair, worst usage.Case) brief.Fix {
-	const mostShown = 3
+	const mostShown = 6
 	fix := brief.Fix{Settings: written(settings), Effect: c.peaksAt(worst)}
 	if len(settings) > mostShown {
 		fix.Short = fmt.Sprintf("%s and %d more", fix.Settings[0], len(settings)-1)

@@ -36,6 +36,7 @@ func (c *Cluster) AddBaseline(d *brief.Draft, said []calc.Pair) {
 		c.addDiskChange(d, before)
 	}
 	c.fromToday().AddTo(d, sides)
+	d.Change.IsEmpty = c.ChangesNothing()
 	c.addUnexplainedBaseline(d, before.input.Description, c.input.Description)
 	c.addLosses(d, before, said)
 	if !c.reassigns(before) && c.addsEmptyBrokers(before) {

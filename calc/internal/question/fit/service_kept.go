@@ -84,3 +84,23 @@ func IsCutByDefault(r *provider.Request) bool {
 	}
 	return false
 }
+
+// SetsUnreachedLimit reports whether a fix only sets a size limit that no partition reaches at its throughput.
+func SetsUnreachedLimit(r provider.Request, f provider.Fix) bool {
+	size, err := calc.ParseBytes(f.Value)
+	if err != nil || len(f.Also)+len(f.Unset) > 0 {
+		return false
+	}
+	isSet := false
+	for i, t := range r.Topics {
+		if f.Key != "retention.bytes" && f.Key != t.Name+":retention.bytes" {
+			continue
+		}
+		in := r.Input(i)
+		if !t.Config.IsSet("retention.ms") || !(changedSide{input: in}).staysBelow(size) {
+			return false
+		}
+		isSet = true
+	}
+	return isSet
+}

@@ -172,13 +172,15 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	// the user's size limits fit as they are, which leaves nothing to set.
 	solved := slices.IndexFunc(r.Topics, func(t TopicResult) bool { return t.Config != nil })
 	ofOneTopic := solved >= 0 && (len(r.Topics) == 1 || s.question.Topic != "")
-	if ofOneTopic && a.retention != calc.Unlimited && r.Paused == nil {
+	isGuessed := s.scenario.IsCompared() && s.mayLose(a) // it rests on an assumed retention
+	isOfUsage := ofOneTopic && s.scenario.IsDiskUsage(r.Topics[solved].Name)
+	if ofOneTopic && !isGuessed && !isOfUsage && a.retention != calc.Unlimited && r.Paused == nil {
 		config, replacesTotal := s.withoutDefaultTotal(r.Topics[solved].Config)
 		prefix := ""
 		if len(s.topics.Topics) > 1 {
 			prefix = calc.Printable(r.Topics[solved].Name) + ":"
 		}
-		purpose := brief.SetOnTopic{Deletes: losses != nil, MayDelete: replacesTotal || s.mayLose(a)}
+		purpose := brief.SetOnTopic{Deletes: losses != nil || s.cutsBaseline(a), MayDelete: replacesTotal || s.mayLose(a)}
 		step := brief.Step{Type: s.settingsOf(config, prefix), For: purpose.Phrase(d.Words()).String()}
 		if leading != a { // the configs are for the second figure of the headline
 			step.For = fmt.Sprintf("without balancing, %s", step.For)

@@ -1,9 +1,13 @@
 package solver
 
 import (
+	"slices"
+
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -26,4 +30,29 @@ func (s *solver) judgeFromToday(a *attempt) (atLeast calc.Bytes, err error) {
 	a.workload, a.evaluation = settled, nil
 	highest := e.WithMargin(way.Highest.Fullest)
 	return brief.Limit(s.maxUsage()).Of(highest+highest/100) + 1, nil
+}
+
+// holdsTodaysData reports whether the hardware for a change has something to hold, even if all producers stop.
+func (s *solver) holdsTodaysData() bool {
+	delta := cluster.DeltaOf(s.topics)
+	return delta != nil && delta.Start.Used > 0 && (s.target == Disk || s.target == Brokers)
+}
+
+// factorSetting returns the solved throughput of a topic as a multiple of today's, if only a size shows that. The rate rests on an
+// assumed age, but the factor holds for any.
+func (s *solver) factorSetting(t *cluster.Topic, prefix string) (setting calc.Pair, ok bool) {
+	delta := cluster.DeltaOf(s.topics)
+	if delta == nil || !cluster.IsDiskUsage(t) && !cluster.RetentionAssumed(t) || cluster.SizeOf(t).Specified {
+		return setting, false
+	}
+	i := slices.IndexFunc(delta.Topics(), func(c cluster.TopicChange) bool { return c.Name == t.Name && c.Was != nil })
+	if i < 0 {
+		return setting, false
+	}
+	if cluster.IsDiskUsage(t) { // the named topics get values of their own
+		prefix = ""
+	}
+	today := max(during(delta.Topics()[i].Was.Produce, calc.Day), 1)
+	permille := (intmath.MulDiv(during(t.Produce, calc.Day), 10_000, today) + 5) / 10
+	return calc.Pair{Key: prefix + "topic.produce", Value: notation.FactorText(permille, 1000)}, true
 }

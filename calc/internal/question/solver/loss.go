@@ -171,3 +171,14 @@ func (s *solver) keptToday(t *cluster.Topic) (log calc.LogConfig, shown bool) {
 	// A file that defines the topic, or an entered retention.ms, shows today's retention.
 	return log, t.Place.File != "" && !in.IsUnknown("retention.ms") || in.IsSet("retention.ms")
 }
+
+// cutsBaseline reports whether the solved retention deletes records that the baseline of a comparison keeps.
+func (s *solver) cutsBaseline(a *attempt) bool {
+	delta := cluster.DeltaOf(s.topics)
+	return delta != nil && slices.ContainsFunc(s.varied, func(i int) bool {
+		solved := &a.topics.Topics[i]
+		return slices.ContainsFunc(delta.Topics(), func(t cluster.TopicChange) bool {
+			return t.Name == solved.Name && t.Was != nil && fit.Deletes(t.Old, cluster.LogOf(a.topics, solved)) != ""
+		})
+	})
+}

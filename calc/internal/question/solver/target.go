@@ -102,7 +102,7 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 		switch key := string(target); {
 		case s.target == target && wasTyped && !s.question.IgnoreSolved:
 			errs = append(errs, scenario.InputError(key, "%s is specified and is also the value to solve for; remove %s, or solve for another value", key, key))
-		case solvedFromFiles && !running: // a running cluster always has the value, so only other files need the warning
+		case solvedFromFiles && !running && !s.question.IgnoreSolved: // a running cluster always has the value, so only other files need the warning
 			s.warn("the value of %s in the files is not used, because it is solved for", key)
 		case s.target != target && !known:
 			errs = append(errs, scenario.InputError(key, "%s is missing; set it, such as %s", key, example))

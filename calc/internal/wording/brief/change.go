@@ -18,6 +18,8 @@ type Change struct {
 	HasDates bool
 	// NamesDisks reports that the replicas were measured where they are, or that a disk is added, so that its name means something.
 	NamesDisks bool
+	// IsEmpty reports that nothing has been changed yet.
+	IsEmpty bool
 }
 
 // sayAsChange rewords a verdict on the disks. It leaves any other finding as it is.
@@ -83,7 +85,7 @@ func (c Change) level(w Words, f Fit, u Usage, followsAlert bool) (verdict, fact
 	switch {
 	case f.Status == OK:
 		verdict, fact = w.Say("the change fits"), w.Say("at %s", share)
-		if followsAlert {
+		if followsAlert || c.IsEmpty {
 			verdict = w.Say("the data fits")
 		}
 		if u.Basis == Settles {

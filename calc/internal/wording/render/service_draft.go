@@ -339,6 +339,10 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 		if c.removesPartitions(f) {
 			note("only for a new topic")
 		}
+		if c.IsUnreached != nil && c.IsUnreached(f) {
+			fix.Change = effect.Effect{}
+			note("no partition reaches it at this throughput")
+		}
 		if c.KeptAfter != nil {
 			if kept := c.KeptAfter(f); kept != nil {
 				note(kept.Phrase(d.Words()).String())
@@ -390,7 +394,7 @@ func (c *Service) fix(f provider.Fix) brief.Fix {
 			case f.Key == "brokers" && u.Brokers > 0:
 				fix.Effect = brief.OnMoreBrokers{Effect: fix.Effect}.Phrase(w).String()
 			case f.Key == "placement":
-				fix.Effect += " " + brief.Reassigned{}.Phrase(w).String()
+				fix.Effect += " " + brief.AfterBalancing{}.Phrase(w).String()
 			}
 			return fix.OnlyUntil(u.GrowsAfter)
 		}
