@@ -43,10 +43,10 @@ func TestFirstFixIsTheMostOfTheChangeThatFits(t *testing.T) {
 		days, times := 2+random.IntN(6), 3+random.IntN(4)
 		for form, today := range adviceForms(days) {
 			for key, change := range map[string]string{
-				"orders:retention.ms": fmt.Sprintf("orders:retention=%dd", days*times),
-				"orders:throughput":   fmt.Sprintf("orders:throughput=%dx", times),
-				"throughput":          fmt.Sprintf("throughput=%dx", times),
-				"fraud:retention.ms":  fmt.Sprintf("fraud:throughput=%dMB/s fraud:partitions=12 fraud:retention=9d", times),
+				"orders:retention.ms":  fmt.Sprintf("orders:retention=%dd", days*times),
+				"orders:throughput":    fmt.Sprintf("orders:throughput=%dx", times),
+				"throughput":           fmt.Sprintf("throughput=%dx", times),
+				"fraud:retention.ms":   fmt.Sprintf("fraud:throughput=%dMB/s fraud:partitions=12 fraud:retention=9d", times),
 				"_state:topic.produce": fmt.Sprintf("_state:throughput=%dMB/s _state:partitions=12 _state:retention=9d", times),
 			} {
 				b, name := comparedClusters(t, today, change), form+" "+change
@@ -145,5 +145,15 @@ func TestTheOrderOfAChangeIsNamed(t *testing.T) {
 		require.NotEmpty(t, b.Fixes, form)
 		assert.Contains(t, b.Fixes[0].Effect, "once the uploads have finished", form)
 		assert.NotContains(t, fmt.Sprint(comparedClusters(t, today, "brokers=3 disk=1.3TB"+tiering).Fixes), "uploads", form)
+	}
+}
+
+func TestBothPlacementsOfASolutionHoldTodaysData(t *testing.T) {
+	t.Parallel()
+	today := load("brokers=4 disk=4TB replicas=2 partitions=3 retention=2d a:throughput=1TB/d b:throughput=500GB/d")
+	for _, change := range []string{"throughput=0.2x", "throughput=0"} {
+		r := ask(t, today.With(nil, pairs(change)...), answer.Size{For: sizing.Disk, Baseline: today}).Detail.(*sizing.Result)
+		require.NotNil(t, r.OtherPlacement, change)
+		assert.GreaterOrEqual(t, int64(min(*r.DiskBytes, *r.OtherPlacement.DiskBytes)), int64(6e12/4), change)
 	}
 }

@@ -170,7 +170,11 @@ func (c *Cluster) changedSettings(before *Cluster) (all [][3]string) {
 		name, _, _ := strings.Cut(p.Key, ":")
 		if !slices.Contains(before.Settings, p) && !slices.Contains(c.AddedTopics(), name) {
 			key := p.Key[strings.LastIndexByte(p.Key, ':')+1:]
-			all = append(all, [3]string{p.Key, withUnit(key, before.valueOf(p.Key, c.unreachedBy(p))), withUnit(key, p.Value)})
+			label := p.Key
+			if c.IsDiskUsage(name) {
+				label = key
+			}
+			all = append(all, [3]string{label, withUnit(key, before.valueOf(p.Key, c.unreachedBy(p))), withUnit(key, p.Value)})
 		}
 	}
 	for _, p := range c.DroppedSince(before.Scenario) {

@@ -264,7 +264,7 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 			dropped = cluster.Unassign(t) || dropped
 		}
 	}
-	if dropped {
+	if dropped && !(s.scenario.IsCompared() && s.template.Balanced) { // the headline of a change names the reassignment
 		s.warn("the current replica assignment is not used; the replicas are placed as for new topics")
 	}
 
