@@ -60,13 +60,15 @@ type Description struct {
 	dirSizes        map[string]calc.Bytes   // by path, from the setting log.dirs
 	products        map[usage.DirID]dirSize // see [DescribedProduct]
 	series          SeriesEnd
-	racked          bool   // the racks were specified, even as one
-	onlyFullest     bool   // see [OnlyFullest]
-	hasTrialRates bool // see [WithThroughput]
-	solving         bool   // see [Rules.Solving]
-	steadyToday     bool   // see [IsSteadyToday]
-	usageTopic      string // see [DiskUsage.Topic]
-	change          *Delta // nil unless it is the new side of a comparison
+	racked          bool // the racks were specified, even as one
+	onlyFullest     bool // see [OnlyFullest]
+	hasTrialRates   bool // see [WithThroughput]
+	solving         bool // see [Rules.Solving]
+	steadyToday     bool // see [IsSteadyToday]
+
+	divided    usage.Divisible // see [IsDivisible]
+	usageTopic string          // see [DiskUsage.Topic]
+	change     *Delta          // nil unless it is the new side of a comparison
 }
 
 // SetUnits selects the units of the sentences and tables about a description.

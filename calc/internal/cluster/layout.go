@@ -44,7 +44,7 @@ func (r *runner) moves() bool {
 
 // newCluster returns the brokers without any topics.
 func (r *runner) newCluster(policy placement.Policy) (*placement.Cluster, error) {
-	if r.moves() {
+	if r.moves() || r.cluster.PlacesDivisible() {
 		return placement.NewCluster(r.version, policy, usage.ControllerSeed(r.d.Seed), r.d.Brokers)
 	}
 	return placement.NewCounted(r.version, policy, usage.ControllerSeed(r.d.Seed), r.d.Brokers)
@@ -63,6 +63,9 @@ func (r *runner) specs(yield func(int, placement.TopicSpec) bool) {
 			loads = none[:max(t.Partitions, 0)]
 		}
 		spec := placement.TopicSpec{Name: t.Name, Partitions: loads, ReplicationFactor: t.Replication, Assignment: t.Assignment, Dirs: t.Dirs}
+		if t.divisible && t.Assignment == nil {
+			spec.Assignment, spec.Dirs = r.cluster.DivisiblePlaces(t.Name, len(loads), t.Replication)
+		}
 		if !yield(i, spec) {
 			return
 		}

@@ -16,6 +16,7 @@ import (
 // DiskUsage says which topic of a merge stands for that data.
 type DiskUsage struct {
 	Topic     string // "" if none does
+	Brokers   int    // of today
 	IsCounted bool   // the user has typed today's number of partitions
 }
 
@@ -64,9 +65,7 @@ func markDiskUsage(in *calc.Input, t *Topic) {
 }
 
 // HasDivisible reports whether [IsDivisible] holds for a topic of a description. Nobody then knows how many replicas or files it has.
-func HasDivisible(d *Description) bool {
-	return slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.divisible })
-}
+func HasDivisible(d *Description) bool { return d.divided.Topic != "" }
 
 // IsDivisible reports whether a topic is the data of disk.used in an unknown number of partitions. It then has the same share of every disk,
 // and its segments add nothing to it.
@@ -82,6 +81,7 @@ func (l *loader) divideDiskUsage() {
 		t.rule = Automatic
 		if !l.hasLoadPerPartition(t) {
 			t.divisible, t.Skew = true, Skew{}
+			l.divided = usage.Divisible{Topic: t.Name, Brokers: l.DiskUsage.Brokers}
 			t.Partitions, t.unset.partitions = 1, true
 		}
 	}

@@ -67,6 +67,9 @@ func (r *Result) suggestMoves() {
 	if r.layout.d.balanced && !MovesReplicas(r.layout.d) {
 		return // the planner has chosen the log directories
 	}
+	if DiskUsageOf(r.layout.d) != nil {
+		return // nobody knows which replicas there are
+	}
 	byBroker := map[int32][]int{}
 	standIn := calc.Bytes(1)
 	for i := range r.Dirs {

@@ -22,7 +22,24 @@ func SharedCounts(before, after *Description) map[string]int {
 			counts[name] = even
 		}
 	}
+	for i := range before.Topics {
+		t := &before.Topics[i]
+		switch {
+		case !t.countAssumed || !before.inflatesUsage(t, counts[t.Name]):
+		case t.size != nil: // each side divides that data among its own count
+			delete(counts, t.Name)
+		case before.usageTopic != "":
+			counts[t.Name] = t.Partitions
+		}
+	}
 	return counts
+}
+
+// inflatesUsage reports whether the segments of more partitions would add over 0.5 % to the disks. Measured usage includes its segments.
+func (d *Description) inflatesUsage(t *Topic, count int) bool {
+	added := intmath.Mul(int64(max(count-t.Partitions, 0)*t.Replication), int64(LogOf(d, t).SegmentBytes))
+	capacity := BrokersOf(d).Capacity()
+	return capacity > 0 && added > int64(capacity/200)
 }
 
 // mostSharedCount keeps a topic on hundreds of disks from getting more partitions than anybody would create.

@@ -59,6 +59,17 @@ func hasWord(key string, words []string) bool {
 	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(key, word) })
 }
 
+// eachTopicHas reports whether a field is a count that all topics of the file specify, so that its default applies to none.
+func (f *file) eachTopicHas(field string) bool {
+	lacksIt := func(t kafkaconf.TopicSettings) bool {
+		if slices.Contains(anyTopic.partitions, field) {
+			return t.Partitions == nil
+		}
+		return t.Replication == nil
+	}
+	return isCountField(field) && len(f.topics) > 0 && !slices.ContainsFunc(f.topics, lacksIt)
+}
+
 // noticeOfUnapplied names some keys, and says what an answer lacks without them.
 func noticeOfUnapplied(keys []keyAt) kafkaconf.Notice {
 	n := kafkaconf.Notice{Line: int64(keys[0].line), Text: "not applied (unsupported key or position): " + listKeys(keys)}
@@ -152,7 +163,9 @@ func (f *file) findUnapplied(n *yaml.Node, key string) {
 			if strings.EqualFold(key, "retention") || strings.EqualFold(key, "segment") || key == "cleanup" {
 				inner = key + "." + inner // a dotted key that was written as nested maps
 			}
-			f.findUnapplied(n.Content[i+1], inner)
+			if !strings.EqualFold(key, "defaults") || !f.eachTopicHas(inner) {
+				f.findUnapplied(n.Content[i+1], inner)
+			}
 		}
 		if len(f.unapplied) > first && isOtherProgram(n, key) {
 			found := slices.Clone(f.unapplied[first:])

@@ -97,7 +97,8 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 		s.used.excess = invalid(typed, problem, "correct it, or the topics' sizes, throughputs and retention times")
 	}
 	if rest := total - stored; rest > total/1000 { // less is only a rounding error
-		s.used.DiskUsage = cluster.DiskUsage{Topic: name, IsCounted: hasKey(slices.Concat(s.Settings, s.forAll), "partitions", "num.partitions", name+":partitions")}
+		isCounted := hasKey(slices.Concat(s.Settings, s.forAll), "partitions", "num.partitions", name+":partitions")
+		s.used.DiskUsage = cluster.DiskUsage{Topic: name, Brokers: len(brokers.Brokers), IsCounted: isCounted}
 		rest -= usage.OverheadOf(link.Input(s.Settings).Given).In(rest) // the simulation adds it again
 		s.addRemainder(rest.ShortText(), len(others.Topics) == 0 && s.Document == nil)
 	}

@@ -22,6 +22,8 @@ type Cluster struct {
 	Other    OtherData
 	Order    Order
 	Today    *Today // nil unless the files show a running cluster
+
+	Divisible Divisible
 }
 
 // DefaultLogDir is the log directory of a broker for which the input names none.
@@ -235,6 +237,9 @@ func NewPlacement(c Cluster, topics []Topic) *Placement {
 		p.Random = p.Random || t.Assignment == nil && len(p.Dirs) > t.Replication
 		if t.Dirs == nil && !slices.Contains(InternalTopics, t.Name) {
 			unlocated++
+		}
+		if t.Assignment == nil && t.Dirs == nil {
+			p.topics[i].Assignment, p.topics[i].Dirs = c.DivisiblePlaces(t.Name, len(t.Profiles), t.Replication)
 		}
 	}
 	p.mixes = c.MixesTopics(unlocated)

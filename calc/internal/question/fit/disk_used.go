@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -44,4 +45,14 @@ func withDiskUsage(key string, units format.Units, names []string, topics []calc
 		parts = append(parts, w.Say("%s", textfmt.Count(topic.Replicas, "replica", "replicas")))
 	}
 	return w.Join(", ", parts...).Capital()
+}
+
+// ThroughputGapOf is [ThroughputGap] for topics among which that data may be. The setting without a name is then for it.
+func ThroughputGapOf(topics []*cluster.Topic, several bool) gap.Gap {
+	if named := slices.DeleteFunc(slices.Clone(topics), cluster.IsDiskUsage); len(named) > 0 {
+		return ThroughputGap(cluster.NamesOf(named), several)
+	}
+	g := ThroughputGap(nil, false)
+	g.Missing, g.OfToday = "the throughput of the existing data", true
+	return g
 }

@@ -17,7 +17,7 @@ import (
 // This file handles topics that keep their records forever. Any size for them holds only for some time.
 
 // EndlessOf returns the topics that nothing limits. found is false if they have less than a hundredth of the data.
-func EndlessOf(w *cluster.Workload) (e brief.Endless, found bool) {
+func EndlessOf(d *cluster.Description, w *cluster.Workload) (e brief.Endless, found bool) {
 	var names []string
 	var own, all calc.Bytes
 	daily := make([]calc.Bytes, len(w.Profiles))
@@ -45,7 +45,9 @@ func EndlessOf(w *cluster.Workload) (e brief.Endless, found bool) {
 	if varies { // the average of the simulated time holds neither today nor at its end
 		e.PerDay = 0
 	}
-	if len(w.Topics) > 1 && names != nil {
+	if used := cluster.DiskUsageOf(d); used != nil && slices.Contains(names, used.Name) {
+		e.Topics = brief.Some{Count: len(names), Names: cluster.InWords(d, names...)}
+	} else if len(w.Topics) > 1 && names != nil {
 		e.Topics = brief.Some{Count: len(names), Names: cluster.TopicList(names)}
 	}
 	return e, names != nil && own >= all/100
@@ -71,7 +73,7 @@ func keepsForever(log calc.LogConfig) bool {
 // addEndless says that the data grows without limit. If the disks are too small and nobody has chosen a time to plan for, it asks
 // for one, and proposes hardware for whole years.
 func (c *Cluster) addEndless(d *brief.Draft, own *brief.Entry, fixes *diskFixes) {
-	endless, found := EndlessOf(cluster.WorkloadOf(c.result))
+	endless, found := EndlessOf(c.input.Description, cluster.WorkloadOf(c.result))
 	if !found || c.KeepsReplicas() { // a running cluster has its own projection
 		return
 	}
@@ -156,7 +158,7 @@ func (t *Topic) findNeighbours() (n neighbours) {
 	if slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return p.Growing || outcome.ThroughputGrows(p.Scenario) }) {
 		n.growAfter = t.placed.Evaluation.Horizon
 	}
-	if endless, found := EndlessOf(w); found && !t.Why().Endless() {
+	if endless, found := EndlessOf(all, w); found && !t.Why().Endless() {
 		n.endless = endless
 	}
 	return n

@@ -55,7 +55,7 @@ func (c *Cluster) answer(d *brief.Draft, verdict brief.Finding, topics int) (own
 			d.Add(given.UpTo())
 		}
 	default:
-		missing := ThroughputGap(cluster.NamesOf(unknown.Open), topics > 1)
+		missing := ThroughputGapOf(unknown.Open, topics > 1)
 		if isMeasured(d) && !unknown.NothingKnown() { // the next line names the gap
 			own.Holds.Fact = atLeast
 			d.Gaps = append(d.Gaps, missing)
@@ -81,7 +81,7 @@ func forAnyThroughput(d *brief.Draft, given *why.Cluster, several bool) (brief.E
 		lacking = given.Unknown.Limited
 	}
 	found, tells := answer.Lead(d)
-	return found.OnlyDespite(brief.Open{Gap: ThroughputGap(cluster.NamesOf(lacking), several), Tells: tells}), true
+	return found.OnlyDespite(brief.Open{Gap: ThroughputGapOf(lacking, several), Tells: tells}), true
 }
 
 // addUnknownKeys adds the gap for compacted topics whose keys are assumed to be unique.
@@ -103,7 +103,7 @@ func (c *Cluster) addUnknownKeys(own *brief.Entry, mayExcuse bool) {
 	} else if i := slices.IndexFunc(all.Topics, func(t cluster.Topic) bool { return cluster.LacksKeys(all, &t) }); i >= 0 {
 		name = all.Topics[i].Name
 	}
-	keys := TopicKeysGap(name, len(all.Topics) > 1 && name != "")
+	keys := TopicKeysGap(name, len(all.Topics) > 1 && name != "" && !c.IsDiskUsage(name))
 	keys.Gap.MayExcuse, keys.Gap.AtMost = mayExcuse, c.mostOfNewKeys()
 	own.Despite = append(own.Despite, keys)
 }

@@ -199,13 +199,16 @@ func (s *solver) addTopics(r *Solution, a *attempt) {
 				row.Config = retentionConfig(r, hottest.Scenario)
 			}
 			r.Topics = append(r.Topics, row)
+			if cluster.IsDiskUsage(&described) {
+				r.usageTopic = t.Name
+			}
 			r.RemoteBytes += row.RemoteBytes
 		}
 		next += max(described.Count, 1)
 	}
 	// A size limit is suggested as a guard beside the solved time, but only if it would keep the disks from filling up. With an
 	// unlimited time, the size limit is the user's own, and stays.
-	if r.RetentionBytes != nil && a.retention != calc.Unlimited && !s.guardsProtect(r, a) {
+	if r.RetentionBytes != nil && a.retention != calc.Unlimited && (cluster.HasDivisible(s.topics) || !s.guardsProtect(r, a)) {
 		r.RetentionBytes = nil
 		for _, t := range r.Topics {
 			delete(t.Config, "retention.bytes")

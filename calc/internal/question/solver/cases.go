@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -81,6 +82,9 @@ func (s *solver) addCases(r *Solution, a *attempt) error {
 	}
 	if len(e.Dirs) > a.brokers {
 		normal.Sentence += " " + fmt.Sprintf("The fullest log directory stores %d, and the percentages are for it.", len(fullest.Partitions))
+	}
+	if cluster.HasDivisible(a.topics) {
+		normal.Sentence = "The existing data is spread over all brokers."
 	}
 	normal.Sentence = textfmt.Sentences(normal.Sentence, usage.ArrivalText(fullest.Seed))
 	r.Normal, r.diskCases = normal.Case, []DiskCase{normal}
@@ -191,6 +195,8 @@ func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) 
 		c.Sentence += " No replica can be reassigned, because the remaining brokers already have every partition."
 	case broker.Received == 0: // other brokers take the replicas, and stay below the fullest
 		c.Sentence += " A plan that moves only the lost replicas does not raise the peak of the fullest broker."
+	case cluster.HasDivisible(a.topics):
+		c.Sentence += " The figure is for a plan that moves only the lost replicas."
 	default:
 		c.Sentence += " " + fmt.Sprintf("With a plan that moves only the lost replicas, one broker grows from %d to %d replicas.", own, own+broker.Received)
 	}

@@ -149,7 +149,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if growing || hasGrowth(a.workload) { // the data or the throughput still rises when the simulation ends
 		own.Headline.Only = append(own.Headline.Only, brief.OnlyUntil(a.workload.Horizon))
 	}
-	if endless, found := fit.EndlessOf(a.workload.Workload); found {
+	if endless, found := fit.EndlessOf(a.topics, a.workload.Workload); found {
 		d.Add(brief.Entry{Rank: brief.Warning, Clause: endless})
 	}
 	losses := s.losses(a)
@@ -160,7 +160,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		d.Say(brief.Loss, PausedWarning(r.Paused))
 	}
 	if open := s.unknownRatesOf(a).Open; open != nil {
-		d.Gaps = []gap.Gap{fit.ThroughputGap(cluster.NamesOf(open), len(topics) > 1)}
+		d.Gaps = []gap.Gap{fit.ThroughputGapOf(open, len(topics) > 1)}
 	}
 	if s.orderRepeatsHeadline(r) {
 		d.Say(brief.Detail, r.order)
@@ -181,6 +181,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 			prefix = calc.Printable(r.Topics[solved].Name) + ":"
 		}
 		purpose := brief.SetOnTopic{Deletes: losses != nil || s.cutsBaseline(a), MayDelete: replacesTotal || s.mayLose(a)}
+		purpose.OnAll = s.scenario.IsDiskUsage(r.Topics[solved].Name)
 		step := brief.Step{Type: s.settingsOf(config, prefix), For: purpose.Phrase(d.Words()).String()}
 		if leading != a { // the configs are for the second figure of the headline
 			step.For = fmt.Sprintf("without balancing, %s", step.For)

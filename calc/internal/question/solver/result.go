@@ -133,6 +133,7 @@ type Solution struct {
 	findings  []string // the sentences that qualify the answer
 	noDisks   bool     // the service sells no disk per broker
 
+	usageTopic  string   // see [cluster.IsDiskUsage]
 	detailNotes []string // replace Notes in the details, unless nil
 	folded      []string // findings that no first screen shows
 

@@ -215,6 +215,7 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 	}
 	var guard string
 	switch {
+	case cluster.HasDivisible(s.topics): // a size limit needs the number of partitions
 	case r.RetentionBytes == nil: // it would not keep the disks from filling up; see [solver.guardsProtect]
 		guard = fmt.Sprintf("%s cannot protect the disk without deleting data earlier: "+
 			"every partition may grow to the limit that the hottest needs, plus a segment.", sizeKey)
@@ -223,7 +224,7 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 	default:
 		guard = fmt.Sprintf("Set each topic's %s as a guard: it limits each partition if the throughput rises.", sizeKey)
 	}
-	r.Notes = append(r.Notes, set+" "+guard)
+	r.Notes = append(r.Notes, textfmt.Sentences(set, guard))
 }
 
 // cappedTopics returns the tiered topics whose own retention.ms is shorter than the solved local retention.

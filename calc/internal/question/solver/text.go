@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 )
 
@@ -96,7 +97,7 @@ func (r *Solution) placementNote() []string {
 	return []string{fmt.Sprintf("The figures are for the worst of %d random placements.", r.Seeds)}
 }
 
-func (r *Result) topicTable() (t layout.Table) {
+func (r *Solution) topicTable() (t layout.Table) {
 	if len(r.Topics) < 2 { // there is nothing to rank
 		return t
 	}
@@ -105,6 +106,9 @@ func (r *Result) topicTable() (t layout.Table) {
 	t = layout.Table{Title: "Largest topics, with all replicas", Indented: true, Remarks: true, Rows: [][]string{{"Topic", "size", ""}}} //text:yes
 	for _, topic := range topics[:min(len(topics), maxTopicRows)] {
 		row := []string{topic.Name, r.Size(topic.Bytes), ""}
+		if topic.Name == r.usageTopic {
+			row[0] = cluster.DiskUsageLabel
+		}
 		for _, key := range [...]string{"retention.bytes", "local.retention.bytes"} {
 			if guard, ok := topic.Config[key]; ok {
 				row[2] = fmt.Sprintf("%s=%d", key, guard)

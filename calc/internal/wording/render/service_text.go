@@ -106,6 +106,9 @@ func outcome(e provider.Effect, assumed []calc.Assumption) string {
 func (c *Service) subjectText() string {
 	s := c.subject()
 	text := textfmt.Count(s.Topics, "topic", "topics") + ", " + textfmt.Count(s.Partitions, "partition", "partitions")
+	if site := *private.Of(&c.Request); site != nil && site.Divisible.Topic != "" {
+		text = "The partitions of the existing data are unknown, so check their limits yourself"
+	}
 	if len(s.Internal) > 0 {
 		internal := fmt.Sprintf("Internal topics, not checked or counted: %s", strings.Join(s.Internal, ", "))
 		if site := *private.Of(&c.Request); site != nil && site.Others != nil && c.Usage != nil {

@@ -1,0 +1,53 @@
+package usage
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// Divisible is the topic that stands for data which is known to fill the same share of every disk.
+type Divisible struct {
+	Topic   string // "" if there is none
+	Brokers int    // that it is on today
+}
+
+// PlacesDivisible reports whether Kafka's placement would give the disks different shares of [Cluster.Divisible]. If a change leaves racks of
+// different sizes, it is right to do so.
+func (c Cluster) PlacesDivisible() bool {
+	isSpecial := func(b placement.BrokerSpec) bool { return b.Cordoned != nil || len(b.Dirs) == 0 }
+	if c.Divisible.Topic == "" || slices.ContainsFunc(c.Brokers, isSpecial) {
+		return false
+	}
+	racks := c.Racks()
+	if slices.ContainsFunc(racks, func(rack []int32) bool { return len(rack) != len(racks[0]) }) {
+		return len(c.Brokers) == c.Divisible.Brokers
+	}
+	return c.DirCount() > len(c.Brokers)
+}
+
+// DivisiblePlaces returns the brokers and the log directories of a topic if it is [Cluster.Divisible] and needs them, and otherwise nil.
+func (c Cluster) DivisiblePlaces(topic string, partitions, replication int) (brokers [][]int32, dirs [][]string) {
+	if cmp.Or(topic, unnamed) != c.Divisible.Topic || replication > len(c.Brokers) || !c.PlacesDivisible() {
+		return nil, nil
+	}
+	counts := map[DirID]int{}
+	emptiest := func(b placement.BrokerSpec) string {
+		roomPerReplica := func(d placement.DirSpec) int64 {
+			const anySize = 1 << 40
+			return int64(cmp.Or(d.Size, anySize)) / int64(counts[DirID{Broker: b.ID, Path: d.Path}]+1)
+		}
+		return slices.MaxFunc(b.Dirs, func(x, y placement.DirSpec) int { return cmp.Compare(roomPerReplica(x), roomPerReplica(y)) }).Path
+	}
+	brokers, dirs = make([][]int32, partitions), make([][]string, partitions)
+	for n := range partitions {
+		for k := range replication {
+			b := c.Brokers[(n+k)%len(c.Brokers)] // neighbours are in different racks
+			path := emptiest(b)
+			counts[DirID{Broker: b.ID, Path: path}]++
+			brokers[n], dirs[n] = append(brokers[n], b.ID), append(dirs[n], path)
+		}
+	}
+	return brokers, dirs
+}
