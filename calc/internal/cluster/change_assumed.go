@@ -21,7 +21,7 @@ type AssumedToday struct {
 type Need struct {
 	Key   string // retention.ms, replication.factor or partitions
 	Value string // the assumed one, or "" if none is worth naming
-	// Topics names them in words, and is "" for the data of disk.used or the only topic. Setting is what specifies the value for the first.
+	// Topics names them in words, and is "" for the data of disk.used or a topic without a name. Setting is what specifies the value for the first.
 	Topics  string
 	Setting gap.Next
 	// AtMost is what another value can add to one log directory. It is 0 if the assumed one is the worst case.
@@ -59,7 +59,7 @@ func (b *Baseline) addressed(need Need, topics []*Topic) Need {
 	if key == "retention.ms" {
 		placeholder = "=TIME" //text:no
 	}
-	isUnnamed := len(b.d.Topics) == 1 || slices.ContainsFunc(topics, IsDiskUsage)
+	isUnnamed := len(b.d.Topics) == 1 && topics[0].Name == DefaultTopic || slices.ContainsFunc(topics, IsDiskUsage)
 	row, _, _ := calc.SettingOf(key)
 	switch {
 	case !isUnnamed:

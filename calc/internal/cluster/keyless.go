@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // This file handles compacted topics without a key count. The simulation takes every key as unique, so they never stop growing. Such a
@@ -102,6 +103,13 @@ func (r *runner) negligibleClasses(until calc.Millis) (classes []int) {
 	}
 	slices.Sort(classes)
 	return slices.DeleteFunc(slices.Compact(classes), func(i int) bool { return isBounded(i) || matters[i] })
+}
+
+// staysNegligible reports whether a topic without a limit cannot matter at any horizon, even if all others were like it. c is its average
+// partition.
+func (d *Description) staysNegligible(t *Topic, c *class) bool {
+	written := intmath.Mul(int64(c.writtenIn(usage.LongestFill)), int64(t.Partitions*max(t.Count, 1)*len(d.Topics)))
+	return written < int64(BrokersOf(d).SmallestDir()/100) && !hasKey(d.settingsOf(t), CurveKeys...)
 }
 
 // IsNegligible reports whether a simulated topic has no key count or no retention limit, but is too small for that to matter.

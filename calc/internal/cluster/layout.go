@@ -44,7 +44,7 @@ func (r *runner) moves() bool {
 
 // newCluster returns the brokers without any topics.
 func (r *runner) newCluster(policy placement.Policy) (*placement.Cluster, error) {
-	if r.moves() || r.cluster.PlacesDivisible() {
+	if r.moves() || r.cluster.PinsDivisible() {
 		return placement.NewCluster(r.version, policy, usage.ControllerSeed(r.d.Seed), r.d.Brokers)
 	}
 	return placement.NewCounted(r.version, policy, usage.ControllerSeed(r.d.Seed), r.d.Brokers)

@@ -88,13 +88,17 @@ func (l *loader) divideDiskUsage() {
 }
 
 // divisibleCount returns a number of partitions that gives all log directories the same share, also after the loss of a broker.
-func divisibleCount(on usage.Cluster, replication int) int {
+func divisibleCount(on usage.Cluster, replication int, survives bool) int {
 	// With mostReplicas in each log directory, one more is under 2 %.
 	const fewestReplicas, mostReplicas = 24, 60
 	copies, survivors := int64(max(replication, 1)), int64(max(len(on.Brokers)-1, 1))
 	replicas := copies * survivors / intmath.GCD(copies, survivors)
 	for replicas < fewestReplicas {
 		replicas *= 2
+	}
+	if dirs := int64(on.DirCount()); !survives && !on.PinsDivisible() { // the loss decides nothing, and every replica slows each placement
+		const budget = 1500
+		replicas = min(replicas, budget/max(dirs, 1))
 	}
 	return int(max(min(replicas, mostReplicas)/copies, 1)) * max(on.DirCount(), 1)
 }

@@ -173,6 +173,9 @@ func (d *Description) futures() []future {
 		if d.scanned && futures[i].settles > usage.LongestFill {
 			futures[i].settles = calc.Never
 		}
+		if c := &r.classes[k]; futures[i].settles == calc.Never && c.err == nil && d.staysNegligible(&d.Topics[i], c) {
+			futures[i].settles = 0
+		}
 	}
 	return futures
 }

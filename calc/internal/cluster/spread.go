@@ -123,7 +123,7 @@ func (d *Description) countOn(on usage.Cluster, t *Topic) int {
 	}
 	switch {
 	case t.divisible:
-		return divisibleCount(on, t.Replication)
+		return divisibleCount(on, t.Replication, d.survives)
 	case t.rule == Automatic:
 		return d.automaticCount(t, max(places, 1))
 	case places <= t.Replication: // the replicas of one partition use them all

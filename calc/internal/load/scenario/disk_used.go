@@ -159,6 +159,8 @@ func (in *Input) readUsageOfPlan(plain *Input, d planfile.Document) planfile.Doc
 	isOneRow := d.Cluster.Get(UsedKey) == "" && len(before.Topics) == 1 // see [planfile.UsedKey]
 	if isOneRow {
 		plain.used.Topic = before.Topics[0].Label()
+	} else { // the settings of a single row would otherwise reach the remainder too
+		plain.namesTopics, in.namesTopics = true, true
 	}
 	d.Cluster = d.Cluster.Without(UsedKey)
 	today := Load(plain.WithDocument(before)).AsToday()

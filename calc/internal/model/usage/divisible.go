@@ -13,9 +13,18 @@ type Divisible struct {
 	Brokers int    // that it is on today
 }
 
-// PlacesDivisible reports whether Kafka's placement would give the disks different shares of [Cluster.Divisible]. If a change leaves racks of
+// PinsDivisible reports whether the log directories of [Cluster.DivisiblePlaces] must be followed. Equal ones get equal shares anyway, as long
+// as that topic has its own request.
+func (c Cluster) PinsDivisible() bool {
+	differ := func(b placement.BrokerSpec) bool {
+		return slices.ContainsFunc(b.Dirs, func(d placement.DirSpec) bool { return d.Size != b.Dirs[0].Size })
+	}
+	return c.placesDivisible() && slices.ContainsFunc(c.Brokers, differ)
+}
+
+// placesDivisible reports whether Kafka's placement would give the disks different shares of [Cluster.Divisible]. If a change leaves racks of
 // different sizes, it is right to do so.
-func (c Cluster) PlacesDivisible() bool {
+func (c Cluster) placesDivisible() bool {
 	isSpecial := func(b placement.BrokerSpec) bool { return b.Cordoned != nil || len(b.Dirs) == 0 }
 	if c.Divisible.Topic == "" || slices.ContainsFunc(c.Brokers, isSpecial) {
 		return false
@@ -29,7 +38,7 @@ func (c Cluster) PlacesDivisible() bool {
 
 // DivisiblePlaces returns the brokers and the log directories of a topic if it is [Cluster.Divisible] and needs them, and otherwise nil.
 func (c Cluster) DivisiblePlaces(topic string, partitions, replication int) (brokers [][]int32, dirs [][]string) {
-	if cmp.Or(topic, unnamed) != c.Divisible.Topic || replication > len(c.Brokers) || !c.PlacesDivisible() {
+	if cmp.Or(topic, unnamed) != c.Divisible.Topic || replication > len(c.Brokers) || !c.placesDivisible() {
 		return nil, nil
 	}
 	counts := map[DirID]int{}

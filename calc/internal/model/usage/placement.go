@@ -341,7 +341,8 @@ func (p *Placement) topicOrder(seed int64) (order []int) {
 // create creates topics and passes each replica's log directory to put.
 func (p *Placement) create(seed int64, specs []placement.TopicSpec, put func(dir int, p placement.Partition)) error {
 	newCluster := placement.NewCounted
-	if slices.ContainsFunc(specs, func(t placement.TopicSpec) bool { return t.Dirs != nil }) {
+	isPinned := func(t placement.TopicSpec) bool { return t.Dirs != nil && t.Name != p.Divisible.Topic }
+	if p.PinsDivisible() || slices.ContainsFunc(specs, isPinned) {
 		newCluster = placement.NewCluster
 	}
 	c, err := newCluster(p.Version, placement.FewestLogs, ControllerSeed(seed), p.Brokers)
