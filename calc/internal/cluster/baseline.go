@@ -16,10 +16,11 @@ type Baseline struct {
 	// Brokers are those of its description. A caller that places the topics itself sets them.
 	Brokers usage.Cluster
 
-	d      *Description
-	topics map[string]*baselineTopic
-	start  usage.Start
-	goals  usage.Goals // of the changed cluster
+	d       *Description
+	topics  map[string]*baselineTopic
+	start   usage.Start
+	horizon calc.Millis
+	goals   usage.Goals // of the changed cluster
 }
 
 // baselineTopic is a topic of a [Baseline].
@@ -48,7 +49,7 @@ func NewBaseline(d *Description, today, changed usage.Goals, progress func(done,
 	if r.simulateAll(); r.stopped {
 		return nil, ErrStopped
 	}
-	b := &Baseline{Brokers: r.cluster, d: r.d, topics: map[string]*baselineTopic{}, goals: changed}
+	b := &Baseline{Brokers: r.cluster, d: r.d, topics: map[string]*baselineTopic{}, horizon: r.horizon, goals: changed}
 	steady := r.steadyStates()
 	if r.stopped {
 		return nil, ErrStopped

@@ -92,8 +92,14 @@ func (b *Baseline) weighUnknownData(d *Description, topics []continuation) {
 		}
 		delta.Unknown = append(delta.Unknown, c.now.Name)
 		delta.DependsOnToday = delta.DependsOnToday || c.past.outlastsHorizon
-		unknown = intmath.Add(unknown, c.past.mostInOneDir(BrokersOf(d), c.now.Replication))
-		stays = stays || c.past.grows() && !keepsLonger(LogOf(d, c.now), LogOf(b.d, c.past.Topic))
+		most := c.past.mostInOneDir(BrokersOf(d), c.now.Replication)
+		if c.past.grows() && !keepsLonger(LogOf(d, c.now), LogOf(b.d, c.past.Topic)) {
+			stays = true
+			if !c.past.outlastsHorizon { // a short horizon says nothing about its age
+				most = max(most, calc.Bytes(intmath.MulDiv(int64(most), int64(PlannedTime), int64(b.horizon))))
+			}
+		}
+		unknown = intmath.Add(unknown, most)
 	}
 	if delta.Unknown == nil {
 		return

@@ -167,6 +167,8 @@ func (l *loader) defineBrokers(settings []calc.Pair) {
 		dirCount = max(len(o.dirs), o.volumes)
 		o.dirs = nil
 		o.volumes = 0
+	} else if o.dirs == nil && o.volumes > 0 && l.hasListedDirs() { // likewise, but their sizes are typed
+		l.editDirs(o.volumes)
 	}
 	dirs := o.dirs
 	if dirs == nil && len(d.Brokers) > 0 {
@@ -188,6 +190,12 @@ func (l *loader) defineBrokers(settings []calc.Pair) {
 		l.Use.Parts |= inventory.Volumes
 	}
 	l.applyDirSizes(o)
+}
+
+// hasListedDirs reports whether the files show the log directories of all brokers, and the replicas in them.
+func (l *loader) hasListedDirs() bool {
+	lacksDirs := slices.ContainsFunc(l.Brokers, func(b placement.BrokerSpec) bool { return len(b.Dirs) == 0 })
+	return !lacksDirs && len(l.brokerPlaces) == 0 && slices.ContainsFunc(l.Topics, func(t Topic) bool { return t.Dirs != nil })
 }
 
 // hasMeasuredDirs reports whether the brokers are those of a running cluster, with the capacity of their volumes.

@@ -235,5 +235,6 @@ func (r *runner) simulateAll() {
 			}
 		}
 	})
+	r.dropDeleted()
 	r.boundKeyless()
 }

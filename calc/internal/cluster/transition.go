@@ -100,6 +100,19 @@ func (r *runner) simulateStored(c *class, until calc.Millis, logs *surveyor) sim
 	return *recentLogs.GetComplete(logKey{scenarioKey: scenarioKey{c.key, r.d.Horizon}, until: until, axis: r.axis(), stored: c.stored}, simulate)
 }
 
+// dropDeleted lowers the sizes that running partitions start with to what their forecasts keep after the first retention check.
+func (r *runner) dropDeleted() {
+	for _, t := range r.topics {
+		if r.stopped || t.stored == nil || ContinuerOf(r.d, t) == nil {
+			continue
+		}
+		t.Present = slices.Clone(t.Present) // it is the caller's
+		for n, class := range t.classes {
+			t.Present[n] = min(t.Present[n], r.classes[class].high.At(0))
+		}
+	}
+}
+
 // followTransition decides which level the new side of a comparison is judged by. If that is the settled one, the classes then start empty.
 // With steps that move replicas, the answer always starts from today's data.
 func (r *runner) followTransition() {

@@ -170,7 +170,8 @@ func (p Profile) then(interval int, empty Profile) Profile {
 		if early == nil {
 			early = &Cleaning{without: p.High}
 		}
-		whole.Cleaning = &Cleaning{early.without.Then(interval, c.without), max(early.copy, c.copy), max(early.most, c.most)}
+		// A larger copy on the way must not lower the share that [Workload.Staggered] leaves of the later ones.
+		whole.Cleaning = &Cleaning{early.without.Then(interval, c.without), c.copy, max(early.most, c.most)}
 	}
 	return whole
 }

@@ -162,16 +162,18 @@ func (t *Transition) SettlesAt() units.Millis {
 	// A log that has settled may be drawn flat at its peak, so the dips of its segments are missing from that range.
 	dips := max(intmath.Add(t.Today.Swing, t.Today.Swing), most/20)
 	at := intervalsUntilWithin(series, least-dips, intmath.Add(most, margin))
-	if at == 0 && series[0] >= least-t.tolerance() {
-		return 0
-	}
-	// The usage comes near that range a little before it stops rising or falling.
-	isRising := at == 0 || series[at-1] < least
-	for ; at+1 < len(series); at++ {
-		stillRises := isRising && series[at] < max(series[at+1]-margin/100, least-margin)
-		stillFalls := !isRising && series[at] > max(series[at+1], most)
-		if !stillRises && !stillFalls {
-			break
+	// The usage comes near that range a little before it stops falling or rising.
+	switch {
+	case at == 0 && series[0] >= most-t.tolerance():
+	case at > 0 && series[at-1] > most:
+		for series.At(at) > max(series.At(at+1), most) {
+			at++
+		}
+	default:
+		rise := most - slices.Min(series[:max(at, 1)])
+		near := most - max(margin, rise/10, min(t.Today.Swing/2, most/20))
+		for series.At(at) < max(series.At(at+1)-margin/100, near) {
+			at++
 		}
 	}
 	return units.Millis(at) * t.Span
