@@ -17,38 +17,46 @@ import (
 	"github.com/partsize/partsize/cmd/partsize/internal/kafkatest"
 )
 
-// Before each change, a topic has one partition, on the first of two brokers. Its segments are small beside its data, so that the
-// tolerance cannot hide the difference between the highest usage and the settled one.
-const (
-	oldThroughput, oldRetention, newRetention = 600_000, time.Minute, 3 * time.Minute
-	changedSegment                            = 1 << 20
-)
+// Before each change, a topic has one partition, on the first of two brokers.
+const oldThroughput, oldRetention = 600_000, time.Minute
 
-// realChange lengthens the retention of a topic, and sets its throughput and its number of partitions.
+// realChange sets one config of a topic, its throughput and its number of partitions.
 type realChange struct {
 	topic                  string
+	segments, config       string        // today's config of the segments, and the changed one
+	filled, replaced       time.Duration // the times before the change, and from then until the log has settled
 	throughput, partitions int
+}
+
+// The segments after each change are small beside the data, so that the tolerance cannot hide the difference between the highest usage and the
+// settled one.
+var realChanges = []realChange{
+	{"less-throughput", smallSegments, "retention.ms=180000", 75 * time.Second, 200 * time.Second, oldThroughput / 4, 1},
+	{"more-partitions", smallSegments, "retention.ms=180000", 75 * time.Second, 200 * time.Second, oldThroughput, 2},
+	// A segment of this slow topic lasts as long as the retention. The oldest one stays for another 30 s, although the new ones are short.
+	{"shorter-segments", "segment.ms=60000", "segment.ms=2000", 90 * time.Second, 80 * time.Second, oldThroughput, 1},
 }
 
 func TestRealBrokersFollowAChange(t *testing.T) {
 	c := kafkatest.Start(t, kafkatest.Options{
 		Brokers: 2, Properties: []string{"log.retention.check.interval.ms=1000", "log.segment.delete.delay.ms=1000"},
 	})
-	for _, change := range []realChange{{"less-throughput", oldThroughput / 4, 1}, {"more-partitions", oldThroughput, 2}} {
+	for _, change := range realChanges {
 		t.Run(change.topic, func(t *testing.T) {
 			t.Parallel()
 			predicted := change.predict(t)
-			kafkatest.CreateTopic(t, c.Client, change.topic, [][]int32{{1}}, smallSegments, fmt.Sprint("retention.ms=", oldRetention.Milliseconds()))
-			change.write(t, c, oldThroughput, 1, oldRetention+15*time.Second)
+			kafkatest.CreateTopic(t, c.Client, change.topic, [][]int32{{1}}, change.segments, fmt.Sprint("retention.ms=", oldRetention.Milliseconds()))
+			change.write(t, c, oldThroughput, 1, change.filled)
 			change.apply(t, c)
-			highest := change.write(t, c, change.throughput, change.partitions, newRetention+20*time.Second)
+			highest := change.write(t, c, change.throughput, change.partitions, change.replaced)
 			settled := change.write(t, c, change.throughput, change.partitions, 20*time.Second)
 
 			t.Logf("highest: %d bytes, predicted %d; settled: %d bytes, predicted %d", highest, predicted.Highest, settled, *predicted.Settled)
-			tolerance := func(size calc.Bytes) float64 { return float64(size/20 + 2*changedSegment) }
+			tolerance := func(size calc.Bytes) float64 { return float64(size/20 + 2*calc.MiB) }
 			assert.InDelta(t, int64(predicted.Highest), int64(highest), tolerance(predicted.Highest))
 			assert.InDelta(t, int64(*predicted.Settled), int64(settled), tolerance(*predicted.Settled))
 			assert.Greater(t, float64(highest-*predicted.Settled), 2*tolerance(highest), "the settled size alone must be a wrong answer")
+			assert.Greater(t, float64(highest-predicted.Today), 2*tolerance(highest), "so must today's size")
 		})
 	}
 }
@@ -56,8 +64,8 @@ func TestRealBrokersFollowAChange(t *testing.T) {
 func (change realChange) predict(t *testing.T) *answer.Transition {
 	exit, stdout, stderr := runIn(t, strings.Fields(fmt.Sprintf(
 		"compare --json brokers=2 disk=1GB partitions=1 replicas=1 %s log.retention.check.interval.ms=1s file.delete.delay.ms=1s "+
-			"throughput=%dB/s retention.ms=%d --with throughput=%dB/s retention.ms=%d partitions=%d",
-		smallSegments, oldThroughput, oldRetention.Milliseconds(), change.throughput, newRetention.Milliseconds(), change.partitions))...)
+			"throughput=%dB/s retention.ms=%d --with throughput=%dB/s %s partitions=%d",
+		change.segments, oldThroughput, oldRetention.Milliseconds(), change.throughput, change.config, change.partitions))...)
 	require.Zero(t, exit, stderr)
 	var result struct{ Brief answer.Brief }
 	require.NoError(t, json.Unmarshal([]byte(stdout), &result))
@@ -68,10 +76,11 @@ func (change realChange) predict(t *testing.T) *answer.Transition {
 
 // apply uses the protocol, because Kafka's tools take seconds to start, during which nothing would be written.
 func (change realChange) apply(t *testing.T, c *kafkatest.Cluster) {
+	key, value, _ := strings.Cut(change.config, "=")
 	alter := kmsg.NewPtrIncrementalAlterConfigsRequest()
 	alter.Resources = []kmsg.IncrementalAlterConfigsRequestResource{{
 		ResourceType: kmsg.ConfigResourceTypeTopic, ResourceName: change.topic,
-		Configs: []kmsg.IncrementalAlterConfigsRequestResourceConfig{{Name: "retention.ms", Value: kmsg.StringPtr(fmt.Sprint(newRetention.Milliseconds()))}},
+		Configs: []kmsg.IncrementalAlterConfigsRequestResourceConfig{{Name: key, Value: &value}},
 	}}
 	altered, err := alter.RequestWith(t.Context(), c.Client)
 	require.NoError(t, err)

@@ -171,8 +171,12 @@ func (t *Transition) SettlesAt() units.Millis {
 		}
 	default:
 		rise := most - slices.Min(series[:max(at, 1)])
-		near := most - max(margin, rise/10, min(t.Today.Swing/2, most/20))
-		for series.At(at) < max(series.At(at+1)-margin/100, near) {
+		near := most - max(margin, rise/10, min(t.Today.Swing, most/20))
+		for series.At(at) < near {
+			at++
+		}
+		slowest := rise / units.Bytes(4*max(at, 1)) // below a quarter of the pace so far, only segments are filling
+		for series.At(at+1)-series.At(at) > slowest {
 			at++
 		}
 	}

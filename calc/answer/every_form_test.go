@@ -1,0 +1,237 @@
+package answer_test
+
+import (
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
+)
+
+// A change to a steady cluster has the figures of simple arithmetic, however that cluster is entered. To extend this law, add a row to
+// fluidChanges, to fluidChecks, or to clusterForms in every_form_input_test.go.
+func TestAChangeHasTheSameFiguresInEveryForm(t *testing.T) {
+	t.Parallel()
+	random := rand.New(rand.NewPCG(1, 2))
+	for i, edit := range fluidChanges {
+		drawn := drawFluidCluster(random)
+		for k, form := range clusterForms {
+			isInTurn := (i+k)%testsize.Pick(4, 1) == 0
+			if !isInTurn || form.isOneTopic && edit.namesTopic {
+				continue
+			}
+			t.Run(form.name+"/"+edit.name, func(t *testing.T) {
+				t.Parallel()
+				q := fluidQuestion{form: form, old: form.describable(drawn)}
+				q.now = q.old
+				q.now.topics = slices.Clone(q.old.topics)
+				changes := edit.apply(&q.now, form)
+				if form.isPlaced && (q.now.brokers != q.old.brokers || q.now.replicas != q.old.replicas) {
+					changes += " placement=balanced"
+				}
+				baseline, files := form.enter(q.old)
+				t.Log(baseline, "--with", changes)
+				b := change(t, baseline, changes, files...)
+				require.NotNil(t, b.Transition)
+				require.NotNil(t, b.Transition.Settled)
+				for _, check := range fluidChecks {
+					check(t, q, b)
+				}
+			})
+		}
+	}
+}
+
+// fluidCluster spreads its data evenly, and has no segments.
+type fluidCluster struct {
+	topics            []fluidTopic
+	brokers, replicas int
+	disk              float64
+}
+
+type fluidTopic struct {
+	name  string
+	rate  float64 // on average, in bytes per second
+	hours int     // of its retention
+}
+
+// fluidPartitions spread evenly on 3, 4 and 6 brokers.
+const fluidPartitions = 12
+
+// drawFluidCluster returns a cluster whose disks are 60 % full.
+func drawFluidCluster(random *rand.Rand) fluidCluster {
+	c := fluidCluster{brokers: 4, replicas: 2}
+	for _, name := range []string{"orders", "clicks"} {
+		c.topics = append(c.topics, fluidTopic{name, float64(3+random.IntN(3)) * 1.2e6, 36 + 12*random.IntN(4)})
+	}
+	c.disk = fluidQuestion{old: c, now: c}.level(0) / 0.6
+	return c
+}
+
+func (c *fluidCluster) scale(factor float64) string {
+	for i := range c.topics {
+		c.topics[i].rate *= factor
+	}
+	return fmt.Sprintf("throughput=%gx ", factor)
+}
+
+// retain multiplies the retention of the first topic.
+func (c *fluidCluster) retain(form clusterForm, factor float64) string {
+	c.topics[0].hours = int(float64(c.topics[0].hours) * factor)
+	return form.retention(c.topics[0])
+}
+
+// fluidChanges change a cluster, and return the settings that say so.
+var fluidChanges = []struct {
+	name       string
+	namesTopic bool
+	apply      func(*fluidCluster, clusterForm) string
+}{
+	{"more traffic", false, func(c *fluidCluster, _ clusterForm) string { return c.scale(2) }},
+	{"no traffic", false, func(c *fluidCluster, _ clusterForm) string { return c.scale(0) }},
+	{"longer retention", false, func(c *fluidCluster, f clusterForm) string { return c.retain(f, 2) }},
+	{"shorter retention", false, func(c *fluidCluster, f clusterForm) string { return c.retain(f, 0.5) }},
+	{"less traffic for longer", false, func(c *fluidCluster, f clusterForm) string { return c.scale(0.25) + c.retain(f, 3) }},
+	{"one topic stops", true, func(c *fluidCluster, _ clusterForm) string {
+		c.topics[0].rate = 0
+		return "orders:throughput=0x"
+	}},
+	{"less traffic on fewer brokers", false, func(c *fluidCluster, _ clusterForm) string {
+		c.brokers = 3
+		return c.scale(0.5) + "brokers=3"
+	}},
+	{"less traffic on smaller disks", false, func(c *fluidCluster, _ clusterForm) string {
+		c.disk /= 2
+		return c.scale(0.25) + fmt.Sprintf("disk=%.0fB", c.disk)
+	}},
+	{"more replicas on more brokers", false, func(c *fluidCluster, _ clusterForm) string {
+		c.brokers, c.replicas = 6, 3
+		return "brokers=6 replicas=3"
+	}},
+	{"more replicas after a deletion", false, func(c *fluidCluster, f clusterForm) string {
+		c.replicas = 3
+		return c.retain(f, 0.25) + "replicas=3"
+	}},
+	{"new topic", false, func(c *fluidCluster, f clusterForm) string {
+		added := fluidTopic{"fraud", c.topics[0].rate / 2, 48}
+		c.topics = append(c.topics, added)
+		return f.topic(added) + fmt.Sprint("fraud:replicas=", c.replicas)
+	}},
+}
+
+// fluidQuestion is a cluster before and after a change.
+type fluidQuestion struct {
+	form     clusterForm
+	old, now fluidCluster
+}
+
+// level returns the bytes of a broker some hours after the change.
+func (q fluidQuestion) level(at int) (size float64) {
+	for i, topic := range q.now.topics {
+		for hour := at - topic.hours; hour < at; hour++ {
+			switch {
+			case hour >= 0:
+				size += topic.rate * q.form.weight(hour)
+			case i < len(q.old.topics) && hour >= -q.old.topics[i].hours:
+				size += q.old.topics[i].rate * q.form.weight(hour)
+			}
+		}
+	}
+	return size * 3600 * float64(q.now.replicas) / float64(q.now.brokers)
+}
+
+// curve returns the level of each hour, and those of its last day, in which it has settled.
+func (q fluidQuestion) curve() (levels, settled []float64) {
+	longest := slices.MaxFunc(q.now.topics, func(a, b fluidTopic) int { return a.hours - b.hours })
+	for hour := range (longest.hours/24 + 2) * 24 {
+		levels = append(levels, q.level(hour))
+	}
+	return levels, levels[len(levels)-24:]
+}
+
+// slack is what segments, indexes and an inferred throughput may add to a level.
+func (q fluidQuestion) slack() float64 {
+	replicas := len(q.now.topics) * fluidPartitions * q.now.replicas / q.now.brokers
+	return 1.5*float64(replicas)*float64(calc.GiB) + q.old.disk/50
+}
+
+func (q fluidQuestion) assertLevel(t *testing.T, name string, want float64, got calc.Bytes) {
+	t.Helper()
+	assert.GreaterOrEqual(t, float64(got), want-q.old.disk/100, name)
+	assert.LessOrEqual(t, float64(got), want+q.slack(), name)
+}
+
+// fluidChecks hold for every answer.
+var fluidChecks = []func(*testing.T, fluidQuestion, answer.Brief){checkLevels, checkSettlingTime, checkStatus}
+
+func checkLevels(t *testing.T, q fluidQuestion, b answer.Brief) {
+	unchanged := fluidQuestion{q.form, q.old, q.old}
+	unchanged.assertLevel(t, "today", unchanged.level(0), b.Transition.Today)
+	levels, settled := q.curve()
+	q.assertLevel(t, "highest", slices.Max(levels), b.Transition.Highest)
+	q.assertLevel(t, "settled", slices.Max(settled), *b.Transition.Settled)
+
+	after := barOf(t, b, "After").Peak
+	switch highest := slices.Max(levels); {
+	case highest > min(float64(barOf(t, b, "Before").Peak)+2*q.slack(), q.now.disk):
+		q.assertLevel(t, "after a rise", highest, after)
+	case highest <= unchanged.level(0):
+		q.assertLevel(t, "after a fall", slices.Max(settled), after)
+	}
+}
+
+func checkSettlingTime(t *testing.T, q fluidQuestion, b answer.Brief) {
+	levels, settled := q.curve()
+	lastOffBy := func(gap float64) (last calc.Millis) {
+		for hour, level := range levels {
+			if math.Abs(level-settled[hour%24]) > gap {
+				last = calc.Millis(hour) * calc.Hour
+			}
+		}
+		return last
+	}
+	wave, delay := slices.Max(settled)-slices.Min(settled), 10*calc.Hour // two segments of the slowest partition
+	if q.form.hasPeak {
+		delay += calc.Day
+	}
+	assert.GreaterOrEqual(t, *b.Transition.SettlesAt, lastOffBy(q.slack()+wave))
+	assert.LessOrEqual(t, *b.Transition.SettlesAt, lastOffBy(1e6)+delay)
+}
+
+func checkStatus(t *testing.T, q fluidQuestion, b answer.Brief) {
+	levels, settled := q.curve()
+	switch highest := slices.Max(levels); {
+	case highest > 1.01*q.now.disk:
+		assert.Equal(t, "fails", b.Status, b.Headline)
+	case slices.Max(settled) > 0.81*q.now.disk:
+		assert.NotEqual(t, "ok", b.Status, b.Headline)
+	case highest+q.slack() < 0.8*q.now.disk:
+		assert.NotContains(t, []string{"tight", "fails"}, b.Status, b.Headline)
+	}
+}
+
+// The oldest segment of a slow topic stays until its last record expires, whatever the size of the new ones. Each broker then has 14 days.
+func TestOldSegmentsOutlastAChangeInEveryForm(t *testing.T) {
+	t.Parallel()
+	const days = 1000 * fluidPartitions * 86400.0 / 2 // the bytes of one on a broker
+	slow := fluidCluster{topics: []fluidTopic{{"orders", 1000 * fluidPartitions, 7 * 24}}, brokers: 4, replicas: 2, disk: 20 * days}
+	for _, form := range clusterForms {
+		if form.isUsage { // it has no partitions
+			continue
+		}
+		baseline, files := form.enter(slow)
+		for _, smaller := range []string{"segment.ms=1h", "segment.bytes=4MiB"}[:testsize.Pick(1, 2)] {
+			b := change(t, baseline, fmt.Sprintf("%s disk=%.0fB", smaller, 12*days), files...)
+			assert.Equal(t, "fails", b.Status, form.name)
+			assert.InEpsilon(t, 14*days, float64(b.Transition.Highest), 0.05, form.name)
+			assert.InEpsilon(t, 7*days, float64(*b.Transition.Settled), 0.05, form.name)
+		}
+	}
+}
