@@ -1,54 +1,175 @@
 package engine
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
 // This file has what the answer to a change adds to that of a plan.
 
-var courseSentences = map[sizing.Kind]string{
-	sizing.Normal:     "The fullest disk, from today on.",
-	sizing.BrokerLost: "The fullest disk from today on, with a broker lost.",
-	sizing.RackLost:   "The fullest disk from today on, with a rack lost.",
+func init() {
+	handle(view.FileTopicsPanel, func(j *job) []view.Row { return j.scanPlan().Document.Topics })
 }
 
-// courseOf returns the picture of the deciding case over time. drawn has its disks.
-func courseOf(p *planned, c answer.PlanCase, drawn view.Case) *view.Case {
-	course := &view.Case{ID: view.CourseCase, Label: "Over time", Level: drawn.Level, Figure: drawn.Figure, Chart: new(outlook(p, c))}
-	course.Sentence = view.Plain(courseSentences[c.Kind])
-	if today := c.Change.Today; today != drawn.Figure {
-		course.Figure = fmt.Sprintf("%s → %s", strings.TrimRight(today, "%\u00a0 "), drawn.Figure) // one sign is enough
+var courseLabels = map[sizing.Kind]string{
+	sizing.Normal:     "Fullest disk",
+	sizing.BrokerLost: "Fullest disk, broker lost",
+	sizing.RackLost:   "Fullest disk, rack lost",
+}
+
+// courseHeights are those of the charts for [view.CourseWidths].
+var courseHeights = []float64{212, 320, 396}
+
+// addCourse adds the deciding case of a change over time, and today's throughputs.
+func (j *job) addCourse(v *view.Plan, p *planned, c answer.PlanCase) {
+	v.Course = &view.Course{Label: courseLabels[c.Kind], UsageToday: c.Change.Today}
+	drawing := outlookOf(p, c)
+	for i, width := range view.CourseWidths {
+		drawing.Width, drawing.Height = width, courseHeights[i]
+		v.Course.Charts = append(v.Course.Charts, drawing.Chart())
 	}
-	return course
+	var total calc.ByteRate
+	for name, rate := range c.Change.RatesToday {
+		result := v.Topics[name]
+		result.RateToday = typedRate(p.Units(), rate)
+		v.Topics[name], total = result, total+rate
+	}
+	if !j.hasUsage() && total > 0 { // the throughput of the remainder is only inferred
+		v.Course.RateToday = p.Units().Size(calc.Bytes(total)) + "/s"
+	}
 }
 
-// baselineProblems returns one problem for an invalid typed baseline, whose fields are not on screen, or nil.
-func (j *job) baselineProblems() []view.Problem {
+// hasUsage reports whether the usage of today's disks was typed.
+func (j *job) hasUsage() bool {
+	return j.Plan.Baseline != nil && j.Plan.Baseline.Cluster.Get(view.UsedKey) != ""
+}
+
+// isRemainder reports whether a topic of the answer stands for the used space that no row explains. The fields for all topics describe it.
+func (j *job) isRemainder(topic string) bool {
+	name := view.Row{}.Label()
+	hasRow := func(r view.Row) bool { return r.Label() == name }
+	return j.hasUsage() && cmp.Or(topic, name) == name && !slices.ContainsFunc(view.TopicsOf(j.Plan), hasRow)
+}
+
+// missingToday returns the empty fields of a typed cluster without which no change to it has an answer.
+func (j *job) missingToday() (fields []string) {
+	today := j.Plan.Baseline
+	if today == nil {
+		return nil
+	}
+	hasTopics := view.TopicsOf(today) != nil || view.HasVolume(today.Cluster)
+	needsHardware := !hasTopics || j.hasUsage() || j.Plan.View() == link.ClusterView
+	for _, key := range []string{"brokers", "disk"} {
+		isInDirs := key == "disk" && strings.Contains(today.Cluster.Get(view.LogDirs), ":")
+		if needsHardware && today.Cluster.Get(key) == "" && !isInDirs {
+			fields = append(fields, view.TodayField(key))
+		}
+	}
+	if !hasTopics && !j.hasUsage() {
+		fields = append(fields, view.TodayField(view.UsedKey))
+	}
+	return fields
+}
+
+// askForToday returns the request for [job.missingToday].
+func (j *job) askForToday(fields []string) view.Plan {
+	v := view.Plan{Incomplete: true}
+	v.Headline, v.Question = view.Plain("Enter your cluster as it is today"), view.Plain("Brokers, disk size and usage are enough to start.")
+	if view.TopicsOf(j.Plan) != nil || len(j.Plan.Cluster.Without("brokers", "disk", view.UsedKey)) > 0 { // the user has passed them
+		v.Needed = fields
+	}
+	if view.TopicsOf(j.Plan.Baseline) != nil {
+		v.Question = view.Plain("The answer needs the number of brokers and the size of their disks.")
+	}
+	return v
+}
+
+// unchanged returns a change with an empty column Try.
+func (j *job) unchanged() view.Document {
 	before, _ := j.Plan.BeforeChange()
+	same := before
+	if j.Plan.Baseline != nil {
+		same.Baseline, same.Cluster = &before, before.Cluster.With(view.UsedKey, j.Plan.Cluster.Get(view.UsedKey))
+	}
+	return same
+}
+
+// problemsOfToday returns the problems that a typed cluster has without its change, at the fields of the column Today.
+func (j *job) problemsOfToday() []view.Problem {
 	if j.Plan.Baseline == nil {
 		return nil
 	}
-	defer func(plan *view.Document) { j.Plan = plan }(j.Plan)
-	j.Plan = &before
-	ctx, scenario := j.loadPlan(before)
-	if _, invalid := j.ask(ctx, scenario, answer.Cluster{AnswerOnly: true}); invalid != nil {
-		return []view.Problem{{Text: fmt.Sprintf("Today's cluster is invalid. %s Select “Edit today” to correct it.", j.problemsOf(invalid)[0].Text)}}
+	change := view.ChangeOf(j.Plan)
+	defer func() { j.Plan = change.Plan }()
+	j.Plan = new(j.unchanged())
+	ctx, scenario := j.loadPlan(*j.Plan)
+	_, invalid := j.ask(ctx, scenario, answer.Cluster{AnswerOnly: true})
+	problems := j.problemsOf(invalid)
+	for i, p := range problems {
+		was, key := view.ParseField(p.Field)
+		switch row := slices.Index(change.Rows, was); {
+		case key == "" || key == view.NameKey || view.IsGoal(key):
+		case was == view.ClusterRow:
+			problems[i].Field = view.TodayField(key)
+		case row >= 0:
+			problems[i].Field = view.TodayField(view.RowField(row, key))
+		default:
+			problems[i] = view.Problem{Text: fmt.Sprintf("Restore %s to correct it. %s", view.Clip(j.Plan.Topics[was].Label()), p.Text)}
+		}
 	}
-	return nil
+	return problems
 }
 
-// changeProblem returns the page's text for a problem with a factor or with the usage of today's disks, or "".
-func (j *job) changeProblem(row int, key string) string {
-	switch text := j.valuesOf(row).Get(key); {
-	case key == "topic.produce" && view.IsFactor(text) && row != view.ClusterRow && view.ChangeOf(j.Plan).Today(row) == nil:
+// factorProblem returns the page's text for a factor where there is nothing to multiply, or "".
+func (j *job) factorProblem(row int, key string) string {
+	if key != "topic.produce" || row == view.ClusterRow || !view.IsFactor(j.valuesOf(row).Get(key)) {
+		return ""
+	}
+	switch change := view.ChangeOf(j.Plan); {
+	case !change.Exists(row):
 		return "Enter a rate. A factor needs a topic that exists today."
-	case key == view.UsedKey && len(j.Plan.Topics) > 1:
-		return "This stands for all topics. Clear it to enter several."
+	case view.IsFactor(change.Today(row).Get(key)):
+		return "Enter a rate. A factor belongs under Try."
 	}
 	return ""
+}
+
+// changeFixLabel names one setting of a fix in the words of the form, or returns "".
+func (j *job) changeFixLabel(setting, value string) string {
+	topic, key := splitKey(setting)
+	name := view.Clip(topic)
+	if topic == "" && len(view.TopicsOf(j.Plan)) == 1 && !j.hasUsage() {
+		name = view.Clip(j.Plan.Topics[0].Label())
+	} else if topic == "" || j.isRemainder(topic) {
+		name = "all topics"
+	}
+	switch time, err := calc.ParseMillis(value); {
+	case value == "":
+	case key == "disk":
+		return fmt.Sprintf("Disks of %s", withSpacedUnit(j.eachDisk(value)))
+	case key == "brokers":
+		return fmt.Sprintf("%s brokers", value)
+	case key == "retention.ms" && err == nil && time > 0:
+		return fmt.Sprintf("Keep %s for %s", name, spelledOut(time))
+	case key == "throughput" || key == "topic.produce":
+		return fmt.Sprintf("Limit %s to %s", name, withSpacedUnit(value))
+	}
+	return ""
+}
+
+// withSpacedUnit returns a size or a rate as it is printed, such as 2 TB.
+func withSpacedUnit(value string) string {
+	unit := strings.TrimLeft(value, "0123456789.")
+	if !strings.Contains(unit, "B") {
+		return value
+	}
+	return strings.TrimSuffix(value, unit) + "\u00a0" + unit
 }

@@ -28,7 +28,7 @@ func (j *job) planDetail() (v view.PlanDetail) {
 		}
 		detail := view.CaseDetail{Disks: diskTable(p, c)}
 		if !j.Plan.Grows() && !p.isChange() { // otherwise the picture has the chart
-			detail.Chart = new(outlook(p, c))
+			detail.Chart = new(outlookOf(p, c).Chart())
 		}
 		v.Cases[string(c.Kind)] = detail
 	}
@@ -59,13 +59,13 @@ func loadOf(plan *answer.Plan) (sentences []view.Words) {
 	return sentences
 }
 
-// outlook draws the fullest disk of a case over time.
-func outlook(p *planned, c answer.PlanCase) view.Chart {
+// outlookOf returns the fullest disk of a case over time.
+func outlookOf(p *planned, c answer.PlanCase) chart.Outlook {
 	disk := c.Disks[c.Fullest]
 	return chart.Outlook{
 		Usage: c.Course, Span: c.Span, Change: c.Change,
 		Size: disk.Size, SizeText: disk.SizeText, Limit: p.disks.UsageLimit(disk.Size), BinaryUnits: p.plan.BinaryUnits,
-	}.Chart()
+	}
 }
 
 // diskTable lists the disks of a case, the fullest first.

@@ -34,7 +34,15 @@ func (j *job) fieldsOf(settings view.Pairs) (fields view.Pairs) {
 		if key == "disk" {
 			p.Value = j.eachDisk(p.Value)
 		}
-		if row, ok := rows[name]; ok {
+		if key == "throughput" && view.IsFactor(p.Value) {
+			key = "topic.produce"
+		}
+		switch row, hasRow := rows[name]; {
+		case key == "topic.produce" && view.IsFactor(p.Value) && (name == "" || j.isRemainder(name)):
+			p.Key = view.FactorKey
+		case j.isRemainder(name):
+			p.Key = key
+		case hasRow:
 			p.Key = view.RowField(row, key)
 		}
 		fields = append(fields, p)
@@ -97,8 +105,23 @@ func (j *job) perTopic(settings view.Pairs) (all view.Pairs) {
 			all = append(all, p)
 			continue
 		}
+		if view.IsChange(j.Plan) && (j.isRemainder("") || j.Plan.Cluster.Get(p.Key) != "") {
+			all = append(all, j.forAllTopics(p)...)
+			continue
+		}
 		for _, row := range j.Plan.Topics {
 			all = append(all, view.Pair{Key: row.Label() + ":" + p.Key, Value: p.Value})
+		}
+	}
+	return all
+}
+
+// forAllTopics returns a setting for the field of all topics of a change, and for each topic that does not follow that field.
+func (j *job) forAllTopics(p view.Pair) view.Pairs {
+	all, change := view.Pairs{p}, view.ChangeOf(j.Plan)
+	for row, topic := range view.TopicsOf(j.Plan) {
+		if e := change.Entry(row, p.Key); e.Try != "" || e.Today != "" && !slices.Contains(view.AllTopicsKeys, p.Key) {
+			all = append(all, view.Pair{Key: topic.Label() + ":" + p.Key, Value: p.Value})
 		}
 	}
 	return all
@@ -223,6 +246,9 @@ func (j *job) fixLabels(settings []string) string {
 }
 
 func (j *job) fixLabel(key, value string) string {
+	if label := j.changeFixLabel(key, value); label != "" && view.IsChange(j.Plan) {
+		return label
+	}
 	switch topic, setting, ofOne := strings.Cut(key, ":"); {
 	case key == "placement" && value == "balanced":
 		return "Balance the replicas"

@@ -24,9 +24,6 @@ func (j *job) addLosses(v *view.Plan, today view.Pairs) {
 			v.Cases[i].Level = ""
 		}
 	}
-	if v.Course != nil && v.Course.Level == view.OK {
-		v.Course.Level = ""
-	}
 	var restored view.Pairs
 	keep := view.Action{Label: "Keep today's retention", Act: view.ActApply}
 	for _, field := range j.fieldsOf(today) {

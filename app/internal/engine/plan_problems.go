@@ -34,7 +34,7 @@ func (j *job) problemsOf(invalid *answer.Invalid) (problems []view.Problem) {
 		if text := missingTexts[key]; text != "" && values.Get(key) == "" && !(key == "topic.produce" && view.HasVolume(values)) {
 			problem.Text = text
 		}
-		problem.Text = cmp.Or(j.changeProblem(row, key), problem.Text)
+		problem.Text = cmp.Or(j.factorProblem(row, key), problem.Text)
 		if !slices.ContainsFunc(problems, func(other view.Problem) bool { return other.Field == problem.Field && problem.Field != "" }) {
 			problems = append(problems, problem)
 		}
@@ -69,6 +69,9 @@ func splitKey(text string) (topic, key string) {
 func (j *job) fieldFor(topic, setting string) string {
 	scope, key := splitKey(setting)
 	topic, row := cmp.Or(topic, scope), view.ClusterRow
+	if j.isRemainder(topic) {
+		return key
+	}
 	for i, r := range j.Plan.Topics {
 		if r.Label() == topic || topic == "" && row < 0 && j.valuesOf(i).Get(key) == "" { // of two equal names, the later is at fault
 			row = i

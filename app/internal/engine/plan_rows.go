@@ -33,13 +33,16 @@ func (j *job) rankRows(results map[string]view.TopicResult, plan *answer.Plan) [
 // shownResults leaves out the results that add nothing to their rows. The page decodes the others after every key.
 func (j *job) shownResults(results map[string]view.TopicResult) map[string]view.TopicResult {
 	shown := map[string]view.TopicResult{}
-	followsToday := j.Plan.Cluster.Get(view.FactorKey)+j.Plan.Cluster.Get(view.UsedKey) != "" || j.Plan.Baseline != nil && j.Plan.Baseline.Cluster.Get(view.UsedKey) != ""
-	for _, topic := range j.Plan.Topics {
+	change, hasFactor := view.ChangeOf(j.Plan), j.Plan.Cluster.Get(view.FactorKey) != ""
+	for row, topic := range j.Plan.Topics {
 		result := results[topic.Label()]
 		if result.Class == view.OtherTopicsClass {
 			result.Class = ""
 		}
-		if !followsToday && !view.HasCalculatedRate(topic) && !(view.HasToday(j.Plan) && view.IsFactor(topic.Settings.Get("topic.produce"))) {
+		if !change.Exists(row) || change.Today(row).Get("topic.produce") != "" {
+			result.RateToday = ""
+		}
+		if !hasFactor && !view.HasCalculatedRate(topic) && !(change != nil && view.IsFactor(topic.Settings.Get("topic.produce"))) {
 			result.Rate = ""
 		}
 		if result != (view.TopicResult{}) {

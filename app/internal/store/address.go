@@ -25,7 +25,7 @@ func (s *Store) Scenario() link.State {
 	case s.ShowsFiles():
 		return link.State{}.With(link.View, s.ViewName())
 	case s.ShowsPlan():
-		if plan := s.wholePlan(); s.linked != plan {
+		if plan := s.Plan; s.linked != plan {
 			s.linked, s.planLink = plan, view.LinkOfDocument(*plan)
 		}
 		return s.planLink
@@ -180,7 +180,7 @@ func (s *Store) openPlanLink(state link.State) {
 
 // isOpen reports whether the plan of a link is the open one, as after a reload. Reading a link may respell a value.
 func (s *Store) isOpen(linked view.Document) bool {
-	if len(s.Plan.Files) > 0 || len(s.wholePlan().Topics) != len(linked.Topics) {
+	if len(s.Plan.Files) > 0 || len(s.Plan.Topics) != len(linked.Topics) {
 		return false
 	}
 	own, _ := link.Parse(s.writtenPlan().Link)

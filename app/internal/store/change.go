@@ -3,217 +3,318 @@ package store
 import (
 	"cmp"
 	"slices"
-	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
 )
 
-// This file makes a typed plan today's cluster, so that later edits are changes to it.
+// This file edits the columns Today and Try of a plan that changes a running cluster. The plan itself holds the cluster after the change,
+// so a value of today is written to both sides, unless it has a Try.
 
-// ExistingData names the topic that stands for all data on disks of which only the usage is known.
-const ExistingData = "existing"
+const replicasKey = "replication.factor"
 
-// todayEditor is the state while the form shows today's cluster in place of the changed one.
-type todayEditor struct {
-	opened *view.Document // the plan when the user began, with the topics' current names
-	whole  *view.Document // that plan, with today's cluster as it is now
+// columns edits a plan whose rows are already a copy.
+type columns struct {
+	*view.Change
+	ownsBaseline bool // the baseline is a copy too; a worker is sent only one that has another address
 }
 
-// wholePlan returns the plan that is kept, saved and linked.
-func (in *input) wholePlan() *view.Document { return cmp.Or(in.today.whole, in.Plan) }
+// columnsOf returns nil unless the plan is a change.
+func columnsOf(plan *view.Document) *columns {
+	if change := view.ChangeOf(plan); change != nil {
+		return &columns{Change: change}
+	}
+	return nil
+}
 
-// EditsToday reports whether [Store.Plan] is the baseline of the open plan.
-func (s *Store) EditsToday() bool { return s.today.whole != nil }
+// baseline returns today's typed cluster for editing.
+func (c *columns) baseline() *view.Document {
+	if !c.ownsBaseline {
+		today := *c.Plan.Baseline
+		today.Topics = slices.Clone(view.TopicsOf(&today))
+		c.Plan.Baseline, c.ownsBaseline = &today, true
+	}
+	return c.Plan.Baseline
+}
 
-// DeclareToday enters some fields, and makes the plan today's cluster. With [view.UsedKey] among them, one topic with the
-// retention.ms and the [OldestRecord] of the fields replaces all.
-func (s *Store) DeclareToday(fields view.Pairs) {
+// rematch must follow each change of the rows or their names.
+func (c *columns) rematch() { c.Change = view.ChangeOf(c.Plan) }
+
+// write sets a value of the cluster after the change. isMarked lists it under [view.TriedKey].
+func (c *columns) write(row int, key, value string, isMarked bool) {
+	entered, marks := c.Entered(row)
+	if row != view.ClusterRow && entered.Get(key) != value {
+		*marks = withoutOrigin(*marks, key)
+	}
+	*entered = entered.With(key, value)
+	marked := slices.DeleteFunc(strings.Split(marks.Get(view.TriedKey), ","), func(k string) bool { return k == key || k == "" })
+	if isMarked {
+		marked = append(marked, key)
+	}
+	*marks = marks.With(view.TriedKey, strings.Join(marked, ","))
+}
+
+// setTry enters a Try. Empty text leaves the setting unchanged.
+func (c *columns) setTry(row int, key, text string) {
+	switch {
+	case row == view.ClusterRow && key == "disk" && c.Completion(row, key) != "":
+		c.setUnshownDisk(c.Entry(row, key).Today, text)
+	case row == view.ClusterRow && slices.Contains(view.AllTopicsKeys, key):
+		c.setTryForAll(key, text)
+	default:
+		c.setOwnTry(row, key, text)
+	}
+}
+
+func (c *columns) setOwnTry(row int, key, text string) {
+	today, forAll := c.Today(row), c.ForAll(row, key)
+	unchanged := ""
+	switch {
+	case forAll != "" && today.Get(key) != "": // a topic's own value would take precedence
+		unchanged = forAll
+	case c.IsTyped():
+		unchanged = today.Get(key)
+	}
+	c.write(row, key, cmp.Or(text, unchanged), text != "" && text == cmp.Or(forAll, c.Entry(row, key).Today))
+	switch {
+	case key != PerTopic:
+	case text != "":
+		c.write(row, PerPartition, "", false)
+	case c.IsTyped():
+		c.write(row, PerPartition, today.Get(PerPartition), false)
+	}
+}
+
+// setTryForAll lets the topics follow that have no Try of their own.
+func (c *columns) setTryForAll(key, text string) {
+	var own []view.Entry
+	for row := range view.TopicsOf(c.Plan) {
+		own = append(own, c.Entry(row, key))
+	}
+	c.setOwnTry(view.ClusterRow, key, text)
+	for row, e := range own {
+		if !e.Removed {
+			c.setOwnTry(row, key, e.Try)
+		}
+	}
+}
+
+// setUnshownDisk enters both sizes of disks that the files do not show.
+func (c *columns) setUnshownDisk(today, tried string) {
+	c.write(view.ClusterRow, "disk", cmp.Or(tried, today), tried != "" && tried == today)
+	c.Plan.Cluster = c.Plan.Cluster.Without(view.DiskTodayKey)
+	if tried != "" {
+		c.Plan.Cluster = c.Plan.Cluster.With(view.DiskTodayKey, cmp.Or(today, " ")) // a blank keeps the Try from becoming today's
+	}
+}
+
+// setToday enters a value of today. Its Try stays.
+func (c *columns) setToday(row int, key, text string) {
+	was := c.Entry(row, key)
+	switch holder := c.Completion(row, key); {
+	case c.IsTyped():
+		c.setTypedToday(row, key, text)
+	case holder == "": // the files show it
+	case key == "disk":
+		c.setUnshownDisk(text, was.Try)
+	default:
+		c.write(row, holder, text, false)
+		if holder != key {
+			c.setOwnTry(row, key, was.Try)
+		}
+	}
+}
+
+func (c *columns) setTypedToday(row int, key, text string) {
+	if key == view.UsedKey {
+		c.setUsage(text)
+		return
+	}
+	if !c.Exists(row) {
+		c.addToToday(row)
+	}
+	was, today := c.Entry(row, key), c.baseline()
+	if row == view.ClusterRow {
+		today.Cluster = today.Cluster.With(key, text)
+	} else {
+		topic := &today.Topics[c.Rows[row]]
+		topic.Settings, topic.Origins = topic.Settings.With(key, text), withoutOrigin(topic.Origins, key)
+		switch {
+		case key == PerTopic && text != "":
+			topic.Settings = topic.Settings.Without(PerPartition)
+		case strings.HasSuffix(key, "retention.ms") && key != view.MeasuredRetention: // today's retention explains today's size
+			topic.Settings = topic.Settings.Without(view.MeasuredRetention)
+			c.write(row, view.MeasuredRetention, "", false)
+		}
+	}
+	if !was.Removed {
+		c.setOwnTry(row, key, was.Try)
+	}
+	if row != view.ClusterRow && text == "" && c.hasNoToday(row) {
+		today.Topics = slices.Delete(today.Topics, c.Rows[row], c.Rows[row]+1)
+		c.rematch()
+	}
+}
+
+// hasNoToday reports whether a topic has no value of today but the one that [columns.addToToday] has entered. It is then new.
+func (c *columns) hasNoToday(row int) bool {
+	today := c.Today(row)
+	return !c.hasRowForUsage() && (len(today) == 0 || len(today) == 1 && today.Get(replicasKey) == c.usualReplicas())
+}
+
+// hasRowForUsage reports whether today's only row stands for all data on the disks, as in plans that were saved with such a row.
+func (c *columns) hasRowForUsage() bool {
+	today := c.Plan.Baseline
+	return today.Cluster.Get(view.UsedKey) != "" && c.Plan.Cluster.Get(view.UsedKey) == "" && len(view.TopicsOf(today)) == 1
+}
+
+// setUsage enters the usage of today's disks as the total of the topics and the rest.
+func (c *columns) setUsage(text string) {
+	today := c.baseline()
+	today.Cluster = today.Cluster.With(view.UsedKey, text)
+	if len(today.Topics) == 1 && today.Topics[0].Settings.Get(OldestRecord) != "" && !view.HasVolume(today.Topics[0].Settings) {
+		return // that row describes the data
+	}
+	c.write(view.ClusterRow, view.UsedKey, text, false)
+	for row, topic := range view.TopicsOf(c.Plan) {
+		if topic.Name == "" { // it would stand for the rest
+			c.rename(row, c.unusedName())
+		}
+	}
+}
+
+// usualReplicas returns the replication factor that an added topic starts with.
+func (c *columns) usualReplicas() string {
+	if brokers := strings.TrimSpace(c.Today(view.ClusterRow).Get("brokers")); brokers == "1" || brokers == "2" {
+		return brokers
+	}
+	return "3"
+}
+
+// addToToday makes a new topic one that exists. Both sides keep the same order, in which their replicas are placed.
+func (c *columns) addToToday(row int) {
+	today, topic := c.baseline(), c.Plan.Topics[row]
+	at := slices.Max(c.Rows[:row+1]) + 1
+	today.Topics = slices.Insert(today.Topics, at, view.Row{Name: topic.Name, Settings: view.Pairs{{Key: replicasKey, Value: c.usualReplicas()}}})
+	c.rematch()
+	if own := topic.Settings.Get(replicasKey); own == "" || own == c.usualReplicas() {
+		c.setOwnTry(row, replicasKey, "")
+	}
+}
+
+// rename names a topic on both sides, because Kafka cannot rename one.
+func (c *columns) rename(row int, name string) {
+	if c.IsTyped() && c.Exists(row) {
+		c.baseline().Topics[c.Rows[row]].Name = name
+	}
+	c.Plan.Topics[row].Name = name
+}
+
+func (c *columns) unusedName() string {
+	rows := slices.Clip(view.TopicsOf(c.Plan))
+	for _, was := range c.Removed() {
+		rows = append(rows, c.Plan.Baseline.Topics[was])
+	}
+	return unusedName(rows)
+}
+
+// set takes the text of a field. In the column Try, empty text removes the setting.
+func (c *columns) set(field, text string) {
+	switch row, key := view.ParseField(field); {
+	case row >= len(view.TopicsOf(c.Plan)):
+	case key == view.NameKey && row != view.ClusterRow:
+		c.rename(row, text)
+	case view.IsTodayField(field):
+		c.setToday(row, key, text)
+	case text == "" || view.IsGoal(key):
+		c.write(row, key, text, false)
+	default:
+		c.setTry(row, key, text)
+	}
+}
+
+// appendToday adds a topic to both sides, unchanged.
+func (c *columns) appendToday(topic view.Row) {
+	today := c.baseline()
+	today.Topics = append(today.Topics, topic)
+	c.appendUnchanged(topic, len(today.Topics)-1)
+}
+
+// appendUnchanged adds a row for one of today's topics. was is its index in a typed baseline.
+func (c *columns) appendUnchanged(topic view.Row, was int) {
+	c.Plan.Topics, c.Rows = append(view.TopicsOf(c.Plan), topic), append(c.Rows, was)
+	for _, key := range view.AllTopicsKeys {
+		c.setOwnTry(len(c.Plan.Topics)-1, key, "")
+	}
+}
+
+// replaceToday gives a topic or the cluster other values of today.
+func (c *columns) replaceToday(row int, values view.Pairs) {
+	for _, p := range differences(c.Today(row), values) {
+		c.setToday(row, p.Key, p.Value)
+	}
+}
+
+// keepTopics forgets the topics on both sides that a function rejects.
+func (c *columns) keepTopics(keeps func(label string) bool) {
+	for _, side := range []*view.Document{c.baseline(), c.Plan} {
+		side.Topics = slices.DeleteFunc(side.Topics, func(r view.Row) bool { return !keeps(r.Label()) })
+	}
+	c.rematch()
+}
+
+// RestoreTopic takes back the removal of one of today's topics. all are those topics, in their order.
+func (s *Store) RestoreTopic(all []view.Row, was int) {
 	s.editPlan("", func(plan *view.Document) {
-		s.setFields(plan, fields.Only("brokers", "disk"))
-		used := fields.Get(view.UsedKey)
-		if used != "" {
-			const usualReplicas = 3
-			brokers, _ := strconv.Atoi(plan.Cluster.Get("brokers"))
-			settings := fields.Only("retention.ms", OldestRecord).With("replication.factor", strconv.Itoa(min(usualReplicas, max(brokers, 1))))
-			plan.Topics, plan.Cluster = []view.Row{{Name: ExistingData, Settings: settings}}, plan.Cluster.Without(link.ClusterSteps)
-		}
-		plan.Question = view.Fit
-		choose(plan, -1)
-		today := *plan
-		today.Cluster, today.Topics = plan.Cluster.Without(link.ClusterSteps).With(view.UsedKey, used), slices.Clone(plan.Topics)
-		for i, row := range today.Topics { // a size that was measured with another retention shows that the entered one is a change
-			if measured := row.Settings.Get(view.MeasuredRetention); measured != "" && view.HasSize(row.Settings) && !isTrue(row.Settings.Get(tiering)) {
-				today.Topics[i].Settings = row.Settings.With("retention.ms", measured)
-			}
-		}
-		plan.Baseline = &today
+		at := slices.Max(append(view.MatchRows(view.TopicsOf(plan), all[:was]), -1)) + 1
+		columnsOf(plan).appendUnchanged(all[was], was)
+		last := len(plan.Topics) - 1
+		plan.Topics = slices.Insert(plan.Topics[:last:last], at, plan.Topics[last])
 	})
 	s.renumberRows()
 }
 
-// updateAge lets the age of the data follow a corrected retention time, where only the usage of the disks is known and both were equal.
-func updateAge(plan, before *view.Document) {
-	if plan.Cluster.Get(view.UsedKey) == "" || len(plan.Topics) == 0 {
-		return
-	}
-	old, now := before.Topics[0].Settings, &plan.Topics[0].Settings
-	if age := old.Get(OldestRecord); age == old.Get("retention.ms") && age == now.Get(OldestRecord) {
-		*now = now.With(OldestRecord, now.Get("retention.ms"))
-	}
-}
-
-// StartEmpty removes today's cluster, and with it the factors of today's throughput.
-func (s *Store) StartEmpty() {
-	change := view.ChangeOf(s.Plan)
-	if s.Plan.Baseline == nil {
-		return
-	}
+// ForgetTopic takes a removed topic out of today's typed cluster too.
+func (s *Store) ForgetTopic(was int) {
 	s.editPlan("", func(plan *view.Document) {
-		rows := plan.Topics
-		plan.Baseline, plan.Cluster, plan.Topics = nil, plan.Cluster.Without(view.FactorKey), nil
-		for i, row := range rows {
-			today := change.Today(i)
-			if today != nil && view.IsFactor(row.Settings.Get(PerTopic)) {
-				row.Settings = slices.Concat(row.Settings.Without(PerTopic), today.Settings.Only(PerTopic, PerPartition))
-			}
-			if today == nil || change.Before.Cluster.Get(view.UsedKey) == "" { // such a row is only today's data
-				plan.Topics = append(plan.Topics, row)
-			}
-		}
+		today := columnsOf(plan).baseline()
+		today.Topics = slices.Delete(today.Topics, was, was+1)
 	})
-	s.renumberRows()
 }
 
-// EditToday shows today's cluster in the form. That is no undo step.
-func (s *Store) EditToday() {
-	if s.Plan.Baseline == nil {
-		return
-	}
-	whole, opened := s.Plan, *s.Plan
-	today, _ := opened.BeforeChange()
-	opened.Baseline = &today
-	s.setPlan(today)
-	s.today = todayEditor{&opened, whole}
-	s.EndGesture()
-	s.renumberRows()
-}
-
-// ShowChange ends [Store.EditToday].
-func (s *Store) ShowChange() {
-	if whole := s.today.whole; whole != nil {
-		s.today = todayEditor{}
-		s.setPlan(*whole)
-		s.Plan = whole // the kept and the saved version are recognized by their address
-		s.EndGesture()
-		s.renumberRows()
-	}
-}
-
-// following returns the editor after an edit of today's cluster. Values that the change does not name follow today's.
-func (e todayEditor) following(before, today *view.Document) todayEditor {
-	opened := *e.opened
-	if len(before.Topics) == len(today.Topics) {
-		opened = renamed(opened, before.Topics, today.Topics)
-	}
-	old, whole := opened.Baseline, opened
-	whole.Baseline, whole.Topics = new(*today), nil
-	whole.Baseline.Question = view.Fit
-	whole.Cluster = view.WithChanges(today.Cluster, differences(old.Cluster, opened.Cluster)).Without(view.UsedKey)
-	corrected := make(map[int]view.Row, len(today.Topics)) // by their row before the edit
-	var added []view.Row
-	for i, was := range view.MatchRows(old.Topics, today.Topics) {
-		if was < 0 {
-			added = append(added, today.Topics[i])
-		} else {
-			corrected[was] = today.Topics[i]
+// withdrawSteady removes the confirmation that the usage is steady, if an edit has changed what was measured.
+func withdrawSteady(plan, before *view.Document) {
+	measurements := func(d *view.Document) (all view.Pairs) {
+		d = cmp.Or(d.Baseline, d)
+		for _, row := range d.Topics {
+			all = append(all, row.Settings.Only(view.SizeKeys...)...)
 		}
+		return append(all, d.Cluster.Only(view.UsedKey)...)
 	}
-	for i, was := range view.MatchRows(old.Topics, opened.Topics) {
-		if changed := opened.Topics[i]; was < 0 {
-			whole.Topics = append(whole.Topics, changed)
-		} else if row, isKept := corrected[was]; isKept {
-			whole.Topics = append(whole.Topics, withChangeOf(row, old.Topics[was], changed))
-		}
-	}
-	whole.Topics = append(whole.Topics, added...)
-	if whole.Topics == nil {
-		whole.Topics = []view.Row{{}}
-	}
-	return todayEditor{&opened, &whole}
-}
-
-// withChangeOf returns a row with the values in which another differs from its earlier version.
-func withChangeOf(row, earlier, changed view.Row) view.Row {
-	row.Chosen = changed.Chosen
-	for _, p := range differences(earlier.Settings, changed.Settings) {
-		row.Settings = row.Settings.With(p.Key, p.Value)
-		if p.Key == PerTopic {
-			row.Origins = changed.Origins
-		}
-	}
-	return row
-}
-
-// renamed returns a plan in whose two sides the topics of some rows have the names of later versions of those rows.
-func renamed(plan view.Document, before, after []view.Row) view.Document {
-	rename := func(rows []view.Row) []view.Row {
-		rows = slices.Clone(rows)
-		for i, was := range view.MatchRows(before, rows) {
-			if was >= 0 {
-				rows[i].Name = after[was].Name
-			}
-		}
-		return rows
-	}
-	if slices.EqualFunc(before, after, func(a, b view.Row) bool { return a.Name == b.Name }) {
-		return plan
-	}
-	plan.Topics, plan.Baseline = rename(plan.Topics), new(*plan.Baseline)
-	plan.Baseline.Topics = rename(plan.Baseline.Topics)
-	return plan
-}
-
-// describingKeys say what a topic is, so no change alters them. Kafka cannot rename a topic either.
-var describingKeys = append([]string{view.NameKey, "topic.keys", "record.keys"}, measuredKeys...)
-
-// setChangedField is [withField] for a plan with a typed baseline. One of [describingKeys] is entered on both sides.
-func setChangedField(plan *view.Document, row int, key, text string) {
-	topic, was := &plan.Topics[row], view.MatchRows(plan.Baseline.Topics, plan.Topics)[row]
-	if was < 0 || !slices.Contains(describingKeys, key) {
-		measured := topic.Settings.Only(measuredKeys...)
-		if *topic = withField(*topic, key, text); was >= 0 { // another throughput leaves today's data as it is
-			topic.Settings = view.WithChanges(topic.Settings, measured)
-		}
-		return
-	}
-	plan.Baseline = new(*plan.Baseline)
-	plan.Baseline.Topics = slices.Clone(plan.Baseline.Topics)
-	for _, side := range []*view.Row{topic, &plan.Baseline.Topics[was]} {
-		if key == view.NameKey {
-			side.Name = text
-		} else {
-			side.Settings = side.Settings.With(key, text)
-		}
+	if before.Cluster.Get(view.SteadyKey) != "" && !slices.Equal(measurements(plan), measurements(before)) {
+		plan.Cluster = plan.Cluster.Without(view.SteadyKey)
 	}
 }
 
 // asRunning returns a row of a change as one of a running cluster: today's values, and what differs from them. A factor of the
 // throughput becomes the rate of the last answer.
 func (s *Store) asRunning(plan *view.Document, row int) view.Row {
-	topic, today := plan.Topics[row], view.ChangeOf(plan).Today(row)
-	if today == nil {
+	topic, change := plan.Topics[row], view.ChangeOf(plan)
+	if !change.Exists(row) {
 		return topic
 	}
-	rate := cmp.Or(latest(s, view.PlanPanel), &view.Plan{}).Topics[topic.Label()].Rate
-	if plan.Baseline != nil {
-		topic.Today, topic.Settings = today.Settings, differences(today.Settings, topic.Settings)
-		if !view.HasVolume(today.Settings) { // only the usage of the disks is known
-			topic.Today = topic.Today.With(PerTopic, rate)
+	result := cmp.Or(latest(s, view.PlanPanel), &view.Plan{}).Topics[topic.Label()]
+	hasOwnRate := change.Entry(row, PerTopic).IsChanged()
+	if change.IsTyped() {
+		topic.Today = link.Override(plan.Baseline.Cluster.Only(view.AllTopicsKeys...), change.Today(row))
+		topic.Settings = differences(topic.Today, link.Override(plan.Cluster.Only(view.AllTopicsKeys...), topic.Settings))
+		if !view.HasVolume(topic.Today) { // only the usage of the disks is known
+			topic.Today = topic.Today.With(PerTopic, result.RateToday)
 		}
 	}
-	if own := topic.Settings.Get(PerTopic); view.IsFactor(own) || own == "" && plan.Cluster.Get(view.FactorKey) != "" {
-		topic.Settings = topic.Settings.With(PerTopic, rate)
+	if view.IsFactor(topic.Settings.Get(PerTopic)) || !hasOwnRate && plan.Cluster.Get(view.FactorKey) != "" {
+		topic.Settings = topic.Settings.With(PerTopic, result.Rate)
 	}
 	return topic
 }

@@ -43,7 +43,7 @@ func preselectedRow(plan *view.Document) int {
 	for i, row := range plan.Topics {
 		switch {
 		case cmp.Or(ValuesOf(row).Get("cleanup.policy"), defaults("cleanup.policy")) == "compact":
-		case addsTopics && change.Today(i) != nil:
+		case addsTopics && change.Exists(i):
 		case len(row.Today) == 0:
 			if size := roughSize(row, defaults); size > most {
 				best, most = i, size

@@ -161,6 +161,7 @@ func (s *Store) replan(files []view.File, id int, then func(plan view.Document, 
 func (s *Store) setPlanFiles(plan view.Document, id int) {
 	hadEdits := s.IsUnsaved()
 	s.planFilesID = id
+	plan.Cluster = plan.Cluster.Without(view.SteadyKey) // it was about the earlier measurements
 	s.setPlan(plan)
 	s.renumberRows()
 	if !hadEdits && s.planIsOfRunning() { // the cluster has the files, so leaving the plan loses nothing

@@ -2,6 +2,8 @@ package store
 
 import (
 	"slices"
+
+	"github.com/partsize/partsize/app/internal/view"
 )
 
 // history holds the inputs that undo and redo return to.
@@ -42,10 +44,10 @@ func (s *Store) travel(from, to *[]input) {
 			s.unkept = true
 			s.Solved, s.Counts = nil, nil
 		}
-		if then.PlanID != s.PlanID && !s.follows(then.PlanID, then.wholePlan()) {
+		if then.PlanID != s.PlanID && !s.follows(then.PlanID, then.Plan) {
 			delete(s.known, then.PlanID) // its entry has another version, which must stay
 		}
-		if then.PlanID != s.PlanID || len(then.Plan.Topics) != len(s.Plan.Topics) || (then.today.whole != nil) != s.EditsToday() {
+		if then.PlanID != s.PlanID || len(then.Plan.Topics) != len(s.Plan.Topics) || view.IsChange(then.Plan) != view.IsChange(s.Plan) {
 			s.renumberRows()
 		}
 		s.replace(then.State)

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
@@ -37,6 +38,7 @@ type KeptPlan struct {
 	Topics  int       `json:"topics"`
 	Title   string    `json:"title"`
 	Refused bool      `json:"refused,omitempty"` // only the browser tab has this version, because the storage was full
+	planNotes
 }
 
 // keeper keeps plans until the user deletes them. A browser tab replaces only a stored plan that it has itself read or written.
@@ -84,6 +86,7 @@ func (s *Store) restoreSession(record string) {
 	}
 	s.openPlan(plan, about.ID)
 	s.known[about.ID] = file
+	s.notes = cmp.Or(about.planNotes, s.notes)
 	if about.Refused {
 		s.savedPlan, s.lookedAt = nil, nil
 		s.unkept, s.notKept = true, true
@@ -157,11 +160,11 @@ func (s *Store) Keep() {
 	if s.hasPartition {
 		s.session.Set(sessionPartition, s.PartitionAddress())
 	}
-	if !s.unkept && s.inSession == s.wholePlan() {
+	if !s.unkept && s.inSession == s.Plan {
 		return
 	}
 	s.session.Remove(sessionPlan) // a failed write must not leave an older plan
-	s.inSession = s.wholePlan()
+	s.inSession = s.Plan
 	s.notKept = false
 	if len(s.Plan.Files) > 0 {
 		return
@@ -174,7 +177,7 @@ func (s *Store) Keep() {
 }
 
 func (s *Store) aboutPlan() KeptPlan {
-	return KeptPlan{ID: s.PlanID, Time: time.Now(), Topics: len(s.wholePlan().Topics), Title: titleOf(s.wholePlan()), Refused: s.notKept}
+	return KeptPlan{ID: s.PlanID, Time: time.Now(), Topics: len(s.Plan.Topics), Title: titleOf(s.Plan), Refused: s.notKept, planNotes: s.notes}
 }
 
 func (s *Store) record(about KeptPlan) string {
@@ -190,7 +193,7 @@ func (s *Store) keepPlan() bool {
 	}
 	file := s.writtenPlan().File
 	isNew := !slices.Contains(s.local.Keys(), keptPrefix+s.PlanID)
-	if isNew && (sameValues(s.wholePlan(), s.lookedAt) || isSample(s.wholePlan())) || !isNew && file == s.known[s.PlanID] {
+	if isNew && s.notes.Change == "" && (sameValues(s.Plan, s.lookedAt) || isSample(s.Plan)) || !isNew && file == s.known[s.PlanID] {
 		return true
 	}
 	about := s.aboutPlan()
@@ -207,7 +210,7 @@ func (s *Store) DeleteKept(id string) {
 	s.deleted = s.local.Get(keptPrefix + id)
 	s.local.Remove(keptPrefix + id)
 	if id == s.PlanID && !s.notKept {
-		s.lookedAt = s.wholePlan()
+		s.lookedAt = s.Plan
 	}
 	s.Keep() // the open plan may fit now
 	s.listKept()
@@ -249,7 +252,7 @@ func (s *Store) TakeLastAddress() string {
 
 // SavePlan passes the file of the plan to a function. The plan then counts as saved.
 func (s *Store) SavePlan(write func(file string)) {
-	plan := s.wholePlan()
+	plan := s.Plan
 	done := func(saved *view.SavedPlan) {
 		if saved.Error != "" {
 			s.LinkProblems = []string{fmt.Sprintf("The plan was not saved. %s.", saved.Error)}
@@ -267,5 +270,5 @@ func (s *Store) SavePlan(write func(file string)) {
 
 // IsUnsaved reports whether the plan has changes that neither the browser nor a file keeps.
 func (s *Store) IsUnsaved() bool {
-	return (len(s.Plan.Files) > 0 || s.notKept) && !sameValues(s.wholePlan(), s.savedPlan)
+	return (len(s.Plan.Files) > 0 || s.notKept) && !sameValues(s.Plan, s.savedPlan)
 }

@@ -13,10 +13,14 @@ import (
 func titleOf(plan *view.Document) string {
 	const mostNames = 3
 	var words []string
-	for _, row := range plan.Topics[:min(len(plan.Topics), mostNames)] {
+	topics := plan.Topics
+	if plan.Baseline != nil {
+		topics = view.TopicsOf(plan)
+	}
+	for _, row := range topics[:min(len(topics), mostNames)] {
 		words = append(words, strings.TrimSpace(view.Clip(row.Label())+" "+view.Clip(row.Settings.Get(PerTopic))))
 	}
-	for _, p := range plan.Cluster.Only(link.Service, "brokers", "disk").Without(plan.Question) {
+	for _, p := range plan.Cluster.Only(link.Service, "brokers", "disk", view.UsedKey).Without(plan.Question) {
 		words = append(words, p.Key+"="+view.Clip(p.Value))
 	}
 	if plan.Baseline != nil {

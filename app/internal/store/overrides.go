@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
@@ -18,13 +19,23 @@ import (
 var planOptions = slices.DeleteFunc(
 	slices.Concat(link.SizingKeys, link.InstanceKeys, link.QuestionKeys, []string{link.ClusterPolicy, link.ClusterFiles, link.ClusterMaps, link.ClusterSeed, view.FactorKey}),
 	func(key string) bool {
-		return key == link.SolveFor || key == link.SolveTopic || key == link.ServiceTopics
+		return key == link.SolveFor || key == link.SolveTopic || key == link.ServiceTopics || key == "today.state" // a plan has [view.SteadyKey]
 	})
 
 // IsClusterKey reports whether the cluster of a plan can have a key.
 func IsClusterKey(key string) bool {
 	return IsSetting(key) && key != view.NameKey || slices.Contains(planOptions, key)
 }
+
+// ClusterKeys returns the settings that the cluster of a plan can have, in alphabetical order.
+var ClusterKeys = sync.OnceValue(func() []string {
+	keys := []string{link.ClusterPolicy}
+	for _, row := range calc.Settings() {
+		keys = append(keys, row.Key)
+	}
+	slices.Sort(keys)
+	return keys
+})
 
 // OverridesText returns the text of some settings. A value that contains an equals sign is quoted.
 func OverridesText(settings view.Pairs) string {

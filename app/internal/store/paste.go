@@ -29,10 +29,16 @@ func (s *Store) PastedTopics(read *view.PlanPaste, forAll view.Pairs) []view.Row
 		}
 		if row < 0 || isSample { // a topic of an example only has the same name
 			topic.Settings = link.Override(missing, topic.Settings)
-			*topic = withMeasuredRetention(*topic, defaults)
+			if s.Plan.Baseline == nil {
+				*topic = withMeasuredRetention(*topic, defaults)
+			}
 			continue
 		}
 		own := s.Plan.Topics[row]
+		if s.Plan.Baseline != nil { // the topic keeps both of its values
+			topic.Settings = link.Override(slices.DeleteFunc(missing, func(p view.Pair) bool { return own.Settings.Get(p.Key) != "" }), topic.Settings)
+			continue
+		}
 		for k := range missing {
 			missing[k].Value = cmp.Or(ValuesOf(own).Get(missing[k].Key), missing[k].Value)
 		}
@@ -61,8 +67,11 @@ func measuredWith(own, pasted view.Row, missing view.Pairs, defaults func(string
 func (s *Store) PastedFields(read *view.PlanPaste) view.Pairs {
 	fields := slices.Clone(read.Cluster)
 	for i, f := range fields {
-		if len(s.Plan.Topics) == 1 && link.IsTopicSetting(f.Key) {
+		if len(s.Plan.Topics) == 1 && link.IsTopicSetting(f.Key) && (s.Plan.Baseline == nil || !s.HasSampleTopics()) {
 			fields[i].Key = view.RowField(0, f.Key)
+		}
+		if s.Plan.Baseline != nil && !view.IsGoal(f.Key) {
+			fields[i].Key = view.TodayField(fields[i].Key)
 		}
 	}
 	return fields
@@ -97,10 +106,14 @@ func (s *Store) MatchTopics(pasted []view.Row) []int {
 }
 
 // AddTopics adds pasted topics, and sets the fields that came with them. A topic with the name of a row updates that row,
-// which keeps its other values.
+// which keeps its other values. In a typed change, they are values of today.
 func (s *Store) AddTopics(pasted []view.Row, fields view.Pairs) {
 	s.editPlan("", func(plan *view.Document) {
 		s.setFields(plan, fields)
+		if plan.Baseline != nil {
+			columnsOf(plan).pasteToday(pasted)
+			return
+		}
 		for i, row := range s.MatchTopics(pasted) {
 			if row >= 0 {
 				plan.Topics[row] = updated(plan.Topics[row], pasted[i])
@@ -115,9 +128,16 @@ func (s *Store) AddTopics(pasted []view.Row, fields view.Pairs) {
 // ReplaceTopics is like [Store.AddTopics], but removes all rows first.
 func (s *Store) ReplaceTopics(pasted []view.Row, fields view.Pairs) {
 	s.editPlan("", func(plan *view.Document) {
+		if plan.Baseline != nil && isSample(s.Plan) { // the cluster of an example is not the user's
+			*plan = EmptyChange()
+		}
 		s.setFields(plan, fields)
-		if plan.Topics = nil; isSample(s.Plan) { // the cluster of an example is not the user's
-			plan.Baseline, plan.Cluster = nil, plan.Cluster.Without(view.FactorKey)
+		plan.Topics = nil
+		if plan.Baseline != nil {
+			c := columnsOf(plan)
+			c.baseline().Topics = nil
+			c.pasteToday(pasted)
+			return
 		}
 		for i, row := range s.MatchTopics(pasted) {
 			if plan.Topics = appendNamed(plan.Topics, pasted[i]); row >= 0 {
@@ -127,6 +147,46 @@ func (s *Store) ReplaceTopics(pasted []view.Row, fields view.Pairs) {
 		}
 	})
 	s.renumberRows()
+}
+
+// AddNewTopics adds pasted topics to a change, as ones that do not exist today.
+func (s *Store) AddNewTopics(pasted []view.Row) {
+	s.editPlan("", func(plan *view.Document) {
+		plan.Topics = view.TopicsOf(plan)
+		for _, topic := range pasted {
+			plan.Topics = appendNamed(plan.Topics, topic)
+		}
+	})
+	s.renumberRows()
+}
+
+// pasteToday enters topics into the column Today.
+func (c *columns) pasteToday(pasted []view.Row) {
+	rows, rowsToday := view.MatchRows(view.TopicsOf(c.Plan), pasted), view.MatchRows(c.baseline().Topics, pasted)
+	for i, was := range rowsToday {
+		if was >= 0 && rows[i] < 0 { // the change removes it
+			c.baseline().Topics[was] = updated(c.baseline().Topics[was], pasted[i])
+		}
+	}
+	for i, topic := range pasted {
+		switch {
+		case rows[i] >= 0:
+			c.replaceToday(rows[i], updated(view.Row{Settings: c.Today(rows[i])}, topic).Settings)
+		case rowsToday[i] < 0:
+			if topic.Name == "" {
+				topic.Name = c.unusedName()
+			}
+			c.appendToday(topic)
+		}
+	}
+}
+
+// PastedDefaults returns the values that are proposed for the columns which a pasted table lacks.
+func (s *Store) PastedDefaults() view.Pairs {
+	if c := columnsOf(s.Plan); c != nil {
+		return view.Pairs{{Key: replicasKey, Value: c.usualReplicas()}}
+	}
+	return ValuesOf(s.Plan.Topics[len(s.Plan.Topics)-1]).Only(replicasKey)
 }
 
 func appendNamed(rows []view.Row, row view.Row) []view.Row {

@@ -22,7 +22,7 @@ type storedPin struct {
 // PinAnswer pins the answer to the open plan. The pin outlasts a reload, unless the plan is that of a running cluster.
 func (s *Store) PinAnswer(answer *view.Plan) {
 	s.Unpin()
-	s.Pin = &Pin{s.wholePlan(), answer.Headline.String(), map[string]string{}}
+	s.Pin = &Pin{s.Plan, answer.Headline.String(), map[string]string{}}
 	for _, c := range answer.Cases {
 		if c.Drawing != "" {
 			s.Pin.Figures[c.ID] = c.Figure

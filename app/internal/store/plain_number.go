@@ -63,7 +63,7 @@ func (s *Store) Typed(field, key, text string, shown ...string) string {
 		for _, before := range shown {
 			t.text, t.unit = cmp.Or(t.text, before), cmp.Or(t.unit, unitIn(key, before))
 		}
-		if key == PerTopic && view.IsFactor(t.text) && s.ShowsPlan() && view.HasToday(s.Plan) {
+		if key == PerTopic && view.IsFactor(t.text) && !strings.Contains(t.text, "%") && s.ShowsPlan() && view.HasToday(s.Plan) {
 			t.unit = "x" //text:no
 		}
 	}

@@ -36,12 +36,19 @@ func NewPlan() view.Document {
 }
 
 // IsNewPlan reports whether the plan equals [NewPlan].
-func (s *Store) IsNewPlan() bool { return len(s.Plan.Topics) == 1 && s.wholePlan().Equal(NewPlan()) }
+func (s *Store) IsNewPlan() bool { return len(s.Plan.Topics) == 1 && s.Plan.Equal(NewPlan()) }
+
+// addBlankRows gives a row to each side of a plan that has none.
+func addBlankRows(plan *view.Document) {
+	for _, side := range []*view.Document{plan, plan.Baseline} {
+		if side != nil && len(side.Topics) == 0 {
+			side.Topics = []view.Row{{}}
+		}
+	}
+}
 
 func (s *Store) setPlan(plan view.Document) {
-	if len(plan.Topics) == 0 {
-		plan.Topics = []view.Row{{}}
-	}
+	addBlankRows(&plan)
 	if plan.Question != s.Plan.Question || plan.ChosenRow() != s.Plan.ChosenRow() {
 		s.Solved = nil
 	}
@@ -62,15 +69,14 @@ func (s *Store) editPlan(gesture string, edit func(*view.Document)) {
 	plan.Topics = slices.Clone(plan.Topics)
 	edit(&plan)
 	updateChoice(&plan, s.Plan)
-	updateAge(&plan, s.Plan)
+	withdrawSteady(&plan, s.Plan)
+	addBlankRows(&plan)
 	if !plan.Equal(*s.Plan) {
-		before := s.Plan
 		s.remember(gesture)
-		if s.setPlan(plan); s.EditsToday() {
-			s.today = s.today.following(before, s.Plan)
-		}
+		s.setPlan(plan)
 		s.Edited, s.unkept = true, true
 	}
+	s.forgetTyped(gesture)
 }
 
 // SetFields enters texts into fields of the Plan tab. Empty text clears a field.
@@ -79,13 +85,14 @@ func (s *Store) SetFields(gesture string, fields ...view.Pair) {
 }
 
 func (s *Store) setFields(plan *view.Document, fields view.Pairs) {
+	change := columnsOf(plan)
 	for _, f := range fields {
 		switch row, key := view.ParseField(f.Key); {
 		case s.IsLocked(SettingOfField(key)) || row >= len(plan.Topics):
+		case change != nil:
+			change.set(f.Key, f.Value)
 		case row < 0:
 			plan.Cluster = plan.Cluster.With(key, f.Value)
-		case plan.Baseline != nil:
-			setChangedField(plan, row, key, f.Value)
 		default:
 			plan.Topics[row] = withField(plan.Topics[row], key, f.Value)
 		}
@@ -99,15 +106,31 @@ func (s *Store) Enter(field, text string) {
 		if s.IsSolved(field) && !isPremise {
 			plan.Question = view.Fit
 		}
-		if isMeasured(plan, field, text) {
-			text = ""
-		}
-		s.setFields(plan, view.Pairs{{Key: field, Value: text}})
+		s.enter(plan, field, text)
 		if field == link.Survive && text == "rack" && lacksRacks(plan) {
 			const usualRacks = 3
-			s.setFields(plan, view.Pairs{{Key: link.Racks, Value: strconv.Itoa(min(usualRacks, max(s.hardware().brokers, 2)))}})
+			s.setFields(plan, view.Pairs{{Key: view.TodayField(link.Racks), Value: strconv.Itoa(min(usualRacks, max(s.hardware().brokers, 2)))}})
 		}
 	})
+}
+
+func (s *Store) enter(plan *view.Document, field, text string) {
+	row, key := view.ParseField(field)
+	switch isChange := view.IsChange(plan); {
+	case !isChange && isMeasured(plan, field, text):
+		text = ""
+	case !isChange || s.IsLocked(key) || row >= len(view.TopicsOf(plan)):
+	case key == view.NameKey:
+		// Rows are matched by name, and a half-typed name may be that of another topic. So each key starts from the first name.
+		if s.history.key == field {
+			first := s.history.past[len(s.history.past)-1].Plan
+			plan.Topics, plan.Baseline = slices.Clone(first.Topics), first.Baseline
+		}
+	case strings.TrimSpace(text) == "" && !view.IsTodayField(field) && !view.IsGoal(key):
+		columnsOf(plan).setTry(row, key, "")
+		return
+	}
+	s.setFields(plan, view.Pairs{{Key: field, Value: text}})
 }
 
 // isMeasured reports whether a text restores the value that the files show for a field, so that it is a measurement again.
@@ -131,6 +154,9 @@ func lacksRacks(plan *view.Document) bool {
 
 // IsSolved reports whether a field shows the solution, in place of what was entered.
 func (s *Store) IsSolved(field string) bool {
+	if view.IsTodayField(field) {
+		return false
+	}
 	if row, key := view.ParseField(field); row >= 0 {
 		return s.Solved.Get(view.RowField(row, SettingOfField(key))) != ""
 	}
@@ -159,14 +185,15 @@ func (s *Store) UsesSolution() bool {
 	})
 }
 
-// AddTopic adds a topic with the partition count and the replication factor of the last one, or of the largest in a running cluster,
-// whose last may be tiny. It has no throughput, because only the user knows that.
+// AddTopic adds a topic with the partition count and the replication factor of the last one, or with the usual replicas in a change.
+// It has no throughput, because only the user knows that.
 func (s *Store) AddTopic() {
 	s.editPlan("", func(plan *view.Document) {
-		last := plan.Topics[len(plan.Topics)-1]
-		if last.Today != nil {
-			last = plan.Topics[0]
+		if c := columnsOf(plan); c != nil {
+			plan.Topics = append(view.TopicsOf(plan), view.Row{Name: c.unusedName(), Settings: view.Pairs{{Key: replicasKey, Value: c.usualReplicas()}}})
+			return
 		}
+		last := plan.Topics[len(plan.Topics)-1]
 		plan.Topics = append(plan.Topics, view.Row{Name: unusedName(plan.Topics), Settings: ValuesOf(last).Only("partitions", "replication.factor")})
 	})
 }

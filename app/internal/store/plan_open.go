@@ -25,13 +25,15 @@ func sameValues(a, b *view.Document) bool {
 // isSample reports whether a plan has the values of the new plan, or of an example.
 func isSample(plan *view.Document) bool {
 	isExample := func(e Example) bool { return sameValues(plan, new(openedExamples()[e].plan)) }
-	return sameValues(plan, new(NewPlan())) || slices.ContainsFunc(PlanExamples, isExample)
+	return sameValues(plan, new(NewPlan())) || sameValues(plan, new(EmptyChange())) || slices.ContainsFunc(PlanExamples, isExample)
 }
 
 // HasSampleTopics reports whether nobody has entered the topics, so that pasted ones replace them.
 func (s *Store) HasSampleTopics() bool {
-	isDeclared := s.wholePlan().Baseline != nil
-	return isSample(s.wholePlan()) || !isDeclared && sameValues(&view.Document{Topics: s.Plan.Topics}, &view.Document{Topics: NewPlan().Topics})
+	if s.Plan.Baseline != nil {
+		return isSample(s.Plan) || view.TopicsOf(s.Plan) == nil && view.TopicsOf(s.Plan.Baseline) == nil
+	}
+	return isSample(s.Plan) || sameValues(&view.Document{Topics: s.Plan.Topics}, &view.Document{Topics: NewPlan().Topics})
 }
 
 // OpenPlan shows another plan, in one undo step. Both are among the kept plans afterwards, unless [Store.AsksToDiscard].
@@ -89,7 +91,10 @@ func (s *Store) openAsKept(plan view.Document) {
 
 func (s *Store) openPlan(plan view.Document, id string) {
 	s.remember("")
-	s.PlanID, s.today = id, todayEditor{}
+	s.PlanID, s.notes = id, planNotes{Example: exampleFields(&plan)}
+	if i := slices.IndexFunc(s.Kept, func(k KeptPlan) bool { return k.ID == id }); i >= 0 {
+		s.notes = s.Kept[i].planNotes
+	}
 	s.unkept, s.notKept = false, false
 	s.planFilesID = 0
 	if len(plan.Files) > 0 {
@@ -113,8 +118,8 @@ func (s *Store) reopen(id string) bool {
 	then, found := s.history.lastWithPlan(id)
 	if found {
 		s.leavePlan(func() {
-			s.openPlan(*then.wholePlan(), id)
-			s.savedPlan, s.lookedAt = then.savedPlan, then.lookedAt
+			s.openPlan(*then.Plan, id)
+			s.savedPlan, s.lookedAt, s.notes = then.savedPlan, then.lookedAt, then.notes
 			s.unkept = true
 		})
 	}

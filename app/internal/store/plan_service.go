@@ -18,6 +18,7 @@ func (s *Store) RunOn(service, servicePlan string) {
 		service = ""
 	}
 	s.editPlan("", func(plan *view.Document) {
+		defer moveTodayToo(plan, s.Plan)
 		plan.Cluster = plan.Cluster.With(link.Service, service).With(link.Plan, servicePlan)
 		instance := view.InstanceOf(plan.Cluster.Only(link.Service, link.Plan))
 		before, scope := view.InstanceOf(s.Plan.Cluster).Limits().Scope, instance.Limits().Scope
@@ -51,6 +52,15 @@ func (s *Store) RunOn(service, servicePlan string) {
 			plan.Cluster = plan.Cluster.Without(option.Key)
 		}
 	})
+}
+
+// moveTodayToo lets today's typed cluster run on the same service as its change, if it did before an edit.
+func moveTodayToo(plan, before *view.Document) {
+	if plan.Baseline == nil || plan.Baseline.Cluster.Get(link.Service) != before.Cluster.Get(link.Service) {
+		return
+	}
+	today := columnsOf(plan).baseline()
+	today.Cluster = view.WithChanges(today.Cluster, differences(before.Cluster, plan.Cluster).Only(link.InstanceKeys...))
 }
 
 // raiseReplication gives each topic at least the replication factor that all plans of a service require.

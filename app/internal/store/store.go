@@ -31,7 +31,7 @@ type input struct {
 	sample       []string     // see [observationsOfExample]
 
 	Plan        *view.Document // replaced by each change
-	today       todayEditor
+	notes       planNotes
 	PlanID      string // stays while the plan is edited
 	planFilesID int
 	savedPlan   *view.Document // the version that was last opened or saved as a file
@@ -69,10 +69,11 @@ type Store struct {
 	LinkProblems []string
 	Recent       []string // the links that the user copied, newest first
 
-	homePlan *view.Document // of an embedding page
-	linked   *view.Document // the plan that planLink was made from
-	planLink link.State
-	tooLong  bool // the plan's link was, when the address was last written
+	leftPlanID string         // of the plan with files that was left for a new cluster
+	homePlan   *view.Document // of an embedding page
+	linked     *view.Document // the plan that planLink was made from
+	planLink   link.State
+	tooLong    bool // the plan's link was, when the address was last written
 
 	history     history
 	typing      typing
@@ -262,7 +263,9 @@ func (s *Store) ShowsFiles() bool {
 }
 
 // IsLocked reports whether the user cannot change a setting.
-func (s *Store) IsLocked(key string) bool { return slices.Contains(s.Locked, RowKey(key)) }
+func (s *Store) IsLocked(key string) bool {
+	return slices.Contains(s.Locked, RowKey(key)) || key == view.FactorKey && s.IsLocked(PerTopic)
+}
 
 // RowKey returns the topic setting that a broker key belongs to, or key itself.
 func RowKey(key string) string {

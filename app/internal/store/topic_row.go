@@ -181,6 +181,9 @@ func MissingRetention(row view.Row, defaults func(string) string) string {
 // WithMeasuredRetentions writes out what a link or a file means by a measured size: it was measured with the topic's
 // retention. A later edit of that retention then changes the disks, and not the throughput that explains the size.
 func WithMeasuredRetentions(plan view.Document) view.Document {
+	if plan.Baseline != nil { // today's values explain the sizes
+		return plan
+	}
 	defaults := TopicDefaults(&plan)
 	plan.Topics = slices.Clone(plan.Topics)
 	for i, row := range plan.Topics {

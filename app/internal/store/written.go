@@ -12,7 +12,7 @@ type writer struct {
 
 // writtenPlan returns the file and the link of the open plan.
 func (s *Store) writtenPlan() view.WrittenPlan {
-	if plan := s.wholePlan(); s.writtenOf != plan {
+	if plan := s.Plan; s.writtenOf != plan {
 		s.writtenOf, s.written = plan, view.WritePlan(*plan)
 	}
 	return s.written
@@ -22,7 +22,7 @@ func (s *Store) writtenPlan() view.WrittenPlan {
 // next key. If the plan changes meanwhile, it writes that one.
 func (s *Store) WhenWritten(then func()) {
 	const manyTopics = 30
-	switch plan := s.wholePlan(); {
+	switch plan := s.Plan; {
 	case IsAsking(s, view.WrittenPlanPanel):
 	case len(plan.Topics) < manyTopics || len(plan.Files) > 0 || s.writtenOf == plan || s.askedOf == plan || s.stopped: // the worker may have failed
 		then()

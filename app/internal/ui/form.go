@@ -31,6 +31,9 @@ func Input(id, name, text string, attributes ...string) Node {
 // LikeAttribute names the setting whose units a text field has, if the field's own name is no setting.
 const LikeAttribute = "data-like"
 
+// UnitAttribute has a value whose unit a plain number gets in an empty text field.
+const UnitAttribute = "data-unit-of"
+
 // Slider returns a range input. spoken is its value in words.
 func Slider(id, label string, w view.Window, step, at view.Millis, spoken string) Node {
 	return El("input", controlled(id, id, Int(at)), Attrs{"type", "range", "aria-label", label, "aria-valuetext", spoken,

@@ -1,7 +1,9 @@
 package view
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc/link"
 )
@@ -10,9 +12,31 @@ import (
 
 // Keys of a plan's cluster.
 const (
-	FactorKey = "throughput.factor" // multiplies the throughput of today's topics
-	UsedKey   = "disk.used"         // of a typed baseline: the usage of its disks, in place of its topics
+	FactorKey    = "throughput.factor" // multiplies the throughput of today's topics
+	UsedKey      = "disk.used"         // the usage of today's disks
+	SteadyKey    = "today"             // with [SteadyState], it confirms that this usage is steady
+	TriedKey     = "tried"             // lists the keys whose Try has the value that applies anyway; a row has it among its origins
+	DiskTodayKey = "disk.today"        // the size of today's disks, if the files lack it and Try has another
 )
+
+// SteadyState is the value of [SteadyKey].
+const SteadyState = "steady-state"
+
+// goalKeys say what is asked about a change, so they have neither a Today nor a Try.
+var goalKeys = slices.Concat(link.QuestionKeys, []string{
+	link.Survive, link.MaxUsage, link.DiskPrice, "horizon", link.ClusterSeed, link.ClusterFiles, link.ClusterMaps, link.ClusterSteps, SteadyKey,
+})
+
+// IsGoal reports whether a key of the cluster has one value for both sides of a change.
+func IsGoal(key string) bool { return slices.Contains(goalKeys, key) }
+
+const todayPrefix = "today:" //text:no
+
+// TodayField returns the name of a field in the column Today. Try has the plain name.
+func TodayField(name string) string { return todayPrefix + name }
+
+// IsTodayField reports whether a name is a [TodayField].
+func IsTodayField(name string) bool { return strings.HasPrefix(name, todayPrefix) }
 
 // HasToday reports whether a plan starts from a running cluster, which was either typed or read from files.
 func HasToday(d *Document) bool { return d.Baseline != nil || len(d.Today) > 0 }
@@ -32,37 +56,183 @@ func MatchRows(earlier, rows []Row) []int {
 	return matches
 }
 
-// Change is a plan beside the cluster that it starts from.
+// TopicsOf returns the rows of one side of a change. A plan always has a row, so a lone blank one stands for none.
+func TopicsOf(d *Document) []Row {
+	if len(d.Topics) == 1 && d.Topics[0].Name == "" && len(d.Topics[0].Settings)+len(d.Topics[0].Today) == 0 {
+		return nil
+	}
+	return d.Topics
+}
+
+// Change reads a plan as the columns Today and Try.
 type Change struct {
-	Before Document
-	Rows   []int // as in [MatchRows]
+	Plan *Document
+	Rows []int // in a typed baseline, as in [MatchRows]
 }
 
-// ChangeOf returns nil unless a plan has a cluster of today.
+// IsChange reports whether a plan has today's topics, or their usage, beside the changed ones.
+func IsChange(d *Document) bool {
+	return d.Baseline != nil || len(d.Today) > 0 && slices.ContainsFunc(d.Topics, func(r Row) bool { return len(r.Today) > 0 })
+}
+
+// ChangeOf returns nil unless [IsChange].
 func ChangeOf(d *Document) *Change {
-	before, ok := d.BeforeChange()
-	if !ok {
-		return nil
+	switch {
+	case d.Baseline != nil:
+		return &Change{d, MatchRows(TopicsOf(d.Baseline), TopicsOf(d))}
+	case IsChange(d):
+		return &Change{Plan: d}
 	}
-	return &Change{before, MatchRows(before.Topics, d.Topics)}
+	return nil
 }
 
-// Today returns a row as it is today, or nil if it is new. c may be nil.
-func (c *Change) Today(row int) *Row {
-	if c == nil || c.Rows[row] < 0 {
-		return nil
+// IsTyped reports whether the user has entered today's cluster. Otherwise files show it.
+func (c *Change) IsTyped() bool { return c.Plan.Baseline != nil }
+
+// Exists reports whether a topic is there today. [ClusterRow] always is. c may be nil.
+func (c *Change) Exists(row int) bool {
+	switch {
+	case c == nil:
+		return false
+	case row == ClusterRow:
+		return true
+	case c.IsTyped():
+		return row < len(c.Rows) && c.Rows[row] >= 0
 	}
-	return &c.Before.Topics[c.Rows[row]]
+	return len(c.Plan.Topics[row].Today) > 0
 }
 
-// OnlyMovesReplicas reports whether a plan differs from today, and only in its brokers, its disks or its placement.
-func (c *Change) OnlyMovesReplicas(d *Document) bool {
-	hardware := []string{"brokers", link.Racks, LogDirs, "volumes", "disk", PlacementKey, link.Survive}
-	before, after := c.Before, *d
-	before.Question, after.Baseline = after.Question, nil
-	if before.Equal(after) {
-		return slices.Contains(hardware, d.Question)
+// Today returns the values of a topic or of the cluster that were typed as today's, or that the files show.
+func (c *Change) Today(row int) Pairs {
+	switch {
+	case !c.Exists(row):
+		return nil
+	case c.IsTyped() && row == ClusterRow:
+		return c.Plan.Baseline.Cluster
+	case c.IsTyped():
+		return c.Plan.Baseline.Topics[c.Rows[row]].Settings
+	case row == ClusterRow:
+		return c.Plan.Today
 	}
-	before.Cluster, after.Cluster = before.Cluster.Without(hardware...), after.Cluster.Without(hardware...)
-	return before.Equal(after)
+	return c.Plan.Topics[row].Today
+}
+
+// Entered returns the plan's own values of a topic or of the cluster, and the pairs that may have its [TriedKey].
+func (c *Change) Entered(row int) (values, marks *Pairs) {
+	if row == ClusterRow {
+		return &c.Plan.Cluster, &c.Plan.Cluster
+	}
+	return &c.Plan.Topics[row].Settings, &c.Plan.Topics[row].Origins
+}
+
+// Keys returns the keys that a topic or the cluster has in either column.
+func (c *Change) Keys(row int) (keys []string) {
+	entered, _ := c.Entered(row)
+	for _, p := range slices.Concat(c.Today(row), *entered) {
+		if p.Key != TriedKey && p.Key != DiskTodayKey && !IsGoal(p.Key) && !slices.Contains(keys, p.Key) {
+			keys = append(keys, p.Key)
+		}
+	}
+	return keys
+}
+
+// Entry is a setting in both columns.
+type Entry struct {
+	Today, Try string
+	Follows    string // the Try of all topics, if it applies to this topic for lack of an own one
+	Removed    bool   // the change returns it to its default
+}
+
+// IsChanged reports whether the setting has a change of its own.
+func (e Entry) IsChanged() bool { return e.Try != "" || e.Removed }
+
+// Entry returns a setting of a topic or of the cluster.
+func (c *Change) Entry(row int, key string) Entry {
+	entered, marks := c.Entered(row)
+	e, now := Entry{Today: c.Today(row).Get(key)}, entered.Get(key)
+	isMarked := slices.Contains(strings.Split(marks.Get(TriedKey), ","), key)
+	holder := c.Completion(row, key)
+	if holder != "" {
+		e.Today = cmp.Or(entered.Get(holder), e.Today)
+	}
+	switch forAll := c.ForAll(row, key); {
+	case holder == key:
+	case forAll != "":
+		if !c.IsTyped() {
+			now = cmp.Or(now, c.Today(row).Get(key))
+		}
+		if now == "" || now == forAll && !isMarked {
+			e.Follows = forAll
+		} else {
+			e.Try = now
+		}
+	case now == "":
+		isReplaced := (key == "produce" || key == "topic.produce") && len(entered.Only("produce", "topic.produce")) > 0
+		e.Removed = c.IsTyped() && e.Today != "" && !isReplaced && key != UsedKey
+	case now != e.Today || isMarked:
+		e.Try = now
+	}
+	return e
+}
+
+// AllTopicsKeys are the settings whose Try for all topics replaces each topic's value of today, as after --with.
+var AllTopicsKeys = []string{"retention.ms", "replication.factor"}
+
+// ForAll returns the Try of all topics for one of [AllTopicsKeys], or "" if that cannot apply to a topic.
+func (c *Change) ForAll(row int, key string) string {
+	if row == ClusterRow || !slices.Contains(AllTopicsKeys, key) || c.Plan.Cluster.Get(key) == "" || !c.Exists(row) {
+		return ""
+	}
+	if key == "retention.ms" && c.Today(row).Get("cleanup.policy") == "compact" {
+		return ""
+	}
+	if c.IsTyped() {
+		return c.Entry(ClusterRow, key).Try
+	}
+	return c.Plan.Cluster.Get(key)
+}
+
+// Completion returns the key that holds today's value of a setting which the files leave to the user, or "". If that is the setting
+// itself, it has the same value after the change.
+func (c *Change) Completion(row int, key string) string {
+	if c.IsTyped() || !c.Exists(row) {
+		return ""
+	}
+	rows := c.Plan.Topics
+	if row != ClusterRow {
+		rows = rows[row : row+1]
+	}
+	switch entered, _ := c.Entered(row); {
+	case key == "retention.ms" && slices.ContainsFunc(rows, Row.LacksRetention):
+		return MeasuredRetention
+	case key == "disk" && entered.Get(DiskTodayKey) != "":
+		return DiskTodayKey
+	case c.completesFiles(row, key):
+		return key
+	}
+	return ""
+}
+
+// completesFiles asks the core whether it would take a value as today's.
+func (c *Change) completesFiles(row int, key string) bool {
+	value := Pairs{{Key: key, Value: "1"}}
+	probe := Document{Today: c.Plan.Today, Cluster: value, Topics: []Row{{Today: c.Today(row), Settings: value}}}
+	before, _ := probe.BeforeChange()
+	if row == ClusterRow {
+		return before.Cluster.Get(key) != ""
+	}
+	return before.Topics[0].Settings.Get(key) != ""
+}
+
+// Removed returns the indexes of the topics in a typed baseline that the change deletes.
+func (c *Change) Removed() (rows []int) {
+	if !c.IsTyped() {
+		return nil
+	}
+	for was, row := range MatchRows(TopicsOf(c.Plan), TopicsOf(c.Plan.Baseline)) {
+		if row < 0 {
+			rows = append(rows, was)
+		}
+	}
+	return rows
 }

@@ -29,8 +29,17 @@ const rowPrefix = "topics." //text:no
 // RowField returns the name of a topic's field. That of a field of the cluster is its key.
 func RowField(row int, key string) string { return rowPrefix + strconv.Itoa(row) + "." + key }
 
-// ParseField is the inverse of [RowField].
+// FieldName returns the name of a field of a topic, or of [ClusterRow].
+func FieldName(row int, key string) string {
+	if row == ClusterRow {
+		return key
+	}
+	return RowField(row, key)
+}
+
+// ParseField is the inverse of [FieldName], for either column of a change.
 func ParseField(name string) (row int, key string) {
+	name = strings.TrimPrefix(name, todayPrefix)
 	rest, isRow := strings.CutPrefix(name, rowPrefix)
 	number, key, _ := strings.Cut(rest, ".")
 	row, err := strconv.Atoi(number)
@@ -92,6 +101,9 @@ type SavedPlan struct{ File, Error string }
 
 // ScanPlanPanel starts a plan from the request's files, whose replicas stay where they are.
 var ScanPlanPanel = Panel[ScanPlan]{Name: "scan-plan"}
+
+// FileTopicsPanel has the rows of all topics that the request's files show, so that a removed one can be restored.
+var FileTopicsPanel = Panel[[]Row]{Name: "file-topics", Background: true}
 
 // ScanPlan is a plan that changes nothing yet. Its Document lacks the files, which the page already has.
 type ScanPlan struct {

@@ -51,6 +51,11 @@ func (p *Plan) longTexts() (texts []*string) {
 	for i := range p.Cases {
 		texts = append(texts, &p.Cases[i].Drawing)
 	}
+	if p.Course != nil {
+		for i := range p.Course.Charts {
+			texts = append(texts, &p.Course.Charts[i].Plot)
+		}
+	}
 	return texts
 }
 

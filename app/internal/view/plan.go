@@ -95,9 +95,11 @@ type Plan struct {
 	Incomplete bool      // there is only a brief, because the load or the disk size is missing
 	LacksFixes bool      // the fixes and the pending cases were left to [PlanFixesPanel], which has the same answer
 
-	Missing *Field   `json:",omitempty"` // a value to ask for below the headline
-	Actions []Action `json:",omitempty"` // further buttons there
-	Source  string   // names the running cluster that the plan starts from, or ""
+	Missing  *Field   `json:",omitempty"` // a value to ask for below the headline
+	Needed   []string `json:",omitempty"` // the empty fields of today that a change cannot be answered without
+	IfSteady bool     `json:",omitempty"` // the verdict holds only if today's usage is steady
+	Actions  []Action `json:",omitempty"` // further buttons there
+	Source   string   // names the running cluster that the plan starts from, or ""
 
 	Placement      Words       // what the picture's sentence must add about the placement of the replicas
 	Placements     []Placement `json:",omitempty"` // the balanced one first; nil unless their figures differ
@@ -121,9 +123,9 @@ type Plan struct {
 
 	// The picture is one of these.
 	Cases  []Case
-	Course *Case  `json:",omitempty"` // beside Cases: the deciding one of a change, from today on
-	Usage  *Plot  // of a service that deletes by disk usage
-	Limits *Table // of a service without disks, or the verdicts of all services
+	Course *Course `json:",omitempty"` // beside Cases: the deciding one of a change, from today on
+	Usage  *Plot   // of a service that deletes by disk usage
+	Limits *Table  // of a service without disks, or the verdicts of all services
 
 	Breakdown []SumLine
 	Findings  []Notice
@@ -162,6 +164,7 @@ type Way struct {
 type TopicResult struct {
 	Class     string `json:",omitempty"` // its fill in the picture; "" for [OtherTopicsClass]
 	Rate      string `json:",omitempty"` // of the bytes written, as it would be typed; "" unless a factor or [HasCalculatedRate] applies
+	RateToday string `json:",omitempty"` // the same before a change; "" if it was typed
 	Rejection string `json:",omitempty"`
 }
 
@@ -189,7 +192,19 @@ type Case struct {
 	Legend    []LegendItem
 }
 
-// CourseCase is the ID of [Plan.Course].
+// Course is the fullest disk of a change over time.
+type Course struct {
+	Label  string
+	Charts []Chart // for each of [CourseWidths]
+	// UsageToday is that of the fullest disk. RateToday is the throughput of all topics, or "" if it is unknown.
+	UsageToday, RateToday string
+	Undated               string `json:",omitempty"` // the field for today's retention, if that would date the curve
+}
+
+// CourseWidths are the widths in pixels from which the style sheet shows each chart of a [Course].
+var CourseWidths = []float64{320, 480, 700}
+
+// CourseCase selects [Plan.Course] in place of a case.
 const CourseCase = "time"
 
 // SumLine is a line of the breakdown.

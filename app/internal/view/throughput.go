@@ -1,10 +1,10 @@
 package view
 
 import (
-	"regexp"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -35,7 +35,5 @@ func InRecords(throughput string) bool {
 	return err == nil && rate.Records() || strings.HasSuffix(throughput, RecordsPerSecond)
 }
 
-// IsFactor reports whether a throughput is a multiple of today's, such as 2x.
-func IsFactor(text string) bool { return factor.MatchString(text) }
-
-var factor = regexp.MustCompile(`^\s*([xX×*]\s*[\d.,/]+|[\d.,/]+\s*[xX×*])\s*$`) //text:no
+// IsFactor reports whether a throughput is relative to today's, such as 2x or +30%.
+func IsFactor(text string) bool { return answer.IsThroughputFactor(text) }

@@ -17,6 +17,7 @@ import (
 
 const (
 	actAdd     = "paste-add"
+	actAddNew  = "paste-add-new"
 	actReplace = "paste-replace"
 	statusID   = "paste-status"
 )
@@ -116,7 +117,7 @@ func (d *Dialog) startReview(read *view.PlanPaste) {
 	p := d.Page
 	d.reading, d.review = false, &review{PlanPaste: read, limit: firstRows, startsPlan: p.HasSampleTopics(),
 		corrections: view.TableCorrections{Columns: map[int]string{}, Rows: map[int]bool{}, Cells: map[int]map[int]string{}}}
-	d.review.forAll = store.ValuesOf(p.Plan.Topics[len(p.Plan.Topics)-1]).Only("replication.factor")
+	d.review.forAll = p.PastedDefaults()
 	p.Focus(d.review.firstProblem())
 }
 
@@ -163,18 +164,28 @@ func (d *Dialog) decisions(topics []view.Row) ui.Node {
 	}
 	add := view.Count(len(topics), "Add %s topic", "Add %s topics")
 	replace := view.Count(len(p.Plan.Topics), "Replace my %s topic", "Replace my %s topics")
+	addNew := ""
 	switch updates := len(slices.DeleteFunc(p.MatchTopics(topics), func(row int) bool { return row < 0 })); {
 	case d.review.Whole:
 		add, replace = "Open as a new plan", ""
 	case d.review.Table == nil && len(topics) == 0:
 		add, replace = "Use these settings", ""
+	case p.Plan.Baseline != nil && (updates == 0 || d.review.startsPlan):
+		add = view.Count(len(topics), "Add %s existing topic", "Add %s existing topics")
+		if d.review.startsPlan {
+			add, replace = "", add
+		}
+		if updates == 0 && !slices.ContainsFunc(topics, func(t view.Row) bool { return view.HasSize(t.Settings) }) {
+			addNew = view.Count(len(topics), "Add %s new topic", "Add %s new topics")
+		}
 	case d.review.startsPlan:
 		add, replace = "", view.Count(len(topics), "Plan %s topic", "Plan %s topics")
 	case updates > 0:
 		add = fmt.Sprintf("Add %d, update %d", len(topics)-updates, updates)
 		note = cmp.Or(note, view.Count(updates, "%s topic is in your plan. An update keeps its other values.", "%s topics are in your plan. An update keeps their other values."))
 	}
-	return ui.El("div.decisions", ui.El("p.cap#paste-note", note), ui.When(replace != "", button(replace, actReplace)), ui.When(add != "", button(add, actAdd)))
+	return ui.El("div.decisions", ui.El("p.cap#paste-note", note), ui.When(addNew != "", button(addNew, actAddNew)),
+		ui.When(replace != "", button(replace, actReplace)), ui.When(add != "", button(add, actAdd)))
 }
 
 // decide uses the paste, once the last correction has been read.
@@ -189,6 +200,8 @@ func (d *Dialog) decide(act string) {
 		return
 	case r.Whole:
 		p.OpenPlan(store.PastedPlan(r.PlanPaste))
+	case act == actAddNew:
+		p.AddNewTopics(topics)
 	case act == actReplace:
 		p.ReplaceTopics(topics, p.PastedFields(r.PlanPaste))
 	default:
@@ -212,7 +225,7 @@ func (d *Dialog) handleReview(e ui.Event) bool {
 	switch r := d.review; {
 	case r == nil:
 		return false
-	case e.Act == actAdd || e.Act == actReplace:
+	case e.Act == actAdd || e.Act == actAddNew || e.Act == actReplace:
 		d.decide(e.Act)
 	case e.Act == actMoreRows:
 		r.limit += moreRows

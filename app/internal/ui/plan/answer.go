@@ -12,7 +12,7 @@ import (
 // causes returns the line below the headline, and the findings that it leaves.
 func (v *View) causes() (summary view.Words, rest []view.Words) {
 	a := v.answer
-	if v.differences.count > 0 && a.Course != nil { // the list of changes says what was asked
+	if v.change != nil && !a.Incomplete { // the column Try says what was asked
 		return slices.Concat(a.Causes[:min(len(a.Causes), 1)]...), a.Causes[min(len(a.Causes), 1):]
 	}
 	if len(a.Causes) > 0 && (a.Level == view.Error || a.Level == view.Warning || v.page.Text(link.ClusterSteps) != "") {
@@ -64,7 +64,7 @@ func (v *View) fixes() ui.Node {
 		fixes = v.tried.alternatives
 	}
 	_, findings := v.causes()
-	return ui.El("section.plan-fixes#findings", v.dimmed("Fixes and warnings"), v.ways(),
+	return ui.El("section.plan-fixes#findings", v.dimmed("Fixes and warnings"), ui.Attrs{"tabindex", ui.If(v.change != nil, "-1")}, v.ways(),
 		ui.When(len(fixes) > 0, ui.El("div", ui.El("b.pill", "Try"), ui.El("ul", ui.Each(fixes, func(fix view.Action) ui.Node {
 			return ui.El("li.fix", ui.Button("", fix, "aria-pressed", ui.Bool(trying && fix.Value == v.tried.value), "aria-disabled", ui.If(!v.canFix(), "true")),
 				ui.El("span", fix.Effect, " ", ui.When(fix.Caution != "", ui.El("span.caution", ui.Icon(view.Warning), fix.Caution))))
@@ -75,13 +75,14 @@ func (v *View) fixes() ui.Node {
 		v.page.Advice("gaps", &view.Brief{Gaps: v.answer.Gaps}, v.outdated))
 }
 
+const sumTitle = "How it adds up"
+
 func (v *View) breakdown() any {
 	if len(v.answer.Breakdown) == 0 {
 		return nil
 	}
-	const title = "How it adds up"
-	return ui.El("section.adds#breakdown", v.dimmed(title), ui.Attrs{"class", ui.If(v.answer.Incomplete || v.picture() == nil, "alone")},
-		ui.El("h2", title), ui.Memo(v.drawn().Breakdown, drawSum),
+	return ui.El("section.adds#breakdown", v.dimmed(sumTitle), ui.Attrs{"class", ui.If(v.answer.Incomplete || v.picture() == nil, "alone")},
+		ui.When(v.change == nil, ui.El("h2", sumTitle)), ui.Memo(v.drawn().Breakdown, drawSum),
 		ui.When(!v.answer.Incomplete, ui.El("p.cap", "Network, CPU and memory are not sized.")))
 }
 
@@ -100,11 +101,15 @@ func (v *View) folds() any {
 	const title = "Findings and assumptions"
 	p.OpenWhen(detailID, len(p.Plan.Cluster.Only(link.QuestionKeys...)) > 0)
 	var detail any
-	if a.Limits == nil && (v.service.Scope != view.ReservedStorage || p.IsOpen(detailID)) { // a reservation has no disks
+	if a.Limits == nil && (v.service.Scope != view.ReservedStorage && !v.showsCourse() || p.IsOpen(detailID)) { // a reservation has no disks
 		detail = p.Fold(detailID, "Disks in detail", ui.If(a.Cases != nil, "The contents and the peak of each disk"), v.detail)
 	}
 	count := len(a.Causes) + len(a.Details) + len(a.Findings) + len(a.Assumptions)
-	return ui.El("div.folds",
+	var sum any
+	if v.change != nil && len(a.Breakdown) > 0 {
+		sum = p.Fold("sum", sumTitle, "", v.breakdown)
+	}
+	return ui.El("div.folds", sum,
 		p.Fold("all-findings", title, ui.Int(count), func() any { return ui.Memo(a, drawFindings) }),
 		detail, ui.El("div.printed", ui.El("h2", title), ui.Memo(a, drawPrintedFindings), v.printedSettings()))
 }

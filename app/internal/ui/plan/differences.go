@@ -34,21 +34,12 @@ func (d *differences) addValue(label, before, after string) {
 func (d *differences) addValues(suffix string, before, after view.Pairs, fallback func(key string) string) {
 	for _, p := range slices.Concat(after, slices.DeleteFunc(slices.Clone(before), func(p view.Pair) bool { return after.Get(p.Key) != "" })) {
 		label, old, now := cmp.Or(labels[p.Key], p.Key)+suffix, before.Get(p.Key), after.Get(p.Key)
-		if p.Key == store.PerTopic && view.IsFactor(now) && old != now && !view.IsFactor(old) {
-			d.add("%s is %s today's.", label, view.Strong(view.Clip(now)))
-		} else {
-			d.addValue(label, cmp.Or(old, fallback(p.Key)), cmp.Or(now, fallback(p.Key)))
-		}
+		d.addValue(label, cmp.Or(old, fallback(p.Key)), cmp.Or(now, fallback(p.Key)))
 	}
 }
 
 // differencesOf compares two plans. rows has the earlier row of each later one, as in [view.MatchRows].
 func (v *View) differencesOf(before, after *view.Document, rows []int) (d differences) {
-	if old, now := before.Cluster.Get(view.FactorKey), after.Cluster.Get(view.FactorKey); old == "" && now != "" && after.Question != "throughput" {
-		d.add("Write throughput is %s today's.", view.Strong(view.Clip(now)))
-	} else if old != "" {
-		d.addValue(labels[view.FactorKey], old, cmp.Or(now, "1x"))
-	}
 	isKept := make([]bool, len(before.Topics))
 	for i, row := range after.Topics {
 		if rows[i] < 0 {
@@ -65,7 +56,7 @@ func (v *View) differencesOf(before, after *view.Document, rows []int) (d differ
 		}
 	}
 	cluster := func(d *view.Document) view.Pairs {
-		return link.Override(d.Today, d.Cluster).Without(after.Question, view.FactorKey, view.UsedKey, link.ClusterSteps)
+		return link.Override(d.Today, d.Cluster).Without(after.Question, link.ClusterSteps)
 	}
 	d.addValues("", cluster(before), cluster(after), func(key string) string { return ui.If(key == view.LogDirs, "1") })
 	oldSteps := link.ParseSteps(before.Cluster.Get(link.ClusterSteps))

@@ -69,7 +69,11 @@ func download(file string) {
 func (v *View) handleDocument(e ui.Event) bool {
 	switch p := v.page; e.Act {
 	case actNew:
-		p.OpenPlan(store.NewPlan())
+		if v.plan.Baseline != nil {
+			p.OpenPlan(store.EmptyChange())
+		} else {
+			p.OpenPlan(store.NewPlan())
+		}
 		if !p.AsksToDiscard() {
 			p.Unpin()
 		}

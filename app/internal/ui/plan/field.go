@@ -31,6 +31,8 @@ type field struct {
 	Note       string // on its border
 	Solution   string // for a field that is solved for
 	Spoken     string // its name, if the label does not say all
+	UnitOf     string // see [ui.UnitAttribute]
+	IsOutput   bool   // it can only be read
 	Wide       bool
 	Disabled   bool
 }
@@ -47,19 +49,10 @@ var helps = map[string]string{
 	"retention.bytes":    "retention.bytes limits each partition, and not the whole topic.",
 	"partitions":         "If this is empty, a count that spreads the topic evenly is assumed.",
 	"replication.factor": "replication.factor counts all copies, including the leader.",
-	view.FactorKey:       "Enter 2x for twice today's throughput. A topic's own value, such as 3x, replaces it.",
 	link.Racks:           "Enter the number of racks or zones. The brokers are spread evenly.",
 	view.LogDirs:         "Enter the number of log directories per broker, each on its own disk.",
 	link.Survive:         "The other brokers keep enough free space for the lost replicas.",
 	link.MaxUsage:        "The fullest disk must stay below this usage, even at its peak.",
-}
-
-// fieldName returns the name of a field of a topic, or of [view.ClusterRow].
-func fieldName(row int, key string) string {
-	if row == view.ClusterRow {
-		return key
-	}
-	return view.RowField(row, key)
 }
 
 // fieldID returns the ID of a field. The first topic has those of the Partition tab, which web/host.js can find by a key.
@@ -67,7 +60,30 @@ func fieldID(row int, key string) string {
 	if row == 0 && key != ui.Overrides {
 		return view.FieldID(key)
 	}
-	return view.FieldID(fieldName(row, key))
+	return view.FieldID(view.FieldName(row, key))
+}
+
+// columnID returns the ID of a field of a change, whose first topic cannot share those of the settings for all topics.
+func columnID(name string) string { return view.FieldID(strings.ReplaceAll(name, ":", "-")) }
+
+// valueAbove returns the nearest value of a setting in the topics above one, or "".
+func (v *View) valueAbove(row int, key string) string {
+	for _, topic := range slices.Backward(v.plan.Topics[max(row-firstRows, 0):max(row, 0)]) {
+		value := cmp.Or(topic.Settings.Get(key), topic.Today.Get(key))
+		if value != "" && (key != store.PerTopic || !view.IsFactor(value) && !view.InRecords(value)) {
+			return value
+		}
+	}
+	return ""
+}
+
+// textProblem returns what is wrong with a text, whatever the other fields have.
+func textProblem(key, text string) string {
+	isRule := key == "partitions" && view.IsCountRule(text) || key == store.PerTopic && view.IsFactor(text)
+	if isRule || key == "disk" || key == peak { // which may be a list and a factor, so the answer validates them
+		return ""
+	}
+	return store.SettingProblem(key, text)
 }
 
 func hasField(fields []field, name string) bool {
@@ -76,27 +92,31 @@ func hasField(fields []field, name string) bool {
 
 // field returns a field of a topic or of the cluster. fallback applies while it has no text.
 func (v *View) field(row int, key, label, fallback string) field {
-	p, name, setting := v.page, fieldName(row, key), store.SettingOfField(key)
+	p, name, setting := v.page, view.FieldName(row, key), store.SettingOfField(key)
 	f := field{Field: view.Field{ID: fieldID(row, key), Key: name, Label: label, Placeholder: fallback, Locked: p.IsLocked(setting)}}
+	if v.change != nil {
+		f.ID = columnID(name)
+	}
 	entered, today := v.plan.Cluster, v.plan.Today
 	if f.Text = entered.Get(key); row != view.ClusterRow {
 		topic := v.plan.Topics[row]
 		entered, today, f.Text = topic.Settings, topic.Today, store.FieldText(topic, key)
 	}
-	isRule := key == "partitions" && view.IsCountRule(f.Text) || key == store.PerTopic && view.IsFactor(f.Text)
-	if f.Text != "" && !isRule && key != "disk" && key != peak { // which may be a list and a factor, so the answer validates them
-		f.Problem = store.SettingProblem(setting, entered.Get(setting))
+	if f.Text != "" {
+		f.Problem = textProblem(setting, entered.Get(setting))
 	}
 	f.Problem = cmp.Or(f.Problem, view.WithoutKey(v.problemOf(name), setting))
 	f.Help = helps[key]
 	if reading := store.RawReading(key, f.Text); reading != "" && f.Problem == "" {
 		f.Note = "= " + reading
 	}
-	v.markToday(&f, row, key, today.Get(key))
+	if was := today.Get(key); was != "" && f.Text != "" && !store.SameText(f.Text, was) {
+		f.Note = strings.TrimPrefix(f.Note+", "+fmt.Sprintf("%s today", view.Clip(was)), ", ")
+	}
 	switch {
 	case p.IsSolved(name) && (key != store.Messages || f.Text != ""):
 		f.Look = solving
-		f.Solution = p.Solved.Get(fieldName(row, setting))
+		f.Solution = p.Solved.Get(view.FieldName(row, setting))
 		f.Placeholder = cmp.Or(today.Get(key), "see answer")
 		switch own := cmp.Or(f.Text, today.Get(key)); {
 		case f.Solution != "" && f.Solution == cmp.Or(entered.Get(setting), own):
@@ -160,7 +180,8 @@ func (f field) control() ui.Node {
 		return ui.Select(f.ID, f.Key, f.Choices, f.Text, attributes...)
 	}
 	attributes = append(attributes, "size", ui.Int(f.length()+1)) // for browsers without field-sizing
-	return ui.Input(f.ID, f.Key, f.shownText(), append(attributes, "placeholder", f.Placeholder, "readonly", ui.If(f.Locked, "true"), "disabled", ui.If(f.Disabled, "true"))...)
+	return ui.Input(f.ID, f.Key, f.shownText(), append(attributes, "placeholder", f.Placeholder, ui.UnitAttribute, f.UnitOf,
+		"readonly", ui.If(f.Locked, "true"), "disabled", ui.If(f.Disabled, "true"))...)
 }
 
 // shownText returns what was entered, or else today's value, which can be edited like any text. A range, such as the disk

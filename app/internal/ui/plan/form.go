@@ -14,12 +14,19 @@ import (
 func (v *View) form() ui.Node {
 	p := v.page
 	reset := view.Action{Label: "Reset to this page's values", Act: ui.ActResetAll}
+	var first, second, others ui.Node
+	if v.change != nil {
+		first, second, others = v.changeCluster(), v.changeTopics(), v.changeSettings()
+	} else {
+		first, second, others = v.topics(), ui.El("section#cluster", ui.El("h2", "Cluster"), drawEntries(v.clusterFields())), v.otherSettings()
+	}
+	var embedded any // an embed may show only the form
+	if p.Embed != nil {
+		embedded = []any{v.questions(), ui.El("p.origins", ui.Button(".bare.cap", reset))}
+	}
 	// The form is never submitted. This action keeps Chromium's slow autofill from scanning it.
 	return ui.El("form.plan-inputs#settings", ui.Attrs{"action", "search", "aria-label", "Topics and cluster"},
-		v.documentBar(), v.topics(), v.drawTodayFields(),
-		ui.El("section#cluster", ui.El("h2", "Cluster"), drawEntries(v.clusterFields())),
-		ui.When(p.Embed != nil, []any{v.questions(), ui.El("p.origins", ui.Button(".bare.cap", reset))}), // an embed may show only the form
-		v.otherSettings())
+		v.documentBar(), v.kindSwitch("kind"), first, second, embedded, others)
 }
 
 // option returns a field of the cluster.
@@ -42,19 +49,14 @@ func (v *View) scope() view.StorageScope {
 
 func (v *View) clusterFields() []field {
 	services := append(view.ServiceChoices(v.page.Text(link.Service), nil), view.Choice{Value: view.AllServices, Label: "Compare all services"})
-	fields := []field{v.option(link.Service, "Runs on", "").withChoices(services)}
-	if len(v.service.Plans) > 1 {
-		fields = append(fields, v.option(link.Plan, "Service plan", v.service.Plan).withChoices(v.service.Plans))
-	}
+	fields := v.serviceFields(services)
 	for _, o := range v.service.Options {
 		if o.Key == view.BrokerSize {
 			f := v.option(o.Key, o.Label, "") // the assumed size depends on the load, so every size can be chosen
 			f.Placeholder = cmp.Or(ui.If(f.Placeholder == "", "Not set"), fmt.Sprintf("%s (assumed)", f.Placeholder))
+			f.Wide = true
 			fields = append(fields, f.withChoices(brokerSizes))
 		}
-	}
-	for i := range fields {
-		fields[i].Wide = true
 	}
 	fields = append(fields, v.storageFields()...)
 	for i := range fields {
@@ -63,13 +65,25 @@ func (v *View) clusterFields() []field {
 	return fields
 }
 
+func (v *View) serviceFields(services []view.Choice) []field {
+	fields := []field{v.option(link.Service, "Runs on", "").withChoices(services)}
+	if len(v.service.Plans) > 1 {
+		fields = append(fields, v.option(link.Plan, "Service plan", v.service.Plan).withChoices(v.service.Plans))
+	}
+	for i := range fields {
+		fields[i].Wide = true
+	}
+	return fields
+}
+
+var placements = []view.Choice{{Value: view.KafkaPlaces, Label: "By Kafka"}, {Value: view.Balanced, Label: "Balanced"}}
+
 var brokerSizes = []view.Choice{
 	{Value: "small", Label: "t3.small"}, {Value: "large", Label: "large or xlarge"}, {Value: "2xlarge", Label: "2xlarge"}, {Value: "4xlarge", Label: "4xlarge or larger"},
 }
 
 // storageFields returns the fields for what a customer of the service chooses, and any other that has a value.
 func (v *View) storageFields() (fields []field) {
-	const nothing = "nothing" //text:yes
 	scope := v.scope()
 	if scope == view.ReservedStorage || v.page.Text(link.Service) == view.AllServices {
 		fields = append(fields, v.option("storage", "Instance storage", notSet))
@@ -80,14 +94,10 @@ func (v *View) storageFields() (fields []field) {
 		disk.Hint = fmt.Sprintf("%s per broker", view.Clip(total))
 	}
 	racks := cmp.Or(ui.If(v.answer.Racks > 1, ui.Int(v.answer.Racks)), ui.If(v.service.Zoned, automatic), none)
-	losses := []view.Choice{{Value: "none", Label: nothing}, {Value: "broker", Label: "a broker"}, {Value: "rack", Label: "a rack"}}
-	if v.page.HasOneBroker() && v.page.Text(link.Survive) == "" {
-		losses = losses[:1]
-	}
 	for _, f := range []field{
 		v.option("brokers", labels["brokers"], notSet), v.option(link.Racks, labels[link.Racks], racks),
 		v.option(view.LogDirs, labels[view.LogDirs], "1"), disk,
-		v.option(link.Survive, "Survive losing", "none").withChoices(losses), v.maxUsage(),
+		v.survive(), v.maxUsage(),
 	} {
 		if f.Text != "" || scope == view.BrokerStorage || scope == view.InstanceStorage && f.Key == "disk" {
 			fields = append(fields, f)
@@ -95,6 +105,21 @@ func (v *View) storageFields() (fields []field) {
 	}
 	return fields
 }
+
+func (v *View) survive() field {
+	const nothing = "nothing" //text:yes
+	losses := []view.Choice{{Value: "none", Label: nothing}, {Value: "broker", Label: "a broker"}, {Value: "rack", Label: "a rack"}}
+	if v.page.HasOneBroker() && v.page.Text(link.Survive) == "" {
+		losses = losses[:1]
+	}
+	return v.option(link.Survive, "Survive losing", "none").withChoices(losses)
+}
+
+func (v *View) horizon() field {
+	return v.option("horizon", "Time to plan", cmp.Or(ui.If(v.grows, "1y"), "auto"))
+}
+
+func (v *View) price() field { return v.option(link.DiskPrice, "Price, GiB-month", none) }
 
 // maxUsage returns the field for the usage limit. It names a service's threshold that overrides the default.
 func (v *View) maxUsage() field {
@@ -127,11 +152,10 @@ func (v *View) otherFields() (fields []field) {
 		growth = growth.enabledIf(false)
 	}
 	fields = append(fields,
-		growth, v.option("horizon", "Time to plan", cmp.Or(ui.If(v.grows, "1y"), "auto")),
-		v.option(link.DiskPrice, "Price, GiB-month", none), setting("remote.price", "Remote price"),
+		growth, v.horizon(), v.price(), setting("remote.price", "Remote price"),
 		setting("segment.bytes", "Segment size"), setting("segment.ms", "Roll time"), setting("skew", "Partition skew"))
 	if v.scope() == view.BrokerStorage {
-		fields = append(fields, v.option("placement", "Placement", cmp.Or(ui.If(v.plan.Question == view.Fit, view.KafkaPlaces), automatic)).withChoices([]view.Choice{{Value: "kafka", Label: "By Kafka"}, {Value: "balanced", Label: "Balanced"}}))
+		fields = append(fields, v.option("placement", "Placement", cmp.Or(ui.If(v.plan.Question == view.Fit, view.KafkaPlaces), automatic)).withChoices(placements))
 	}
 	return append(fields, setting("kafka.version", "Kafka version"))
 }
@@ -153,7 +177,7 @@ func (v *View) otherSettings() ui.Node {
 	p.OpenWhen(ui.OtherSettingsID, opens)
 	hint := cmp.Or(ui.If(p.IsOpen(ui.OtherSettingsID), "For the cluster, and for all topics"), strings.Join(entered, ", "), "Growth, time to plan, price, segments")
 	return p.Fold(ui.OtherSettingsID, "All other settings", hint, func() any {
-		return []any{drawEntries(fields), ui.When(v.scope() == view.BrokerStorage && !p.EditsToday() || p.Text(link.ClusterSteps) != "", v.steps()), drawEntries([]field{overrides}),
+		return []any{drawEntries(fields), ui.When(v.scope() == view.BrokerStorage || p.Text(link.ClusterSteps) != "", v.steps()), drawEntries([]field{overrides}),
 			ui.El("p.cap", "A topic's own value takes precedence.", " ", ui.AllKeysLink())}
 	})
 }

@@ -19,19 +19,28 @@ func (v *View) headlineSection() ui.Node {
 		headline = view.Plain(cmp.Or(ui.If(v.problems != nil, "Complete the input to get an answer"), "Simulating…"))
 	}
 	isSolution := len(a.Solved) > 0
-	summary, _ := v.causes()
+	cause, _ := v.causes()
+	summary := []any{cause}
+	if v.change != nil {
+		summary = v.changeSummary(cause)
+	}
+	var questions any
+	if p.Embed == nil && v.change == nil {
+		questions = v.questions()
+	}
+	example := ui.When(len(v.example) > 0 && !a.Incomplete, ui.El("span#is-example", "Example: "))
 	var missing any
 	if a.Missing != nil && !p.IsLocked(a.Missing.Key) {
 		missing = ui.Ask(*a.Missing)
 	}
 	isLarge := isSolution && len(headline.String()) <= shortHeadline
 	actions := slices.DeleteFunc(slices.Clone(a.Actions), func(a view.Action) bool { return a.Act == view.ActExport && p.Embed != nil })
-	return ui.El("section.answer.lead", v.dimmed("Result"), ui.When(p.Embed == nil && !p.EditsToday(), v.questions()),
+	return ui.El("section.answer.lead", v.dimmed("Result"), v.kindSwitch("kind-top"), questions,
 		ui.El("div.headline#sentence", ui.Attrs{"data-verdict", a.Status},
-			ui.El("p.title", ui.Attrs{"class", ui.If(isLarge, "solution")}, ui.When(!isSolution || a.Level != view.OK, ui.Icon(a.Level)), headline),
+			ui.El("p.title", ui.Attrs{"class", ui.If(isLarge, "solution")}, ui.When(!isSolution || a.Level != view.OK, ui.Icon(a.Level)), example, headline),
 			ui.El("p.summary", summary)),
-		missing, p.NoticeList(slices.Concat(v.problemNotices(), v.stepNotices(), a.Notices)...),
-		ui.El("div.acts", v.placementSwitch(), v.useButton(), ui.Buttons("", actions), ui.El("span.aside", v.todayButtons(), v.pinButton())), v.changes(), v.pinned())
+		missing, p.NoticeList(slices.Concat(v.problemNotices(), v.stepNotices(), v.changeNotices(), a.Notices)...),
+		ui.El("div.acts", v.placementSwitch(), v.useButton(), ui.Buttons("", actions), ui.El("span.aside", v.pinButton())), v.pinned())
 }
 
 // joinFigures makes one word of a figure with two units, such as 3 days 12 hours, so that all of it is enlarged.

@@ -21,7 +21,7 @@ func (v *View) overridesOf(row int) view.Pairs {
 	if row != view.ClusterRow {
 		return v.plan.Topics[row].Settings.Without(v.rowKeys(row)...)
 	}
-	fields := slices.Concat(v.clusterFields(), v.otherFields(), v.todayFields())
+	fields := slices.Concat(v.clusterFields(), v.otherFields())
 	return slices.DeleteFunc(v.plan.Cluster.Without(link.ClusterSteps), func(p view.Pair) bool { return hasField(fields, p.Key) })
 }
 
@@ -33,7 +33,7 @@ func (v *View) overrides(row int, label string) field {
 		f.Text = v.draft.text
 	}
 	for _, p := range settings {
-		f.Problem = cmp.Or(f.Problem, store.SettingProblem(p.Key, p.Value), v.problemOf(fieldName(row, p.Key)))
+		f.Problem = cmp.Or(f.Problem, store.SettingProblem(p.Key, p.Value), v.problemOf(view.FieldName(row, p.Key)))
 	}
 	return f
 }
@@ -52,7 +52,7 @@ func (v *View) handleOverrides(e ui.Event) bool {
 		v.draft = draft{e.Key, e.Value, []view.Problem{{Field: e.Key, Text: problem}}}
 	}
 	for i := range changes {
-		changes[i].Key = fieldName(row, changes[i].Key)
+		changes[i].Key = view.FieldName(row, changes[i].Key)
 	}
 	v.page.SetFields(e.Key, changes...)
 	return true
@@ -60,11 +60,11 @@ func (v *View) handleOverrides(e ui.Event) bool {
 
 // promptFor appends a key to the overrides for the user to complete, unless it has a field or a value.
 func (v *View) promptFor(row int, key string) {
-	shown := hasField(slices.Concat(v.clusterFields(), v.otherFields(), v.todayFields()), key)
+	shown := hasField(slices.Concat(v.clusterFields(), v.otherFields()), key)
 	if row != view.ClusterRow {
 		shown = slices.Contains(v.rowKeys(row), key)
 	}
 	if settings := v.overridesOf(row); !shown && store.IsClusterKey(key) && settings.Get(key) == "" && v.draft.problems == nil {
-		v.draft = draft{field: fieldName(row, ui.Overrides), text: store.OverridesText(append(settings, view.Pair{Key: key}))}
+		v.draft = draft{field: view.FieldName(row, ui.Overrides), text: store.OverridesText(append(settings, view.Pair{Key: key}))}
 	}
 }

@@ -19,31 +19,36 @@ func (v *View) picture() any {
 		return ui.El("section.plan-picture.padded#picture", v.dimmed(a.Usage.Title), alone, drawPlot(*a.Usage))
 	case a.Limits != nil:
 		return ui.El("section.plan-picture.padded.svc#picture", v.dimmed("Service limits"), alone, ui.Table(a.Limits))
+	case v.showsCourse():
+		return ui.El("section.plan-picture#picture", v.dimmed("The fullest disk over time"), v.tabs(view.CourseCase), ui.Memo(a.Course, drawCourse))
+	case len(a.Cases) == 0 && v.change != nil:
+		return v.emptyCourse()
 	case len(a.Cases) == 0:
 		return nil
 	}
-	shown, tabs := v.selectedCase(), drawn.Cases
-	if a.Course != nil && !v.showsUnbalanced {
-		if tabs = slices.Concat([]view.Case{*a.Course}, tabs); len(tabs) == 2 {
-			tabs[1].Label = "Each disk"
-		}
-		if v.shownCase == view.CourseCase || v.shownCase == "" && !v.barsFirst {
-			shown = a.Course
-		}
-	}
+	shown := v.selectedCase()
 	legend := shown.Legend
 	if shown.Chart != nil {
 		legend = shown.Chart.Legend
 	}
-	tab := func(c view.Case) ui.Node {
-		return ui.El("button#case-"+c.ID,
-			ui.Attrs{"type", "button", "data-act", actCase, "data-value", c.ID, "aria-pressed", ui.Bool(c.ID == shown.ID)},
-			ui.El("span", c.Label), " ", ui.El("b", ui.Icon(c.Level), c.Figure), v.pinnedCase(c.ID))
-	}
-	return ui.El("section.plan-picture#picture", v.dimmed(cmp.Or(ui.If(shown == a.Course, "The fullest disk over time"), "Disks at their peak")), alone,
-		ui.When(len(tabs) > 1, ui.El("div.cases", ui.Attrs{"role", "group", "aria-label", "Case to show"}, ui.Each(tabs, tab))),
+	return ui.El("section.plan-picture#picture", v.dimmed("Disks at their peak"), alone, v.tabs(shown.ID),
 		ui.El("p#case-why", ui.Attrs{"aria-live", "polite"}, shown.Sentence, " ", ui.El("span#placed", drawn.Placement)),
 		ui.Memo(shown, drawing), ui.When(len(legend) > 0, ui.Legend(legend)))
+}
+
+// tabs draws the choice of the picture.
+func (v *View) tabs(shown string) any {
+	tabs := v.drawn().Cases
+	if course := v.answer.Course; course != nil && len(tabs) > 0 && !v.showsUnbalanced {
+		// The form has the figure of normal operation.
+		tabs = slices.Concat([]view.Case{{ID: view.CourseCase, Label: course.Label}, {ID: tabs[0].ID, Label: "Each disk"}}, tabs[1:])
+	}
+	tab := func(c view.Case) ui.Node {
+		return ui.El("button#case-"+c.ID,
+			ui.Attrs{"type", "button", "data-act", actCase, "data-value", c.ID, "aria-pressed", ui.Bool(c.ID == shown)},
+			ui.El("span", c.Label), " ", ui.When(c.Figure != "", ui.El("b", ui.Icon(c.Level), c.Figure)), v.pinnedCase(c.ID))
+	}
+	return ui.When(len(tabs) > 1, ui.El("div.cases", ui.Attrs{"role", "group", "aria-label", "Case to show"}, ui.Each(tabs, tab)))
 }
 
 // selectedCase returns the case that the user has chosen, or else the deciding one. It is empty if the answer has no cases.

@@ -21,13 +21,13 @@ func (v *View) togglePin() {
 }
 
 func (v *View) pinButton() any {
-	return ui.When(v.page.Pin == nil && v.page.Embed == nil && !v.answer.Incomplete && !v.page.EditsToday(),
+	return ui.When(v.page.Pin == nil && v.page.Embed == nil && !v.answer.Incomplete && v.change == nil,
 		ui.Button(".bare#"+actPin, view.Action{Label: "Pin to compare", Act: actPin}, "aria-disabled", ui.If(!v.canPin(), "true")))
 }
 
 // pinned draws the pinned headline, and how its plan differs from the current one.
 func (v *View) pinned() any {
-	if v.page.Pin == nil || v.page.EditsToday() {
+	if v.page.Pin == nil || v.change != nil {
 		return nil
 	}
 	if v.page.Pin.Plan == v.plan && !v.outdated && v.inPin != v.answer { // its slower cases may have arrived since
@@ -41,7 +41,7 @@ func (v *View) pinned() any {
 
 // pinnedCase draws the pinned figure of a case, or nil.
 func (v *View) pinnedCase(id string) any {
-	if pin := v.page.Pin; pin != nil && pin.Figures[id] != "" {
+	if pin := v.page.Pin; pin != nil && v.change == nil && pin.Figures[id] != "" {
 		return ui.El("small.pinned-case", fmt.Sprintf("Pinned: %s", pin.Figures[id]))
 	}
 	return nil
@@ -55,8 +55,8 @@ func (v *View) comparison(pinned *view.Document) view.Words {
 	}
 	d := v.differencesOf(pinned, v.plan, rows)
 	d.addValue("Question", questionLabels[pinned.Question], questionLabels[v.plan.Question])
-	if old, now := pinned.Baseline, v.plan.Baseline; (old == nil) != (now == nil) || old != nil && !old.Equal(*now) {
-		d.add("Today's cluster differs.")
+	if pinned.Baseline != nil {
+		d.add("The pinned plan changes a running cluster.")
 	}
 	if d.count == 0 {
 		return view.Plain("Change a value, or open another plan, to compare the answers.")

@@ -22,10 +22,14 @@ type View struct {
 	defaults    func(key string) string // of the topics
 	service     view.Service
 	grows       bool
-	change      *view.Change // nil unless the plan has a cluster of today
-	differences differences  // from that cluster
-	barsFirst   bool
 	missing     []view.Problem // units, and the retentions that measured sizes need
+
+	change        *view.Change // nil for a new cluster
+	defaultsToday func(key string) string
+	topicsToday   []view.Row
+	changedRows   []int
+	isChanged     bool       // the column Try is not empty
+	example       view.Pairs // see [store.Store.ExampleFields]
 
 	answer   *view.Plan // the last one; empty if these topics have never had any
 	outdated bool       // answer is not for the current input
@@ -42,7 +46,6 @@ type View struct {
 	tried     triedFix
 	table     tableState
 	draft     draft
-	todayForm todayForm
 	inPin     *view.Plan // the answer that was last copied to the pin
 }
 
@@ -60,6 +63,11 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 		v.table.reported = response.Data.Problems
 	}
 	v.problems = slices.Concat(v.draft.problems, v.missing, v.table.reported)
+	v.example = p.ExampleFields()
+	if v.change != nil {
+		v.problems = v.atColumns(v.problems)
+		v.isChanged = v.changedRows != nil || v.hasOwnChange(view.ClusterRow) || p.Text(link.ClusterSteps) != "" || v.removedRows() != nil
+	}
 	if v.outdated = response.Stale || v.problems != nil; !v.outdated {
 		v.answer, p.Solved, p.Counts = response.Data, response.Data.Solved, response.Data.Counts
 		v.answered, v.rowsOf = v.answer.Headline != nil, v.rowsVersion
@@ -70,7 +78,13 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 
 	clear(v.atField)
 	form := v.form() // the headline has the problems that no field shows
-	layout := ui.Layout{Top: []any{v.headlineSection(), v.picture(), v.fixes()}, Form: form, Rest: []any{v.breakdown(), v.folds(), v.todayDialog()}}
+	var questions, breakdown any
+	if v.change == nil {
+		breakdown = v.breakdown()
+	} else if p.Embed == nil { // on a phone, they follow the form
+		questions = v.questions()
+	}
+	layout := ui.Layout{Top: []any{questions, v.headlineSection(), v.picture(), v.fixes()}, Form: form, Rest: []any{breakdown, v.folds()}}
 	if v.problems == nil && v.answer.Headline != nil {
 		layout.Result = &v.answer.Result
 	}
@@ -82,7 +96,7 @@ func (v *View) follow(p *ui.Page) {
 	if v.plan == p.Plan {
 		return
 	}
-	if v.page == nil || v.planID != p.PlanID && v.rowsVersion != p.RowsVersion {
+	if v.page == nil || v.planID != p.PlanID && v.rowsVersion != p.RowsVersion || view.IsChange(p.Plan) != (v.change != nil) {
 		p.OpenWhen(ui.OtherSettingsID, false)
 		p.SetOpen(ui.OtherSettingsID, v.page == nil && p.IsOpen(ui.OtherSettingsID))
 		*v = View{page: p, answer: &view.Plan{}, atField: map[string]bool{}, table: newTableState("", firstRows)}
@@ -96,10 +110,12 @@ func (v *View) follow(p *ui.Page) {
 	v.outdated = true // until the next render
 	v.defaults, v.missing = store.TopicDefaults(p.Plan), nil
 	v.service, v.grows = view.ServiceOf(p.Plan.Cluster), p.Plan.Grows()
-	if v.change, v.differences = view.ChangeOf(p.Plan), (differences{}); v.change != nil {
-		v.differences, v.barsFirst = v.differencesOf(&v.change.Before, p.Plan, v.change.Rows), v.change.OnlyMovesReplicas(p.Plan)
-	}
 	v.checkUnits(view.ClusterRow, p.Plan.Cluster.Without(p.Plan.Question))
+	v.change, v.changedRows = view.ChangeOf(p.Plan), nil
+	if v.change != nil {
+		v.followChange()
+		return
+	}
 	for i, row := range p.Plan.Topics {
 		v.checkUnits(i, row.Settings)
 		switch key := store.MissingRetention(row, v.defaults); {
@@ -111,11 +127,42 @@ func (v *View) follow(p *ui.Page) {
 	}
 }
 
+func (v *View) followChange() {
+	v.defaultsToday = store.TopicDefaults(&view.Document{Cluster: v.change.Today(view.ClusterRow)})
+	for row, topic := range view.TopicsOf(v.plan) {
+		v.checkUnits(row, topic.Settings)
+		if v.hasOwnChange(row) {
+			v.changedRows = append(v.changedRows, row)
+		}
+	}
+	if !v.change.IsTyped() {
+		return
+	}
+	ofPlan := len(v.missing)
+	for _, row := range append([]int{view.ClusterRow}, v.changedRows...) { // elsewhere, the plan has today's values
+		v.checkUnits(row, v.change.Today(row))
+	}
+	for i := ofPlan; i < len(v.missing); i++ {
+		v.missing[i].Field = view.TodayField(v.missing[i].Field)
+	}
+}
+
+// atColumns moves problems to the fields of a change that show their values. Each field keeps its first.
+func (v *View) atColumns(problems []view.Problem) (moved []view.Problem) {
+	for _, p := range problems {
+		p.Field = v.columnOf(p.Field)
+		if p.Field == "" || ui.ProblemOf(moved, p.Field) == "" {
+			moved = append(moved, p)
+		}
+	}
+	return moved
+}
+
 // checkUnits asks for a unit that is missing or ambiguous. A link may mean 7 ms, but a user who types retention.ms=7 does not.
 func (v *View) checkUnits(row int, settings view.Pairs) {
 	for _, s := range settings {
 		if problem := store.UnitProblem(s.Key, s.Value); problem != "" && v.answered {
-			v.missing = append(v.missing, view.Problem{Field: fieldName(row, s.Key), Text: problem})
+			v.missing = append(v.missing, view.Problem{Field: view.FieldName(row, s.Key), Text: problem})
 		}
 	}
 }
@@ -125,7 +172,7 @@ func (v *View) dimmed(label string) ui.Attrs {
 	return ui.Attrs{"class", ui.If(v.outdated, "old"), "aria-label", label}
 }
 
-const actCase = "case"
+const actCase, actToFixes = "case", "to-fixes"
 
 // Handle implements [ui.View].
 func (v *View) Handle(p *ui.Page, e ui.Event) bool {
@@ -134,11 +181,13 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 	}
 	v.follow(p)
 	switch {
-	case v.handleToday(e) || v.handleTable(e) || v.handleSteps(e) || v.handleService(e) || v.handleOverrides(e) || v.handleDocument(e):
+	case v.handleChange(e) || v.handleTable(e) || v.handleSteps(e) || v.handleService(e) || v.handleOverrides(e) || v.handleDocument(e):
 	case e.Act == actCase:
 		v.shownCase = e.Value
 	case e.Act == actPicture:
 		v.showsUnbalanced = e.Value != view.Balanced && v.answer.Unbalanced != nil
+	case e.Act == actToFixes:
+		p.AfterRender(func() { browser.ScrollTo("findings") })
 	case e.Act == actPin:
 		v.togglePin()
 	case v.handleQuestion(e):
@@ -173,14 +222,21 @@ func (v *View) enter(e ui.Event) {
 }
 
 func isField(name string) bool {
-	row, _ := view.ParseField(name)
-	return row != view.ClusterRow || store.IsClusterKey(name) || name == view.UsedKey
+	row, key := view.ParseField(name)
+	return row != view.ClusterRow || view.IsTodayField(name) || isSettingField(key)
 }
+
+func isSettingField(key string) bool { return store.IsClusterKey(key) || key == view.UsedKey }
 
 // step changes the value of a field with an arrow key.
 func (v *View) step(e ui.Event) {
 	field := e.Key
-	_, e.Key = view.ParseField(field)
+	row, key := view.ParseField(field)
+	e.Key = key
+	if v.change != nil && row < len(view.TopicsOf(v.plan)) { // an empty Try starts from today
+		entry := v.change.Entry(row, key)
+		e.Value = cmp.Or(e.Value, entry.Follows, entry.Today)
+	}
 	e.Value = cmp.Or(e.Value, browser.Attribute(e.DOM.Get("target"), "placeholder"))
 	if value, ok := ui.SteppedValue(e); ok {
 		v.page.Enter(field, value)
@@ -198,7 +254,7 @@ func (v *View) goTo(name string) {
 		return
 	}
 	if row == view.ClusterRow {
-		p.SetOpen(ui.OtherSettingsID, p.IsOpen(ui.OtherSettingsID) || !hasField(slices.Concat(v.clusterFields(), v.todayFields()), key))
+		p.SetOpen(ui.OtherSettingsID, p.IsOpen(ui.OtherSettingsID) || !hasField(v.clusterFields(), key))
 	} else {
 		key = v.keyWithField(row, key)
 		v.table.kept[row], v.table.opened[row] = true, v.table.opened[row] || !slices.Contains(v.columnKeys(row), key)

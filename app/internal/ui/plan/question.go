@@ -50,7 +50,7 @@ func (v *View) questions() ui.Node {
 	toInputs := view.Action{Label: "Enter my values", Act: view.ActGo, Key: store.PerTopic}
 	return ui.El("section#solve",
 		ui.When(len(choices) > 1, []any{ui.El("h2", title), ui.Switch(".fill", title, actQuestion, "", choices, pressed)}),
-		byTimeOrSize, v.topicChoice(), ui.When(v.page.Embed == nil, ui.Button(".bare.to-inputs", toInputs)))
+		byTimeOrSize, v.topicChoice(), ui.When(v.page.Embed == nil && v.change == nil, ui.Button(".bare.to-inputs", toInputs)))
 }
 
 // topicChoice draws the menu of the topic whose retention is solved for. A large plan offers the rows that its table shows.
@@ -106,7 +106,9 @@ func (v *View) handleQuestion(e ui.Event) bool {
 		row, _ := strconv.Atoi(e.Value)
 		p.ChooseTopic(row)
 	case e.Act == ui.ActCalculate:
-		p.SetFields("", p.Asked(e)...)
+		for _, asked := range p.Asked(e) {
+			p.SetFields("", view.Pair{Key: v.columnOf(asked.Key), Value: asked.Value})
+		}
 	case e.Act == actUse && !v.outdated:
 		p.UseSolution(v.premises()...)
 	default:

@@ -29,7 +29,7 @@ var labels = map[string]string{
 	peak: "Daily peak", peakHours: "Hours per day", policy: "Cleanup", keyCount: "Keys in the topic", tiering: "Tiered storage", localRetention: "Local retention",
 	store.TopicSize: "Measured size", store.PartitionSize: "Measured size", view.MeasuredRetention: "At retention",
 	"brokers": "Brokers", link.Racks: "Racks or zones", view.LogDirs: "Disks per broker", "disk": "Size of each disk",
-	view.FactorKey: "Throughput factor", view.UsedKey: "Disk usage today", view.PlacementKey: "Placement", link.Service: "Service",
+	view.UsedKey: "Disk usage", view.PlacementKey: "Placement", link.Service: "Service",
 }
 
 var hints = map[string]string{
@@ -90,14 +90,16 @@ func (v *View) applied(topic view.Row, key string) string {
 }
 
 // fallback returns what an empty field of a topic stands for.
-func (v *View) fallback(key string) string {
-	if shared := v.plan.Cluster.Get(key); shared != "" {
+func (v *View) fallback(key string) string { return v.fallbackIn(v.plan.Cluster, v.defaults, key) }
+
+func (v *View) fallbackIn(cluster view.Pairs, defaults func(string) string, key string) string {
+	if shared := cluster.Get(key); shared != "" {
 		return shared
 	}
 	switch key {
 	case "partitions":
-		return cmp.Or(v.plan.Cluster.Get("num.partitions"),
-			ui.If(v.plan.Cluster.Get("spread") == "none" || v.scope() != view.BrokerStorage, v.defaults(key)), automatic)
+		return cmp.Or(cluster.Get("num.partitions"),
+			ui.If(cluster.Get("spread") == "none" || v.scope() != view.BrokerStorage, defaults(key)), automatic)
 	case store.Messages:
 		return "per second"
 	case "compression.ratio":
@@ -105,9 +107,9 @@ func (v *View) fallback(key string) string {
 	case peak, store.TopicSize:
 		return none
 	case "retention.bytes":
-		return cmp.Or(ui.If(v.defaults(key) == "-1", none), v.defaults(key))
+		return cmp.Or(ui.If(defaults(key) == "-1", none), defaults(key))
 	case "retention.ms", "replication.factor", "record.value", peakHours, policy, tiering:
-		return v.defaults(key)
+		return defaults(key)
 	}
 	return ""
 }
@@ -121,21 +123,14 @@ func (v *View) cell(row int, key string) field {
 	case view.NameKey:
 		f.Placeholder, f.Locked = topic.Label(), f.Locked || topic.Today != nil
 	case store.PerTopic:
-		if topic.Today != nil {
-			f.Placeholder = cmp.Or(f.Placeholder, unknown)
-		}
+		f.UnitOf = v.valueAbove(row, key)
 		switch rate := v.answer.Topics[topic.Label()].Rate; {
 		case f.Look == solving:
 		case view.HasCalculatedRate(topic) || f.value() == "" && rate != "":
 			f.Look, f.Placeholder = calculated, rate
 			f.Problem = ui.If(topic.Settings.Get(key) == "", f.Problem) // otherwise the field for messages has it
-		case rate != "" && (v.isScaled(row) || view.IsFactor(f.Text)):
-			f.Note = "→ " + rate
 		}
 	case "retention.ms":
-		if topic.LacksRetention() && f.Look == "" {
-			f.Placeholder = cmp.Or(v.plan.Cluster.Get(key), topic.Settings.Get(view.MeasuredRetention), unknown)
-		}
 		return f.enabledIf(v.applied(topic, policy) != "compact")
 	case policy:
 		return f.withChoices(policies)
@@ -152,10 +147,6 @@ func (v *View) cell(row int, key string) field {
 	case localRetention:
 		return f.enabledIf(v.applied(topic, tiering) == "true")
 	case view.MeasuredRetention:
-		if topic.LacksRetention() {
-			f.Label, f.Hint, f.Spoken = "Retention today", "not in the files", fmt.Sprintf("Retention today of %s", view.Clip(topic.Label()))
-			return f
-		}
 		return f.enabledIf(view.HasSize(topic.Settings))
 	}
 	return f
@@ -179,7 +170,7 @@ func summary(fields []field) string {
 	var parts []string
 	for _, f := range fields {
 		switch _, key := view.ParseField(f.Key); {
-		case !f.isUsed() || f.Look == fromScan && slices.Contains([]string{"delete", "false", "-1"}, f.value()):
+		case !f.isUsed():
 		case key == "replication.factor" && f.Text == f.Placeholder && f.Note == "": // it is the service's own
 			continue
 		case key == ui.Overrides:
@@ -206,26 +197,19 @@ type rowFields struct {
 	Name, Summary              string
 	Result                     view.TopicResult
 	Columns, Messages, Details []field // the first column is the name
-	Asked                      []field // details that are shown in any case
 	Day                        dayNote
-	IsNew, HasLog, CanRemove   bool
+	HasLog, CanRemove          bool
 }
 
 // row draws a topic. Its details are fields if the user has opened them or one has a problem, and otherwise a summary.
 func (v *View) row(row int) ui.Node {
 	t, name := &v.table, v.plan.Topics[row].Label()
-	d := rowFields{Index: row, Name: name, Result: v.answer.Topics[name], IsNew: v.change != nil && v.change.Today(row) == nil,
+	d := rowFields{Index: row, Name: name, Result: v.answer.Topics[name],
 		Columns: v.cells(row, v.columnKeys(row)...), Day: v.dayNote(row), HasLog: v.page.Embed == nil}
 	if v.hasOnlyColumns(row) {
 		return ui.Memo(d, drawRow)
 	}
 	details, messages := v.details(row), v.cells(row, messageKeys...)
-	if topic := v.plan.Topics[row]; topic.LacksRetention() {
-		i := slices.Index(v.detailKeys(row), view.MeasuredRetention)
-		if today := details[i]; today.isUsed() || topic.Settings.Get("retention.ms") != "" || t.opened[row] || len(v.plan.Topics) == 1 {
-			d.Asked, details = []field{today}, slices.Delete(details, i, i+1)
-		}
-	}
 	if slices.ContainsFunc(details, func(f field) bool { return f.Problem != "" }) {
 		t.opened[row] = true
 	}
@@ -252,7 +236,7 @@ func (v *View) hasOnlyColumns(row int) bool {
 	if len(v.plan.Topics) == 1 || v.table.opened[row] || v.table.inMessages[row] || v.problems != nil || v.draft.field != "" {
 		return false
 	}
-	if topic.Today != nil || len(topic.Settings.Without(v.columnKeys(row)...)) > 0 || view.HasCalculatedRate(topic) {
+	if len(topic.Settings.Without(v.columnKeys(row)...)) > 0 || view.HasCalculatedRate(topic) {
 		return false
 	}
 	prefix := view.RowField(row, "")
@@ -267,7 +251,6 @@ func drawRow(d rowFields) ui.Node {
 		ui.El("div.columns", drawColumns(d),
 			ui.El("div.actions", ui.When(d.HasLog, ui.LogLink(d.Index, d.Name)), ui.IconButton("", "⋯", more, "aria-expanded", ui.Bool(d.Details != nil)))),
 		drawMessages(d.Messages), drawProblems(slices.Concat(d.Columns, d.Messages)),
-		ui.When(d.Asked != nil, drawEntries(d.Asked)),
 		ui.When(d.Details != nil, drawEntries(d.Details[:ofPeak])), d.Day.draw(), ui.When(d.Details != nil, drawEntries(d.Details[ofPeak:])),
 		ui.Text("p.row-note", d.Summary),
 		ui.When(d.Result.Rejection != "", ui.El("p.err", ui.Verdict(view.Error, d.Result.Rejection))),
@@ -275,9 +258,8 @@ func drawRow(d rowFields) ui.Node {
 }
 
 func drawColumns(d rowFields) ui.Node {
-	const added = "new" //text:yes
 	swatch := ui.Swatch(cmp.Or(d.Result.Class, view.OtherTopicsClass))
-	return ui.El("div.values", ui.El("div.topic-name", swatch, d.Columns[0].control(), ui.When(d.IsNew, ui.El("small.differs", added))),
+	return ui.El("div.values", ui.El("div.topic-name", swatch, d.Columns[0].control()),
 		ui.Each(d.Columns[1:], func(f field) ui.Node {
 			return ui.El("div", ui.Attrs{"data-label", cmp.Or(shortLabels[f.Code], f.Label), "data-column", f.Code}, f.noted())
 		}))

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -17,12 +18,14 @@ import (
 // tableState is what the user has unfolded in the table of topics. Rows are identified by their index.
 type tableState struct {
 	filter     string
-	limit      int            // of the rows that match the filter
-	kept       map[int]bool   // rows that are shown whatever the filter and the limit
-	opened     map[int]bool   // rows with all their fields
-	inMessages map[int]bool   // rows whose line for messages is unfolded, and must not vanish while it is edited
-	typedLoad  int            // the row whose throughput or messages were typed last, or -1
-	reported   []view.Problem // by the last response
+	limit      int              // of the rows that match the filter
+	kept       map[int]bool     // rows that are shown whatever the filter and the limit
+	opened     map[int]bool     // rows with all their fields
+	inMessages map[int]bool     // rows whose line for messages is unfolded, and must not vanish while it is edited
+	expanded   map[int]bool     // opened rows of a change that also show their empty fields
+	otherKeys  map[int][]string // see [View.otherPairs]
+	typedLoad  int              // the row whose throughput or messages were typed last, or -1
+	reported   []view.Problem   // by the last response
 
 	// order has the rows from the largest, as the first answer ranked them. Rows must not move while the user types.
 	order           []int
@@ -32,7 +35,8 @@ type tableState struct {
 const firstRows, moreRows = 8, 50
 
 func newTableState(filter string, limit int) tableState {
-	return tableState{filter: filter, limit: limit, typedLoad: -1, kept: map[int]bool{}, opened: map[int]bool{}, inMessages: map[int]bool{}}
+	return tableState{filter: filter, limit: limit, typedLoad: -1, kept: map[int]bool{}, opened: map[int]bool{}, inMessages: map[int]bool{},
+		expanded: map[int]bool{}, otherKeys: map[int][]string{}}
 }
 
 // Actions and fields of the table.
@@ -47,30 +51,40 @@ const (
 // topics draws the table of topics.
 func (v *View) topics() ui.Node {
 	const longName, veryLongName = 13, 25
-	p, all, rows := v.page, v.plan.Topics, v.shownRows()
+	all, rows := v.plan.Topics, v.shownRows()
 	longest := 0
 	for _, row := range rows {
 		longest = max(longest, len(all[row].Name))
 	}
 	names := cmp.Or(ui.If(longest > veryLongName, "very-long-names"), ui.If(longest > longName, "long-names"))
-	hidden := len(all) - len(rows)
+	return ui.El("section#topics", ui.El("h2", "Topics"), ui.El("div#"+printedID), v.filter(),
+		ui.El("div.plan-topics", ui.Attrs{"class", names}, ui.Memo(v.lastColumn(), drawHeadings), ui.Each(rows, v.row)).On("paste", v.onPaste),
+		ui.When(len(rows) < len(all), ui.El("p", v.moreTopics(len(all)-len(rows)))), v.adders("Paste spreadsheet rows or files"))
+}
+
+func (v *View) filter() any {
+	return ui.When(len(v.plan.Topics) > 2*firstRows || v.table.filter != "",
+		ui.Input(filterField, filterField, v.table.filter, "aria-label", "Filter the topics", "placeholder", "Filter by name"))
+}
+
+func (v *View) moreTopics(hidden int) any {
 	more := view.Action{Label: view.Count(hidden, "%s more topic", "%s more topics"), Act: actMoreTopics}
-	if v.table.ranked && !v.table.touched && v.table.filter == "" {
+	switch {
+	case len(v.changedRows) > moreRows:
+		more.Label += ". " + fmt.Sprintf("In all, %s have a change.", view.Number(len(v.changedRows)))
+	case v.table.ranked && !v.table.touched && v.table.filter == "":
 		more.Label = view.Count(hidden, "%s smaller topic", "%s smaller topics")
 	}
-	return ui.El("section#topics", ui.El("h2", "Topics"), ui.El("div#"+printedID),
-		ui.When(len(all) > 2*firstRows || v.table.filter != "", ui.Input(filterField, filterField, v.table.filter, "aria-label", "Filter the topics", "placeholder", "Filter by name")),
-		ui.El("div.plan-topics", ui.Attrs{"class", names}, ui.Memo(v.lastColumn(), drawHeadings), ui.Each(rows, v.row)).On("paste", v.onPaste),
-		ui.When(hidden > 0, ui.El("p", ui.Button(".bare#more-topics", more))),
-		ui.El("p.adders", ui.Button("#add-topic", view.Action{Label: "Add a topic", Act: actAddTopic}), ui.When(p.Embed == nil, pasteButton())))
+	return ui.When(hidden > 0, ui.Button(".bare#more-topics", more))
+}
+
+func (v *View) adders(pasteLabel string) ui.Node {
+	paste := ui.Button(".drop#paste-open", view.Action{Label: pasteLabel, Act: ui.ActPaste}, "aria-haspopup", "dialog")
+	return ui.El("p.adders", ui.Button("#add-topic", view.Action{Label: "Add a topic", Act: actAddTopic}), ui.When(v.page.Embed == nil, paste))
 }
 
 func headings(lastColumn string) []string {
 	return []string{labels[view.NameKey], labels[store.PerTopic], labels["retention.ms"], labels["partitions"], labels[lastColumn]}
-}
-
-func pasteButton() ui.Node {
-	return ui.Button(".drop#paste-open", view.Action{Label: "Paste spreadsheet rows or files", Act: ui.ActPaste}, "aria-haspopup", "dialog")
 }
 
 // drawHeadings draws the names of the columns. Every field has its own label, so screen readers skip them.
@@ -85,7 +99,7 @@ func (v *View) shownRows() (rows []int) {
 	for row := len(t.order); row < len(all); row++ {
 		t.order, t.ranked = append(t.order, row), false
 	}
-	if !t.ranked && !t.touched && !v.outdated {
+	if !t.ranked && !t.touched && !v.outdated && v.answer.Ranking != nil {
 		copy(t.order, v.answer.Ranking)
 		t.ranked = true
 	}
@@ -101,6 +115,7 @@ func (v *View) shownRows() (rows []int) {
 		}
 	}
 	rows = slices.AppendSeq(rows, maps.Keys(t.kept))
+	rows = append(rows, v.changedRows[:min(len(v.changedRows), moreRows)]...)
 	if chosen := v.plan.ChosenRow(); chosen >= 0 && v.plan.Question == "retention" {
 		rows = append(rows, chosen)
 	}

@@ -19,6 +19,6 @@ func empty(p *ui.Page) []any {
 				ui.El("b", "The fullest broker is enough to start."))),
 		ui.El("div.notices#notices", ui.Each(notices, ui.Notice)),
 		p.Script(),
-		ui.El("p.also.small", ui.El("a#running-example", ui.Attrs{"href", example, "data-link", example}, "Show an example")),
+		ui.El("p.also.small", ui.El("a#running-example", ui.Attrs{"href", example, "data-link", example}, "Show an example"), changeLink()),
 	}
 }

@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/dustin/go-humanize"
-
 	"github.com/partsize/partsize/app/internal/browser"
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
@@ -157,8 +155,14 @@ func (v *View) answer(s *state) ui.Layout {
 }
 
 func (s *state) planLink() any {
-	return ui.When(!s.OnlyVolumes, ui.El("p.to-plan", ui.Button(".bare#"+actPlan, view.Action{Label: view.PlanLink, Act: actPlan})))
+	if s.OnlyVolumes {
+		return ui.El("p.to-plan", changeLink())
+	}
+	return ui.El("p.to-plan", ui.Button(".bare#"+actPlan, view.Action{Label: view.PlanLink, Act: actPlan}))
 }
+
+// changeLink leads to a change that needs no files.
+func changeLink() ui.Node { return ui.Anchor("#"+store.EmptyChangeLink(), "Change a running cluster") }
 
 func (v *View) notices(s *state) ui.Node {
 	const maxProblems = 8

@@ -275,7 +275,7 @@ func (sh *Shell) Render() ui.Node {
 	main := ui.El("main.page.two#answer", ui.Attrs{"tabindex", "-1", "data-view", tab.Name},
 		ui.El("div.main.a", top, layout.Top), layout.Form, ui.El("div.main.b", layout.Rest))
 	if sh.ShowsPlan() {
-		main = ui.El("main.plan#answer", ui.Attrs{"tabindex", "-1", "data-view", tab.Name}, top, layout.Top, layout.Form, layout.Rest)
+		main = ui.El("main.plan#answer", ui.Attrs{"class", ui.If(view.IsChange(sh.Plan), "change"), "tabindex", "-1", "data-view", tab.Name}, top, layout.Top, layout.Form, layout.Rest)
 	} else if sh.ShowsRunning() {
 		main = ui.El("main.desk"+ui.If(len(sh.Running.Files) == 0, ".empty"), ui.Attrs{"data-view", tab.Name},
 			top, layout.Form, ui.El("div.sheet#answer", ui.Attrs{"tabindex", "-1"}, layout.Top))

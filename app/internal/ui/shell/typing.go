@@ -19,12 +19,13 @@ import (
 type textField struct {
 	id, name, like    string // see [ui.LikeAttribute]
 	text, placeholder string
+	unitOf            string // see [ui.UnitAttribute]
 }
 
 // textFieldOf reads an element through its attributes.
 func textFieldOf(attribute func(name string) string) textField {
 	text := strings.TrimSuffix(strings.TrimPrefix(attribute("data-text"), "["), "]")
-	return textField{attribute("id"), attribute("name"), attribute(ui.LikeAttribute), text, attribute("placeholder")}
+	return textField{attribute("id"), attribute("name"), attribute(ui.LikeAttribute), text, attribute("placeholder"), attribute(ui.UnitAttribute)}
 }
 
 // key returns the setting whose units the field has.
@@ -35,7 +36,7 @@ func (f textField) key() string {
 
 // valueOf returns the value that a text in a field stands for.
 func (sh *Shell) valueOf(f textField, text string) string {
-	shown := []string{f.text, f.placeholder}
+	shown := []string{f.text, f.unitOf, f.placeholder}
 	if key, isTried := strings.CutPrefix(f.name, store.TryPrefix); isTried {
 		today := sh.VolumeField(key)
 		shown = append(shown, today.Text, today.Placeholder)

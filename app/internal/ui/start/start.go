@@ -40,9 +40,9 @@ func Render(p *ui.Page) ui.Node {
 			way(runningID, "When are my disks full?", figures.Running, exampleLink(view.RunningView, "Check a running cluster")),
 			way(partitionID, "Why is my data still there?", figures.Partition, exampleLink(link.PartitionView, "Explain a partition"))),
 		ui.El("p.also", ui.El("span", "Also:"), //text:yes
+			linkTo(link.ClusterView, store.EmptyChangeLink(), "Change a running cluster"),
 			ui.Anchor("docs/how-kafka-uses-your-disk.html", "How Kafka uses your disk"),
 			exampleLink(link.ServiceView, "Managed service limits"),
-			linkTo(link.ClusterView, store.ChangeExample.Link(), "Changing a running cluster"),
 			linkTo(link.ClusterView, store.AddedDiskExample.Link(), "Adding a disk to log.dirs"),
 			exampleLink(link.TieredView, "Tiered storage (KAFKA-15682)"),
 			// Until the program runs, web/host.js keeps a click on this button, and dropped files in this field.

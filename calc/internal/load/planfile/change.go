@@ -143,6 +143,24 @@ func WithoutFactors(d Document) (_ Document, factors map[string]cluster.Factor) 
 	return d, factors
 }
 
+// WithoutBlankRow removes the row that a side of a change has only because it has no topic beside [UsedKey]. The other side would seem to
+// add or delete that topic.
+func WithoutBlankRow(d Document) Document {
+	isBlank := func(rows []Row) bool { return len(rows) == 1 && rows[0].Name == "" && len(rows[0].Settings) == 0 }
+	hasRemainder := func(rows []Row) bool {
+		return slices.ContainsFunc(rows, func(r Row) bool { return r.Label() == Row{}.Label() })
+	}
+	switch {
+	case d.Baseline == nil || d.Cluster.Get(UsedKey) == "":
+	case isBlank(d.Topics) && !hasRemainder(d.Baseline.Topics):
+		d.Topics = nil
+	case isBlank(d.Baseline.Topics) && !hasRemainder(d.Topics):
+		d.Baseline = new(*d.Baseline)
+		d.Baseline.Topics = nil
+	}
+	return d
+}
+
 // NewRows returns the names of the topics that a plan adds to today's.
 func NewRows(d Document) (names []string) {
 	today := d.rowsToday()

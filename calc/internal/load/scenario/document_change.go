@@ -37,7 +37,7 @@ func (in *Input) withChange(plain Input, d planfile.Document, hasArguments bool)
 		return d
 	}
 	plain.Settings = nil
-	d = in.readUsageOfPlan(&plain, d)
+	d = in.readUsageOfPlan(&plain, planfile.WithoutBlankRow(d))
 	before, _ := d.BeforeChange()
 	in.plan = &plannedChange{input: plain, before: before, newRows: planfile.NewRows(d), isTyped: d.Baseline != nil}
 	asked := d

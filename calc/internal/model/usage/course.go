@@ -29,16 +29,18 @@ type Course struct {
 	Undated bool
 	// ChangesNothing reports that both sides have the same settings.
 	ChangesNothing bool
+	RatesToday     map[string]units.ByteRate // by topic
 }
 
 // Change carries a [Course] from an answer to its chart. Public packages expose it, so it shows as little as it can.
 type Change struct {
-	Today  string // the usage of today's fullest disk, such as "57 %"
-	course *Course
+	Today      string                    // the usage of today's fullest disk, such as "57 %"
+	RatesToday map[string]units.ByteRate // the write throughput of each topic before the change
+	course     *Course
 }
 
 // ChangeOf and CourseOf convert between the two.
-func ChangeOf(c *Course, today string) *Change { return &Change{today, c} }
+func ChangeOf(c *Course, today string) *Change { return &Change{today, c.RatesToday, c} }
 func CourseOf(c *Change) *Course               { return c.course }
 
 // Fullest returns the usage of whichever disk is the fullest in each interval. The disks count by their share, in bytes of one with a size.

@@ -38,6 +38,10 @@ func (c *Cluster) Course(unchanged *Cluster) *usage.Course {
 	if course.AboveAt != calc.Never {
 		course.Above = brief.Words{Units: c.Units}.Say("%s", course.AboveAt).Capital()
 	}
+	course.RatesToday = map[string]calc.ByteRate{}
+	for _, t := range cluster.EvaluationOf(c.Baseline.result).Workload.Topics {
+		course.RatesToday[t.Name] = t.Rate
+	}
 	// On the same disks, today's level is a share, as in [usage.Transition]. On others, only its bytes can be compared.
 	size := course.Today.Size
 	if course.Today.Capacity == c.Cluster.Capacity() && size > 0 && course.Size > 0 {

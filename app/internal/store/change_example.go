@@ -1,0 +1,93 @@
+package store
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file tracks which values of a plan are still those of an example, so that they never pass for the user's cluster.
+
+// fieldsOf returns the fields of a plan that have a text. A new cluster has only those of the column Today.
+func fieldsOf(plan *view.Document) (fields view.Pairs) {
+	if !view.IsChange(plan) {
+		plan = new(changeFrom(*plan))
+	}
+	change := view.ChangeOf(plan)
+	for row := view.ClusterRow; row < len(view.TopicsOf(plan)); row++ {
+		for _, key := range change.Keys(row) {
+			name, e := view.FieldName(row, key), change.Entry(row, key)
+			fields = append(fields, view.Pairs{}.With(view.TodayField(name), e.Today).With(name, e.Try)...)
+		}
+	}
+	return fields
+}
+
+// exampleFields returns [planNotes.Example] for a plan that was just opened.
+func exampleFields(plan *view.Document) string {
+	if !isSample(plan) {
+		return ""
+	}
+	return link.Encode(fieldsOf(plan))
+}
+
+// forgetTyped drops the values of the example that an edit has replaced, and that of a field which was typed into.
+func (s *Store) forgetTyped(field string) {
+	if s.notes.Example == "" {
+		return
+	}
+	isChange := s.Plan.Baseline != nil
+	if !isChange {
+		field = view.TodayField(field)
+	}
+	now := fieldsOf(s.Plan)
+	left := slices.DeleteFunc(link.Decode(s.notes.Example).Without(field), func(p view.Pair) bool {
+		isAside := !view.IsTodayField(p.Key) && s.notes.Change != ""
+		return !isAside && !slices.Contains(now, p)
+	})
+	// Three replicas or six brokers may well be the user's, but a load or a change is not.
+	isInvented := func(p view.Pair) bool {
+		_, key := view.ParseField(p.Key)
+		return !view.IsTodayField(p.Key) || slices.Contains(volumeKeys, key)
+	}
+	if !slices.ContainsFunc(left, isInvented) {
+		left = nil
+	}
+	s.notes.Example = link.Encode(left)
+}
+
+// ExampleFields returns the fields of a change that still hold the values of an example.
+func (s *Store) ExampleFields() view.Pairs {
+	if s.Plan.Baseline == nil || s.Embedded {
+		return nil
+	}
+	return link.Decode(s.notes.Example)
+}
+
+// ClearExample empties the [Store.ExampleFields], and removes the topics of which nothing was typed.
+func (s *Store) ClearExample() {
+	s.editPlan("", func(plan *view.Document) {
+		c, fields := columnsOf(plan), s.ExampleFields()
+		isTyped := map[string]bool{}
+		for _, p := range differences(fields, fieldsOf(plan)) {
+			if row, _ := view.ParseField(p.Key); row != view.ClusterRow && p.Value != "" {
+				isTyped[plan.Topics[row].Label()] = true
+			}
+		}
+		for _, was := range c.Removed() {
+			isTyped[plan.Baseline.Topics[was].Label()] = true
+		}
+		for _, p := range fields {
+			switch row, key := view.ParseField(p.Key); {
+			case key == replicasKey || row >= len(c.Rows): // any topic starts with its replicas
+			case view.IsTodayField(p.Key):
+				c.setToday(row, key, "")
+			default:
+				c.setTry(row, key, "")
+			}
+		}
+		c.keepTopics(func(label string) bool { return isTyped[label] })
+	})
+	s.renumberRows()
+}

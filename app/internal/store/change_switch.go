@@ -1,0 +1,145 @@
+package store
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+
+	"github.com/partsize/partsize/app/internal/view"
+)
+
+// This file switches between a new cluster and a change to a running one. The new cluster's values are the column Today.
+
+// planNotes is what the page remembers about a plan beyond its file.
+type planNotes struct {
+	// Example has the fields that still hold the values of an example, as a link.
+	Example string `json:"example,omitempty"`
+	// Change is the file of the change that was set aside for a new cluster.
+	Change string `json:"change,omitempty"`
+}
+
+// EmptyChange returns a change of which nothing is entered.
+func EmptyChange() view.Document {
+	today := view.Document{Question: view.Fit, Topics: []view.Row{{}}}
+	return view.Document{Question: view.Fit, Topics: []view.Row{{}}, Baseline: &today}
+}
+
+// EmptyChangeLink returns the fragment of [EmptyChange].
+var EmptyChangeLink = sync.OnceValue(func() string { return view.Fragment(view.LinkOfDocument(EmptyChange())) })
+
+// PlanChange makes the open plan today's cluster, and restores the Try that [Store.PlanNewCluster] has set aside. An untouched
+// example is nobody's cluster, so it is dropped.
+func (s *Store) PlanChange() {
+	if view.IsChange(s.Plan) || len(s.Plan.Files) > 0 {
+		return
+	}
+	aside, err := view.DecodeDocument("", []byte(s.notes.Change))
+	switch {
+	case err == nil && aside.Baseline != nil:
+		s.switchTo(withEditedToday(aside, *s.Plan), planNotes{Example: s.notes.Example})
+	case !isSample(s.Plan):
+		s.switchTo(changeFrom(*s.Plan), planNotes{Example: s.notes.Example})
+	case s.leftPlanID != "" && s.reopen(s.leftPlanID):
+		s.leftPlanID, s.Edited = "", true
+	default:
+		s.switchTo(EmptyChange(), planNotes{})
+	}
+}
+
+// PlanNewCluster plans today's values from empty disks. Files describe no new cluster, so their plan makes way for another.
+func (s *Store) PlanNewCluster() {
+	switch {
+	case len(s.Plan.Files) > 0:
+		s.leftPlanID = s.PlanID
+		s.OpenPlan(NewPlan())
+	case s.Plan.Baseline == nil:
+	case isSample(s.Plan):
+		s.switchTo(NewPlan(), planNotes{Example: exampleFields(new(NewPlan()))})
+	default:
+		s.switchTo(newClusterOf(*s.Plan), planNotes{Example: s.notes.Example, Change: s.writtenPlan().File})
+	}
+}
+
+func (s *Store) switchTo(plan view.Document, notes planNotes) {
+	s.remember("")
+	s.setPlan(plan)
+	s.renumberRows()
+	s.notes, s.Edited, s.unkept = notes, true, true
+}
+
+func goalsOf(cluster view.Pairs) view.Pairs {
+	return slices.DeleteFunc(slices.Clone(cluster), func(p view.Pair) bool { return !view.IsGoal(p.Key) })
+}
+
+func withoutGoals(cluster view.Pairs) view.Pairs {
+	return slices.DeleteFunc(slices.Clone(cluster), func(p view.Pair) bool { return view.IsGoal(p.Key) })
+}
+
+// changeFrom returns a change whose Today has the values of a plan.
+func changeFrom(plan view.Document) view.Document {
+	plan.Question, plan.Topics = view.Fit, slices.Clone(plan.Topics)
+	choose(&plan, -1)
+	today := plan
+	today.Cluster, today.Topics = withoutGoals(plan.Cluster).Without(view.FactorKey), slices.Clone(plan.Topics)
+	for i, row := range plan.Topics { // a size that was measured with another retention shows that the entered one is a change
+		if measured := row.Settings.Get(view.MeasuredRetention); measured != "" && view.HasSize(row.Settings) && !isTrue(row.Settings.Get(tiering)) {
+			settings := row.Settings.Without(view.MeasuredRetention)
+			today.Topics[i].Settings = settings.With("retention.ms", measured)
+			plan.Topics[i].Settings = settings.With("retention.ms", cmp.Or(settings.Get("retention.ms"), measured))
+		}
+	}
+	plan.Baseline = &today
+	return plan
+}
+
+// newClusterOf returns the column Today of a change as a plan of its own.
+func newClusterOf(change view.Document) view.Document {
+	plan := *change.Baseline
+	plan.Cluster = slices.Concat(withoutGoals(plan.Cluster), goalsOf(change.Cluster)).Without(view.UsedKey, view.SteadyKey)
+	if plan.Cluster.Get("disk") == "" && slices.Contains(Questions(plan.Cluster), "disk") {
+		plan.Question = "disk"
+	}
+	return WithMeasuredRetentions(plan)
+}
+
+// withEditedToday returns a change with the edits that were made to its [newClusterOf].
+func withEditedToday(change, edited view.Document) view.Document {
+	before, opened := change, newClusterOf(change)
+	change.Topics = slices.Clone(change.Topics)
+	c := columnsOf(&change)
+	for _, p := range differences(opened.Cluster, edited.Cluster) {
+		if !view.IsGoal(p.Key) {
+			p.Key = view.TodayField(p.Key)
+		}
+		c.set(p.Key, p.Value)
+	}
+	old, topics := view.TopicsOf(&opened), view.TopicsOf(&edited)
+	matches := view.MatchRows(old, topics)
+	for i, was := range matches {
+		if was < 0 && len(old) == len(topics) && !slices.Contains(matches, i) { // it was renamed
+			matches[i] = i
+		}
+	}
+	kept := map[string]bool{}
+	for i, topic := range topics {
+		topic.Chosen = false
+		was := matches[i]
+		switch row := slices.Index(c.Rows, was); {
+		case was < 0:
+			topic.Name = cmp.Or(topic.Name, c.unusedName())
+			c.appendToday(topic)
+		case row < 0: // the change removes it
+			c.baseline().Topics[was] = topic
+		default:
+			c.rename(row, topic.Name)
+			c.replaceToday(row, view.WithChanges(c.Today(row), differences(old[was].Settings, topic.Settings)))
+		}
+		kept[topic.Label()] = true
+	}
+	for row, topic := range view.TopicsOf(&change) {
+		kept[topic.Label()] = kept[topic.Label()] || !c.Exists(row)
+	}
+	c.keepTopics(func(label string) bool { return kept[label] })
+	withdrawSteady(&change, &before)
+	return change
+}

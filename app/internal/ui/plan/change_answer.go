@@ -1,0 +1,66 @@
+package plan
+
+import (
+	"fmt"
+
+	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/ui"
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file has what the answer to a change shows beyond that of a new cluster.
+
+const steadyID = "steady"
+
+// changeSummary draws the line below the headline: its cause, and the one step that makes the answer the user's own, or more exact.
+func (v *View) changeSummary(cause view.Words) []any {
+	a, canEdit := v.answer, v.page.HasForm()
+	steady := func(selector, label, value string) any {
+		confirm := view.Action{Label: label, Act: view.ActSet, Key: view.SteadyKey, Value: value}
+		return ui.When(canEdit, ui.Button(selector+"#"+steadyID, confirm, "aria-label", ""))
+	}
+	var text, button any
+	switch {
+	case len(v.example) > 0:
+		text = ui.When(!v.page.HasSampleTopics(), "The values in italics are still those of the example.")
+		button = ui.Button(".solid#"+actClearExample, view.Action{Label: "Enter my cluster", Act: actClearExample})
+	case a.Incomplete:
+		text = ui.When(a.Needed == nil && a.Course == nil && v.page.Embed == nil, ui.Anchor("#"+store.ChangeExample.Link(), "See an example"))
+	case !v.isChanged && v.plan.Question == view.Fit:
+		text = ui.When(canEdit, "Enter a value under Try, or add a topic.")
+	case v.course().Undated != "" && canEdit:
+		enter := view.Action{Label: "Enter today's retention to see on which day", Act: view.ActGo, Key: v.course().Undated}
+		button = ui.Button(".bare#undated", enter, "aria-label", "")
+	case v.page.Text(view.SteadyKey) != "":
+		text, button = "You confirmed that usage is steady.", steady(".bare", "Undo", "")
+	case a.IfSteady && a.Level != view.Error:
+		text, button = "Topics that are still filling up need more.", steady(".solid", "Yes, usage is steady", view.SteadyState)
+	}
+	toFixes := view.Action{Label: view.Count(len(a.Fixes), "See %s fix", "See %s fixes"), Act: actToFixes}
+	return []any{ui.El("span", cause, ui.If(len(cause) > 0 && text != nil, " "), text), button, ui.When(len(a.Fixes) > 0, ui.Button(".bare.to-fixes", toFixes))}
+}
+
+// changeNotices says that a service without disks per broker ignores today's data.
+func (v *View) changeNotices() []view.Notice {
+	if v.change == nil || v.page.Text(link.Service) == "" || hasBrokerDisks(v.plan.Cluster) {
+		return nil
+	}
+	return []view.Notice{view.Noticef(view.Warning, "This service has no disks per broker, so the answer starts from empty storage.")}
+}
+
+// showsCourse reports whether the picture is the fullest disk over time.
+func (v *View) showsCourse() bool {
+	return v.answer.Course != nil && !v.showsUnbalanced && (v.shownCase == "" || v.shownCase == view.CourseCase || v.answer.Cases == nil)
+}
+
+// drawCourse draws a chart for each width, of which the style sheet shows one.
+func drawCourse(c *view.Course) ui.Node {
+	return ui.El("div.course", ui.Each(c.Charts, func(chart view.Chart) ui.Node { return ui.El("figure", ui.Chart(chart)) }))
+}
+
+// emptyCourse keeps the place of the chart, so that the fields do not move when the answer arrives.
+func (v *View) emptyCourse() ui.Node {
+	return ui.El("section.plan-picture#picture", ui.Attrs{"aria-hidden", "true"}, ui.El("div.no-course",
+		ui.El("p", "Full"), ui.El("p", fmt.Sprintf("%s limit", view.Clip(v.maxUsage().value()))), ui.El("p", "Your fullest disk, from today on"), ui.El("p", "Today")))
+}

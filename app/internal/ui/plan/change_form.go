@@ -1,0 +1,226 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/app/internal/browser"
+	"github.com/partsize/partsize/app/internal/ui"
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// This file has the switch to a change of a running cluster, and the fields of that cluster.
+
+const (
+	actKind         = "plan-kind"
+	actRestore      = "restore-setting"
+	actClearExample = "clear-example"
+)
+
+const newCluster, runningCluster = "new", "change"
+
+// kindSwitch draws the choice between a new cluster and a change. It stands above the form, or above the answer where that comes first.
+func (v *View) kindSwitch(id string) any {
+	if v.page.Embed != nil || v.change == nil && len(v.plan.Files) > 0 {
+		return nil
+	}
+	kinds := []view.Choice{{Value: newCluster, Label: "New cluster"}, {Value: runningCluster, Label: "Change a running cluster"}}
+	return ui.Switch(".fill.plan-kind#"+id, "Kind of plan", actKind, "", kinds, cmp.Or(ui.If(v.change != nil, runningCluster), newCluster))
+}
+
+func (v *View) changeCluster() ui.Node {
+	title := cmp.Or(ui.If(v.example.Get(view.TodayField("disk")) != "", "Example cluster"), "Cluster")
+	return ui.El("section.sides#cluster", drawHead(ui.El("h2", title), 1), drawPairs(v.clusterPairs()))
+}
+
+func (v *View) clusterPair(key, fallback string) pair {
+	return v.pair(view.ClusterRow, key, labels[key], fallback)
+}
+
+func (v *View) clusterPairs() []pair {
+	disk := v.clusterPair("disk", "")
+	if dirs := v.plan.DisksPerBroker(); dirs > 1 {
+		disk.Hint = view.Count(dirs, "%s disk per broker", "%s disks per broker")
+	}
+	usage := v.clusterPair(view.UsedKey, cmp.Or(v.course().UsageToday, ui.If(v.change.IsTyped(), "%")))
+	switch hasTopics := v.change.IsTyped() && view.TopicsOf(v.plan.Baseline) != nil; {
+	case hasTopics && usage.Entry.Today != "":
+		usage.Hint = "with the topics below"
+	case hasTopics:
+		usage.Hint = "from the topics below"
+	case v.change.IsTyped() && usage.Entry.Today == "":
+		usage.Hint = "or add your topics below"
+	}
+	if cases := v.answer.Cases; len(cases) > 0 && v.problems == nil && (v.isChanged || v.answer.Solved != nil) {
+		usage.Try.Text = cases[0].Figure
+	}
+	return []pair{v.clusterPair("brokers", ""), disk, usage}
+}
+
+// course returns an empty course if the answer has none.
+func (v *View) course() *view.Course { return cmp.Or(v.answer.Course, &view.Course{}) }
+
+// firstScreenKeys are the settings of the cluster that stand above its fold.
+var firstScreenKeys = slices.Concat([]string{"brokers", "disk", view.UsedKey, view.FactorKey}, view.AllTopicsKeys)
+
+// foldedPairs returns the other settings of the cluster, and those for all topics.
+func (v *View) foldedPairs() []pair {
+	setting := func(key, label string) pair { return v.pair(view.ClusterRow, key, label, v.defaultsToday(key)) }
+	pairs := []pair{
+		v.clusterPair(view.LogDirs, "1"), v.clusterPair(link.Racks, cmp.Or(ui.If(v.service.Zoned, automatic), none)),
+		v.clusterPair(view.PlacementKey, view.KafkaPlaces).withChoices(placements),
+		setting("produce.growth", "Growth per month"), setting("segment.bytes", "Segment size"), setting("segment.ms", "Roll time"),
+	}
+	for _, o := range v.service.Options {
+		if !slices.Contains([]string{"volumes", "brokers", "disk", link.Plan}, o.Key) {
+			p := v.pair(view.ClusterRow, o.Key, o.Label, o.Placeholder)
+			if len(o.Choices) > 0 {
+				p = p.withChoices(o.Choices)
+			}
+			pairs = append(pairs, p)
+		}
+	}
+	shown := slices.Concat(firstScreenKeys, keysOf(pairs))
+	for _, key := range []string{link.Service, link.Plan} {
+		if !v.change.Entry(view.ClusterRow, key).IsChanged() {
+			shown = append(shown, key)
+		}
+	}
+	return append(pairs, v.otherPairs(view.ClusterRow, shown)...)
+}
+
+// goalFields returns the fields that apply to both sides of a change.
+func (v *View) goalFields() []field {
+	hasDisks := func(s *provider.Service) bool { return hasBrokerDisks(view.Pairs{{Key: link.Service, Value: s.ID}}) }
+	fields := slices.Concat(v.serviceFields(view.ServiceChoices(v.page.Text(link.Service), hasDisks)),
+		[]field{v.maxUsage(), v.survive(), v.horizon(), v.price()})
+	for _, key := range []string{link.ClusterSeed, link.ClusterFiles, link.ClusterMaps} {
+		if v.page.Text(key) != "" {
+			fields = append(fields, v.option(key, key, ""))
+		}
+	}
+	return fields
+}
+
+// hasBrokerDisks reports whether the answer can follow each broker's disks from today.
+func hasBrokerDisks(cluster view.Pairs) bool {
+	instance := view.InstanceOf(cluster)
+	return instance.Limits().Scope == view.BrokerStorage && cluster.Get(link.Service) != view.AllServices && !instance.Service.AlwaysTiered
+}
+
+// changeSettings draws the fold below the topics. Closed, it names the changes in it, or else what it assumes.
+func (v *View) changeSettings() ui.Node {
+	p, pairs, goals := v.page, v.foldedPairs(), v.goalFields()
+	steps := len(link.ParseSteps(p.Text(link.ClusterSteps)))
+	p.OpenWhen(ui.OtherSettingsID, steps > 0 || slices.ContainsFunc(pairs, pair.needsAttention) ||
+		slices.ContainsFunc(goals, func(f field) bool { return f.Problem != "" }))
+	facts := changesIn(pairs)
+	if steps > 0 {
+		facts = append(facts, view.Count(steps, "%s scheduled change", "%s scheduled changes"))
+	}
+	hasChanges := facts != nil
+	if !hasChanges {
+		facts = v.foldedFacts(pairs, goals)
+	}
+	return ui.El("div.others", ui.Attrs{"class", ui.If(hasChanges, "has-changes")},
+		p.Fold(ui.OtherSettingsID, "All other settings", strings.Join(facts, ", "), func() any {
+			return []any{drawEntries(goals), ui.El("div.sides", drawHead(ui.El("i"), 1), drawPairs(pairs),
+				drawSettingMenu(view.ClusterRow, settingChoices(view.ClusterRow, pairs))),
+				ui.El("p.cap", "A topic's own value takes precedence.", " ", ui.AllKeysLink()), v.steps()}
+		}))
+}
+
+func (v *View) foldedFacts(pairs []pair, goals []field) []string {
+	facts := []string{view.Count(v.plan.DisksPerBroker(), "%s disk per broker", "%s disks per broker")}
+	for _, p := range pairs {
+		switch {
+		case p.Key == link.Racks && p.Today.value() == none:
+			facts = append(facts, "no racks")
+		case p.Entry.Today != "" && p.Key != view.LogDirs:
+			facts = append(facts, p.Label+": "+view.Clip(p.Entry.Today))
+		}
+	}
+	for _, f := range goals {
+		if f.Key == link.MaxUsage {
+			facts = append(facts, fmt.Sprintf("%s limit", view.Clip(f.value())))
+		} else if f.Text != "" {
+			facts = append(facts, f.Label+": "+view.Clip(f.Text))
+		}
+	}
+	return facts
+}
+
+// columnOf returns the field of a change that shows a value of the plan. Without a Try, that value is today's.
+func (v *View) columnOf(name string) string {
+	row, key := view.ParseField(name)
+	switch {
+	case v.change == nil || row >= len(view.TopicsOf(v.plan)) || view.IsGoal(key) || key == view.FactorKey:
+		return name
+	case key == view.MeasuredRetention && v.change.Today(row).Get(key) == "":
+		return view.TodayField(view.FieldName(row, "retention.ms"))
+	case view.IsTodayField(name) || !isSettingField(key) || !v.change.Exists(row):
+		return name
+	}
+	switch e := v.change.Entry(row, key); {
+	case e.Follows != "":
+		return key
+	case e.IsChanged() || !v.change.IsTyped() && v.change.Completion(row, key) == "":
+		return name
+	}
+	return view.TodayField(name)
+}
+
+// goToColumn focuses a field of a change, after unfolding what hides it.
+func (v *View) goToColumn(name string) {
+	row, key := view.ParseField(name)
+	t := &v.table
+	switch {
+	case row >= len(view.TopicsOf(v.plan)):
+		return
+	case row != view.ClusterRow:
+		t.kept[row] = true
+		t.opened[row] = t.opened[row] || !slices.Contains(lineKeys, key)
+		t.expanded[row] = t.expanded[row] || !slices.Contains(slices.Concat(lineKeys, countKeys), key)
+	case key == replicas:
+		t.opened[row] = true
+	case !slices.Contains(firstScreenKeys, key):
+		v.page.SetOpen(ui.OtherSettingsID, true)
+	}
+	if isSettingField(key) && !view.IsGoal(key) && !slices.Contains(t.otherKeys[row], key) {
+		t.otherKeys[row] = append(t.otherKeys[row], key)
+	}
+	v.page.AfterRender(func() {
+		_ = browser.Focus(columnID(name)) || browser.Focus(ui.ElementID(key))
+	})
+}
+
+func (v *View) handleChange(e ui.Event) bool {
+	p := v.page
+	switch row, key := view.ParseField(e.Key); {
+	case e.Act == actKind && e.Value == runningCluster:
+		p.PlanChange()
+	case e.Act == actKind:
+		p.PlanNewCluster()
+	case v.change == nil:
+		return false
+	case e.Act == actClearExample:
+		p.ClearExample()
+		p.Focus(columnID(view.TodayField("brokers")))
+	case e.Act == actRestore:
+		p.Enter(e.Key, "")
+		p.Focus(columnID(e.Key))
+	case key == anotherSetting:
+		if e.Act == ui.ActInput && e.Value != "" {
+			v.goToColumn(v.columnOf(view.FieldName(row, e.Value)))
+		}
+	case e.Act == view.ActGo:
+		v.goToColumn(v.columnOf(e.Key))
+	default:
+		return v.handleChangedTopics(e)
+	}
+	return true
+}

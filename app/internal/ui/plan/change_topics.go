@@ -1,0 +1,304 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/ui"
+	"github.com/partsize/partsize/app/internal/view"
+)
+
+// This file has the topics of a change.
+
+const (
+	actExpandTopic  = "expand-topic"
+	actRestoreTopic = "restore-topic"
+	actForgetTopic  = "forget-topic"
+)
+
+const replicas = "replication.factor"
+
+var (
+	lineKeys  = []string{view.NameKey, store.PerTopic, "retention.ms"} // in a topic's own line
+	countKeys = []string{"partitions", replicas}                       // once it is opened
+)
+
+// changeTopics draws the values for all topics, and the table of those that have their own.
+func (v *View) changeTopics() ui.Node {
+	topics, removed, all := view.TopicsOf(v.plan), v.removedRows(), v.allTopicsPairs()
+	adders := v.adders("Paste rows or files")
+	if len(topics)+len(removed) == 0 {
+		return ui.El("section.sides#topics", drawHead(ui.El("h2", "All topics"), 1), drawPairs(all), adders).On("paste", v.onPaste)
+	}
+	var rows []int
+	if topics != nil {
+		rows = v.shownRows()
+	}
+	const longName = 16
+	hasLongName := slices.ContainsFunc(rows, func(row int) bool { return len(topics[row].Name) > longName })
+	return ui.El("section.sides.table#topics", ui.Attrs{"class", ui.If(hasLongName, "long-names")}, ui.El("div#"+printedID),
+		ui.El("div.line.groups", ui.Attrs{"aria-hidden", "true"}, ui.El("i"), ui.El("span", labels[store.PerTopic]), ui.El("i"), ui.El("span", labels["retention.ms"])),
+		drawHead(ui.El("h2", "Topics"), 2), ui.Memo(v.allTopicsRow(all), drawChangedRow),
+		ui.El("div", ui.Each(rows, func(row int) ui.Node { return ui.Memo(v.changedRow(row), drawChangedRow) })),
+		ui.El("div", ui.Each(removed, v.drawRemoved)),
+		ui.El("p.more", v.moreTopics(len(topics)-len(rows)), v.filter()), adders).On("paste", v.onPaste)
+}
+
+// allTopicsPairs returns the throughput, the retention and the replicas of all topics.
+func (v *View) allTopicsPairs() []pair {
+	hasTopics := view.TopicsOf(v.plan) != nil
+	hasRemainder := !hasTopics || v.change.Today(view.ClusterRow).Get(view.UsedKey) != ""
+	rate := v.pair(view.ClusterRow, view.FactorKey, labels[store.PerTopic], cmp.Or(ui.If(hasRemainder, "not needed"), v.course().RateToday))
+	rate.Today.IsOutput = true
+	if rate.Try.Text == "" {
+		rate.Hint, rate.Try.Placeholder = "such as +30% or 2x", cmp.Or(rate.Try.Placeholder, ui.If(hasTopics, "+ %"))
+	}
+	pairs := []pair{rate}
+	for _, key := range view.AllTopicsKeys {
+		pairs = append(pairs, v.clusterPair(key, ui.If(hasRemainder, optional)))
+	}
+	for i, p := range pairs {
+		pairs[i].Today.Label, pairs[i].Try.Label = fmt.Sprintf("%s of all topics today", p.Label), fmt.Sprintf("%s of all topics to try", p.Label)
+	}
+	return pairs
+}
+
+// changedRow is what is on screen of a topic of a change, or of all.
+type changedRow struct {
+	Index           int
+	Name            field
+	Facts, Changes  string // on the button that opens it, and what that hides
+	Rate, Retention pair
+	Details         []pair
+	Menu            []view.Choice // see [settingChoices]; nil unless all details are shown
+	Rejection       string
+	HasLog          bool
+	CanRemove       bool
+}
+
+func (v *View) allTopicsRow(pairs []pair) changedRow {
+	d := changedRow{Index: view.ClusterRow, Facts: "Replicas", Rate: pairs[0], Retention: pairs[1]}
+	d.Name.Placeholder = "All topics"
+	if d.Rate.Entry.Try != "" && d.Rate.Try.Note == "" {
+		d.Rate.Try.Note = v.exceptions()
+	}
+	counts := pairs[2:]
+	if slices.ContainsFunc(counts, pair.needsAttention) {
+		v.table.opened[d.Index] = true
+	}
+	if v.table.opened[d.Index] {
+		d.Details = counts
+	} else {
+		d.Changes = strings.Join(changesIn(counts), ", ")
+	}
+	return d
+}
+
+// exceptions names the topics whose throughput the factor for all does not multiply.
+func (v *View) exceptions() string {
+	const longest = 20
+	var names []string
+	for _, row := range v.changedRows {
+		if v.hasOwnRate(row) {
+			names = append(names, v.plan.Topics[row].Label())
+		}
+	}
+	switch list := strings.Join(names, ", "); {
+	case names == nil:
+		return ""
+	case len(list) <= longest:
+		return fmt.Sprintf("except %s", list)
+	}
+	return view.Count(len(names), "except %s topic", "except %s topics")
+}
+
+func (v *View) hasOwnRate(row int) bool {
+	isChanged := func(key string) bool { return v.change.Entry(row, key).IsChanged() }
+	return !v.change.Exists(row) || slices.ContainsFunc([]string{store.PerTopic, store.PerPartition, "produce.series"}, isChanged)
+}
+
+// hasOwnChange reports whether a topic is new, or whether it or the cluster has a Try.
+func (v *View) hasOwnChange(row int) bool {
+	entered, _ := v.change.Entered(row)
+	if !v.change.IsTyped() && len(*entered) == 0 {
+		return !v.change.Exists(row)
+	}
+	return !v.change.Exists(row) || slices.ContainsFunc(v.change.Keys(row), func(key string) bool { return v.change.Entry(row, key).IsChanged() })
+}
+
+func (v *View) topicPair(row int, key string) pair {
+	fallback := v.fallbackIn(v.change.Today(view.ClusterRow), v.defaultsToday, key)
+	isMeasured := view.HasSize(v.change.Today(row)) && !view.HasThroughput(v.change.Today(row))
+	if key == "retention.ms" && isMeasured && v.change.Today(view.ClusterRow).Get(key) == "" {
+		fallback = cmp.Or(v.plan.Cluster.Get(view.MeasuredRetention), unknown)
+	}
+	p := v.pair(row, key, labels[key], fallback)
+	switch key {
+	case policy:
+		return p.withChoices(policies)
+	case tiering:
+		return p.withChoices(switches)
+	case "retention.ms":
+		if v.applied(v.plan.Topics[row], policy) == "compact" && !p.Entry.IsChanged() && !p.needsAttention() {
+			p.Today.IsOutput, p.Try.IsOutput, p.Try.Placeholder = true, true, ""
+			p.Today.Text, p.Today.Placeholder = "", "compact"
+		}
+	}
+	return p
+}
+
+// ratePair returns the throughput of a topic. Where that is not typed as a rate, it shows the one that is simulated.
+func (v *View) ratePair(row int) pair {
+	result := v.answer.Topics[v.plan.Topics[row].Label()]
+	p := v.pair(row, store.PerTopic, labels[store.PerTopic], result.RateToday)
+	p.Try.UnitOf = cmp.Or(p.Entry.Today, result.RateToday, p.Try.UnitOf)
+	factor := ui.If(v.plan.Question != "throughput", view.Clip(v.page.Text(view.FactorKey)))
+	var notes []string
+	if result.Rate != "" && (view.IsFactor(p.Entry.Try) || view.InRecords(p.Entry.Try)) {
+		notes = append(notes, "= "+result.Rate)
+	}
+	switch {
+	case v.page.IsSolved(p.Try.Key):
+		return p
+	case factor == "" || !v.change.Exists(row):
+	case v.hasOwnRate(row):
+		notes = append(notes, fmt.Sprintf("instead of %s", factor))
+	case result.Rate != "":
+		p.Try.Placeholder, p.Try.Look = result.Rate, tried+" "+follows
+		notes = append(notes, factor)
+	}
+	p.Try.Note = strings.Join(notes, ", ")
+	return p
+}
+
+// detailPairs returns the settings of a topic beyond its line: first its counts, and then those with a value or, with all, the usual ones.
+func (v *View) detailPairs(row int, all bool) (pairs []pair) {
+	used := v.change.Keys(row)
+	usual := []string{store.TopicSize, "retention.bytes", policy, keyCount, tiering, localRetention, peak, peakHours, "record.value", "compression.ratio"}
+	for _, key := range slices.Concat(countKeys, usual) {
+		if all || slices.Contains(countKeys, key) || slices.Contains(used, key) || slices.Contains(v.table.otherKeys[row], key) {
+			pairs = append(pairs, v.topicPair(row, key))
+		}
+	}
+	return append(pairs, v.otherPairs(row, slices.Concat(lineKeys, countKeys, usual))...)
+}
+
+func (v *View) changedRow(row int) changedRow {
+	t, topic := &v.table, v.plan.Topics[row]
+	d := changedRow{Index: row, Name: v.cell(row, view.NameKey), Facts: v.facts(row), Rate: v.ratePair(row), Retention: v.topicPair(row, "retention.ms"),
+		Rejection: v.answer.Topics[topic.Label()].Rejection, HasLog: v.page.Embed == nil}
+	d.CanRemove = len(v.plan.Topics) > 1 || !v.change.Exists(row) || v.page.Text(view.UsedKey) != ""
+	details := v.detailPairs(row, t.expanded[row])
+	if slices.ContainsFunc(details, pair.needsAttention) {
+		t.opened[row] = true
+	}
+	switch {
+	case t.opened[row] && t.expanded[row]:
+		d.Details, d.Menu = details, settingChoices(row, details)
+	case t.opened[row]:
+		d.Details = details
+	case v.change.Exists(row):
+		d.Changes = strings.Join(changesIn(details), ", ")
+	default:
+		d.Changes = strings.Join(changesIn(details[len(countKeys):]), ", ")
+	}
+	return d
+}
+
+// facts returns a topic's measured size, or else its partitions and replicas.
+func (v *View) facts(row int) string {
+	if size := v.change.Today(row).Get(store.TopicSize); size != "" {
+		return fmt.Sprintf("%s measured", view.Clip(size))
+	}
+	topic := v.plan.Topics[row]
+	count := view.Clip(v.applied(topic, replicas))
+	copies := cmp.Or(ui.If(count == "1", "1 replica"), fmt.Sprintf("%s replicas", count))
+	if partitions := store.ValuesOf(topic).Get("partitions"); store.IsPlainNumber(partitions) {
+		return view.Clip(partitions) + " × " + copies
+	}
+	return copies
+}
+
+func drawChangedRow(d changedRow) ui.Node {
+	name, index, isOpen := view.Clip(d.Name.value()), ui.Int(d.Index), d.Details != nil
+	title, kind := ui.Node(ui.El("span.name", name)), ".all"
+	var actions any
+	if d.Index != view.ClusterRow {
+		title, kind = d.Name.control(), ""
+		actions = ui.El("p.row-actions",
+			ui.Button(".bare", view.Action{Label: "More settings", Act: actExpandTopic, Value: index}, "aria-expanded", ui.Bool(d.Menu != nil)),
+			ui.When(d.HasLog, ui.LogLink(d.Index, d.Name.value())),
+			ui.When(d.CanRemove, ui.Button(".bare", view.Action{Label: "Remove this topic", Act: actRemoveTopic, Value: index})))
+	}
+	open := ui.Button(".bare", view.Action{Label: d.Facts, Act: actOpenTopic, Value: index}, "aria-expanded", ui.Bool(isOpen))
+	return ui.El("div.changed-topic"+kind, ui.Attrs{"role", "group", "aria-label", name, "data-topic", ui.If(kind == "", d.Name.value())},
+		ui.El("div.line.topic", ui.El("div", title, open), d.Rate.Today.cell(), d.Rate.Try.cell(), ui.El("i"), d.Retention.Today.cell(), d.Retention.Try.cell()),
+		ui.El("p.folded-changes", d.Changes, d.Rate.restoreButton(), d.Retention.restoreButton()),
+		drawProblems([]field{d.Name, d.Rate.Today, d.Rate.Try, d.Retention.Today, d.Retention.Try}),
+		ui.When(isOpen, ui.El("div.opened", drawPairs(d.Details), ui.When(d.Menu != nil, drawSettingMenu(d.Index, d.Menu)), actions)),
+		ui.When(d.Rejection != "", ui.El("p.err", ui.Verdict(view.Error, d.Rejection))))
+}
+
+// removedRows returns the topics that the change deletes, as indexes of [View.topicsToday].
+func (v *View) removedRows() (rows []int) {
+	if v.change.IsTyped() {
+		v.topicsToday = v.plan.Baseline.Topics
+		return v.change.Removed()
+	}
+	r := v.page.PlanRequest()
+	r.Plan, v.topicsToday = nil, nil
+	if shown := store.Use(v.page.Store, view.FileTopicsPanel, r); !shown.Stale {
+		v.topicsToday = *shown.Data
+	}
+	for was, row := range view.MatchRows(v.plan.Topics, v.topicsToday) {
+		if row < 0 && len(v.topicsToday[was].Today) > 0 {
+			rows = append(rows, was)
+		}
+	}
+	return rows
+}
+
+func (v *View) drawRemoved(was int) ui.Node {
+	topic := v.topicsToday[was]
+	name, values := view.Clip(topic.Label()), store.ValuesOf(topic)
+	cells := func(today string) []any {
+		return []any{ui.El("span.derived", view.Clip(today)), ui.El("span.derived.tried", isRemoved)}
+	}
+	button := func(label, act string) ui.Node {
+		return ui.Button(".bare", view.Action{Label: label, Act: act, Value: ui.Int(was)})
+	}
+	return ui.El("div.changed-topic.removed", ui.Attrs{"role", "group", "aria-label", name, "data-removed", topic.Label()},
+		ui.El("div.line", ui.El("s", name), cells(values.Get(store.PerTopic)), ui.El("i"), cells(values.Get("retention.ms"))),
+		ui.El("p.row-actions", button("Restore", actRestoreTopic), ui.When(v.change.IsTyped(), button("Remove from Today too", actForgetTopic))))
+}
+
+func (v *View) handleChangedTopics(e ui.Event) bool {
+	p, t := v.page, &v.table
+	switch index, _ := strconv.Atoi(e.Value); {
+	case e.Act == actAddTopic:
+		row := len(view.TopicsOf(v.plan))
+		t.kept[row], t.opened[row], t.touched = true, true, true
+		p.AddTopic()
+		// Until something describes today's data, a topic is more likely one of today's.
+		field := view.RowField(row, store.PerTopic)
+		if v.change.IsTyped() && row == 0 && p.Text(view.UsedKey) == "" {
+			field = view.TodayField(field)
+		}
+		p.Focus(columnID(field))
+	case e.Act == actExpandTopic:
+		t.expanded[index] = !t.expanded[index]
+	case e.Act == actRestoreTopic && slices.Contains(v.removedRows(), index):
+		p.RestoreTopic(v.topicsToday, index)
+		p.Focus(actAddTopic)
+	case e.Act == actForgetTopic && slices.Contains(v.change.Removed(), index):
+		p.ForgetTopic(index)
+		p.Focus(actAddTopic)
+	default:
+		return false
+	}
+	return true
+}
