@@ -30,7 +30,7 @@ var courseHeights = []float64{212, 320, 396}
 
 // addCourse adds the deciding case of a change over time, and today's throughputs.
 func (j *job) addCourse(v *view.Plan, p *planned, c answer.PlanCase) {
-	v.Course = &view.Course{Label: courseLabels[c.Kind], UsageToday: c.Change.Today}
+	v.Course, v.UsageToday = &view.Course{Label: courseLabels[c.Kind]}, c.Change.Today
 	drawing := outlookOf(p, c)
 	for i, width := range view.CourseWidths {
 		drawing.Width, drawing.Height = width, courseHeights[i]
@@ -45,6 +45,55 @@ func (j *job) addCourse(v *view.Plan, p *planned, c answer.PlanCase) {
 	if !j.hasUsage() && total > 0 { // the throughput of the remainder is only inferred
 		v.Course.RateToday = p.Units().Size(calc.Bytes(total)) + "/s"
 	}
+}
+
+// addConditions adds what the user can confirm or enter to make the answer to a change more exact.
+func (j *job) addConditions(v *view.Plan, b answer.Brief) {
+	v.IfSteady = b.IfSteady
+	if v.Course != nil && b.Undated && (v.Level == view.Warning || v.Level == view.Error) {
+		v.Course.Undated = view.TodayField("retention.ms")
+	}
+	if v.Course == nil && len(j.Plan.Today) > 0 { // files without a change have no comparison
+		fullest := 0.0
+		for _, bar := range b.Bars {
+			if share := float64(bar.Used) / float64(bar.Size); bar.Size > 0 && share > fullest {
+				v.UsageToday, fullest = answer.Percent(bar.Used, bar.Size), share
+			}
+		}
+	}
+}
+
+// questionsAboutToday ask for a value of today, and say why.
+var questionsAboutToday = map[string]struct{ question, reason string }{
+	"retention.ms":       {"What is the retention time today?", "It decides whether the change adds or deletes data."},
+	"replication.factor": {"What is the replication factor today?", "It decides whether the change adds or removes replicas."},
+	"partitions":         {"How many partitions are there today?", "The change applies to each partition."},
+}
+
+// neededToday returns the empty fields of the column Today whose assumed values could turn the verdict.
+func (j *job) neededToday(b answer.Brief) (fields []string) {
+	change := view.ChangeOf(j.Plan)
+	for _, g := range b.Gaps {
+		row, key := view.ParseField(j.fieldFor("", g.Setting))
+		_, isAsked := questionsAboutToday[key]
+		if isAsked && g.Decides && change.Exists(row) && change.Entry(row, key).Today == "" && (change.IsTyped() || change.Completion(row, key) != "") {
+			fields = append(fields, view.TodayField(view.FieldName(row, key)))
+		}
+	}
+	return fields
+}
+
+// askForValues returns the request for [job.neededToday], with the picture of today in place of one that rests on a guess.
+func (j *job) askForValues(fields []string) view.Plan {
+	defer func(plan *view.Document) { j.Plan = plan }(j.Plan)
+	j.Plan = new(j.unchanged())
+	v := view.Plan{Topics: map[string]view.TopicResult{}}
+	if p, _ := j.askPlan(); p != nil && p.plan != nil {
+		j.addDisks(&v, p)
+	}
+	_, key := view.ParseField(fields[0])
+	brief := view.Brief{Headline: view.Plain(questionsAboutToday[key].question), Question: view.Plain(questionsAboutToday[key].reason)}
+	return view.Plan{Result: view.Result{Brief: brief}, Incomplete: true, Needed: fields, Course: v.Course, UsageToday: v.UsageToday}
 }
 
 // hasUsage reports whether the usage of today's disks was typed.

@@ -95,11 +95,12 @@ type Plan struct {
 	Incomplete bool      // there is only a brief, because the load or the disk size is missing
 	LacksFixes bool      // the fixes and the pending cases were left to [PlanFixesPanel], which has the same answer
 
-	Missing  *Field   `json:",omitempty"` // a value to ask for below the headline
-	Needed   []string `json:",omitempty"` // the empty fields of today that a change cannot be answered without
-	IfSteady bool     `json:",omitempty"` // the verdict holds only if today's usage is steady
-	Actions  []Action `json:",omitempty"` // further buttons there
-	Source   string   // names the running cluster that the plan starts from, or ""
+	Missing    *Field   `json:",omitempty"` // a value to ask for below the headline
+	Needed     []string `json:",omitempty"` // the empty fields of today that a change cannot be answered without
+	UsageToday string   `json:",omitempty"` // of the fullest disk before a change
+	IfSteady   bool     `json:",omitempty"` // the verdict holds only if today's usage is steady
+	Actions    []Action `json:",omitempty"` // further buttons there
+	Source     string   // names the running cluster that the plan starts from, or ""
 
 	Placement      Words       // what the picture's sentence must add about the placement of the replicas
 	Placements     []Placement `json:",omitempty"` // the balanced one first; nil unless their figures differ
@@ -194,11 +195,10 @@ type Case struct {
 
 // Course is the fullest disk of a change over time.
 type Course struct {
-	Label  string
-	Charts []Chart // for each of [CourseWidths]
-	// UsageToday is that of the fullest disk. RateToday is the throughput of all topics, or "" if it is unknown.
-	UsageToday, RateToday string
-	Undated               string `json:",omitempty"` // the field for today's retention, if that would date the curve
+	Label     string
+	Charts    []Chart // for each of [CourseWidths]
+	RateToday string  // of all topics; "" if it is unknown
+	Undated   string  `json:",omitempty"` // the field for today's retention, if that would date the curve
 }
 
 // CourseWidths are the widths in pixels from which the style sheet shows each chart of a [Course].

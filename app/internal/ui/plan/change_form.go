@@ -46,7 +46,7 @@ func (v *View) clusterPairs() []pair {
 	if dirs := v.plan.DisksPerBroker(); dirs > 1 {
 		disk.Hint = view.Count(dirs, "%s disk per broker", "%s disks per broker")
 	}
-	usage := v.clusterPair(view.UsedKey, cmp.Or(v.course().UsageToday, ui.If(v.change.IsTyped(), "%")))
+	usage := v.clusterPair(view.UsedKey, cmp.Or(v.answer.UsageToday, ui.If(v.change.IsTyped(), "%")))
 	switch hasTopics := v.change.IsTyped() && view.TopicsOf(v.plan.Baseline) != nil; {
 	case hasTopics && usage.Entry.Today != "":
 		usage.Hint = "with the topics below"

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/dustin/go-humanize"
+
 	"github.com/partsize/partsize/app/internal/browser"
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -36,8 +37,9 @@ func (c *Cluster) Course(unchanged *Cluster) *usage.Course {
 		course.AboveAt = usage.FirstAt(course.Changed, brief.Limit(c.Goals.UsageLimit()).Of(course.Size)+1, course.Span)
 	}
 	if course.AboveAt != calc.Never {
-		course.Above = brief.Words{Units: c.Units}.Say("%s", course.AboveAt).Capital()
+		course.Above = format.RoundedDown(course.AboveAt)
 	}
+	course.Undated = !from.hasDates()
 	course.RatesToday = map[string]calc.ByteRate{}
 	for _, t := range cluster.EvaluationOf(c.Baseline.result).Workload.Topics {
 		course.RatesToday[t.Name] = t.Rate
