@@ -43,8 +43,7 @@ func (o Outlook) changeChart(units format.Units) Chart {
 		c.right -= besideWidth
 	}
 	c.chooseAxes()
-	c.changed = c.curveOf(min(c.Today.Used, c.Changed[0]), c.Changed)
-	c.unchanged = c.curveOf(c.Today.Used, c.Unchanged)
+	c.changed, c.unchanged = c.curveOf(c.Changed), c.curveOf(c.Unchanged)
 	if c.ChangesNothing {
 		c.unchanged = c.changed
 	}
@@ -99,25 +98,29 @@ func (c *changeChart) y(b calc.Bytes) float64 {
 	return c.bottom - (c.bottom-changeTop)*float64(b)/float64(c.high)
 }
 
-// curveOf returns a series from a first level, or nil if it is empty. Each point is the maximum of some intervals, which hides the
-// teeth of the segments.
-func (c *changeChart) curveOf(first calc.Bytes, series []calc.Bytes) curve {
-	const mostPoints = 48
+// curveOf returns a series from today's level, or nil if it is empty. It follows the peaks, because only they can fill a disk.
+func (c *changeChart) curveOf(series []calc.Bytes) curve {
+	const mostPoints = 96
 	if len(series) == 0 {
 		return nil
 	}
-	points, done := curve{{0, c.y(first)}}, 0
+	points, done := curve{{0, c.y(c.Today.Used)}}, 0
+	tooth := (c.bottom - changeTop) / 16
+	if first := c.y(series[0]); math.Abs(first-points[0].y) > tooth/2 { // records are deleted or moved at once
+		points = append(points, point{1, first})
+	}
 	for part := range slices.Chunk(c.shown(series), (c.intervals-1)/mostPoints+1) {
 		highest := slices.Max(part)
 		points = append(points, point{c.x(c.Span * calc.Millis(done+slices.Index(part, highest)+1)), c.y(highest)})
 		done += len(part)
 	}
+	points = points.withoutTeeth(tooth)
 	// The simulation of a steady log may end early.
 	last := points[len(points)-1]
 	if isSteady := math.Abs(points.at(last.x*3/4)-last.y) < 2; isSteady || done == c.intervals {
 		points = append(points, point{c.right, last.y})
 	}
-	return points
+	return points.straightened()
 }
 
 // drawCurves fills the data that is there in any case, and in the accent what the change adds.

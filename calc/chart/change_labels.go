@@ -1,7 +1,6 @@
 package chart
 
 import (
-	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -11,54 +10,11 @@ import (
 
 // This file keeps the labels of a change's chart off its lines, and off each other.
 
-// point is a position in pixels, from the top left.
-type point struct{ x, y float64 }
-
-// curve is a line through points, from left to right.
-type curve []point
-
-// at returns the height of a curve, which is level beyond its ends.
-func (c curve) at(x float64) float64 {
-	i := slices.IndexFunc(c, func(p point) bool { return p.x >= x })
-	switch i {
-	case -1:
-		return c[len(c)-1].y
-	case 0:
-		return c[0].y
-	}
-	from, to := c[i-1], c[i]
-	return from.y + (to.y-from.y)*(x-from.x)/(to.x-from.x)
-}
-
-// lowerOf returns the curve that follows the lower of two. The other may be nil.
-func (c curve) lowerOf(other curve) curve {
-	if other == nil {
-		return c
-	}
-	lower := slices.Concat(c, other)
-	slices.SortFunc(lower, func(a, b point) int { return cmp.Compare(a.x, b.x) })
-	for i, p := range lower {
-		lower[i].y = max(c.at(p.x), other.at(p.x))
-	}
-	return slices.Compact(lower)
-}
-
 // box is the room of a label.
 type box struct{ left, top, right, bottom float64 }
 
 func (b box) overlaps(o box) bool {
 	return b.left < o.right && o.left < b.right && b.top < o.bottom && o.top < b.bottom
-}
-
-// heights returns the top and the bottom of a part of a curve.
-func (c curve) heights(left, right float64) (top, bottom float64) {
-	top, bottom = min(c.at(left), c.at(right)), max(c.at(left), c.at(right))
-	for _, p := range c {
-		if left < p.x && p.x < right {
-			top, bottom = min(top, p.y), max(bottom, p.y)
-		}
-	}
-	return top, bottom
 }
 
 // labelledPlot is a canvas that remembers what a label must not cover.
@@ -74,16 +30,13 @@ const labelSize, labelHeight = 12.0, 16.0
 
 func (p *labelledPlot) share(x float64) percent { return percent(100 * x / p.width) }
 
-// pathOf returns a curve for [writer.paths], without the points inside its level parts.
+// pathOf returns a curve for [writer.paths], or "" for none.
 func (p *labelledPlot) pathOf(c curve) string {
-	y := func(i int) float64 { return math.Round(10 * c[i].y) }
 	var data strings.Builder
 	command := "M" //text:no
-	for i := range c {
-		if i == 0 || i == len(c)-1 || y(i) != y(i-1) || y(i) != y(i+1) {
-			data.WriteString(command + markup(math.Round(10000*c[i].x/p.width)) + " " + markup(y(i)))
-			command = "L" //text:no
-		}
+	for _, at := range c {
+		data.WriteString(command + markup(math.Round(10000*at.x/p.width)) + " " + markup(math.Round(10*at.y)))
+		command = "L" //text:no
 	}
 	return data.String()
 }

@@ -18,7 +18,8 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// values is all input of the Plan and Partition tabs. A topic's name is among its values.
+// values is all input of the Plan and Partition tabs. A topic's name is among its values. Those of a change are its Try, and
+// its Today under the names of [view.TodayField].
 type values struct {
 	Question  string
 	Cluster   map[string]string
@@ -37,6 +38,20 @@ func byKey(pairs view.Pairs) map[string]string {
 
 func valuesOf(s *store.Store) values {
 	v := values{Question: s.Plan.Question, Cluster: byKey(s.Plan.Cluster), Partition: s.PartitionAddress(), HasToday: s.Plan.Baseline != nil}
+	if change := view.ChangeOf(s.Plan); change != nil {
+		columns := func(row int, fields view.Pairs) map[string]string {
+			for _, key := range change.Keys(row) {
+				e := change.Entry(row, key)
+				fields = fields.With(view.TodayField(key), e.Today).With(key, e.Try)
+			}
+			return byKey(fields)
+		}
+		v.Cluster = columns(view.ClusterRow, slices.DeleteFunc(slices.Clone(s.Plan.Cluster), func(p view.Pair) bool { return !view.IsGoal(p.Key) }))
+		for i, row := range view.TopicsOf(s.Plan) {
+			v.Topics = append(v.Topics, columns(i, view.Pairs{}.With(view.NameKey, row.Name)))
+		}
+		return v
+	}
 	for _, row := range s.Plan.Topics {
 		v.Topics = append(v.Topics, byKey(row.Settings.With(view.NameKey, row.Name)))
 	}
@@ -50,9 +65,12 @@ func (v *values) set(fields ...view.Pair) {
 		if row != view.ClusterRow {
 			m = v.Topics[row]
 		}
-		if key == store.PerTopic && f.Value != "" && m[store.TopicSize] != "" && !v.HasToday { // both are the topic's load
+		if key == store.PerTopic && f.Value != "" && m[store.TopicSize] != "" { // both are the topic's load
 			delete(m, store.TopicSize)
 			delete(m, view.MeasuredRetention)
+		}
+		if view.IsTodayField(f.Key) {
+			key = view.TodayField(key)
 		}
 		if m[key] = f.Value; f.Value == "" {
 			delete(m, key)
@@ -101,34 +119,6 @@ func (u *user) askQuestion() {
 	u.SolveFor(question)
 }
 
-func (u *user) declareToday() {
-	if u.want.HasToday {
-		u.want.HasToday = false
-		u.StartEmpty()
-		return
-	}
-	fields := link.Decode("brokers=6&disk=8TB")
-	u.want.set(fields...)
-	u.want.Question, u.want.HasToday = view.Fit, true
-	u.DeclareToday(fields)
-}
-
-// correctToday enters a value that no change has, so both sides get it.
-func (u *user) correctToday() {
-	if !u.want.HasToday {
-		return
-	}
-	field := view.Pair{Key: "log.retention.check.interval.ms", Value: pickOne(u, []string{"1min", "2min"})}
-	u.want.set(field)
-	u.EditToday()
-	u.Enter(field.Key, field.Value)
-	if u.IntN(2) == 0 {
-		u.reload()
-	}
-	u.ShowChange()
-	assert.Equal(u.t, field.Value, u.Plan.Baseline.Cluster.Get(field.Key))
-}
-
 func (u *user) chooseTopic() { u.ChooseTopic(u.IntN(len(u.want.Topics))) }
 
 func (u *user) useSolution() {
@@ -161,7 +151,7 @@ func (u *user) pasteRow() {
 	name := pickOne(u, []string{"refunds", "emails", "search"})
 	topics := u.PastedTopics(u.readForPlan("Topic\tMB/s\tPartitions\n"+name+"\t1\t4\n"), nil)
 	if u.IntN(3) == 0 {
-		u.want.Topics, u.want.HasToday = nil, u.want.HasToday && !u.HasSampleTopics()
+		u.want.Topics = nil
 		u.ReplaceTopics(topics, nil)
 	} else {
 		u.AddTopics(topics, nil)
@@ -204,6 +194,9 @@ func (u *user) useAnotherTab() {
 
 func (u *user) openExample() {
 	fragment, partition := pickOne(u, []string{"view=sizing", pickOne(u, store.PlanExamples).Link()}), u.want.Partition
+	if fragment == store.ChangeExample.Link() { // TestAnActionOnAChangeKeepsBothColumns starts from it
+		return
+	}
 	u.want = valuesOf(open(u.t, fragment).Store)
 	u.want.Partition = partition
 	u.Open(fragment)
@@ -250,7 +243,7 @@ func TestAnActionChangesOnlyWhatItNames(t *testing.T) {
 	for seed := range uint64(seeds) {
 		u := &user{browserTab: newBrowserTab(t, newStorage(), "view=sizing"), Rand: rand.New(rand.NewPCG(seed, 0))}
 		looks := []func(){u.reload, u.saveAndOpen, u.openExample, u.useAnotherTab, u.askQuestion, u.chooseTopic, u.editInAnotherBrowserTab}
-		edits := []func(){u.undoAnAction, u.addOrRemoveRow, u.pasteRow, u.useSolution, u.declareToday, u.correctToday, u.typeText, u.typeText, u.typeText, u.typeText}
+		edits := []func(){u.undoAnAction, u.addOrRemoveRow, u.pasteRow, u.useSolution, u.typeText, u.typeText, u.typeText, u.typeText}
 		actions := slices.Concat(looks, edits)
 		for step := range steps {
 			if step%50 == 10 && u.readAnswer() {

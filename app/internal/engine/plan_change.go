@@ -48,8 +48,16 @@ func (j *job) addCourse(v *view.Plan, p *planned, c answer.PlanCase) {
 }
 
 // addConditions adds what the user can confirm or enter to make the answer to a change more exact.
-func (j *job) addConditions(v *view.Plan, b answer.Brief) {
+func (j *job) addConditions(v *view.Plan, p *planned) {
+	b := p.Brief()
 	v.IfSteady = b.IfSteady
+	hasOtherGap := slices.ContainsFunc(b.Gaps, func(g answer.Gap) bool { return g.Decides && !g.IfSteady })
+	if b.IfSteady && !hasOtherGap && v.Level == view.Unknown && p.plan != nil { // the headline has a verdict
+		v.Level = view.OKIfSteady
+		if slices.ContainsFunc(p.plan.Cases, func(c answer.PlanCase) bool { return c.Deciding && levels[c.Status] != view.OK }) {
+			v.Level = view.Warning
+		}
+	}
 	if v.Course != nil && b.Undated && (v.Level == view.Warning || v.Level == view.Error) {
 		v.Course.Undated = view.TodayField("retention.ms")
 	}
@@ -70,17 +78,35 @@ var questionsAboutToday = map[string]struct{ question, reason string }{
 	"partitions":         {"How many partitions are there today?", "The change applies to each partition."},
 }
 
-// neededToday returns the empty fields of the column Today whose assumed values could turn the verdict.
+// neededToday returns the empty fields of the column Today that the figures of a change depend on.
 func (j *job) neededToday(b answer.Brief) (fields []string) {
 	change := view.ChangeOf(j.Plan)
 	for _, g := range b.Gaps {
-		row, key := view.ParseField(j.fieldFor("", g.Setting))
+		if !g.OfToday {
+			continue
+		}
+		row, key := view.ParseField(j.fieldOfToday(g))
 		_, isAsked := questionsAboutToday[key]
-		if isAsked && g.Decides && change.Exists(row) && change.Entry(row, key).Today == "" && (change.IsTyped() || change.Completion(row, key) != "") {
+		if isAsked && change.Exists(row) && change.Entry(row, key).Today == "" && (change.IsTyped() || change.Completion(row, key) != "") {
 			fields = append(fields, view.TodayField(view.FieldName(row, key)))
 		}
 	}
 	return fields
+}
+
+// fieldOfToday returns the field for a value of today that a gap names. A default of the brokers is entered for all topics.
+func (j *job) fieldOfToday(g answer.Gap) string {
+	topic, key := splitKey(g.Setting)
+	if setting, _, isKnown := calc.SettingOf(key); isKnown {
+		key = setting.Key
+	}
+	if row, hasRow := rowsByName(j.Plan)[topic]; hasRow && !j.isRemainder(topic) {
+		return view.RowField(row, key)
+	}
+	if len(view.TopicsOf(j.Plan)) == 1 && !j.isRemainder(topic) {
+		return view.RowField(0, key)
+	}
+	return key
 }
 
 // askForValues returns the request for [job.neededToday], with the picture of today in place of one that rests on a guess.
@@ -192,7 +218,7 @@ func (j *job) factorProblem(row int, key string) string {
 }
 
 // changeFixLabel names one setting of a fix in the words of the form, or returns "".
-func (j *job) changeFixLabel(setting, value string) string {
+func (j *job) changeFixLabel(setting, value string) (label, figure string) {
 	topic, key := splitKey(setting)
 	name := view.Clip(topic)
 	if topic == "" && len(view.TopicsOf(j.Plan)) == 1 && !j.hasUsage() {
@@ -201,17 +227,20 @@ func (j *job) changeFixLabel(setting, value string) string {
 		name = "all topics"
 	}
 	switch time, err := calc.ParseMillis(value); {
-	case value == "":
+	case value == "" || !view.IsChange(j.Plan):
 	case key == "disk":
-		return fmt.Sprintf("Disks of %s", withSpacedUnit(j.eachDisk(value)))
+		figure = withSpacedUnit(j.eachDisk(value))
+		label = fmt.Sprintf("Disks of %s", figure)
 	case key == "brokers":
-		return fmt.Sprintf("%s brokers", value)
+		label, figure = fmt.Sprintf("%s brokers", value), value
 	case key == "retention.ms" && err == nil && time > 0:
-		return fmt.Sprintf("Keep %s for %s", name, spelledOut(time))
+		figure = spelledOut(time)
+		label = fmt.Sprintf("Keep %s for %s", name, figure)
 	case key == "throughput" || key == "topic.produce":
-		return fmt.Sprintf("Limit %s to %s", name, withSpacedUnit(value))
+		figure = withSpacedUnit(value)
+		label = fmt.Sprintf("Limit %s to %s", name, figure)
 	}
-	return ""
+	return label, figure
 }
 
 // withSpacedUnit returns a size or a rate as it is printed, such as 2 TB.

@@ -202,8 +202,10 @@ func (j *job) planFixes(a *answer.Answer) (actions []view.Action) {
 			continue // the switch above the picture offers it
 		}
 		var settings view.Pairs
+		var figure string
 		for _, setting := range slices.Concat(fix.Settings, fix.Unset) {
 			key, value, _ := strings.Cut(setting, "=")
+			_, figure = j.changeFixLabel(key, value)
 			for _, p := range j.perTopic(view.Pairs{{Key: key, Value: value}}) {
 				settings = append(settings, j.settingsOfRow(p)...)
 			}
@@ -213,7 +215,7 @@ func (j *job) planFixes(a *answer.Answer) (actions []view.Action) {
 		}
 		if fields := j.fieldsOf(settings); fields != nil {
 			actions = append(actions, view.Action{Label: j.fixLabels(slices.Concat(fix.Settings, fix.Unset)), Act: view.ActFix, Key: fields[0].Key, Value: link.Encode(fields),
-				Effect: fix.Effect, Caution: view.Capitalize(fix.Caution)})
+				Figure: figure, Effect: fix.Effect, Caution: view.Capitalize(fix.Caution)})
 		}
 	}
 	return actions
@@ -246,7 +248,7 @@ func (j *job) fixLabels(settings []string) string {
 }
 
 func (j *job) fixLabel(key, value string) string {
-	if label := j.changeFixLabel(key, value); label != "" && view.IsChange(j.Plan) {
+	if label, _ := j.changeFixLabel(key, value); label != "" {
 		return label
 	}
 	switch topic, setting, ofOne := strings.Cut(key, ":"); {

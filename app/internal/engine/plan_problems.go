@@ -104,11 +104,9 @@ func (j *job) planBrief(a *answer.Answer) view.Brief {
 			}
 		}
 	}
-	if view.IsChange(j.Plan) { // one button closes these
-		for i, g := range slices.Backward(a.Brief().Gaps) {
-			if g.IfSteady {
-				b.Gaps = slices.Delete(b.Gaps, i, i+1)
-			}
+	for i, g := range slices.Backward(a.Brief().Gaps) {
+		if g.IfSteady { // one button closes them all
+			b.Gaps = slices.Delete(b.Gaps, i, i+1)
 		}
 	}
 	return b

@@ -148,6 +148,9 @@ func (c *columns) setTypedToday(row int, key, text string) {
 			c.write(row, view.MeasuredRetention, "", false)
 		}
 	}
+	if key == "retention.ms" && row != view.ClusterRow && c.hasRowForUsage() && c.Today(row).Get(OldestRecord) == was.Today {
+		c.setTypedToday(row, OldestRecord, text) // that row was given its retention as its age
+	}
 	if !was.Removed {
 		c.setOwnTry(row, key, was.Try)
 	}

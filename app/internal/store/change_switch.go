@@ -95,7 +95,7 @@ func changeFrom(plan view.Document) view.Document {
 // newClusterOf returns the column Today of a change as a plan of its own.
 func newClusterOf(change view.Document) view.Document {
 	plan := *change.Baseline
-	plan.Cluster = slices.Concat(withoutGoals(plan.Cluster), goalsOf(change.Cluster)).Without(view.UsedKey, view.SteadyKey)
+	plan.Cluster = slices.Concat(withoutGoals(plan.Cluster), goalsOf(change.Cluster)).Without(view.UsedKey)
 	if plan.Cluster.Get("disk") == "" && slices.Contains(Questions(plan.Cluster), "disk") {
 		plan.Question = "disk"
 	}

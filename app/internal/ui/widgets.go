@@ -15,7 +15,14 @@ func Button(selector string, a view.Action, attributes ...string) Node {
 	if !slices.Contains(attributes, "aria-label") && (a.Act == view.ActSet || a.Act == view.ActGo) && !strings.Contains(a.Label, a.Key) {
 		attributes = append(attributes, "aria-label", view.EscapeBidi(a.Label+", "+a.Key))
 	}
-	return El("button"+selector, Attrs{"type", "button", "data-act", a.Act, "data-key", a.Key, "data-value", a.Value}, Attrs(attributes), a.Label)
+	return El("button"+selector, Attrs{"type", "button", "data-act", a.Act, "data-key", a.Key, "data-value", a.Value}, Attrs(attributes), labelOf(a))
+}
+
+func labelOf(a view.Action) any {
+	if before, after, found := strings.Cut(a.Label, a.Figure); found && a.Figure != "" {
+		return view.Sprintf("%s%s%s", before, view.Strong(a.Figure), after)
+	}
+	return a.Label
 }
 
 // IconButton returns a button that shows a symbol in place of its label.
@@ -55,11 +62,12 @@ func Links(links []view.Link) (content []any) {
 
 //text:no
 var icons = map[view.Level]string{
-	view.OK:      `<circle class="i-ok" cx="10" cy="10" r="9"></circle><path class="i-line" d="M5 10l4 4 6-8"></path>`,
-	view.Info:    `<circle class="i-info" cx="10" cy="10" r="9"></circle><path class="i-line" d="M10 9v6M10 5v2"></path>`,
-	view.Warning: `<path class="i-warn" d="M10 1 20 19H0z"></path><path class="i-line" d="M10 7v6M10 15v2"></path>`,
-	view.Error:   `<path class="i-bad" d="M6 0h8l6 6v8l-6 6H6l-6-6V6z"></path><path class="i-line" d="M6 6l8 8M14 6l-8 8"></path>`,
-	view.Unknown: `<circle class="i-unknown" cx="10" cy="10" r="9"></circle><path class="i-line" d="M7 8a3 3 0 1 1 4 2.8q-1 .4-1 1.7M10 14v2"></path>`,
+	view.OK:         `<circle class="i-ok" cx="10" cy="10" r="9"></circle><path class="i-line" d="M5 10l4 4 6-8"></path>`,
+	view.OKIfSteady: `<circle class="i-if" cx="10" cy="10" r="8.5"></circle><path class="i-if" d="M5.5 10l3.5 3.5 5.5-7"></path>`,
+	view.Info:       `<circle class="i-info" cx="10" cy="10" r="9"></circle><path class="i-line" d="M10 9v6M10 5v2"></path>`,
+	view.Warning:    `<path class="i-warn" d="M10 1 20 19H0z"></path><path class="i-line" d="M10 7v6M10 15v2"></path>`,
+	view.Error:      `<path class="i-bad" d="M6 0h8l6 6v8l-6 6H6l-6-6V6z"></path><path class="i-line" d="M6 6l8 8M14 6l-8 8"></path>`,
+	view.Unknown:    `<circle class="i-unknown" cx="10" cy="10" r="9"></circle><path class="i-line" d="M7 8a3 3 0 1 1 4 2.8q-1 .4-1 1.7M10 14v2"></path>`,
 }
 
 // Icon returns the icon of a level, or nil. The text next to it must say the same.

@@ -236,3 +236,6 @@ func (c *Change) Removed() (rows []int) {
 	}
 	return rows
 }
+
+// OKIfSteady is the icon of an answer that fits, if today's usage is steady.
+const OKIfSteady Level = "ok-if-steady"

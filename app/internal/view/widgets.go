@@ -43,6 +43,7 @@ type Action struct {
 	Label      string
 	Act        string
 	Key, Value string `json:",omitempty"`
+	Figure     string `json:",omitempty"` // the part of Label to emphasize
 	Effect     string `json:",omitempty"` // what the action achieves
 	Caution    string `json:",omitempty"` // what it costs, such as records
 }

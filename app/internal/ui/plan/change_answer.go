@@ -13,8 +13,9 @@ import (
 
 const steadyID = "steady"
 
-// changeSummary draws the line below the headline: its cause, and the one step that makes the answer the user's own, or more exact.
-func (v *View) changeSummary(cause view.Words) []any {
+// summary draws the line below the headline: its cause, and the one step that makes the answer the user's own, or more exact.
+func (v *View) summary() []any {
+	cause, _ := v.causes()
 	a, canEdit := v.answer, v.page.HasForm()
 	steady := func(selector, label, value string) any {
 		confirm := view.Action{Label: label, Act: view.ActSet, Key: view.SteadyKey, Value: value}
@@ -26,8 +27,8 @@ func (v *View) changeSummary(cause view.Words) []any {
 		text = ui.When(!v.page.HasSampleTopics(), "The values in italics are still those of the example.")
 		button = ui.Button(".solid#"+actClearExample, view.Action{Label: "Enter my cluster", Act: actClearExample})
 	case a.Incomplete:
-		text = ui.When(a.Needed == nil && a.Course == nil && v.page.Embed == nil, ui.Anchor("#"+store.ChangeExample.Link(), "See an example"))
-	case !v.isChanged && v.plan.Question == view.Fit:
+		text = ui.When(v.change != nil && a.Needed == nil && a.Course == nil && v.page.Embed == nil, ui.Anchor("#"+store.ChangeExample.Link(), "See an example"))
+	case v.change != nil && !v.isChanged && v.plan.Question == view.Fit:
 		text = ui.When(canEdit, "Enter a value under Try, or add a topic.")
 	case v.course().Undated != "" && canEdit:
 		enter := view.Action{Label: "Enter today's retention to see on which day", Act: view.ActGo, Key: v.course().Undated}
@@ -38,6 +39,9 @@ func (v *View) changeSummary(cause view.Words) []any {
 		text, button = "Topics that are still filling up need more.", steady(".solid", "Yes, usage is steady", view.SteadyState)
 	}
 	toFixes := view.Action{Label: view.Count(len(a.Fixes), "See %s fix", "See %s fixes"), Act: actToFixes}
+	if v.change == nil {
+		return []any{ui.El("span", cause), ui.When(text != nil, ui.El("span", text)), button}
+	}
 	return []any{ui.El("span", cause, ui.If(len(cause) > 0 && text != nil, " "), text), button, ui.When(len(a.Fixes) > 0, ui.Button(".bare.to-fixes", toFixes))}
 }
 

@@ -19,11 +19,6 @@ func (v *View) headlineSection() ui.Node {
 		headline = view.Plain(cmp.Or(ui.If(v.problems != nil, "Complete the input to get an answer"), "Simulating…"))
 	}
 	isSolution := len(a.Solved) > 0
-	cause, _ := v.causes()
-	summary := []any{cause}
-	if v.change != nil {
-		summary = v.changeSummary(cause)
-	}
 	var questions any
 	if p.Embed == nil && v.change == nil {
 		questions = v.questions()
@@ -38,7 +33,7 @@ func (v *View) headlineSection() ui.Node {
 	return ui.El("section.answer.lead", v.dimmed("Result"), v.kindSwitch("kind-top"), questions,
 		ui.El("div.headline#sentence", ui.Attrs{"data-verdict", a.Status},
 			ui.El("p.title", ui.Attrs{"class", ui.If(isLarge, "solution")}, ui.When(!isSolution || a.Level != view.OK, ui.Icon(a.Level)), example, headline),
-			ui.El("p.summary", summary)),
+			ui.El("p.summary", v.summary())),
 		missing, p.NoticeList(slices.Concat(v.problemNotices(), v.stepNotices(), v.changeNotices(), a.Notices)...),
 		ui.El("div.acts", v.placementSwitch(), v.useButton(), ui.Buttons("", actions), ui.El("span.aside", v.pinButton())), v.pinned())
 }

@@ -32,7 +32,7 @@ type tableState struct {
 	ranked, touched bool
 }
 
-const firstRows, moreRows = 8, 50
+const firstRows, firstChangedRows, moreRows = 8, 5, 50
 
 func newTableState(filter string, limit int) tableState {
 	return tableState{filter: filter, limit: limit, typedLoad: -1, kept: map[int]bool{}, opened: map[int]bool{}, inMessages: map[int]bool{},
@@ -109,8 +109,12 @@ func (v *View) shownRows() (rows []int) {
 		}
 	}
 	filter := strings.ToLower(strings.TrimSpace(t.filter))
+	limit := t.limit
+	if v.change != nil && len(all) > limit && limit == firstRows { // the cluster stands above them
+		limit = firstChangedRows
+	}
 	for _, row := range t.order {
-		if len(rows) < t.limit && strings.Contains(strings.ToLower(all[row].Label()), filter) {
+		if len(rows) < limit && strings.Contains(strings.ToLower(all[row].Label()), filter) {
 			rows = append(rows, row)
 		}
 	}

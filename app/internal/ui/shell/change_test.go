@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -12,101 +13,214 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-const typedCluster = newPlan + "&topic.name=orders&topic.produce=10MB/s&retention.ms=3d&partitions=24&replication.factor=3&brokers=6&disk=2TB"
-
-func declared(t *testing.T) *visitor {
-	v := visit(t, typedCluster)
-	v.press("declare-today")
-	require.NotNil(t, v.Plan.Baseline, "nothing is missing, so no dialog asks")
+// fill enters some fields, as name=text separated by spaces.
+func (v *visitor) fill(fields string) *visitor {
+	v.t.Helper()
+	for field := range strings.FieldsSeq(fields) {
+		name, text, _ := strings.Cut(field, "=")
+		v.enter(name, text)
+	}
 	return v
 }
 
-func (v *visitor) showsCurve() bool {
-	return len(v.find(func(c control) bool { return c.attribute("id") == "case-time" && c.attribute("aria-pressed") == "true" })) > 0
+// click presses the first button whose label starts with a text.
+func (v *visitor) click(label string) *visitor {
+	v.t.Helper()
+	found := v.find(func(c control) bool { return c.Data == "button" && strings.HasPrefix(c.text(), label) })
+	require.NotEmpty(v.t, found, label)
+	v.use(found[0], "")
+	return v
 }
 
-func TestAnswerNamesThreeChangesAndCountsTheRest(t *testing.T) {
-	t.Parallel()
-	v := declared(t)
-	v.enter("brokers", "8")
-	assert.Contains(t, v.text("cluster"), "6 today")
-	assert.False(t, v.showsCurve(), "the bars come first for other brokers")
-
-	v.enter("topics.0.retention.ms", "")
-	assert.Contains(t, v.text("topics"), "3d today")
-	assert.True(t, v.showsCurve())
-	v.enter(view.FactorKey, "2")
-	assert.Contains(t, v.text("topics"), "→ 20MB/s")
-	v.press("add-topic")
-	v.enter("topics.1.topic.produce", "1")
-	assert.Equal(t, "Changes Write throughput is 2x today's. Retention time (orders) changed from 3d to 7d . Topic topic-2 is new. There is 1 more change.", v.text("changes"))
-
-	v.enter("topics.1.topic.produce", "3x")
-	assert.Equal(t, []string{"Write throughput: Enter a rate. A factor needs a topic that exists today."}, v.errors())
-
-	v.SolveFor("throughput")
-	v.render()
-	assert.Empty(t, v.text("today-fields"))
+// usage returns the row of the disk usage under Try.
+func (v *visitor) usage() string {
+	return strings.TrimPrefix(v.text("f-disk-used"), "Disk usage to try: ")
 }
 
-func TestCorrectedTodayKeepsTheChange(t *testing.T) {
-	t.Parallel()
-	v := declared(t)
-	v.enter("topics.0.retention.ms", "4")
-	changed := v.Link()
-
-	v.press("edit-today")
-	assert.Equal(t, "3d", v.shows("topics.0.retention.ms"))
-	assert.Equal(t, changed, v.Link())
-	for _, passing := range []string{"4", "2"} { // the change's own value must not drag it along
-		v.enter("topics.0.retention.ms", passing)
-	}
-	v.enter("topics.0.topic.name", "sales")
-	v.enter("brokers", "9")
-	reloaded := visit(t, v.Link())
-	v.press("show-change")
-	for _, v := range []*visitor{v, reloaded} {
-		assert.Equal(t, "Changes Retention time changed from 2d to 4d .", v.text("changes"))
-		assert.Equal(t, []string{"sales", "9"}, []string{v.shows("topics.0.topic.name"), v.shows("brokers")})
-	}
-
-	for range 3 {
-		v.Undo()
-	}
-	assert.Equal(t, changed, v.Link())
+func sixBrokers(t *testing.T) *visitor {
+	return visit(t, store.EmptyChangeLink()).fill("today:brokers=6 today:disk=4")
 }
 
-func TestStartEmptyRemovesTodayAndItsFactors(t *testing.T) {
-	t.Parallel()
-	v := declared(t)
-	v.enter(view.FactorKey, "2")
-	v.enter("topics.0.topic.produce", "3x")
-	v.press("start-empty")
-	want := visit(t, typedCluster)
-	want.SolveFor(view.Fit)
-	assert.Equal(t, want.Link(), v.Link())
+// withOrders has a topic that uses 33 % of the disks.
+func withOrders(t *testing.T) *visitor {
+	return sixBrokers(t).click("Add a topic").
+		fill("topics.0.topic.name=orders today:topics.0.topic.produce=10 today:topics.0.retention.ms=3 today:topics.0.partitions=24")
 }
 
-func TestPlanStartsFromTheUsageOfTheDisks(t *testing.T) {
+func TestUsageSufficesUntilTheRetentionChanges(t *testing.T) {
 	t.Parallel()
-	v := visit(t, newPlan)
-	v.press("declare-today")
-	v.handle(ui.Event{Act: "start-today"})
-	require.Nil(t, v.Plan.Baseline, "the disk is missing")
-	for _, field := range link.Decode("brokers=6&disk=2TB&disk.used=60%25") {
-		v.handle(ui.Event{Act: ui.ActInput, Key: "today:" + field.Key, Value: field.Value})
+	v := sixBrokers(t).fill("today:disk.used=70")
+	for _, factor := range []string{"+30%", "1.3x", "1.3"} {
+		assert.Equal(t, "91 %", v.fill("throughput.factor="+factor).usage(), factor)
 	}
-	v.handle(ui.Event{Act: "start-today"})
-	v.render()
-	assert.Contains(t, v.text("sentence"), "The data fits: the fullest broker peaks at 60 %")
-
-	v.press("edit-today")
-	v.enter("topics.0.retention.ms", "3")
-	v.enter(view.UsedKey, "30")
-	v.press("show-change")
-	v.enter("topics.0.retention.ms", "6")
-	assert.Equal(t, "Over time 30 → 60 %", v.text("case-time"))
+	assert.Contains(t, v.text("picture"), "Above 80 % from here")
+	v.fill("throughput.factor= retention.ms=5")
+	assert.Contains(t, v.text("sentence"), "What is the retention time today?")
+	assert.True(t, v.field("today:retention.ms").is("needed"))
+	assert.Equal(t, "117 %", v.fill("today:retention.ms=3").usage())
 	assert.Equal(t, v.text("sentence"), visit(t, v.Link()).text("sentence"))
+}
+
+func TestUsageIsTheTotalBesideTopics(t *testing.T) {
+	t.Parallel()
+	v := withOrders(t).fill("today:disk.used=40 topics.0.retention.ms=6")
+	assert.Regexp(t, "^7[23] %", v.usage())
+	assert.Equal(t, v.usage(), visit(t, v.Link()).usage())
+	v.fill("today:disk.used=20")
+	assert.Equal(t, "true", v.field("today:disk.used").attribute("aria-invalid"))
+
+	v.fill("today:disk.used=40 today:topics.0.topic.produce= today:topics.0.retention.ms= today:topics.0.partitions= topics.0.topic.produce=1")
+	assert.Equal(t, "new", v.field("today:topics.0.topic.produce").attribute("placeholder"))
+	assert.Equal(t, "47 %", v.usage())
+	assert.Empty(t, v.text("notices"))
+}
+
+func TestRowShowsTheThroughputThatIsSimulated(t *testing.T) {
+	t.Parallel()
+	v := withOrders(t).fill("throughput.factor=2")
+	assert.Equal(t, "20MB/s", v.field("topics.0.topic.produce").attribute("placeholder"))
+	assert.Equal(t, "65 %", v.usage())
+	v.fill("topics.0.topic.produce=10")
+	for _, v := range []*visitor{v, visit(t, v.Link())} {
+		assert.Contains(t, v.text("topics"), "instead of 2x")
+		assert.Equal(t, "33 %", v.usage(), "a Try that equals Today replaces the factor too")
+	}
+	assert.Contains(t, v.fill("topics.0.topic.produce=+50%").text("topics"), "= 15MB/s")
+	v.click("Add a topic").fill("topics.1.topic.produce=3x")
+	assert.Contains(t, strings.Join(v.errors(), ""), "A factor needs a topic that exists today.")
+}
+
+func TestPlainNumberHasTheUnitOfTodayOrOfTheRowAbove(t *testing.T) {
+	t.Parallel()
+	v := withOrders(t).fill("today:topics.0.topic.produce=600GB/day today:topics.0.retention.ms=36h topics.0.retention.ms=48")
+	assert.Equal(t, "48h", v.shows("topics.0.retention.ms"))
+	for _, v := range []*visitor{v, visit(t, newPlan).fill("topics.0.topic.produce=600GB/day")} {
+		assert.Equal(t, "900GB/day", v.click("Add a topic").fill("topics.1.topic.produce=900").shows("topics.1.topic.produce"))
+	}
+}
+
+func TestExampleNeverPassesForTheUsersCluster(t *testing.T) {
+	t.Parallel()
+	const change = "Change a running cluster"
+	assert.Equal(t, store.EmptyChangeLink(), visit(t, newPlan).click(change).Link())
+	assert.Equal(t, store.EmptyChangeLink(), visit(t, store.ChangeExample.Link()).click("Enter my cluster").Link())
+
+	v := visit(t, store.ChangeExample.Link()).fill("today:disk=4 today:disk.used=70 throughput.factor=1.3")
+	assert.NotEmpty(t, v.text("is-example"))
+	assert.Equal(t, "91 %", v.click("Enter my cluster").fill("today:brokers=6").usage())
+	assert.Empty(t, v.text("is-example"))
+
+	v = visit(t, newPlan).fill("topics.0.retention.ms=3 disk=4").click(change)
+	assert.Equal(t, "3d", v.shows("today:topics.0.retention.ms"))
+	assert.NotEmpty(t, v.text("is-example"), "nobody has typed the throughput")
+	assert.Empty(t, v.fill("today:topics.0.topic.produce=10").text("is-example"))
+}
+
+func TestSwitchLosesNothing(t *testing.T) {
+	t.Parallel()
+	v := withOrders(t).fill("today:disk.used=40 brokers=8").click("Add a topic").fill("topics.1.topic.produce=1")
+	change := v.Plan
+	assert.Equal(t, "6", v.click("New cluster").shows("brokers"))
+	assert.True(t, v.click("Change a running cluster").Plan.Equal(*change))
+	v.Undo()
+	assert.Nil(t, v.Plan.Baseline)
+	v.Undo()
+	assert.Same(t, change, v.Plan)
+}
+
+func TestNewMeasurementWithdrawsTheConfirmation(t *testing.T) {
+	t.Parallel()
+	const condition = "if today's usage is steady"
+	v := sixBrokers(t).fill("today:disk.used=50 throughput.factor=1.2")
+	require.Contains(t, v.text("sentence"), condition)
+	v.click("Yes, usage is steady").fill("throughput.factor=1.3")
+	assert.NotContains(t, v.text("sentence"), condition)
+	assert.Equal(t, v.text("sentence"), visit(t, v.Link()).text("sentence"))
+	assert.Contains(t, v.fill("today:disk.used=55").text("sentence"), condition)
+}
+
+func TestFixesAndSolutionsFillInTry(t *testing.T) {
+	t.Parallel()
+	for name, start := range map[string]func(*testing.T) *visitor{
+		"factor": func(t *testing.T) *visitor {
+			return sixBrokers(t).fill("today:disk.used=70 today:retention.ms=3 throughput.factor=1.3")
+		},
+		"retention": func(t *testing.T) *visitor {
+			return sixBrokers(t).fill("today:disk.used=70 today:retention.ms=3 retention.ms=5")
+		},
+		"topic": func(t *testing.T) *visitor { return withOrders(t).fill("topics.0.retention.ms=9") },
+		"both": func(t *testing.T) *visitor {
+			return withOrders(t).fill("today:disk.used=60 today:retention.ms=3 retention.ms=5")
+		},
+		"new topic": func(t *testing.T) *visitor {
+			return sixBrokers(t).fill("today:disk.used=65").click("Add a topic").fill("topics.0.topic.produce=3 topics.0.retention.ms=7")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			v := start(t)
+			today, tried := v.Plan.Baseline, v.Link()
+			assertFits := func(v *visitor, step string) {
+				assert.Regexp(t, `^([67]\d|80) %`, v.usage(), "%s: %s %v", step, v.text("sentence"), v.errors())
+				assert.True(t, today.Equal(*v.Plan.Baseline), step)
+			}
+			fixes := v.find(func(c control) bool { return c.attribute("data-act") == view.ActFix })
+			require.GreaterOrEqual(t, len(fixes), 3)
+			for _, fix := range fixes {
+				assertFits(v.click(fix.text()), fix.text())
+			}
+			for _, question := range []string{"Disk size", "Brokers", "Retention", "Throughput"} {
+				assertFits(visit(t, tried).click(question).click("Use ").click("Does it fit?"), question)
+			}
+		})
+	}
+}
+
+// releasedChange returns a link as 0.14.0 wrote it.
+func releasedChange(today, changed string) string {
+	const start = "v=1&view=cluster&c-source=scenario&spread=auto&brokers=6&disk=2TB&replication.factor=3&"
+	return link.Encode(link.Decode(start+changed).With("baseline.plan", start+today))
+}
+
+func TestRemovalsOfAReleasedLinkCanBeRestored(t *testing.T) {
+	t.Parallel()
+	const orders = "topic.name=orders&topic.produce=5MB/s&partitions=24"
+	v := visit(t, releasedChange(orders+"&retention.ms=3d&segment.ms=1h&racks=3&more.topics=clicks,12,3,1MB/s,,retention.ms%3D1d", orders))
+	assert.Contains(t, v.text("topics"), "clicks 1MB/s removed 1d removed")
+	assert.Contains(t, v.text("topics"), "segment.ms 1h removed")
+	assert.Regexp(t, "All other settings Racks[^,]* 3 removed", v.text("settings"))
+	assert.Equal(t, "removed", v.field("topics.0.retention.ms").attribute("placeholder"))
+	v.SetOpen(ui.OtherSettingsID, true)
+	v.click("24 × 3 replicas")
+	for range 4 {
+		v.click("Restore")
+	}
+	restored := *v.Plan
+	restored.Baseline = nil
+	assert.True(t, restored.Equal(*v.Plan.Baseline))
+}
+
+func TestRowForTheUsageInAReleasedLinkHoldsAllData(t *testing.T) {
+	t.Parallel()
+	const existing = "topic.name=existing&oldest.record=3d&retention.ms="
+	v := visit(t, releasedChange(existing+"3d&disk.used=30%25", existing+"6d"))
+	assert.Equal(t, "60 %", v.usage())
+	assert.Equal(t, "70 %", v.fill("today:disk.used=35").usage())
+	assert.Equal(t, "105 %", v.fill("today:topics.0.retention.ms=2").usage())
+}
+
+func TestLockHoldsForBothColumns(t *testing.T) {
+	t.Parallel()
+	v := visit(t, store.ChangeExample.Link())
+	v.Locked = []string{"brokers", "retention.ms"}
+	opened := v.Plan
+	for _, name := range []string{"brokers", "retention.ms", "topics.0.retention.ms"} {
+		for _, name := range []string{name, view.TodayField(name)} {
+			v.fill(name + "=9 " + name + "=")
+			assert.NotEmpty(t, v.field(name).attribute("readonly"), name)
+		}
+	}
+	assert.Same(t, opened, v.Plan)
 }
 
 func TestLogOfAChangedTopicTriesTheChange(t *testing.T) {

@@ -90,8 +90,6 @@ func (s *Scenario) PlannedChange() (before, after *Scenario) {
 // TypedToday is a topic of a plan's typed baseline.
 type TypedToday struct {
 	Settings, Shared link.Pairs
-	// StandsForAll reports that it is no real topic, because only the usage of the disks was typed.
-	StandsForAll bool
 }
 
 // TypedToday returns the topics of a plan's typed baseline by name. It is nil without one.
@@ -101,7 +99,7 @@ func (s *Scenario) TypedToday() map[string]TypedToday {
 	}
 	before, all := s.plan.before.Resolved(), map[string]TypedToday{}
 	for _, row := range before.Topics {
-		all[row.Label()] = TypedToday{row.Settings, before.Cluster, s.IsDiskUsage(row.Label())}
+		all[row.Label()] = TypedToday{row.Settings, before.Cluster}
 	}
 	return all
 }
