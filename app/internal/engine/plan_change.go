@@ -30,21 +30,68 @@ var courseHeights = []float64{212, 320, 396}
 
 // addCourse adds the deciding case of a change over time, and today's throughputs.
 func (j *job) addCourse(v *view.Plan, p *planned, c answer.PlanCase) {
-	v.Course, v.UsageToday = &view.Course{Label: courseLabels[c.Kind]}, c.Change.Today
+	v.Course = &view.Course{Label: courseLabels[c.Kind]}
 	drawing := outlookOf(p, c)
 	for i, width := range view.CourseWidths {
 		drawing.Width, drawing.Height = width, courseHeights[i]
 		v.Course.Charts = append(v.Course.Charts, drawing.Chart())
 	}
+	if c.Kind == sizing.Normal { // otherwise it is the level after a failure
+		v.UsageToday = c.Change.Today
+	}
+	j.addRatesToday(v, p, c.Change.RatesToday)
+}
+
+func (j *job) addRatesToday(v *view.Plan, p *planned, rates map[string]calc.ByteRate) {
 	var total calc.ByteRate
-	for name, rate := range c.Change.RatesToday {
+	for name, rate := range rates {
 		result := v.Topics[name]
 		result.RateToday = typedRate(p.Units(), rate)
 		v.Topics[name], total = result, total+rate
 	}
 	if !j.hasUsage() && total > 0 { // the throughput of the remainder is only inferred
-		v.Course.RateToday = p.Units().Size(calc.Bytes(total)) + "/s"
+		v.RateToday = p.Units().Size(calc.Bytes(total)) + "/s"
 	}
+}
+
+// addMeasured adds what the files of a plan show of today.
+func (j *job) addMeasured(v *view.Plan, p *planned) {
+	if len(j.Plan.Today) == 0 || p.plan == nil {
+		return
+	}
+	if v.Course == nil && p.target != "throughput" { // nothing is changed, so nothing was compared
+		rates := map[string]calc.ByteRate{}
+		for _, t := range p.plan.Topics {
+			rates[t.Name] = t.Rate
+		}
+		j.addRatesToday(v, p, rates)
+	}
+	if v.UsageToday != "" || p.target != "" {
+		return
+	}
+	fullest := 0.0
+	for _, bar := range p.Brief().Bars {
+		if share := float64(bar.Used) / float64(bar.Size); bar.Size > 0 && share > fullest {
+			v.UsageToday, fullest = answer.Percent(bar.Used, bar.Size), share
+		}
+	}
+}
+
+// solvedFields returns the fields of a solution. In a change, the highest throughput of all topics is one factor.
+func (j *job) solvedFields(p *planned) view.Pairs {
+	fields, change := j.fieldsOf(p.solved), view.ChangeOf(j.Plan)
+	sized, isSized := p.Detail.(*sizing.Result)
+	if change == nil || fields == nil || !isSized || sized.Factor == nil || j.Plan.ChosenRow() >= 0 {
+		return fields
+	}
+	own := slices.DeleteFunc(slices.Clone(fields), func(f view.Pair) bool {
+		row, _ := view.ParseField(f.Key)
+		return row == view.ClusterRow || !change.HasOwnRate(row)
+	})
+	if len(own) == len(fields) {
+		return fields
+	}
+	return own.With(view.FactorKey, sized.Factor.String()+"x")
 }
 
 // addConditions adds what the user can confirm or enter to make the answer to a change more exact.
@@ -60,14 +107,6 @@ func (j *job) addConditions(v *view.Plan, p *planned) {
 	}
 	if v.Course != nil && b.Undated && (v.Level == view.Warning || v.Level == view.Error) {
 		v.Course.Undated = view.TodayField("retention.ms")
-	}
-	if v.Course == nil && len(j.Plan.Today) > 0 { // files without a change have no comparison
-		fullest := 0.0
-		for _, bar := range b.Bars {
-			if share := float64(bar.Used) / float64(bar.Size); bar.Size > 0 && share > fullest {
-				v.UsageToday, fullest = answer.Percent(bar.Used, bar.Size), share
-			}
-		}
 	}
 }
 

@@ -26,6 +26,7 @@ func (j *job) addLosses(v *view.Plan, today view.Pairs) {
 	}
 	var restored view.Pairs
 	keep := view.Action{Label: "Keep today's retention", Act: view.ActApply}
+	change := view.ChangeOf(j.Plan)
 	for _, field := range j.fieldsOf(today) {
 		row, key := view.ParseField(field.Key)
 		setting, _, _ := calc.SettingOf(key[strings.LastIndexByte(key, ':')+1:])
@@ -34,7 +35,7 @@ func (j *job) addLosses(v *view.Plan, today view.Pairs) {
 				restored = append(restored.Without(inherited.Key), view.Pair{Key: inherited.Key})
 			}
 		}
-		if row == view.ClusterRow || v.Solved.Get(field.Key) != "" {
+		if row == view.ClusterRow && !j.hasUsage() || v.Solved.Get(field.Key) != "" {
 			continue
 		}
 		if time, err := calc.ParseMillis(field.Value); err == nil && time > 0 && strings.HasSuffix(key, ".ms") {
@@ -43,7 +44,7 @@ func (j *job) addLosses(v *view.Plan, today view.Pairs) {
 				keep.Label = fmt.Sprintf("Keep %s", spelledOut(time))
 			}
 		}
-		if j.Plan.Topics[row].Today.Get(key) != "" { // the empty field shows it
+		if change != nil && !change.IsTyped() && change.Today(row).Get(key) != "" { // the files show it
 			field.Value = ""
 		}
 		restored = append(restored, field)

@@ -33,7 +33,7 @@ func (j *job) rankRows(results map[string]view.TopicResult, plan *answer.Plan) [
 // shownResults leaves out the results that add nothing to their rows. The page decodes the others after every key.
 func (j *job) shownResults(results map[string]view.TopicResult) map[string]view.TopicResult {
 	shown := map[string]view.TopicResult{}
-	change, hasFactor := view.ChangeOf(j.Plan), j.Plan.Cluster.Get(view.FactorKey) != ""
+	change, hasFactor := view.ChangeOf(j.Plan), j.Plan.Cluster.Get(view.FactorKey) != "" || view.IsChange(j.Plan) && j.Plan.Question == "throughput"
 	for row, topic := range j.Plan.Topics {
 		result := results[topic.Label()]
 		if result.Class == view.OtherTopicsClass {

@@ -120,9 +120,14 @@ func (s *scanned) sizeOrDash(b *calc.Bytes) string {
 	return s.size(*b)
 }
 
-// diskSize keeps 1000 GiB from becoming 0.977 TiB, which is hard to compare with the GiB that are used of it.
+// diskSize keeps 1000 GiB from becoming 0.977 TiB, which is hard to compare with the GiB that are used of it. A disk that was ordered as
+// 1,200 GiB keeps that unit too, as in a plan.
 func (s *scanned) diskSize(b calc.Bytes) string {
-	if unit := s.Units.UnitFor(b); b/unit.Size >= 1000 {
+	unit := s.Units.UnitFor(b)
+	if unit.Size == calc.TiB && b%calc.GiB == 0 && b%(calc.TiB/4) != 0 {
+		unit = s.Units.UnitFor(calc.GiB)
+	}
+	if b/unit.Size >= 1000 {
 		return unit.Number(b, 0) + "\u00a0" + unit.Name
 	}
 	return s.size(b)

@@ -308,7 +308,6 @@ func (s *Store) asRunning(plan *view.Document, row int) view.Row {
 		return topic
 	}
 	result := cmp.Or(latest(s, view.PlanPanel), &view.Plan{}).Topics[topic.Label()]
-	hasOwnRate := change.Entry(row, PerTopic).IsChanged()
 	if change.IsTyped() {
 		topic.Today = link.Override(plan.Baseline.Cluster.Only(view.AllTopicsKeys...), change.Today(row))
 		topic.Settings = differences(topic.Today, link.Override(plan.Cluster.Only(view.AllTopicsKeys...), topic.Settings))
@@ -316,7 +315,7 @@ func (s *Store) asRunning(plan *view.Document, row int) view.Row {
 			topic.Today = topic.Today.With(PerTopic, result.RateToday)
 		}
 	}
-	if view.IsFactor(topic.Settings.Get(PerTopic)) || !hasOwnRate && plan.Cluster.Get(view.FactorKey) != "" {
+	if view.IsFactor(topic.Settings.Get(PerTopic)) || !change.HasOwnRate(row) && plan.Cluster.Get(view.FactorKey) != "" {
 		topic.Settings = topic.Settings.With(PerTopic, result.Rate)
 	}
 	return topic

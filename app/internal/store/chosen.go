@@ -9,9 +9,9 @@ import (
 	"github.com/partsize/partsize/calc"
 )
 
-// This file selects the topic whose retention is solved for.
+// This file selects the topic whose retention or throughput is solved for.
 
-// ChooseTopic makes the question about retention solve for one row, or for all with -1.
+// ChooseTopic makes the question solve for one row, or for all with -1.
 func (s *Store) ChooseTopic(row int) {
 	s.editPlan("", func(plan *view.Document) { choose(plan, row) })
 }
@@ -22,28 +22,52 @@ func choose(plan *view.Document, row int) {
 	}
 }
 
+// HasTopicChoice reports whether a plan's question can be about one of several topics. Only a change has that choice for the throughput.
+func HasTopicChoice(d *view.Document) bool {
+	hasSeveral := len(d.Topics) > 1 || d.Cluster.Get(view.UsedKey) != "" && view.TopicsOf(d) != nil
+	return hasSeveral && (d.Question == "retention" || d.Question == "throughput" && view.IsChange(d))
+}
+
 // updateChoice preselects a topic when an edit first calls for one. The choice is part of the question, and ends with it.
 func updateChoice(plan, before *view.Document) {
-	hasChoice := func(d *view.Document) bool { return d.Question == "retention" && len(d.Topics) > 1 }
 	sameName := func(a, b view.Row) bool { return a.Name == b.Name }
 	switch {
-	case !hasChoice(plan):
+	case !HasTopicChoice(plan):
 		choose(plan, -1)
+	case plan.Question != before.Question:
+		choose(plan, preselectedRow(plan))
 	case plan.ChosenRow() >= 0:
-	case !hasChoice(before), before.ChosenRow() >= 0 && !slices.EqualFunc(plan.Topics, before.Topics, sameName):
+	case !HasTopicChoice(before), before.ChosenRow() >= 0 && !slices.EqualFunc(plan.Topics, before.Topics, sameName):
 		choose(plan, preselectedRow(plan))
 	}
 }
 
-// preselectedRow returns the largest new topic, or else the largest of the running cluster. It is -1 if all are only compacted.
+// triedRow returns the topic for which a change tries the value that is solved for, or -1 if it tries that for all topics.
+func triedRow(change *view.Change) (row int, found bool) {
+	own := "retention.ms"
+	if change.Plan.Question == "throughput" {
+		own = PerTopic
+	}
+	for row := range change.Plan.Topics {
+		if change.Entry(row, own).Try != "" || !change.Exists(row) {
+			return row, true
+		}
+	}
+	return -1, own == PerTopic || change.Entry(view.ClusterRow, own).Try != ""
+}
+
+// preselectedRow returns the topic that a change is about, or else the largest. It is -1 for all, and if all are only compacted.
 func preselectedRow(plan *view.Document) int {
 	defaults := TopicDefaults(plan)
 	best, most, change := -1, -1.0, view.ChangeOf(plan)
-	addsTopics := plan.Baseline != nil && slices.Contains(change.Rows, -1)
+	if change != nil {
+		if row, found := triedRow(change); found {
+			return row
+		}
+	}
 	for i, row := range plan.Topics {
 		switch {
 		case cmp.Or(ValuesOf(row).Get("cleanup.policy"), defaults("cleanup.policy")) == "compact":
-		case addsTopics && change.Exists(i):
 		case len(row.Today) == 0:
 			if size := roughSize(row, defaults); size > most {
 				best, most = i, size

@@ -92,6 +92,7 @@ func New(backend Backend) *Store {
 	s := &Store{panels: panels{backend: backend, entries: map[string]*entry{}, brokers: map[int]view.Pairs{}}}
 	s.Cursor = view.AutoCursor
 	s.Plan, s.PlanID = new(NewPlan()), newPlanID()
+	s.notes.Example = link.Encode(fieldsOf(s.Plan))
 	s.validate()
 	return s
 }

@@ -175,6 +175,12 @@ func (c *Change) Entry(row int, key string) Entry {
 	return e
 }
 
+// HasOwnRate reports whether a topic has a throughput of its own to try, which replaces [FactorKey].
+func (c *Change) HasOwnRate(row int) bool {
+	isChanged := func(key string) bool { return c.Entry(row, key).IsChanged() }
+	return !c.Exists(row) || slices.ContainsFunc([]string{"topic.produce", "produce", "produce.series"}, isChanged)
+}
+
 // AllTopicsKeys are the settings whose Try for all topics replaces each topic's value of today, as after --with.
 var AllTopicsKeys = []string{"retention.ms", "replication.factor"}
 

@@ -98,6 +98,7 @@ type Plan struct {
 	Missing    *Field   `json:",omitempty"` // a value to ask for below the headline
 	Needed     []string `json:",omitempty"` // the empty fields of today that a change cannot be answered without
 	UsageToday string   `json:",omitempty"` // of the fullest disk before a change
+	RateToday  string   `json:",omitempty"` // of all topics, if it is known
 	IfSteady   bool     `json:",omitempty"` // the verdict holds only if today's usage is steady
 	Actions    []Action `json:",omitempty"` // further buttons there
 	Source     string   // names the running cluster that the plan starts from, or ""
@@ -195,10 +196,9 @@ type Case struct {
 
 // Course is the fullest disk of a change over time.
 type Course struct {
-	Label     string
-	Charts    []Chart // for each of [CourseWidths]
-	RateToday string  // of all topics; "" if it is unknown
-	Undated   string  `json:",omitempty"` // the field for today's retention, if that would date the curve
+	Label   string
+	Charts  []Chart // for each of [CourseWidths]
+	Undated string  `json:",omitempty"` // the field for today's retention, if that would date the curve
 }
 
 // CourseWidths are the widths in pixels from which the style sheet shows each chart of a [Course].

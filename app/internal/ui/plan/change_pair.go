@@ -110,7 +110,13 @@ func keysOf(pairs []pair) (keys []string) {
 // otherPairs returns the settings of a topic or of the cluster that have a value, but no field of their own.
 func (v *View) otherPairs(row int, shown []string) (pairs []pair) {
 	keys := v.table.otherKeys[row] // a line stays while its text is replaced
-	for _, key := range v.change.Keys(row) {
+	used := v.change.Keys(row)
+	for _, name := range v.answer.Needed {
+		if of, key := view.ParseField(name); of == row {
+			used = append(used, key)
+		}
+	}
+	for _, key := range used {
 		isShownElsewhere := key == view.MeasuredRetention && !v.change.IsTyped()
 		if !slices.Contains(keys, key) && !isShownElsewhere {
 			keys = append(keys, key)

@@ -52,7 +52,7 @@ func (v *View) changeTopics() ui.Node {
 func (v *View) allTopicsPairs() []pair {
 	hasTopics := view.TopicsOf(v.plan) != nil
 	hasRemainder := !hasTopics || v.change.Today(view.ClusterRow).Get(view.UsedKey) != ""
-	rate := v.pair(view.ClusterRow, view.FactorKey, labels[store.PerTopic], cmp.Or(ui.If(hasRemainder, "not needed"), v.course().RateToday))
+	rate := v.pair(view.ClusterRow, view.FactorKey, labels[store.PerTopic], cmp.Or(ui.If(hasRemainder, "not needed"), v.answer.RateToday))
 	rate.Today.IsOutput = true
 	if rate.Try.Text == "" {
 		rate.Hint, rate.Try.Placeholder = "such as +30% or 2x", cmp.Or(rate.Try.Placeholder, ui.If(hasTopics, "+ %"))
@@ -103,7 +103,7 @@ func (v *View) exceptions() string {
 	const longest = 20
 	var names []string
 	for _, row := range v.changedRows {
-		if v.hasOwnRate(row) {
+		if v.change.HasOwnRate(row) {
 			names = append(names, v.plan.Topics[row].Label())
 		}
 	}
@@ -114,11 +114,6 @@ func (v *View) exceptions() string {
 		return fmt.Sprintf("except %s", list)
 	}
 	return view.Count(len(names), "except %s topic", "except %s topics")
-}
-
-func (v *View) hasOwnRate(row int) bool {
-	isChanged := func(key string) bool { return v.change.Entry(row, key).IsChanged() }
-	return !v.change.Exists(row) || slices.ContainsFunc([]string{store.PerTopic, store.PerPartition, "produce.series"}, isChanged)
 }
 
 // hasOwnChange reports whether a topic is new, or whether it or the cluster has a Try.
@@ -156,7 +151,7 @@ func (v *View) ratePair(row int) pair {
 	result := v.answer.Topics[v.plan.Topics[row].Label()]
 	p := v.pair(row, store.PerTopic, labels[store.PerTopic], result.RateToday)
 	p.Try.UnitOf = cmp.Or(p.Entry.Today, result.RateToday, p.Try.UnitOf)
-	factor := ui.If(v.plan.Question != "throughput", view.Clip(v.page.Text(view.FactorKey)))
+	factor := view.Clip(cmp.Or(v.page.Solved.Get(view.FactorKey), v.page.Text(view.FactorKey)))
 	var notes []string
 	if result.Rate != "" && (view.IsFactor(p.Entry.Try) || view.InRecords(p.Entry.Try)) {
 		notes = append(notes, "= "+result.Rate)
@@ -165,7 +160,7 @@ func (v *View) ratePair(row int) pair {
 	case v.page.IsSolved(p.Try.Key):
 		return p
 	case factor == "" || !v.change.Exists(row):
-	case v.hasOwnRate(row):
+	case v.change.HasOwnRate(row):
 		notes = append(notes, fmt.Sprintf("instead of %s", factor))
 	case result.Rate != "":
 		p.Try.Placeholder, p.Try.Look = result.Rate, tried+" "+follows

@@ -66,10 +66,10 @@ func fieldID(row int, key string) string {
 // columnID returns the ID of a field of a change, whose first topic cannot share those of the settings for all topics.
 func columnID(name string) string { return view.FieldID(strings.ReplaceAll(name, ":", "-")) }
 
-// valueAbove returns the nearest value of a setting in the topics above one, or "".
+// valueAbove returns the nearest typed value of a setting in the topics above one, or "".
 func (v *View) valueAbove(row int, key string) string {
 	for _, topic := range slices.Backward(v.plan.Topics[max(row-firstRows, 0):max(row, 0)]) {
-		value := cmp.Or(topic.Settings.Get(key), topic.Today.Get(key))
+		value := topic.Settings.Get(key) // a measured one may have any unit
 		if value != "" && (key != store.PerTopic || !view.IsFactor(value) && !view.InRecords(value)) {
 			return value
 		}

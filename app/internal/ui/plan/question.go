@@ -53,9 +53,9 @@ func (v *View) questions() ui.Node {
 		byTimeOrSize, v.topicChoice(), ui.When(v.page.Embed == nil && v.change == nil, ui.Button(".bare.to-inputs", toInputs)))
 }
 
-// topicChoice draws the menu of the topic whose retention is solved for. A large plan offers the rows that its table shows.
+// topicChoice draws the menu of the topic whose value is solved for. A large plan offers the rows that its table shows.
 func (v *View) topicChoice() any {
-	if v.plan.Question != "retention" || len(v.plan.Topics) == 1 {
+	if !store.HasTopicChoice(v.plan) {
 		return nil
 	}
 	var choices []view.Choice

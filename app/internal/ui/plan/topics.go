@@ -120,7 +120,7 @@ func (v *View) shownRows() (rows []int) {
 	}
 	rows = slices.AppendSeq(rows, maps.Keys(t.kept))
 	rows = append(rows, v.changedRows[:min(len(v.changedRows), moreRows)]...)
-	if chosen := v.plan.ChosenRow(); chosen >= 0 && v.plan.Question == "retention" {
+	if chosen := v.plan.ChosenRow(); chosen >= 0 {
 		rows = append(rows, chosen)
 	}
 	slices.Sort(rows)

@@ -52,6 +52,7 @@ func TestUsageSufficesUntilTheRetentionChanges(t *testing.T) {
 	v := sixBrokers(t).fill("today:disk.used=70")
 	for _, factor := range []string{"+30%", "1.3x", "1.3"} {
 		assert.Equal(t, "91 %", v.fill("throughput.factor="+factor).usage(), factor)
+		assert.Equal(t, v.shows(view.FactorKey), visit(t, v.Link()).shows(view.FactorKey))
 	}
 	assert.Contains(t, v.text("picture"), "Above 80 % from here")
 	v.fill("throughput.factor= retention.ms=5")

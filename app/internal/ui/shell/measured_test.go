@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/app/internal/store"
-	"github.com/partsize/partsize/app/internal/view"
 )
 
 // press uses the button with an ID.
@@ -41,13 +40,13 @@ func TestMeasuredValuesAreTextAndStayMeasurements(t *testing.T) {
 
 	v.press("plan-from-cluster")
 	untouched := *v.Plan
-	require.Greater(t, len(v.filled()), 8)
-	retention = view.RowField(0, "retention.ms")
-	measured = v.shows(retention)
-	require.Equal(t, untouched.Topics[0].Today.Get("retention.ms"), measured)
-	v.enter(retention, "30")
-	assert.Contains(t, v.text("topics"), measured+" today")
-	v.enter(retention, measured)
+	assert.Empty(t, v.filled(), "the files' values can only be read")
+	v.fill("topics.0.retention.ms=30")
+	assert.Contains(t, v.text("f-today-topics-0-retention-ms"), untouched.Topics[0].Today.Get("retention.ms"))
+	usage := v.text("f-today-disk-used")
+	v.click("6 × 3 replicas").click("Remove this topic")
+	assert.Equal(t, usage, v.text("f-today-disk-used"), "it is still there today")
+	v.click("Restore")
 	assert.True(t, untouched.Equal(*v.Plan))
 }
 

@@ -253,7 +253,7 @@ func (sh *Shell) Render() ui.Node {
 	}
 	top := []any{ui.El("h1.vh", tab.Heading), ui.El("p.vh#spoken", ui.Attrs{"role", "status"})}
 	parts := sh.tab(link.PartitionView).View.(embed.Parts)
-	if sh.Embed != nil && sh.Embed.Has(link.PartCard) && sh.Embed.Has(link.PartLog) {
+	if embed.PlaysLog(p) {
 		return sh.root("main.card-frame", app.Raw(view.Patterns), top, embed.LogCard(p, parts))
 	} else if sh.Embed != nil && sh.Embed.Has(link.PartCard) {
 		return sh.root("main.card-frame", top[0], sh.card.Render(p))

@@ -45,7 +45,7 @@ type Row struct {
 	Settings link.Pairs
 	Origins  link.Pairs `json:",omitempty"` // the [link.PasteKeys] of a pasted topic, and the text that a message rate was read from
 	Today    link.Pairs `json:",omitempty"` // what the plan's files show; empty for a new topic
-	Chosen   bool       `json:",omitempty"` // the question about retention solves for this topic alone
+	Chosen   bool       `json:",omitempty"` // the question about retention or throughput solves for this topic alone
 	// Deprecated: SampleThroughput has no effect.
 	SampleThroughput bool `json:",omitempty"`
 }
@@ -72,9 +72,10 @@ func (r Row) LacksRetention() bool {
 	return r.Today.Get("topic.size") != "" && r.Today.Get("retention.ms") == "" && r.Today.Get("cleanup.policy") != "compact"
 }
 
-// ChosenRow returns the row whose retention is solved for. It is -1 for another question, and for a plan without that choice.
+// ChosenRow returns the row whose retention or throughput is solved for. It is -1 for another question, and for a plan without that choice.
 func (d Document) ChosenRow() int {
-	if d.Question != "retention" || len(d.Topics) < 2 {
+	hasSeveral := len(d.Topics) > 1 || d.Cluster.Get(UsedKey) != "" // the remainder needs no row
+	if d.Question != "retention" && d.Question != "throughput" || !hasSeveral {
 		return -1
 	}
 	return slices.IndexFunc(d.Topics, func(r Row) bool { return r.Chosen })

@@ -51,12 +51,14 @@ func isUnchecked(entry calc.Pair) bool {
 		return entry.Value != "" && !slices.Contains([]string{"none", "brokers", planfile.Listed}, entry.Value)
 	}
 	switch key {
+	case link.ClusterPolicy, "volumes", logDirs:
+		return false
 	case planfile.TriedKey:
 		return slices.ContainsFunc(strings.Split(entry.Value, ","), isNoSetting)
 	case planfile.UsedKey: // only that of the baseline is read
 		return strings.Trim(entry.Value, "0123456789.,% ") != ""
 	}
-	return isNoSetting(key) && key != link.ClusterPolicy
+	return isNoSetting(key)
 }
 
 func isNoSetting(key string) bool {

@@ -265,7 +265,7 @@ func (s *Scenario) ForSizing(target string) *Scenario {
 		if target == "disk" {
 			in.Settings = link.Pairs(in.Settings).Without("storage")
 		}
-		if target == "throughput" { // the solution is that factor
+		if target == "throughput" && (d.Question != target || d.ChosenRow() < 0) { // the solution is that factor
 			in.factors = maps.Clone(in.factors)
 			delete(in.factors, "")
 		}

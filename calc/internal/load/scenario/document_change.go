@@ -37,6 +37,11 @@ func (in *Input) withChange(plain Input, d planfile.Document, hasArguments bool)
 		return d
 	}
 	plain.Settings = nil
+	// A setting without a name would describe the remainder of the disk usage too.
+	if d.Baseline != nil && d.Cluster.Get(UsedKey) != "" {
+		in.namesTopics = slices.ContainsFunc(slices.Concat(d.Topics, d.Baseline.Topics), func(r planfile.Row) bool { return r.Name != "" })
+		plain.namesTopics = in.namesTopics
+	}
 	d = in.readUsageOfPlan(&plain, planfile.WithoutBlankRow(d))
 	before, _ := d.BeforeChange()
 	in.plan = &plannedChange{input: plain, before: before, newRows: planfile.NewRows(d), isTyped: d.Baseline != nil}
@@ -71,7 +76,7 @@ func sameValues(a, b planfile.Document) bool {
 // is already part of a comparison. Files need none as long as their plan changes nothing.
 func (s *Scenario) PlannedChange() (before, after *Scenario) {
 	p := s.plan
-	if p == nil || s.IsCompared() || s.IsRetry || !p.isTyped && !p.modifies && s.changes == nil {
+	if p == nil || s.IsCompared() || s.IsRetry || !p.isTyped && !p.modifies && s.changes == nil && deletedFromFiles(s.Input) == nil {
 		return nil, nil
 	}
 	if slices.ContainsFunc(s.Document.Topics, replacesUnknownRetention) {
@@ -81,10 +86,28 @@ func (s *Scenario) PlannedChange() (before, after *Scenario) {
 	}
 	in := p.input
 	in.Inventory, in.split, in.cache = s.Inventory, s.split, s.cache
-	in.namesTopics = len(s.Document.Topics) > 1 // both sides then have the same keys
+	in.namesTopics = in.namesTopics || len(s.Document.Topics) > 1 // both sides then have the same keys
 	in = in.WithDocument(p.before)
 	in.plan = nil
+	in.Document.Topics = append(in.Document.Topics, deletedFromFiles(in)...)
 	return Load(in), s.Edited(func(in *Input) { in.newRows = p.newRows })
+}
+
+// deletedFromFiles returns rows for the topics of a plan's files that it has removed. They are still there today.
+func deletedFromFiles(in Input) (rows []planfile.Row) {
+	if len(in.Document.Today) == 0 {
+		return nil
+	}
+	hasRow := map[string]bool{}
+	for _, row := range in.Document.Topics {
+		hasRow[row.Label()] = true
+	}
+	for _, t := range in.Inventory.Topics {
+		if !hasRow[t.Name] && !cluster.IsCreatedByKafka(t.Name) {
+			rows = append(rows, planfile.Row{Name: t.Name, Today: link.Pairs{{Key: "topic.name", Value: t.Name}}})
+		}
+	}
+	return rows
 }
 
 // TypedToday is a topic of a plan's typed baseline.
@@ -132,5 +155,5 @@ func (s *Scenario) DroppedSince(before *Scenario) link.Pairs {
 
 // ChangesNothing reports whether the scenario is a plan whose values are all those of today.
 func (s *Scenario) ChangesNothing() bool {
-	return s.plan != nil && !s.plan.modifies && s.changes == nil
+	return s.plan != nil && !s.plan.modifies && s.changes == nil && deletedFromFiles(s.Input) == nil
 }

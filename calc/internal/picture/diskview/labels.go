@@ -29,7 +29,9 @@ func (p *Picture) rows() int {
 func (d *drawing) labels(width, height float64) {
 	if d.limit > 0 {
 		y := max(d.y(d.limit), d.y(d.Capacity)+100*13/height) // below the capacity, if they are close
-		d.axisLabel(y, 4, answer.Percent(d.limit, d.Capacity))
+		if y <= 100 {                                         // below the axis are the names of the brokers
+			d.axisLabel(y, 4, answer.Percent(d.limit, d.Capacity))
+		}
 		if (100-y)*height/100 > rowHeight {
 			d.axisLabel(y, 17, "limit") //text:yes
 		}
