@@ -24,6 +24,8 @@ type Plan struct {
 	BinaryUnits      bool
 
 	SolvedText string // Solved in words, such as "58 brokers"
+	// SolvedFactor is a solved throughput as a multiple of the entered ones, such as 1.4x. It is "" for any other answer.
+	SolvedFactor string
 	// Placements has the answer for balanced replicas, and then for Kafka's placement. It is nil if they do not differ. With
 	// AnswerOnly, only a solved disk size, number of brokers or retention time has it.
 	Placements []PlanPlacement
@@ -94,7 +96,7 @@ type PlanDisk struct {
 // PlanPart is a topic's replicas on a disk.
 type PlanPart struct {
 	Topic    int // index in Plan.Topics
-	Replicas int
+	Replicas int // 0 for the data of disk.used, which has no known replicas
 	Bytes    calc.Bytes
 	Moved    bool // they replace lost replicas
 }
@@ -123,14 +125,14 @@ func planOf(p *solver.Plan) *Plan {
 		return nil
 	}
 	out := &Plan{Solved: p.Solved, MaxUsagePermille: p.MaxUsage / 10, BinaryUnits: p.Units == format.Binary}
-	out.SolvedText = p.SolvedText
+	out.SolvedText, out.SolvedFactor = p.SolvedText, p.SolvedFactor
 	out.Unbalanced = planOf(p.Unbalanced)
 	out.MorePartitions = (*PlanOffer)(p.MorePartitions)
 	for _, one := range p.Placements {
 		out.Placements = append(out.Placements, PlanPlacement(one))
 	}
 	for _, t := range p.Topics {
-		out.Topics = append(out.Topics, PlanTopic(t))
+		out.Topics = append(out.Topics, PlanTopic{t.Name, t.Rate, t.Bytes})
 	}
 	for _, c := range p.Cases {
 		one := planCase(c, p)
@@ -196,6 +198,9 @@ func planCase(c solver.DiskCase, p *solver.Plan) PlanCase {
 		}
 		disk.Parts = slices.Grow(disk.Parts, len(dir.Shares))
 		for _, share := range dir.Shares {
+			if p.Topics[share.Topic].IsDiskUsage {
+				share.Replicas = 0
+			}
 			disk.Parts = append(disk.Parts, PlanPart(share))
 		}
 		out.Disks = append(out.Disks, disk)

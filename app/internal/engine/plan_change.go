@@ -80,8 +80,7 @@ func (j *job) addMeasured(v *view.Plan, p *planned) {
 // solvedFields returns the fields of a solution. In a change, the highest throughput of all topics is one factor.
 func (j *job) solvedFields(p *planned) view.Pairs {
 	fields, change := j.fieldsOf(p.solved), view.ChangeOf(j.Plan)
-	sized, isSized := p.Detail.(*sizing.Result)
-	if change == nil || fields == nil || !isSized || sized.Factor == nil || j.Plan.ChosenRow() >= 0 {
+	if change == nil || fields == nil || p.plan == nil || p.plan.SolvedFactor == "" || j.Plan.ChosenRow() >= 0 {
 		return fields
 	}
 	own := slices.DeleteFunc(slices.Clone(fields), func(f view.Pair) bool {
@@ -91,7 +90,7 @@ func (j *job) solvedFields(p *planned) view.Pairs {
 	if len(own) == len(fields) {
 		return fields
 	}
-	return own.With(view.FactorKey, sized.Factor.String()+"x")
+	return own.With(view.FactorKey, p.plan.SolvedFactor)
 }
 
 // addConditions adds what the user can confirm or enter to make the answer to a change more exact.

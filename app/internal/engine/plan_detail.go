@@ -91,7 +91,7 @@ func diskTable(p *planned, c answer.PlanCase) view.Table {
 			name = fmt.Sprintf("Broker %d, %s", d.Broker, view.Clip(d.Path))
 		}
 		largest, replicas := contentsOf(plan, d)
-		row := []string{name, largest, view.Number(replicas), cmp.Or(d.SizeText, noValue), d.PeakText, cmp.Or(d.Percent, noValue)}
+		row := []string{name, largest, replicas, cmp.Or(d.SizeText, noValue), d.PeakText, cmp.Or(d.Percent, noValue)}
 		if isTimed {
 			row = append(row, timeUntil(d.LimitAt), timeUntil(d.FullAt))
 		}
@@ -106,15 +106,19 @@ func diskTable(p *planned, c answer.PlanCase) view.Table {
 const noValue = "–"
 
 // contentsOf returns the topic that uses most of a disk, and the number of all replicas on it.
-func contentsOf(plan *answer.Plan, d answer.PlanDisk) (largest string, replicas int) {
+func contentsOf(plan *answer.Plan, d answer.PlanDisk) (largest, replicas string) {
+	count := 0
 	sizes, most := map[int]calc.Bytes{}, calc.Bytes(0)
 	for _, part := range d.Parts {
-		replicas += part.Replicas
+		count += part.Replicas
+		if part.Replicas == 0 { // only the usage of the disks is known
+			replicas = noValue
+		}
 		if sizes[part.Topic] += part.Bytes; sizes[part.Topic] > most {
 			largest, most = view.Clip(plan.Topics[part.Topic].Name), sizes[part.Topic]
 		}
 	}
-	return cmp.Or(largest, noValue), replicas
+	return cmp.Or(largest, noValue), cmp.Or(replicas, view.Number(count))
 }
 
 // timeUntil rounds a time down, so that it promises no more than there is.

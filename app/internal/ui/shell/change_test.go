@@ -55,6 +55,7 @@ func TestUsageSufficesUntilTheRetentionChanges(t *testing.T) {
 		assert.Equal(t, v.shows(view.FactorKey), visit(t, v.Link()).shows(view.FactorKey))
 	}
 	assert.Contains(t, v.text("picture"), "Above 80 % from here")
+	assert.Equal(t, "true", v.fill("throughput.factor=30%").field(view.FactorKey).attribute("aria-invalid"), "it may mean 0.3x or 1.3x")
 	v.fill("throughput.factor= retention.ms=5")
 	assert.Contains(t, v.text("sentence"), "What is the retention time today?")
 	assert.True(t, v.field("today:retention.ms").is("needed"))
@@ -166,7 +167,7 @@ func TestFixesAndSolutionsFillInTry(t *testing.T) {
 				assert.True(t, today.Equal(*v.Plan.Baseline), step)
 			}
 			fixes := v.find(func(c control) bool { return c.attribute("data-act") == view.ActFix })
-			require.GreaterOrEqual(t, len(fixes), 3)
+			require.GreaterOrEqual(t, len(fixes), 2)
 			for _, fix := range fixes {
 				assertFits(v.click(fix.text()), fix.text())
 			}

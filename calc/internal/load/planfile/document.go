@@ -74,7 +74,7 @@ func (r Row) LacksRetention() bool {
 
 // ChosenRow returns the row whose retention or throughput is solved for. It is -1 for another question, and for a plan without that choice.
 func (d Document) ChosenRow() int {
-	hasSeveral := len(d.Topics) > 1 || d.Cluster.Get(UsedKey) != "" // the remainder needs no row
+	hasSeveral := len(d.Topics) > 1 || d.Baseline != nil // the remainder of its disk usage has no row
 	if d.Question != "retention" && d.Question != "throughput" || !hasSeveral {
 		return -1
 	}

@@ -26,7 +26,7 @@ func ReadSizing(settings, options link.Pairs) Sizing {
 
 	main, _ := calc.NewScenario(state.Settings)
 	_, isLimited := limit.OfReplica(main.Log())
-	q.Example = len(d.Topics) == 1 && !hasVolume(settings) && !isLimited && (d.Question == "disk" || d.Question == "brokers")
+	q.Example = d.Baseline == nil && len(d.Topics) == 1 && !hasVolume(settings) && !isLimited && (d.Question == "disk" || d.Question == "brokers")
 	if q.Example {
 		q.Settings = append(q.Settings, calc.Pair{Key: d.Topics[0].Label() + ":produce", Value: main.Input().Get("produce")})
 		q.Assumed = slices.DeleteFunc(slices.Clone(main.Assumed()), func(a calc.Assumption) bool { return a.Key != "produce" })

@@ -103,7 +103,7 @@ func deletedFromFiles(in Input) (rows []planfile.Row) {
 		hasRow[row.Label()] = true
 	}
 	for _, t := range in.Inventory.Topics {
-		if !hasRow[t.Name] && !cluster.IsCreatedByKafka(t.Name) {
+		if !hasRow[t.Name] && cluster.IsUserTopic(&cluster.Topic{Name: t.Name}) {
 			rows = append(rows, planfile.Row{Name: t.Name, Today: link.Pairs{{Key: "topic.name", Value: t.Name}}})
 		}
 	}

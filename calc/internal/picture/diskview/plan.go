@@ -87,7 +87,10 @@ func (p *Plan) disk(d answer.PlanDisk, capacity calc.Bytes) disk {
 	bar := disk{
 		broker: []string{broker, strconv.Itoa(int(d.Broker))}, lost: d.Lost, blocks: stacked(blocks),
 		size: cmp.Or(d.Size, capacity), room: cmp.Or(d.Size, d.Peak), tag: cmp.Or(d.Percent, p.units.Size(d.Peak)),
-		title: fmt.Sprintf("%s, %s: %s, %s", broker, clip(d.Path), p.peakOf(d), replicaCount(replicas)),
+		title: fmt.Sprintf("%s, %s: %s", broker, clip(d.Path), p.peakOf(d)),
+	}
+	if isCounted(d) {
+		bar.title += ", " + replicaCount(replicas)
 	}
 	switch {
 	case d.Lost:
@@ -175,6 +178,11 @@ func replicasOn(d answer.PlanDisk) (all, moved int) {
 	return all, moved
 }
 
+// isCounted reports whether all data of a disk is in known replicas.
+func isCounted(d answer.PlanDisk) bool {
+	return !slices.ContainsFunc(d.Parts, func(part answer.PlanPart) bool { return part.Replicas == 0 })
+}
+
 func hasReassigned(d answer.PlanDisk) bool {
 	return slices.ContainsFunc(d.Parts, func(part answer.PlanPart) bool { return part.Moved })
 }
@@ -218,12 +226,15 @@ func (p *Plan) sentence(c answer.PlanCase) report.Words {
 		return sentence("The fullest disk peaks at *%s*.", peak)
 	case c.Kind == sizing.Normal:
 		return sentence("Each disk peaks at *%s*.", peak)
-	case moved == 0 || lost < 0:
+	case !hasReassigned(fullest) || lost < 0:
 		return svgtext.StrongFigures(c.Sentence)
 	}
 	what := fmt.Sprintf("Broker %d", c.Disks[lost].Broker)
 	if c.Kind == sizing.RackLost {
 		what = rackName(c.Disks[lost].Rack)
+	}
+	if !isCounted(fullest) {
+		return sentence("%s is lost, and you reassign only its replicas. Then the fullest disk needs *%s*.", what, peak)
 	}
 	return sentence("%s is lost, and you reassign only its replicas. Then the fullest disk stores *%d more*, and needs *%s*.", what, moved, peak)
 }

@@ -1,0 +1,23 @@
+package answer
+
+import (
+	"errors"
+	"fmt"
+)
+
+// nameSide makes the problems of a plan say that they are in its baseline, if only that is invalid. Both sides have the same keys.
+func (c change) nameSide(err error) error {
+	invalid, isInvalid := errors.AsType[*Invalid](err)
+	if !isInvalid {
+		return err
+	}
+	_, ofToday := c.before.in.Cluster()
+	_, ofChange := c.after.in.Cluster()
+	if ofToday == nil || ofChange != nil {
+		return err
+	}
+	for i, p := range invalid.Problems {
+		invalid.Problems[i].Text = fmt.Sprintf("in the baseline: %s", p.Text)
+	}
+	return err
+}
