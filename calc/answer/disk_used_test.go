@@ -178,3 +178,12 @@ func TestAPlanWithUsageHasTheFiguresOfCompare(t *testing.T) {
 		}
 	}
 }
+
+func TestALostBrokerSpreadsTheUsageEvenly(t *testing.T) {
+	t.Parallel()
+	for _, replicas := range []string{"", "replicas=2", "replicas=3"} {
+		lost := ask(t, answer.Load(answer.Input{Settings: pairs(sixtyPercent + replicas)}), answer.Cluster{}).Plan().Cases[1]
+		assert.True(t, lost.Moves, replicas)
+		assert.InEpsilon(t, 1.2e12*6/5, float64(lost.Disks[lost.Fullest].Peak), 0.01, replicas)
+	}
+}

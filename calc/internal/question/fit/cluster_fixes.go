@@ -51,7 +51,9 @@ func (c *Cluster) advise(e *brief.Entry, all *diskFixes, t *cluster.Topic, share
 		keepsRetention = keepsRetention || change.keepsRetentionOf(t.Name)
 	}
 	var hottest *why.Topic
-	if !cluster.IsDiskUsage(t) || !cluster.IsDivisible(t) && prefix == "" { // otherwise it has no partition, or no name for a fix
+	// A setting for the data of disk.used must need no name, and without its partitions only a change of its retention time has a known effect.
+	canShorten := c.Baseline != nil && !keepsRetention
+	if !cluster.IsDiskUsage(t) || prefix == "" && (canShorten || !cluster.IsDivisible(t)) {
 		hottest = c.hottest()
 	}
 	switch {
@@ -93,7 +95,7 @@ func (c *Cluster) advise(e *brief.Entry, all *diskFixes, t *cluster.Topic, share
 	case all.ofCause == nil && all.others != nil && onlyBalances(all.others[0]) && c.placed != nil && c.Worst.Failure == usage.NoFailure:
 		cause = brief.UnevenDisks{}
 	case cluster.KeysAssumed(c.result) && cluster.LogOf(c.input.Description, t).Compact: // its size is only a guess
-	case c.Baseline != nil && (hottest == nil || hottest.Cause() == nil || !c.isChanged(t)):
+	case c.Baseline != nil && (hottest == nil || cluster.IsDivisible(t) || hottest.Cause() == nil || !c.isChanged(t)):
 		cause = c.changedShare()
 	case cluster.IsDiskUsage(t) && hottest == nil:
 	case share < peak/10:

@@ -166,10 +166,14 @@ func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) 
 		// The caller wants only the answer, so the evaluation is left for later.
 		c := pendingCase(kind)
 		// A replica can move if it has another to be copied from, and a broker without the partition to go to.
-		c.Moves = slices.ContainsFunc(a.workload.sizes.Topics, func(t usage.Topic) bool { return 1 < t.Replication && t.Replication < a.brokers })
+		c.Moves = slices.ContainsFunc(a.replicated().Topics, func(t usage.Topic) bool { return 1 < t.Replication && t.Replication < a.brokers })
 		return c, nil
 	}
 	e, o := s.evaluate(a), a.limiting
+	if w := a.replicated(); w != a.workload.sizes && !decides && o.kind != kind {
+		e = usage.Evaluate(w, usage.NewPlacement(a.placement.Cluster, w.Topics))
+		e.Alive = s.progress.alive
+	}
 	if o.kind != kind { // otherwise the search has evaluated it already
 		var err error
 		if o, err = worst(e, kind); err != nil {
@@ -187,6 +191,8 @@ func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) 
 		c.Title = "Broker replaced, with empty disks"
 		c.Label = "Broker replaced"
 		c.Sentence = fit.ReturnDecides
+	case s.replication() == 1 && o.Moved:
+		c.Sentence += " The figure assumes that the existing data is replicated."
 	case s.replication() == 1:
 		c.Note = "data is lost"
 		c.Sentence += " With one replica, nothing can replace the lost data."
@@ -266,4 +272,21 @@ func availabilityRisk(a *attempt, e *usage.Evaluation, kind Kind) (risk string) 
 		}
 	}
 	return risk
+}
+
+// replicated returns the sizes of an attempt with the data of disk.used in two copies, if nobody has specified its replicas. Kafka's default of
+// one would leave nothing to move after a failure. With the usual three on three brokers, nothing moves either.
+func (a *attempt) replicated() *usage.Workload {
+	w, used := a.workload.sizes, cluster.DiskUsageOf(a.topics)
+	if used == nil || !cluster.IsDivisible(used) || a.brokers <= 3 || !cluster.AssumesOneReplica(a.topics)[used.Name] {
+		return w
+	}
+	paired := *w
+	paired.Topics = slices.Clone(w.Topics)
+	for i := range paired.Topics {
+		if t := &paired.Topics[i]; t.Name == used.Name {
+			t.Replication, t.Profiles = 2, t.Profiles[:(len(t.Profiles)+1)/2]
+		}
+	}
+	return &paired
 }
