@@ -104,7 +104,9 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 		solver.AddStoredData(d, r, s, o.Description)
 	}
 	addLostReplicas(d, survive, o.Description)
-	j.doubtReplication(d, q, o.Description, disk)
+	if a.Status != Fails {
+		j.doubtReplication(d, q, o.Description, disk)
+	}
 	var hidden calc.Bytes
 	for _, g := range o.Gaps {
 		hidden = intmath.Add(hidden, g.AtMost)

@@ -135,6 +135,7 @@ func (in *Input) addRemainder(size string, isAlone bool) {
 		in.used.size.Key = "topic.size"
 	case !slices.Contains(in.Topics, name):
 		in.Topics = slices.Concat([]string{name}, in.Topics)
+		in.typedTopics.hasUnnamed = in.typedTopics.names != nil
 		in.Settings = slices.Concat(givenTo(in.forAll, isTopicSetting, name), in.Settings) // a plan has given them to its rows
 	}
 	in.typedTopics.inferredFrom = nil // the remainder uses those settings

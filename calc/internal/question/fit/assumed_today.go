@@ -32,6 +32,9 @@ func (f FromToday) addNeeds(d *brief.Draft) {
 		switch {
 		case canWorsen:
 			entry.Despite = []brief.Open{{Gap: g, Tells: where}}
+			if _, isBound := d.Answer().Holds.Fact.(brief.Usage); isBound { // another value can lower the level too
+				d.Add(brief.Entry{Rank: brief.Doubt, Holds: brief.Finding{Fact: assumedIn(d.Words(), need)}})
+			}
 		case status == brief.OK && need.AtMost > 0:
 			continue
 		default:
@@ -45,6 +48,13 @@ func (f FromToday) addNeeds(d *brief.Draft) {
 		d.Gaps = slices.Insert(d.Gaps, 0, g)
 		d.Add(entry)
 	}
+}
+
+func assumedIn(w brief.Words, need cluster.Need) brief.Part {
+	if need.Value == "" {
+		return w.Say("the levels are only a guess")
+	}
+	return w.Say("the levels assume %s=%s today", need.Key, need.Value)
 }
 
 // weigh returns the status of the disks after the change, and whether another value of a need can make it worse.

@@ -151,7 +151,11 @@ func (d Disks) addUnexplained(draft *brief.Draft, topic string, w *usage.Workloa
 	entry := brief.Entry{Rank: brief.Cause, Holds: own.Holds}
 	entry.Despite = append(own.Despite, brief.Open{Gap: UnexplainedGap(topic), Tells: explain.TellsCause})
 	if own.Hypotheses == nil { // otherwise the answer is about this topic
-		entry.Holds = brief.Finding{Fact: explain.UnexplainedTopic{Topic: cluster.TopicList([]string{topic}), Now: now}}
+		subject := cluster.TopicList([]string{topic})
+		if d.IsDiskUsage(topic) {
+			subject = "the cluster"
+		}
+		entry.Holds = brief.Finding{Fact: explain.UnexplainedTopic{Topic: subject, Now: now}}
 	} else if draft.Limit.Status(now.Bytes, now.Size) == brief.Tight {
 		entry.Alerts = []brief.Part{now} // the risk comes before its cause
 	}

@@ -95,6 +95,16 @@ func (c *Cluster) FillsAsObserved() bool {
 	return decides
 }
 
+// AddGrowthToSolution says when disk.growth fills the disks of a solved change. No search counts it.
+func (c *Cluster) AddGrowthToSolution(d *brief.Draft) {
+	at, decides := c.observedFill()
+	d.UsesGrowth = at != calc.Never
+	if decides {
+		full := brief.FillsUp{Disk: c.Fullest(), FullAt: brief.FullAt{At: at}}
+		d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Fails, Clause: d.Words().Say("at the observed growth, %s", full)})
+	}
+}
+
 // addObservedGrowth says when disk.growth fills a disk.
 func (c *Cluster) addObservedGrowth(d *brief.Draft) {
 	at, decides := c.observedFill()
