@@ -178,6 +178,8 @@ type Answer struct {
 	// isAboutAll reports that a [Compare] has selected the one topic that its change names, although the change also reaches others, or
 	// the verdict is on disks that they share.
 	isAboutAll bool
+	// ofUsage is the answer about the cluster, if the topic of this one only stands for disk.used.
+	ofUsage *Answer
 }
 
 // LogDir is the peak usage of a log directory.

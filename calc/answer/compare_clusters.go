@@ -74,6 +74,9 @@ func (a *Answer) withVerdictOf(all *Answer) *Answer {
 	a.Warnings = all.Warnings
 	a.brief = all.brief
 	a.details = all.details
+	if all.disks.DiskUsed() != "" {
+		a.ofUsage = all
+	}
 	delete(a.formats, Text) // it has the details of the one topic
 	return a
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
@@ -57,6 +58,11 @@ func (t *TopicChange) Diff(before calc.Input) *export.Change {
 	for _, key := range []string{"partitions", "replication.factor", "steps"} {
 		if _, known := today.Given(key); !known || before.IsSet(key) {
 			copySetting(&today, before, key)
+		}
+	}
+	for _, row := range calc.Settings() { // a typed value is enough to rule out that expired records are deleted sooner
+		if effect.RuleOf(row.Key).Loss == effect.Expired && !today.IsSet(row.Key) && !t.today.Complete {
+			copySetting(&today, before, row.Key)
 		}
 	}
 	// A manifest may have fewer partitions than the running topic, and Kafka cannot reduce their number.

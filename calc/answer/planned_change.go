@@ -41,7 +41,7 @@ func askAboutChange(ctx context.Context, s *Scenario, q Question) (_ *Answer, ok
 	c := change{ctx: ctx, before: &Scenario{in: before, progress: s.progress}, after: &Scenario{in: after, progress: s.progress}}
 	c.isPlanOfFiles = after.Document.Baseline == nil
 	a, err := c.ask(q)
-	return a, true, err
+	return a, true, c.nameSide(err)
 }
 
 // hasBrokerDisks reports whether the customer of a plan's service, if it has one, chooses the disks of each broker.
@@ -136,6 +136,7 @@ func (c change) solve(q Size) (*Answer, error) {
 	a.draft = func() brief.Draft {
 		d := draft()
 		solved.disks.AddToSolution(&d, a.namedLosses)
+		solved.disks.AddGrowthToSolution(&d)
 		a.shortened = link.Override(solved.disks.ShortenedSinceToday(), a.shortened)
 		return d
 	}

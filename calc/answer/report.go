@@ -12,6 +12,9 @@ import (
 // Report returns the page that [Markdown] writes for a [Partition], [Compare] or [Cluster] question, so that the caller can add
 // its inputs and a link. It is nil for the other questions.
 func (a *Answer) Report() *export.Report {
+	if a.ofUsage != nil {
+		return a.ofUsage.Report()
+	}
 	var r *export.Report
 	switch detail := a.Detail.(type) {
 	case *calc.Answer:

@@ -86,5 +86,5 @@ func dividend(total format.Sum, result format.Unit) format.Sum {
 	if total.Unit.Size <= result.Size {
 		return total
 	}
-	return format.Sum{Unit: result, Bytes: total.Bytes}
+	return format.Sum{Unit: result, Bytes: total.Bytes, IsWhole: total.Bytes >= 1000*result.Size}
 }
