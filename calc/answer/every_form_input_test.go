@@ -195,10 +195,12 @@ func (c fluidCluster) scriptOutput() (_ string, files []inventory.Source) {
 	for id := 1; id <= c.brokers; id++ {
 		var out strings.Builder
 		total, used := int64(c.disk)/1024, c.used()/1024
-		total += int64(16 * id) // equal figures would stand for one shared volume
 		fmt.Fprintf(&out, "# partsize-collect/1\n== kafka-%d\n# %s UTC\n", id, fluidNow.Format(time.DateTime))
 		fmt.Fprintf(&out, "Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sdb %d %d %d %d%% /data\n", total, used, total-used, 100*used/total)
-		fmt.Fprintf(&out, "node.id=%d\n", id)
+		fmt.Fprintf(&out, "node.id=%d\n/data/kafka/:\ntotal 48\n", id)
+		c.eachReplica(id, func(_ fluidTopic, directory string) {
+			fmt.Fprintf(&out, "drwxr-xr-x 2 kafka kafka 4096 %s.000000000 +0000 %s\n", fluidNow.Format(time.DateTime), directory)
+		})
 		c.eachReplica(id, func(t fluidTopic, directory string) {
 			fmt.Fprintf(&out, "\n/data/kafka/%s:\ntotal %d\n", directory, t.size()/1024)
 			for from := time.Duration(0); from < t.age(); from += t.rollTime() {

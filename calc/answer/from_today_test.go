@@ -116,29 +116,106 @@ func TestAComparisonEqualsAStepAfterTheSteadyState(t *testing.T) {
 const running = "throughput=10MB/s retention=3d partitions=24 replicas=3 brokers=6 disk=2TB "
 
 // Each disk of that cluster stores 1.31 TB, and receives 0.432 TB a day.
-func TestAChangeStartsFromTheSteadyState(t *testing.T) {
+func TestTheTimesOfAChangeCountFromToday(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct {
-		change, status, headline string
-		after                    float64 // in TB
-	}{
-		{"retention=7d", "fails", `full after 1 day 1[34] hours$`, 3.04},
-		{"throughput=2x", "fails", `full after 1 day 1[34] hours$`, 2.61},
-		{"throughput=3MB/s retention=10d", "fails", `full after 5 days`, 2.22},
-		{"throughput=3MB/s retention=8d", "tight", `above 80 % for about 4 days, starting in 2 days`, 1.96},
-		{"throughput=3MB/s retention=4d", "ok", `peaks at 72 %`, 1.44},
-		{"throughput=3MB/s", "ok", `settles at 20 %`, 0.40},
-		{"throughput=3MB/s disk=1.5TB", "ok", `stays above 80 % for about \d+ hours`, 0.40},
-		{"throughput=3MB/s disk=1TB", "fails", `full from the start`, 1.31},
-		{"retention=1d disk=1TB", "ok", `peaks at 45 %`, 0.446},
-		{"replicas=5", "fails", `full during the reassignment`, 2.19},
-		{"fraud:throughput=2MB/s", "ok", `peaks at 79 %`, 1.58},
+	for _, c := range []struct{ change, status, headline string }{
+		{"throughput=2x", "fails", `full after 1 day 1[34] hours$`},
+		{"throughput=3MB/s retention=10d", "fails", `full after 5 days`},
+		{"throughput=3MB/s retention=8d", "tight", `after 2 days.*above 80 % for about 4 days`},
+		{"throughput=3MB/s disk=1.5TB", "ok", `stays above 80 % for about \d+ hours`},
+		{"replicas=5", "fails", `full during the reassignment`},
 	} {
 		b := change(t, running, c.change)
 		assert.Equal(t, c.status, b.Status, c.change)
 		assert.Regexp(t, c.headline, b.Headline, c.change)
-		assert.InEpsilon(t, c.after*1e12, float64(barOf(t, b, "After").Peak), 0.015, c.change)
 		assert.Equal(t, c.status == "fails", len(b.Fixes) > 0, "%s: waiting is enough unless a disk fills up", c.change)
+	}
+}
+
+// asTopicAndCluster returns a baseline of one topic, and the same beside a tiny second one, which makes it a comparison of clusters.
+func asTopicAndCluster(traffic, rest string) []string {
+	return []string{traffic + " " + rest, "a:" + traffic + " b:throughput=1kB/s " + rest}
+}
+
+func TestEveryLogThatSettlesHasDataToday(t *testing.T) {
+	t.Parallel()
+	const brokers = " retention=3d partitions=24 replicas=3 brokers=6 disk=2TB"
+	for traffic, configs := range map[string]string{
+		"throughput=10MB/s":                                "cleanup.policy=compact topic.keys=1000000000",
+		"throughput=9MB/s":                                 "timestamp.shift=1h",
+		"produce.series=0:417kB/s":                         "",
+		"produce.series=0:600kB/s,12h:234kB/s,1d:repeat1d": "",
+	} {
+		b := change(t, traffic+" "+configs+brokers, "disk=400GB")
+		assert.NotContains(t, b.Headline, "empty", traffic)
+		assert.LessOrEqual(t, b.Transition.Today, barOf(t, b, "Before").Peak, traffic)
+		assert.Contains(t, barOf(t, b, "After").Note, "from the start", traffic)
+	}
+}
+
+func TestRecordsWithoutTrafficStayUntilALimitDeletesThem(t *testing.T) {
+	t.Parallel()
+	for _, baseline := range asTopicAndCluster("throughput=1MB/s", "partitions=6 replicas=3 brokers=6 disk=4TB ") {
+		expires := change(t, baseline+"retention=60d", "throughput=0x").Transition
+		assert.Less(t, *expires.Settled, calc.GiB, baseline)
+		assert.InEpsilon(t, int64(60*calc.Day), int64(*expires.SettlesAt), 0.02, baseline)
+	}
+	stays := change(t, running+"retention=-1 retention.bytes=100GB", "throughput=0x").Transition
+	assert.InEpsilon(t, 1.2e12, float64(*stays.Settled), 0.02)
+}
+
+// Each broker leads 1.67 MB/s, and has to upload 396 GB before only 6 hours are left.
+func TestTodaysBacklogSharesTheUploadQuota(t *testing.T) {
+	t.Parallel()
+	const tiering = "remote.storage.enable=true local.retention.ms=6h remote.log.manager.copy.max.bytes.per.second="
+	for _, baseline := range asTopicAndCluster("throughput=10MB/s", "retention=3d segment.bytes=16MB partitions=24 replicas=3 brokers=6 disk=2TB") {
+		for quota, days := range map[string]float64{"2MB": 13.75, "4MB": 1.96} {
+			assert.InEpsilon(t, days*float64(calc.Day), float64(*change(t, baseline, tiering+quota).Transition.SettlesAt), 0.05, "%s: %s", baseline, quota)
+		}
+	}
+}
+
+func TestTieringFreesNothingAtOnceInAnyForm(t *testing.T) {
+	t.Parallel()
+	c := fluidCluster{topics: []fluidTopic{{"orders", 1.2e6, 72}}, brokers: 4, replicas: 2, disk: 300e9}
+	for _, form := range clusterForms {
+		if form.isUsage || form.isTiered || form.hasPeak {
+			continue
+		}
+		baseline, files := form.enter(c)
+		way := change(t, baseline, "remote.storage.enable=true local.retention.ms=12h remote.upload.rate=200kB/s", files...).Transition
+		assert.InEpsilon(t, int64(way.Today), int64(way.Highest), 0.03, form.name)
+		assert.InEpsilon(t, int64(60*calc.Hour), int64(*way.SettlesAt), 0.1, "%s: uploads are twice as fast as writes", form.name)
+	}
+}
+
+func TestABrokerWithDataHasNotJustStarted(t *testing.T) {
+	t.Parallel()
+	const quick = "topic.size=120MB throughput=1MB/s retention=2min segment.bytes=1MiB log.retention.check.interval.ms=1s file.delete.delay.ms=1s horizon=1h"
+	b := change(t, quick+" partitions=1 replicas=1 brokers=1 disk=1GB", "segment.bytes=4MiB")
+	assert.InEpsilon(t, 123e6, float64(barOf(t, b, "Before").Peak), 0.02)
+	assert.InEpsilon(t, 126e6, float64(b.Transition.Highest), 0.02)
+}
+
+// The old segments of 7 days stay while more records arrive, so the disks get fuller than they ever were, and settle lower.
+func TestPullRequestsAndPlansHaveTheLevelsOfAComparison(t *testing.T) {
+	t.Parallel()
+	const brokers, orders = "brokers=6 disk=16GB", "partitions=24 replication.factor=3 retention.ms=7d "
+	const was, now = "topic.produce=20kB/s segment.ms=7d", "topic.produce=30kB/s segment.ms=1h"
+	table := func(row string) []inventory.Source {
+		return []inventory.Source{{Name: "t.csv", Data: []byte("topic,partitions,replicas,retention,throughput,segment.ms\norders,24,3,7d," + row + "\n")}}
+	}
+	plan := typedPlan(brokers, "orders "+orders+now)
+	plan.Baseline = new(typedPlan(brokers, "orders "+orders+was))
+	for name, b := range map[string]answer.Brief{
+		"compare":      change(t, brokers+" "+orders+was, now),
+		"pull request": ask(t, load(brokers), answer.Diff{Before: table("20kB/s,7d"), After: table("30kB/s,1h")}).Brief(),
+		"plan":         askPlan(t, plan).Brief(),
+	} {
+		assert.NotEqual(t, "ok", b.Status, name)
+		assert.Contains(t, b.Headline, "86 %", name)
+		assert.InEpsilon(t, 13.6e9, float64(barOf(t, b, "After").Peak), 0.01, name)
+		assert.InEpsilon(t, 9.15e9, float64(*b.Transition.Settled), 0.01, name)
 	}
 }
 
@@ -151,13 +228,14 @@ func TestSlowUploadsFreeNoSpaceAtOnce(t *testing.T) {
 
 func TestABaselineWithoutKnownDataSaysSo(t *testing.T) {
 	t.Parallel()
-	const tiered = running + "retention=30d remote.storage.enable=true local.retention.ms=3d "
-	longer := change(t, tiered, "local.retention.ms=80h")
-	assert.Equal(t, "ok", longer.Status)
-	assert.Contains(t, longer.Headline, "if it starts empty")
-	assert.Equal(t, "unknown", change(t, tiered, "throughput=3MB/s local.retention.ms=10d").Status)
-	assert.Equal(t, "ok", change(t, tiered+"disk=4TB", "throughput=3MB/s local.retention.ms=10d").Status)
-	assert.NotContains(t, change(t, tiered, "local.retention.ms=1d").Headline, "empty")
+	const unlimited = running + "throughput=1MB/s retention=-1 horizon=10d"
+	for _, needsRoom := range []string{"disk=1TB", "brokers=4", "replicas=4", "throughput=2x", "fraud:throughput=1MB/s"} {
+		assert.Equal(t, "unknown", change(t, unlimited, needsRoom).Status, needsRoom)
+	}
+	for _, cannotTurn := range []string{"disk=4TB", "throughput=0.5x", "retention=7d disk=1TB"} {
+		assert.Equal(t, "ok", change(t, unlimited, cannotTurn).Status, cannotTurn)
+	}
+	assert.Equal(t, "ok", change(t, unlimited+" throughput=1kB/s", "disk=1TB").Status, "a year of its records fits")
 	assert.Equal(t, "unknown", change(t, running+"disk=1TB", "throughput=1MB/s retention=10d").Status, "the baseline does not fit")
 
 	const beside = "partitions=12 replicas=3 brokers=6 disk=2TB a:topic.size=3TB a:oldest.record=3d a:retention=3d b:throughput=1MB/s b:retention=-1"

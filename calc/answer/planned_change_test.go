@@ -193,14 +193,14 @@ func TestSolutionOfAChangeHoldsInItsComparison(t *testing.T) {
 
 func TestOnlyALargeTopicOfUnknownSizeIsACondition(t *testing.T) {
 	t.Parallel()
-	for keys, isLarge := range map[string]bool{"2000": false, "100M": true} {
+	for rate, isLarge := range map[string]bool{"1kB/s": false, "500kB/s": true} {
 		plan := changeOfOrders("", "retention.ms=9d")
-		state := typedPlan("", "state topic.produce=500kB/s cleanup.policy=compact segment.bytes=100MiB partitions=3 replication.factor=3 topic.keys="+keys).Topics
+		state := typedPlan("", "state backlog=1MB retention.ms=3d partitions=3 replication.factor=3 topic.produce="+rate).Topics
 		plan.Topics, plan.Baseline.Topics = append(plan.Topics, state...), append(plan.Baseline.Topics, state...)
 		headline := askPlan(t, plan).Brief().Headline
 		assert.Equal(t, isLarge, strings.Contains(headline, "starts empty"), headline)
 		plan.Question = "disk"
-		assert.NotEmpty(t, askPlan(t, plan).Plan().Solved, keys)
+		assert.NotEmpty(t, askPlan(t, plan).Plan().Solved, rate)
 	}
 }
 

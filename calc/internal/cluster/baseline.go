@@ -200,12 +200,18 @@ func (c *class) levelToday(all []usage.Stored, partition int, peak calc.Bytes) l
 	indexes := max(c.load.Bytes-overhead.On(c.atPeak.Log+c.atPeak.AwaitingLog), 0)
 	wait := intmath.Add(c.scenario.Broker().RetentionCheckInterval, c.scenario.Log().FileDeleteDelayMs)
 	untilDeleted := calc.Bytes(intmath.MulDiv(int64(stored.Bytes), int64(min(wait, stored.Age)), int64(max(stored.Age, 1))))
-	// The rest of what its peak has beside the records, such as the copy of a cleaning, comes and goes.
-	ofStored := min(indexes, calc.Bytes(intmath.MulDiv(int64(indexes), int64(stored.Bytes), int64(max(c.atPeak.Log, 1)))), stored.Bytes/100)
-	l := level{overhead.On(stored.Bytes) + ofStored, intmath.Add(overhead.On(stored.Segment+untilDeleted), indexes-ofStored)}
-	if _, _, repeats := c.scenario.Steady(); repeats && !c.input.IsSet("backlog") { // it returns to its peak with every busy hour or cleaning
-		l.swing = max(l.swing, peak-l.used)
+	l := level{used: overhead.On(stored.Bytes)}
+	isMeasured := c.input.IsSet("backlog")
+	if !isMeasured { // a measured size stays the figure that the user knows
+		// The rest of what its peak has beside the records, such as the copy of a cleaning, comes and goes.
+		l.used += min(indexes, calc.Bytes(intmath.MulDiv(int64(indexes), int64(stored.Bytes), int64(max(c.atPeak.Log, 1)))), stored.Bytes/100)
 	}
+	// A change may meet the retention checks at other times than the baseline does.
+	ceiling := intmath.Add(max(peak, l.used), overhead.On(untilDeleted))
+	if _, _, repeats := c.scenario.Steady(); isMeasured || !repeats { // its peak may be that of a log which still grows
+		ceiling = min(ceiling, intmath.Add(overhead.On(stored.Bytes+stored.Segment+untilDeleted), indexes))
+	}
+	l.swing = ceiling - l.used
 	return l
 }
 

@@ -79,13 +79,26 @@ func (w *Workload) Staggered(disks int) *Workload {
 			continue
 		}
 		high := p.Cleaning.without.Expanded(max(len(p.Cleaning.without), len(p.High)))
+		largest := p.largestCopy()
 		for k := range high {
-			high[k] += units.Bytes(intmath.MulDivUp(int64(max(0, p.High.At(k)-high[k])), most, all))
+			copied := min(max(0, p.High.At(k)-high[k]), largest)
+			high[k] += units.Bytes(intmath.MulDivUp(int64(copied), most, all))
 		}
 		p.High, p.Peak, p.Cleaning, p.whole = high, slices.Max(high), nil, &w.Profiles[i]
 		staggered.Profiles[i] = p
 	}
 	return staggered
+}
+
+// largestCopy limits the second copy of a replica whose log cleaners are at their limit. They clean today's data no faster than later records.
+func (p *Profile) largestCopy() (largest units.Bytes) {
+	if p.Settled == nil || p.Settled.Cleaning == nil {
+		return p.Peak
+	}
+	for k, size := range p.Settled.High {
+		largest = max(largest, size-p.Settled.Cleaning.without.At(k))
+	}
+	return max(largest, p.Cleaning.copy)
 }
 
 // isStaggered reports whether [Workload.Staggered] has reduced a second copy.

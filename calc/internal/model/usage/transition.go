@@ -13,7 +13,7 @@ import (
 // Start is the fullest disk of a cluster before a change.
 type Start struct {
 	Used, Size units.Bytes // Size is 0 if it is unknown
-	// Swing is by how much that disk gets fuller without any change, while its segments fill up.
+	// Swing is by how much that disk gets fuller without any change, while its segments fill up, or in its busy hours.
 	Swing units.Bytes
 	// Capacity is that of all disks, and Dirs is their number.
 	Capacity units.Bytes
@@ -142,7 +142,10 @@ func (t *Transition) After() Case {
 func (t *Transition) tolerance() units.Bytes { return max(t.Today.Swing, t.Settled.Peak/100) }
 
 // Overshoots reports whether the usage is clearly higher on the way than where it settles.
-func (t *Transition) Overshoots() bool { return t.Highest.Peak-t.tolerance() > t.Settled.Peak }
+func (t *Transition) Overshoots() bool {
+	// Both levels are peaks, so the large segments of a slow topic, or a daily pattern, do not explain a large difference.
+	return t.Highest.Peak-min(t.tolerance(), t.Highest.Peak/10) > t.Settled.Peak
+}
 
 // HighestAt returns when the usage is highest, to within the swing of the segments.
 func (t *Transition) HighestAt() units.Millis {
@@ -160,7 +163,7 @@ func (t *Transition) SettlesAt() units.Millis {
 	least, most := slices.Min(steady), slices.Max(steady)
 	margin := max(most/100, t.Highest.Peak/500) // the peaks of the partitions coincide in other ways on the way
 	// A log that has settled may be drawn flat at its peak, so the dips of its segments are missing from that range.
-	dips := max(intmath.Add(t.Today.Swing, t.Today.Swing), most/20)
+	dips := max(units.Bytes(intmath.Mul(int64(t.Today.Swing), 3)), most/20)
 	at := intervalsUntilWithin(series, least-dips, intmath.Add(most, margin))
 	// The usage comes near that range a little before it stops falling or rising.
 	switch {
