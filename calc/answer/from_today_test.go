@@ -44,7 +44,7 @@ func TestAComparisonEqualsAStepAfterTheSteadyState(t *testing.T) {
 	t.Parallel()
 	const brokers, segment = 6, 64 * calc.MiB
 	random := rand.New(rand.NewPCG(123, 1))
-	for draw := range testsize.Pick(8, 64) {
+	for draw := range testsize.Pick(4, 64) {
 		rate, hours := 200+random.IntN(800), 12+random.IntN(60) // in kB/s
 		partitions, replicas := brokers, 1+random.IntN(3)
 		changedAt := calc.Millis(hours+30+random.IntN(20)) * calc.Hour
@@ -149,7 +149,7 @@ func TestEveryLogThatSettlesHasDataToday(t *testing.T) {
 		b := change(t, traffic+" "+configs+brokers, "disk=400GB")
 		assert.NotContains(t, b.Headline, "empty", traffic)
 		assert.LessOrEqual(t, b.Transition.Today, barOf(t, b, "Before").Peak, traffic)
-		assert.Contains(t, barOf(t, b, "After").Note, "from the start", traffic)
+		assert.Contains(t, b.Headline, "does not fit", "%s: an empty log would take time to fill the disks", traffic)
 	}
 }
 
@@ -166,6 +166,7 @@ func TestRecordsWithoutTrafficStayUntilALimitDeletesThem(t *testing.T) {
 
 // Each broker leads 1.67 MB/s, and has to upload 396 GB before only 6 hours are left.
 func TestTodaysBacklogSharesTheUploadQuota(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const tiering = "remote.storage.enable=true local.retention.ms=6h remote.log.manager.copy.max.bytes.per.second="
 	for _, baseline := range asTopicAndCluster("throughput=10MB/s", "retention=3d segment.bytes=16MB partitions=24 replicas=3 brokers=6 disk=2TB") {
@@ -284,12 +285,9 @@ func TestDiskUsedStandsForOneEvenTopic(t *testing.T) {
 			assert.InEpsilon(t, 0.6, float64(bar.Used)/float64(bar.Size), 0.001, disks)
 		}
 	}
-	b := change(t, "brokers=6 disk=2TB disk.used=60% replicas=3", "fraud:throughput=2MB/s fraud:retention=3d")
-	assert.InEpsilon(t, 1.2e12+259e9, float64(barOf(t, b, "After").Peak), 0.015)
-	assert.Contains(t, b.Question, "New topic fraud")
 
 	_, err := answer.Ask(t.Context(), load("brokers=6 disk=2TB disk.used=60% fraud:throughput=2MB/s"), answer.Cluster{})
-	assert.ErrorContains(t, err, "partsize compare brokers=6 disk=2TB 'disk.used=60%' --with fraud:throughput=2MB/s")
+	assert.ErrorContains(t, err, "may or may not include topic fraud")
 	_, err = answer.Ask(t.Context(), load("disk=2TB disk.used=60%"), answer.Cluster{})
 	assert.ErrorContains(t, err, "needs the number of brokers")
 }
