@@ -317,11 +317,12 @@
   };
 
   /**
-   * Reports whether the reader already sees an element. On a phone, it must then keep its low picture, or the text below would jump.
-   * @param {Element} element
+   * Reports whether the reader already sees a low picture. On a phone, it must then keep that shape, or the text below would jump.
+   * @param {HTMLImageElement} picture
    */
-  const isInSight = (element) => {
-    const { bottom } = element.getBoundingClientRect();
+  const isInSight = (picture) => {
+    const { bottom, width, height } = picture.getBoundingClientRect();
+    if (height > 0.9 * width) return false; // the host has reserved the square
     return performance.getEntriesByName("first-contentful-paint").length > 0 && bottom > 0 && bottom < innerHeight;
   };
 
@@ -337,7 +338,7 @@
     const isGenerated = /\.partsize-[\w-]+\.svg$/.test(picture.src); // its height is reserved before it arrives
     if (paragraph && paragraph.querySelectorAll(valueLinks).length > 1) {
       const figure = elementFor(figureName, link?.title ?? "");
-      figure.toggleAttribute("compact", isInSight(paragraph));
+      figure.toggleAttribute("compact", isInSight(picture));
       figure.append(...paragraph.childNodes);
       paragraph.append(figure);
     } else if (link ? (hasCardSize || isGenerated) && link.href.split("#")[0] === site.href : isGenerated) {

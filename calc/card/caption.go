@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -55,7 +56,7 @@ func phrase(key, value string) string {
 			return key + "=" + value + " (" + report.Span(calc.Millis(n)) + ")"
 		}
 	}
-	return key + "=" + cmp.Or(value, "none")
+	return answer.UsualNames(key + "=" + cmp.Or(value, "none"))
 }
 
 func phrases(pairs []calc.Pair) (all []string) {
@@ -144,7 +145,7 @@ func unitsOf(settings link.Pairs) format.Units {
 // caption states the inputs, the assumptions, and the settings that are not simulated.
 func (b *builder) caption() {
 	given := b.settings
-	if b.files != nil && b.showsCluster() {
+	if b.files != nil && b.showsCluster() || b.given != nil && b.given.listsArguments {
 		given = slices.DeleteFunc(applied(b.files.Settings, b.changes), func(p calc.Pair) bool { return b.shownOptions.Get(p.Key) != "" })
 		for _, f := range b.files.Files {
 			name := f.Name[strings.LastIndexAny(f.Name, `/\`)+1:] // the directory differs between machines

@@ -13,7 +13,9 @@ import (
 	"github.com/partsize/partsize/calc/internal/load/commandplan"
 	"github.com/partsize/partsize/calc/internal/load/fields"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
@@ -57,10 +59,11 @@ func (c Command) Figure() (*Figure, error) {
 
 // given is an answer that a card draws in place of asking its own question.
 type given struct {
-	scenario *answer.Scenario
-	said     *answer.Answer // has the headline
-	drawn    *answer.Answer // has the disks that the headline is about; usually the same
-	compares bool
+	scenario       *answer.Scenario
+	said           *answer.Answer // has the headline
+	drawn          *answer.Answer // has the disks that the headline is about; usually the same
+	compares       bool
+	listsArguments bool // in the caption
 }
 
 // reply is the answer to a command for one value of Vary.
@@ -95,11 +98,7 @@ func (r *reply) draw() (*builder, error) {
 
 	b := &builder{Card: Card{View: r.view}, varied: len(r.Vary) > 1, verbatim: true, given: &r.given}
 	state := r.stateOf(r.plan)
-	if b.showsCluster() && (len(r.Input.Files) > 0 || r.plan.Lost != nil || unknownKeys(state) != nil || r.plan.Baseline != nil) { // the caption has the arguments
-		b.files = &answer.Input{Files: r.Input.Files, Settings: r.plan.Typed}
-	} else if r.Input.Topic != "" {
-		b.files = &answer.Input{Topic: r.Input.Topic, Settings: r.plan.Typed}
-	}
+	r.describeInput(b, state)
 	if err := b.build(Source{State: state}); err != nil {
 		return nil, err
 	}
@@ -108,6 +107,18 @@ func (r *reply) draw() (*builder, error) {
 		b.Warnings = append(b.Warnings, fmt.Sprintf("%s does not affect the answer", key))
 	}
 	return b, r.addLink(b)
+}
+
+// describeInput makes the caption list the files and the arguments, unless the link says the same in better words.
+func (r *reply) describeInput(b *builder, state link.State) {
+	r.listsArguments = r.plan.Lost != nil || unknownKeys(state) != nil || b.showsCluster() && (len(r.Input.Files) > 0 || r.plan.Baseline != nil)
+	if !r.listsArguments && r.Input.Topic == "" {
+		return
+	}
+	b.files = &answer.Input{Files: r.Input.Files, Settings: r.plan.Typed, Topic: r.Input.Topic}
+	if series := r.Input.Series; series != nil {
+		b.files.Files = append(slices.Clip(b.files.Files), inventory.Source{Name: series.Place.File})
+	}
 }
 
 func (r *reply) triesOnRunningCluster() bool {
@@ -148,6 +159,10 @@ func (r *reply) ask() (err error) {
 		return err
 	}
 	r.drawn = r.said
+	if _, solves := r.said.Detail.(*sizing.Result); baseline != nil && !solves && r.sellsInstanceStorage() {
+		r.drawn, err = answer.Ask(context.Background(), r.scenario, answer.Service{ID: r.Input.Service, Lenient: true})
+		return err
+	}
 	switch detail := r.said.Detail.(type) {
 	case [2]*calc.Answer: // one topic has no curve
 		r.drawn, err = compareClusters(r.scenario, r.today)
@@ -157,6 +172,12 @@ func (r *reply) ask() (err error) {
 		}
 	}
 	return err
+}
+
+// sellsInstanceStorage reports whether the command names a service whose own rules fill its storage, so that a broker's curve would mislead.
+func (r *reply) sellsInstanceStorage() bool {
+	service, err := provider.ServiceOf(r.Input.Service)
+	return err == nil && r.Input.Service != "" && r.scenario.Instance(service).Limits().Scope != provider.BrokerStorage
 }
 
 // leadingAnswer returns the answer that the headline of a solution starts with. That may be the one for balanced replicas, or whether

@@ -28,6 +28,9 @@ func (r *reply) planWith(tried link.Pairs) *commandplan.Plan {
 	// A solution can start from today's disks without being a comparison, and a link has their usage only in a baseline.
 	hasUsage := link.Pairs(in.Settings).Get(scenario.UsedKey) != "" && slices.Contains([]View{Sizing, Cluster, Service}, r.view)
 	plan := commandplan.Of(in, clusterInput(r.change(tried)), r.Change != nil || hasUsage || r.view == Sizing && hasCurve(r.drawn))
+	if r.Change != nil && r.view == Service {
+		plan.Lost = append(plan.Lost, "the page compares only the disks of brokers")
+	}
 	if solution, solves := r.drawn.Detail.(*sizing.Result); solves {
 		plan.Question = string(solution.SolvedFor)
 		if row := fields.RowOf(plan.Document, solvedTopic(r.drawn)); row >= 0 {
@@ -125,13 +128,16 @@ func (r *reply) open(source Source) (*builder, error) {
 }
 
 func (r *reply) agreesWith(opened *answer.Answer) bool {
-	own, other := r.said.Brief(), opened.Brief()
-	if t, o := own.Transition, other.Transition; t != nil && o != nil {
+	other := opened.Brief()
+	if t, o := r.drawn.Brief().Transition, other.Transition; t != nil && o != nil {
 		if !isNear(int64(t.Today), int64(o.Today)) || !isNear(int64(t.Highest), int64(o.Highest)) {
 			return false
 		}
 	}
-	return own.Status == other.Status && slices.EqualFunc(figuresOf(r.drawn), figuresOf(opened), isNear)
+	if r.Change != nil && hasDisks(r.said) && hasDisks(opened) && !isNear(int64(r.said.Fullest.Peak), int64(opened.Fullest.Peak)) {
+		return false // the headline may be from a simulation of one topic
+	}
+	return r.said.Brief().Status == other.Status && slices.EqualFunc(figuresOf(r.drawn), figuresOf(opened), isNear)
 }
 
 // figuresOf returns the figures that two answers to one question must share. Their sentences may differ.

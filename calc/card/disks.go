@@ -102,6 +102,9 @@ func (b *builder) drawCurve(o chart.Outlook) {
 
 // describeChange makes the caption name the change and today's cluster, in place of the settings after the change.
 func (b *builder) describeChange(a *answer.Answer) {
+	if b.given != nil {
+		a = b.given.said
+	}
 	b.note(format.Sentence(answer.UsualNames(a.Brief().Question)))
 	b.inputs, b.perTopic, b.shownOptions = nil, nil, b.shownOptions.Only(link.Survive)
 	for _, p := range slices.Concat(b.settings, cmp.Or(b.files, &answer.Input{}).Settings) {

@@ -49,8 +49,8 @@ func (b *builder) top(a *answer.Answer) {
 	}
 }
 
-// isOpen reports whether a gap could turn the verdict, and the headline does not end with it as a condition.
-func isOpen(g answer.Gap) bool { return g.Decides && !g.IfSteady }
+// isOpen reports whether a gap could turn the verdict or is a value of today, and the headline does not end with it as a condition.
+func isOpen(g answer.Gap) bool { return (g.Decides || g.OfToday) && !g.IfSteady }
 
 func (b *builder) warns() bool { return b.Status != chart.NoStatus && b.Status != chart.OK }
 

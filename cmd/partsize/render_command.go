@@ -49,6 +49,9 @@ func (t *terminal) commandFigure(words []string, in *cardInput) (*card.Figure, [
 	if c.inquire == nil {
 		return nil, nil, bad("start with size, cluster, compare, simulate or check", "%s has no figure", c.name)
 	}
+	if in.vary != nil && in.vary.name == link.Service {
+		return nil, nil, bad("draw one figure for each", "vary: a command has one service")
+	}
 	drawn := card.Command{Options: in.pairs.With(link.View, string(in.view)).With(fieldsKey, in.fields)}
 	args := words[1:]
 	if in.vary != nil {

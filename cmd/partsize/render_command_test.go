@@ -35,6 +35,7 @@ var figureForms = []string{
 	"compare topics.csv brokers=6 disk=8TB --with *throughput=FACTOR --for disk",
 	"cluster *orders:throughput=RATE clicks:throughput=1MB/s *retention=DAYS replicas=3 brokers=6 racks=3 survive=broker *disk=DISK",
 	"size *throughput=RATE replicas=3 *brokers=COUNT *disk=DISK --for retention",
+	"compare brokers=8 disk=4TB disk.used=USED replicas=3 --with *throughput=FACTOR --for disk",
 	"size topics.csv *disk=DISK headroom=30%",
 	"simulate *produce=RATE *retention=DAYS *segment.ms=DAYS",
 	"check --service msk *throughput=RATE *retention=DAYS partitions=12 brokers=6 *disk=DISK",
@@ -122,19 +123,19 @@ func TestFixOfAField(t *testing.T) {
 	t.Parallel()
 	// 15 % of 24 TB are free. That is 1.98 MB/s for 7 days, or 4.6 days of 3 MB/s.
 	const request = "compare brokers=6 disk=4TB disk.used=65% replicas=3 --with new:retention=7d new:partitions=24 "
-	for _, c := range []struct{ command, field, fix string }{
-		{request + "new:throughput=3MB/s", "new:throughput", "1.9MB/s"},
+	cases := []struct{ command, field, fix string }{
 		{request + "new:throughput=3MB/s", "new:retention", "4d"},
+		{"compare topics.csv brokers=6 disk=4TB --with throughput=3x", "orders:retention", ""}, // less than today's would delete records
+		{request + "new:throughput=3MB/s", "new:throughput", "1.9MB/s"},
 		{request + "new:throughput=3MB/s", "disk", "4.4TB"},
 		{request + "new:throughput=3MB/s", "new:replicas", ""},
 		{request + "new:throughput=1MB/s", "new:retention", ""},
 		{"compare topics.csv brokers=6 disk=4TB --with orders:retention=10d", "orders:retention", "6d"},
-		// Only a retention below today's would fit, and that deletes records.
-		{"compare topics.csv brokers=6 disk=4TB --with throughput=3x", "orders:retention", ""},
 		{"compare brokers=6 disk=4TB disk.used=65% replicas=3 retention=3d --with throughput=2x", "retention", ""},
 		{"cluster sizes.csv brokers=6 disk=2TB", "orders:retention", ""},
 		{"simulate topic.size=11TB retention=3d partitions=12 replicas=3 brokers=6 disk=2TB", "retention", ""},
-	} {
+	}
+	for _, c := range cases[:testsize.Pick(2, len(cases))] {
 		figure, _, err := figureFolder(t).commandFigure(strings.Fields(c.command), &cardInput{fields: c.field})
 		require.NoError(t, err, c)
 		fields, _ := figure.Cards[0].Fields()

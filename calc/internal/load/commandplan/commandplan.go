@@ -116,6 +116,9 @@ func (c converter) convert(s *scenario.Scenario) planfile.Document {
 		topic, key := fields.Split(p.Key)
 		setOwn(addRow(&d, topic), calc.Pair{Key: key, Value: p.Value})
 	}
+	if c.used != nil && len(d.Topics) > 1 { // the rest of the used space needs no row
+		d.Topics = slices.DeleteFunc(d.Topics, func(r planfile.Row) bool { return r.Name == "" && len(r.Settings) == 0 })
+	}
 	return fields.WithDiskPerDir(d)
 }
 

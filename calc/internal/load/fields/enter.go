@@ -78,7 +78,7 @@ func ChangesMeasuredData(d planfile.Document, key string) bool {
 	}
 	isMeasured := func(r planfile.Row) bool { return len(r.Settings.Only("topic.size", "partition.size")) > 0 }
 	_, synonym, _ := calc.SettingOf(key)
-	return d.Cluster.Get(scenario.UsedKey) != "" || (link.IsTopicSetting(key) || synonym != nil) && slices.ContainsFunc(d.Topics, isMeasured)
+	return hasRemainder(d) || (link.IsTopicSetting(key) || synonym != nil) && slices.ContainsFunc(d.Topics, isMeasured)
 }
 
 // WithFactor multiplies today's throughput of a topic, or of all for "".
@@ -101,11 +101,14 @@ func RowOf(d planfile.Document, topic string) int {
 // rowFor returns the row that holds a field, or -1 for the cluster. Only a lone topic needs no name.
 func rowFor(d planfile.Document, f Field) int {
 	isFactorOfAll := f.Key == throughput && d.Cluster.Get(planfile.FactorKey) != ""
-	if f.Topic == "" && len(d.Topics) == 1 && link.IsTopicSetting(f.Key) && d.Cluster.Get(scenario.UsedKey) == "" && !isFactorOfAll {
+	if f.Topic == "" && len(d.Topics) == 1 && link.IsTopicSetting(f.Key) && !hasRemainder(d) && !isFactorOfAll {
 		return 0
 	}
 	return RowOf(d, f.Topic)
 }
+
+// hasRemainder reports whether a plan has data beside its rows, to which the settings for all topics apply.
+func hasRemainder(d planfile.Document) bool { return d.Cluster.Get(scenario.UsedKey) != "" }
 
 func addedTopics(d planfile.Document) []string {
 	if d.Baseline == nil {

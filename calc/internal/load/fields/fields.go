@@ -126,7 +126,7 @@ func (form Form) Offered() (all []Field) {
 			}
 		}
 	}
-	if len(d.Topics) == 1 && len(addedTopics(d)) == 0 {
+	if len(d.Topics) == 1 && len(addedTopics(d)) == 0 && !hasRemainder(d) {
 		add("", link.Override(d.Topics[0].Settings, d.Cluster))
 		return all
 	}
@@ -160,7 +160,7 @@ func (form Form) valueOf(f Field) string {
 	hasOwn := func(r planfile.Row) bool { return r.Settings.Get(f.Key) != "" }
 	lacksOwn := func(r planfile.Row) bool { return !hasOwn(r) }
 	switch value := settings.Get(f.Key); {
-	case row < 0 && !slices.ContainsFunc(d.Topics, lacksOwn), row < 0 && value == "" && slices.ContainsFunc(d.Topics, hasOwn):
+	case row < 0 && !slices.ContainsFunc(d.Topics, lacksOwn) && !hasRemainder(d), row < 0 && value == "" && slices.ContainsFunc(d.Topics, hasOwn):
 		return "" // a value for all topics would not reach them
 	case value != "":
 		return Readable(f.Key, value)
