@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/load/planlink"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/question/fit"
@@ -147,6 +148,7 @@ func (b *builder) caption() {
 	given := b.settings
 	if b.files != nil && b.showsCluster() || b.given != nil && b.given.listsArguments {
 		given = slices.DeleteFunc(applied(b.files.Settings, b.changes), func(p calc.Pair) bool { return b.shownOptions.Get(p.Key) != "" })
+		b.hasOthers = false // an argument may be for all topics
 		for _, f := range b.files.Files {
 			name := f.Name[strings.LastIndexAny(f.Name, `/\`)+1:] // the directory differs between machines
 			b.inputs = append(b.inputs, textfmt.Clip(name, 40))
@@ -158,7 +160,7 @@ func (b *builder) caption() {
 		b.inputs = append(b.inputs, fmt.Sprintf("%s for %s", textfmt.Clip(rate, 32), name))
 		given = given.Without("topic.produce", "topic.name")
 	}
-	if inputs := slices.Concat(b.inputs, phrases(append(given, b.shownOptions.Without(link.Service, link.SolveTopic, scenario.TodayOption)...))); len(inputs) > 0 {
+	if inputs := slices.Concat(b.inputs, phrases(append(given, b.shownOptions.Without(link.Service, link.SolveTopic, scenario.TodayOption, planlink.BaselineOption)...))); len(inputs) > 0 {
 		b.Inputs = strings.Join(inputs, ", ") + "."
 	}
 	var sentences []string
@@ -179,7 +181,9 @@ func (b *builder) caption() {
 		if a.Key == "record.keys" && a.Value == "" {
 			a.Key, a.Value = "record.keys.distribution", "unique"
 		}
-		assumed = append(assumed, calc.Pair{Key: a.Key, Value: a.Value})
+		if a.Key != "topic.produce" || a.Value != "" { // the size limits may take its place
+			assumed = append(assumed, calc.Pair{Key: a.Key, Value: a.Value})
+		}
 	}
 	if len(assumed) > 0 {
 		sentences = append(sentences, fmt.Sprintf("Assumed: %s.", strings.Join(phrases(assumed), ", ")))

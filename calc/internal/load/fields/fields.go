@@ -102,6 +102,9 @@ func (form Form) validNames(wrong Field) string {
 	if len(all) > longest {
 		all = append(all[:longest], "those of another topic")
 	}
+	if wrong.Topic == "" && link.IsTopicSetting(wrong.Key) && !slices.Contains(form.Unused, wrong.Key) {
+		return fmt.Sprintf("%s, or add %s=VALUE for all topics", textfmt.Or(all), wrong.Name)
+	}
 	return textfmt.Or(all)
 }
 

@@ -67,7 +67,7 @@ func (s *Stage) try(t, changed *Topic) {
 	// Scheduled changes and the check of the metadata count from the start, so that is now.
 	at := today.source.Now
 	isScheduled := after.Input().IsSet("steps") || t.Simulated.Scenario.Input().IsSet("steps")
-	if !isScheduled && len(today.danger().Windows)+len(report.DangerOf(changed.Metadata).Windows) == 0 {
+	if !isScheduled && !today.isOnlyCutAnew(after.Log()) && len(today.danger().Windows)+len(report.DangerOf(changed.Metadata).Windows) == 0 {
 		at = today.Opening()
 	}
 	tried, at := today.source.Changed(after, plan, at, today.alive)
