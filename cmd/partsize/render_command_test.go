@@ -24,7 +24,6 @@ import (
 var figureForms = []string{
 	"compare brokers=6 disk=DISK *disk.used=USED replicas=3 today=steady-state --with *new:throughput=RATE *new:retention=DAYS new:partitions=24",
 	"size *throughput=RATE *retention=DAYS partitions=12 replicas=3 *brokers=COUNT volumes=2",
-	"cluster topics.csv *brokers=COUNT *disk=DISK log.dirs=2 *orders:retention=DAYS",
 	"simulate server.properties *throughput=RATE *partitions=COUNT replicas=3 brokers=6 *disk=DISK",
 	"check --service ibm *retention.bytes=LIMIT segment.bytes=512MB *partitions=COUNT storage=2TB",
 	"compare topics.csv brokers=6 disk=8TB --with *throughput=FACTOR *clicks:retention=DAYS *disk=DISK",
@@ -36,6 +35,7 @@ var figureForms = []string{
 	"cluster *orders:throughput=RATE clicks:throughput=1MB/s *retention=DAYS replicas=3 brokers=6 racks=3 survive=broker *disk=DISK",
 	"size *throughput=RATE replicas=3 *brokers=COUNT *disk=DISK --for retention",
 	"compare brokers=8 disk=4TB disk.used=USED replicas=3 --with *throughput=FACTOR --for disk",
+	"cluster topics.csv *brokers=COUNT *disk=DISK log.dirs=2 *orders:retention=DAYS",
 	"size topics.csv *disk=DISK headroom=30%",
 	"simulate *produce=RATE *retention=DAYS *segment.ms=DAYS",
 	"check --service msk *throughput=RATE *retention=DAYS partitions=12 brokers=6 *disk=DISK",
@@ -75,6 +75,12 @@ func briefOfCommand(t *testing.T, term *terminal, words []string) answer.Brief {
 
 func plainSpaces(text string) string { return strings.Join(strings.Fields(text), " ") }
 
+// verdictIn returns a headline without its aside. That may be another reading of an argument, which a link has already settled.
+func verdictIn(headline string) string {
+	verdict, _, _ := strings.Cut(plainSpaces(headline), ";")
+	return verdict
+}
+
 // A figure has the headline of its command. So has its link after each edit of a field, and the command accepts each fix.
 func TestFigureAgreesWithItsCommand(t *testing.T) {
 	t.Parallel()
@@ -106,7 +112,7 @@ func TestFigureAgreesWithItsCommand(t *testing.T) {
 				source.Changes = append(source.Changes, calc.Pair{Key: f.Name, Value: strings.TrimPrefix(words[at], f.Name+"=")})
 				edited, err := card.New(source)
 				require.NoError(t, err, words)
-				assert.Equal(t, plainSpaces(briefOfCommand(t, term, words).Headline), plainSpaces(edited.Headline.String()), words)
+				assert.Equal(t, verdictIn(briefOfCommand(t, term, words).Headline), verdictIn(edited.Headline.String()), words)
 
 				now, _ := edited.Fields()
 				if fix := now[i].Fix(); fix != "" {
@@ -127,7 +133,7 @@ func TestFixOfAField(t *testing.T) {
 		{request + "new:throughput=3MB/s", "new:retention", "4d"},
 		{"compare topics.csv brokers=6 disk=4TB --with throughput=3x", "orders:retention", ""}, // less than today's would delete records
 		{request + "new:throughput=3MB/s", "new:throughput", "1.9MB/s"},
-		{request + "new:throughput=3MB/s", "disk", "4.4TB"},
+		{request + "new:throughput=3MB/s", "disk", "4.5TB"}, // 3.51 TB and a segment of each replica
 		{request + "new:throughput=3MB/s", "new:replicas", ""},
 		{request + "new:throughput=1MB/s", "new:retention", ""},
 		{"compare topics.csv brokers=6 disk=4TB --with orders:retention=10d", "orders:retention", "6d"},
