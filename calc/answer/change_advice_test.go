@@ -1,6 +1,8 @@
 package answer_test
 
 import (
+	"bytes"
+	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"strings"
@@ -152,7 +154,14 @@ func TestBothPlacementsOfASolutionHoldTodaysData(t *testing.T) {
 	t.Parallel()
 	today := load("brokers=4 disk=4TB replicas=2 partitions=3 retention=2d a:throughput=1TB/d b:throughput=500GB/d")
 	for _, change := range []string{"throughput=0.2x", "throughput=0"} {
-		r := ask(t, today.With(nil, pairs(change)...), answer.Size{For: sizing.Disk, Baseline: today}).Detail.(*sizing.Result)
+		var out bytes.Buffer
+		require.NoError(t, ask(t, today.With(nil, pairs(change)...), answer.Size{For: sizing.Disk, Baseline: today}).Write(&out, answer.JSON))
+		type solution struct {
+			DiskBytes      *int64    `json:"disk_bytes"`
+			OtherPlacement *solution `json:"other_placement"`
+		}
+		var r solution
+		require.NoError(t, json.Unmarshal(out.Bytes(), &r))
 		require.NotNil(t, r.OtherPlacement, change)
 		assert.GreaterOrEqual(t, int64(min(*r.DiskBytes, *r.OtherPlacement.DiskBytes)), int64(6e12/4), change)
 	}
