@@ -173,7 +173,7 @@ func TestAnUndoUndoes(t *testing.T) {
 	assert.Regexp(t, `--add-config retention.ms=259200000$`, warnings)
 	assert.NotContains(t, warnings, "--delete-config", "Kafka rejects that for remote.storage.enable")
 	assert.Contains(t, warnings, "cannot be turned off again")
-	assert.Contains(t, warnings, "Restoring the old setting later deletes")
+	assert.Contains(t, warnings, "this deletes any records that only the new value keeps")
 }
 
 func TestPropertiesDoNotOverrideADynamicDefault(t *testing.T) {

@@ -65,9 +65,11 @@ func (t *terminal) exportReport(source *inputFlags, baseArgs, changes []string, 
 	if changed.Read != nil && changed.Read.Name != "" {
 		r.Title = "Disk usage of topic " + changed.Read.Name
 	}
-	if len(state.String()) <= link.MaxSize {
+	switch {
+	case link.Pairs(in.Settings).Get("disk.used") != "": // the link would open a topic that nobody has
+	case len(state.String()) <= link.MaxSize:
 		r.URL = export.URL(site, state)
-	} else {
+	default:
 		o.Warnings = append(o.Warnings, "The input is too long for a link, so the report has none.")
 	}
 	o.Text = r.Markdown()

@@ -32,7 +32,8 @@ func (c *class) isUnbounded() bool {
 	if assumesKeys(&c.scenario) {
 		return c.growing || c.running > 0
 	}
-	return c.growing && c.settles == calc.Never && !c.input.IsSet("produce.growth")
+	_, hasSizeLimit := limit.OfReplica(c.scenario.Log())
+	return c.growing && c.settles == calc.Never && !hasSizeLimit && !c.input.IsSet("produce.growth")
 }
 
 // writtenIn returns what a partition receives in some time, also beyond the horizon, if each day is like its busiest.
@@ -102,7 +103,9 @@ func (r *runner) negligibleClasses(until calc.Millis) (classes []int) {
 		return nil
 	}
 	slices.Sort(classes)
-	return slices.DeleteFunc(slices.Compact(classes), func(i int) bool { return isBounded(i) || matters[i] })
+	return slices.DeleteFunc(slices.Compact(classes), func(i int) bool {
+		return isBounded(i) || matters[i] || stored == 0 && !assumesKeys(&r.classes[i].scenario) // unlimited topics are all that there is
+	})
 }
 
 // staysNegligible reports whether a topic without a limit cannot matter at any horizon, even if all others were like it. c is its average
