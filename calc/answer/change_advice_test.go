@@ -166,3 +166,13 @@ func TestBothPlacementsOfASolutionHoldTodaysData(t *testing.T) {
 		assert.GreaterOrEqual(t, int64(min(*r.DiskBytes, *r.OtherPlacement.DiskBytes)), int64(6e12/4), change)
 	}
 }
+
+func TestPlanGetsTheMostOfARetentionForAllTopics(t *testing.T) {
+	t.Parallel()
+	const today, orders = "brokers=6 disk=4TB disk.used=60% replication.factor=3 ", "orders topic.produce=5MB/s partitions=12 retention.ms="
+	for own, want := range map[string]string{"6d": `^retention.ms=9\dh$`, "3d": `^retention.ms=10\dh orders:retention.ms=3d$`} {
+		plan := typedPlan(today+"retention.ms=6d", orders+own)
+		plan.Baseline = new(typedPlan(today+"retention.ms=3d", orders+"3d"))
+		assert.Regexp(t, want, strings.Join(askPlan(t, plan).Brief().Fixes[0].Settings, " "))
+	}
+}

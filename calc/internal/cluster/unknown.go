@@ -260,6 +260,7 @@ func WithThroughput(d *Description, topics []*Topic, rate measured.PerDay) *Desc
 	for _, t := range topics {
 		chosen[t.Name] = true
 	}
+	with.hasTrialRates = true
 	with.Topics = slices.Clone(d.Topics)
 	for i := range with.Topics {
 		if t := &with.Topics[i]; chosen[t.Name] {

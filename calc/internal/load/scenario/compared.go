@@ -186,3 +186,6 @@ func (s *Scenario) ForSolving(target, topic string) *Scenario {
 		}
 	})
 }
+
+// SettingsForAll returns the topic settings that a plan has for all its rows.
+func (in *Input) SettingsForAll() []calc.Pair { return slices.Clone(in.forAll) }

@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -88,14 +89,23 @@ func (c changeSearch) retentionsOf(t cluster.TopicChange) (all []raise) {
 // reaches. It must then stay above the longest of today.
 func (c changeSearch) sharedRetention() lever {
 	typed := c.changedSettings()
+	if c.Document != nil { // its settings all have the name of a row
+		typed = slices.DeleteFunc(c.SettingsForAll(), func(p calc.Pair) bool { return slices.Contains(c.before.SettingsForAll(), p) })
+	}
 	i := slices.IndexFunc(typed, func(p calc.Pair) bool { return p.Key == "retention.ms" || p.Key == "local.retention.ms" })
 	if i < 0 {
 		return nil
 	}
 	shared := raise{key: typed[i].Key, round: roundTime}
+	var kept lever
 	for _, t := range c.Topics() {
-		hasOwn := slices.ContainsFunc(c.Settings, func(p calc.Pair) bool { return p.Key == t.Name+":"+shared.key })
-		if hasOwn || !t.Log.Delete {
+		ownKey := t.Name + ":" + shared.key
+		value := link.Pairs(c.Settings).Get(ownKey)
+		switch {
+		case !t.Log.Delete || value != "" && c.Document == nil:
+			continue
+		case value != "" && value != typed[i].Value: // in a plan, a fix without a name replaces the values of all rows
+			kept = append(kept, fixedAt(ownKey, value))
 			continue
 		}
 		own := c.retentionsOf(t)
@@ -108,7 +118,12 @@ func (c changeSearch) sharedRetention() lever {
 	if shared.wanted == 0 {
 		return nil
 	}
-	return lever{shared}
+	return append(lever{shared}, kept...)
+}
+
+// fixedAt returns a setting that a lever only repeats.
+func fixedAt(key, value string) raise {
+	return raise{key: key, today: 1, wanted: 1, round: func(int64) (int64, string) { return 1, value }}
 }
 
 // factorOne is the value of a raise for today's throughput.
