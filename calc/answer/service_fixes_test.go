@@ -60,7 +60,7 @@ func TestEachPrintedFixOfAServiceWorks(t *testing.T) {
 		{"ibm", "retention.bytes=-1 partitions=12", "retention.bytes=865GB storage=12TB"},
 		{"ibm", "a:retention.bytes=-1 b:retention.bytes=5TB partitions=12 storage=2TB", "a:retention.bytes=71.6GB b:retention.bytes=71.6GB"},
 		{"msk", "topic.produce=100kB/s partitions=3 retention.ms=-1 overhead=100% disk=1TB brokers=3", "retention.bytes=98"},
-		{"msk", "a:topic.produce=10MB/s a:partitions=6 b:topic.produce=10B/s b:retention.ms=-1 disk=4TB brokers=3", "a:retention.bytes="},
+		{"msk", "a:topic.produce=10MB/s a:partitions=6 b:topic.produce=10B/s b:retention.ms=-1 disk=4TB brokers=3", "a:retention.ms="},
 		{"msk", "a:topic.produce=10B/s b:topic.produce=1MB/s retention.ms=-1 disk=4TB brokers=3", "b:retention.bytes="},
 	} {
 		fixes := shownFixes(checkAt(t, c.service, c.settings))

@@ -184,7 +184,7 @@ var (
 
 // factorValue reads a factor such as "15 MB/s" or "1 d 5 h", in bytes and seconds.
 func factorValue(t *testing.T, text string) (sum float64) {
-	for _, m := range factorTerms.FindAllStringSubmatch(text, -1) {
+	for _, m := range factorTerms.FindAllStringSubmatch(strings.ReplaceAll(text, ",", ""), -1) {
 		value, err := strconv.ParseFloat(strings.ReplaceAll(m[1], " ", ""), 64)
 		require.NoError(t, err, text)
 		value *= map[string]float64{"": 1, "million": 1e6, "billion": 1e9}[m[2]]

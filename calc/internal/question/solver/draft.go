@@ -154,7 +154,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	}
 	losses := s.losses(a)
 	if losses != nil {
-		d.Add(lossEntry(losses))
+		d.Add(s.lossEntry(losses))
 	}
 	if r.Paused != nil { // topics with a moving replica, which a lower retention would not shrink, so no step sets it
 		d.Say(brief.Loss, PausedWarning(r.Paused))
@@ -181,7 +181,6 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 			prefix = calc.Printable(r.Topics[solved].Name) + ":"
 		}
 		purpose := brief.SetOnTopic{Deletes: losses != nil || s.cutsBaseline(a), MayDelete: replacesTotal || s.mayLose(a)}
-		purpose.OnAll = s.scenario.IsDiskUsage(r.Topics[solved].Name)
 		step := brief.Step{Type: s.settingsOf(config, prefix), For: purpose.Phrase(d.Words()).String()}
 		if leading != a { // the configs are for the second figure of the headline
 			step.For = fmt.Sprintf("without balancing, %s", step.For)

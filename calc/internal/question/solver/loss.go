@@ -56,7 +56,7 @@ func (s *solver) losses(a *attempt) (all []topicLoss) {
 			continue // its retention is not solved for, and stays
 		}
 		today, shown := s.keptToday(t)
-		loss := topicLoss{topic: cluster.InWords(s.topics, t.Name), clause: fit.Deletes(today, cluster.LogOf(a.topics, &a.topics.Topics[i]))}
+		loss := topicLoss{topic: t.Name, clause: fit.Deletes(today, cluster.LogOf(a.topics, &a.topics.Topics[i]))}
 		if !shown || loss.clause == "" {
 			continue // nothing shows that the topic has records, or the new settings delete none
 		}
@@ -111,11 +111,11 @@ func measuredAbove(t *cluster.Topic, size calc.Bytes) bool {
 }
 
 // lossEntry names the three topics that lose most, and counts the others.
-func lossEntry(losses []topicLoss) brief.Entry {
+func (s *solver) lossEntry(losses []topicLoss) brief.Entry {
 	const named = 3
 	e := brief.Entry{Rank: brief.Loss, Alerts: []brief.Part{brief.DeletesRecords{}}}
 	for i, loss := range losses[:min(len(losses), named)] {
-		topic := loss.topic
+		topic := cluster.InWords(s.topics, loss.topic)
 		if i == 0 {
 			e.Causes = append(e.Causes, brief.DeletesRecordsOf{Topics: topic, Loss: loss.clause})
 		} else {

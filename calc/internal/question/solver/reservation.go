@@ -84,7 +84,7 @@ func (s *solver) reservationDraft(r *Solution, a *attempt, misfit func() brief.D
 	}
 	d.Add(s.faults(r, a)...)
 	if losses := s.losses(a); losses != nil {
-		d.Add(lossEntry(losses))
+		d.Add(s.lossEntry(losses))
 	}
 	if s.skipsSteps { // the input has steps that move replicas, which the answer does not follow
 		d.Say(brief.Warning, cluster.SkippedSteps)

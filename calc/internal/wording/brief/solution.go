@@ -286,14 +286,11 @@ func (s StoredToday) Phrase(w Words) Phrase {
 type SetOnTopic struct {
 	Deletes   bool // records that the topic has
 	MayDelete bool // if the topic exists, and has a longer retention
-	OnAll     bool // it is for topics that the input does not describe
 }
 
 // Phrase returns the step with its loss.
 func (s SetOnTopic) Phrase(w Words) Phrase {
 	switch {
-	case s.OnAll:
-		return w.Say("set this on all topics; deletes any older records")
 	case s.Deletes:
 		return w.Say("set this on the topic; deletes records")
 	case s.MayDelete:
