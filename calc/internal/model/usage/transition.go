@@ -174,7 +174,8 @@ func (t *Transition) SettlesAt() units.Millis {
 		}
 	default:
 		rise := most - slices.Min(series[:max(at, 1)])
-		near := most - max(margin, rise/10, min(t.Today.Swing, most/20))
+		// The highest peak needs many partitions to coincide, which may take much longer than the rise.
+		near := max(most-max(margin, min(t.Today.Swing, most/20)), least-2*margin)
 		for series.At(at) < near {
 			at++
 		}
