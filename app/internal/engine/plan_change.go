@@ -132,6 +132,18 @@ func (j *job) neededToday(b answer.Brief) (fields []string) {
 	return fields
 }
 
+// unshownRetentions returns the fields for today's retention times if the files lack them, and there is no other problem.
+func (j *job) unshownRetentions(problems []view.Problem) (fields []string) {
+	for _, p := range problems {
+		row, key := view.ParseField(p.Field)
+		if key != view.MeasuredRetention || row == view.ClusterRow || !j.Plan.Topics[row].LacksRetention() || j.valuesOf(row).Get(key) != "" {
+			return nil
+		}
+		fields = append(fields, view.TodayField(view.RowField(row, "retention.ms")))
+	}
+	return fields
+}
+
 // fieldOfToday returns the field for a value of today that a gap names. A default of the brokers is entered for all topics.
 func (j *job) fieldOfToday(g answer.Gap) string {
 	topic, key := splitKey(g.Setting)

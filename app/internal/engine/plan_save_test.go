@@ -100,7 +100,7 @@ func TestReleasedPlans(t *testing.T) {
 func TestReleasedPlansWithExtracts(t *testing.T) {
 	t.Parallel()
 	want := map[string]struct{ status, headline string }{
-		"saved-listing.json":    {"ok", "97.5 GB"},
+		"saved-listing.json":    {"ok", "at 5 %"},
 		"saved-properties.json": {"unknown", "53 %"},
 		"saved-levels.json":     {"fails", "1 day 11 hours"},
 		"saved-configs.json":    {"unknown", "80 %"},

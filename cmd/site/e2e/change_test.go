@@ -1,66 +1,76 @@
 package e2e
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"math"
 	"os"
 	"path/filepath"
-	"regexp"
-	"slices"
 	"strings"
 	"sync"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
-const curve = "#picture .outlook"
+const curve = "#picture .course"
 
-// typeToday enters a cluster into a new plan, and declares it to be today's.
-func (p *tab) typeToday() {
-	p.fill("topic.name", "clicks")
-	p.fill("retention.ms", "3")
-	p.click("#declare-today")
-	p.enter("#today-brokers", "6")
-	p.enter("#today-disk", "2")
-	p.click("#start-today")
-	p.waitText("#case-time", "66 %")
+// typeAll types into some fields with the keyboard. They are key=text, separated by spaces, with the keys of [field].
+func (p *tab) typeAll(fields string) {
+	p.t.Helper()
+	for one := range strings.FieldsSeq(fields) {
+		key, text, _ := strings.Cut(one, "=")
+		p.focus(field(key))
+		p.run(`document.activeElement.select()`)
+		p.press(cmp.Or(text, kb.Backspace))
+		p.waitIdle()
+	}
 }
 
-// typedCluster starts a change to the cluster of typedToday.
-func typedCluster(t *testing.T) *tab {
-	p := visit(t, planLink)
+// addTopic adds a row, and types into its fields. # stands for the row's part of their keys.
+func (p *tab) addTopic(row int, fields string) {
+	p.t.Helper()
 	p.click("#add-topic")
-	p.enter("#f-topics-1-topic-produce", "1kB/s")
-	p.typeToday()
+	p.waitIdle()
+	p.typeAll(strings.ReplaceAll(fields, "#", fmt.Sprint("topics.", row)))
+}
+
+const sixBrokers = "compare brokers=6 disk=4TB "
+
+// startChange leads from the start page to a change of sixBrokers.
+func startChange(t *testing.T) *tab {
+	p := visit(t, "")
+	p.click(`a[href*="baseline.plan"]`)
+	p.waitText("#sentence", "Enter your cluster as it is today")
+	p.typeAll("today.brokers=6 today.disk=4")
 	return p
 }
-
-const typedToday = "clicks:throughput=10MB/s clicks:retention=3d topic-2:throughput=1kB/s topic-2:retention=7d partitions=24 replicas=3 brokers=6 disk=2TB"
 
 func TestChangeFromTypedFiguresIsKept(t *testing.T) {
 	journey(t)
 	const overflow = "Full after 8 d"
 	p := visit(t, planLink)
 	p.run(recordExports)
-	p.typeToday()
-	p.fill("topic.produce", "2")
-	p.fill("retention.ms", "12")
+	p.click("#kind [data-value=change]")
+	p.typeAll("today.brokers=6 today.disk=2")
+	p.addTopic(0, "today.#.topic.produce=10 today.#.retention.ms=3 today.#.partitions=24 #.topic.produce=2 #.retention.ms=12")
 	p.waitText(curve, overflow)
 	assert.Contains(t, p.text("#sentence"), "full after 8 days")
-	assert.Contains(t, p.text("#changes"), "Retention time changed from 3d to 12d")
 
 	p.click("#undo")
-	p.waitText(curve, "Settles at 14 %")
+	p.waitText(curve, "settles at 14 %")
 	p.click("#redo")
 	p.waitText(curve, overflow)
 	file := p.export("#plan-save")
-	p.waitLink("baseline.plan=", "retention.ms=12d")
-	p.reload().waitText(curve, overflow)
+	p.click("#kind [data-value=new]")
+	p.waitValue(field("retention.ms"), "3d")
+	p.reload().click("#kind [data-value=change]")
+	p.waitText(curve, overflow)
 	p.click("#plan-new")
-	p.waitGone("#changes")
+	p.waitGone(curve)
 	p.drop("plan.json", file)
 	p.waitText(curve, overflow)
 }
@@ -95,89 +105,141 @@ func askCLI(t *testing.T, dir, arguments string) compared {
 	return answer.Brief
 }
 
-// assertLevels waits until the page has the levels and the time until full of a comparison.
-func (p *tab) assertLevels(c compared) {
+// assertAsCLI checks that the page has the headline and the levels of a comparison.
+func (p *tab) assertAsCLI(dir, arguments string) compared {
 	p.t.Helper()
+	c := askCLI(p.t.(*testing.T), dir, arguments)
 	percent := func(bytes float64) string { // shares are whole thousandths
-		return fmt.Sprint(math.Round(math.Round(1000*bytes/c.Bars[0].Size) / 10))
+		return fmt.Sprint(math.Round(math.Round(1000*bytes/c.Bars[0].Size)/10), " %")
 	}
-	p.waitText("#case-time", fmt.Sprintf("%s → %s %%", percent(c.Bars[0].Used), percent(c.Transition.Highest)))
+	p.waitText("#sentence .title", strings.Join(strings.Fields(c.Headline), " "))
+	p.waitText(field("disk.used"), percent(c.Transition.Highest))
 	p.waitIdle()
-	assert.Contains(p.t, p.text(curve), "Today "+percent(c.Bars[0].Used)+" %")
-	assert.Regexp(p.t, `[Ss]ettles? at `+percent(c.Transition.Settled)+" %", p.text(curve))
-	full := regexp.MustCompile(`ull after( \d+ (days?|hours?|minutes?))+`).FindString(strings.Join(strings.Fields(c.Headline), " "))
-	assert.Contains(p.t, p.text("#sentence"), full)
-	short := strings.NewReplacer(" days", " d", " day", " d", " hours", " h", " hour", " h", " minutes", " min", " minute", " min")
-	assert.Contains(p.t, p.text(curve), short.Replace(full))
-	assert.Equal(p.t, full != "", strings.Contains(p.text(curve), "Full after"))
+	assert.Regexp(p.t, `(settles at|would reach|would end at) `+percent(c.Transition.Settled), p.text(curve))
+	return c
 }
 
-func TestChangesHaveTheLevelsOfTheCLI(t *testing.T) {
-	detail(t)
-	dir, files := t.TempDir(), []string{"kafka-1.txt", collected(1, 12, nineteenDays), "kafka-2.txt", collected(2, 12, nineteenDays)}
-	for file := range slices.Chunk(files, 2) {
-		require.NoError(t, os.WriteFile(filepath.Join(dir, file[0]), []byte(file[1]), 0o644))
-	}
-	for name, c := range map[string]struct {
-		start               func(*testing.T) *tab
-		today, rate, longer string // the throughput of a new topic, and a longer retention
-		replicas, newRate   string
-	}{
-		"typed": {typedCluster, typedToday, "1MB/s", "12d", "partitions=24 new:replicas=3", "#f-topics-2-topic-produce"},
-		"collected": {func(t *testing.T) *tab {
-			p := visit(t, runningLink+"&files=none")
-			p.drop(files...)
-			p.waitFor("#running-chart")
-			p.click("#plan-from-cluster")
-			p.waitFor("#changes")
-			return p
-		}, "kafka-1.txt kafka-2.txt", "50kB/s", "50d", "partitions=12 new:replicas=2", "#f-topics-1-topic-produce"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			p := c.start(t)
-			p.run(recordExports)
-			try := func(with string, edits ...func()) {
-				t.Helper()
-				before := p.text("#changes")
-				for _, edit := range edits {
-					edit()
-				}
-				want := askCLI(t, dir, "compare "+c.today+" --with "+with)
-				p.assertLevels(want)
-				require.NoError(t, os.WriteFile(filepath.Join(dir, name+".json"), []byte(p.export("#plan-save")), 0o644))
-				assert.Equal(t, want.Transition, askCLI(t, dir, "cluster "+name+".json").Transition, "the saved plan")
-				for range edits {
-					p.click("#undo")
-				}
-				p.waitText("#changes", before)
-			}
-			try("new:throughput="+c.rate+" new:retention=7d new:"+c.replicas, func() { p.click("#add-topic") }, func() { p.enter(c.newRate, c.rate) })
-			try("clicks:retention="+c.longer, func() { p.fill("retention.ms", c.longer) })
-			try("throughput=2x", func() { p.fill("throughput.factor", "2") })
-			try("clicks:throughput=0.2x clicks:retention="+c.longer, func() { p.fill("topic.produce", "0.2x") }, func() { p.fill("retention.ms", c.longer) })
-		})
-	}
+// assertChangeState checks a state on a phone and on a laptop.
+func (p *tab) assertChangeState(name string) {
+	p.t.Helper()
+	axe := axeSource(p.t.(*testing.T))
+	p.assertAccessible(axe, "dark", 390)
+	p.assertFits(name)
+	p.assertAccessible(axe, "light", 1366)
 }
 
-func TestChangeIsAccessible(t *testing.T) {
+func TestChangeFromTheUsage(t *testing.T) {
 	detail(t)
-	axe, p := axeSource(t), visit(t, "")
-	p.click(`a[href*="baseline.plan"]`)
-	p.waitText(curve, "Would settle")
-	p.assertState(axe, "a change")
-	p.click("#edit-today")
-	p.waitFocus("#show-change")
-	p.assertState(axe, "today's cluster")
-	p.click("#show-change")
-	p.click("#start-empty")
-	p.waitFocus("#declare-today")
-	p.click("#plan-new")
-	p.click("#declare-today")
-	p.enter("#today-disk-used", "60")
-	p.click("#start-today")
-	p.waitFocus("#today-disk")
-	p.assertState(axe, "the dialog for today's cluster")
+	p := startChange(t)
+	p.assertChangeState("empty")
+	p.typeAll("today.disk.used=70 throughput.factor=+30%")
+	p.assertAsCLI(repo, sixBrokers+"disk.used=70% --with throughput=+30%")
+	p.waitText(curve, "Above 80 % from here")
+	p.assertChangeState("usage")
+	p.click("#undated")
+	p.waitFocus(field("today.retention.ms"))
+
+	p.typeAll("retention.ms=5")
+	p.waitText("#sentence", "What is the retention time today?")
+	p.waitText(curve, "Without a change")
+	p.assertChangeState("asks")
+	p.typeAll("today.retention.ms=3")
+	p.assertAsCLI(repo, sixBrokers+"disk.used=70% retention=3d --with throughput=+30% retention=5d")
+}
+
+func TestChangeOfTypedTopics(t *testing.T) {
+	detail(t)
+	p, today := startChange(t), sixBrokers+"partitions=24 replicas=3"
+	for row, topic := range [][]any{{"orders", 6, 3}, {"clicks", 8, 2}, {"logs", 2, 7}} {
+		p.addTopic(row, fmt.Sprintf("#.topic.name=%s today.#.topic.produce=%d today.#.retention.ms=%d today.#.partitions=24", topic...))
+		today += fmt.Sprintf(" %[1]s:throughput=%[2]dMB/s %[1]s:retention=%[3]dd", topic...)
+	}
+	p.addTopic(3, "#.topic.name=fraud #.topic.produce=1.5 #.retention.ms=3 #.partitions=24")
+	p.typeAll("throughput.factor=+20% topics.0.topic.produce=8 topics.0.retention.ms=7")
+	const change = " --with throughput=+20% orders:throughput=8MB/s fraud:throughput=1.5MB/s fraud:retention=3d orders:retention="
+	p.assertAsCLI(repo, today+change+"7d")
+	p.waitText(curve, "Full after 4 d 21 h")
+	p.waitText("[data-topic=orders]", "instead of +20%")
+	p.waitFor("[data-topic=clicks] [placeholder='9.6MB/s']")
+
+	p.click(".plan-fixes [data-act=fix]")
+	p.waitValue(field("topics.0.retention.ms"), "4d")
+	p.assertAsCLI(repo, today+change+"4d")
+
+	p.click("[data-topic=logs] [data-act=remove-topic]")
+	p.waitText("[data-removed=logs]", "Restore")
+	p.click("[data-topic=orders] [data-act=open-topic]")
+	p.click("[data-topic=orders] [data-act=expand-topic]")
+	p.openDetails()
+	p.assertChangeState("topics")
+	p.click("[data-act=restore-topic]")
+	p.assertAsCLI(repo, today+change+"4d")
+}
+
+func TestChangeOfMeasuredTopics(t *testing.T) {
+	detail(t)
+	dir, sizes := t.TempDir(), "topic,topic.size,retention,partitions,replicas\nclicks,6600GB,3d,24,3\norders,2400GB,7d,24,3\n"
+	for i := range 18 {
+		sizes += fmt.Sprintf("service-%d,200GB,7d,6,3\n", i)
+	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "sizes.csv"), []byte(sizes), 0o644))
+	p := startChange(t)
+	p.drop("sizes.csv", sizes)
+	p.click("#paste-replace")
+	p.waitText("#more-topics", "15 smaller topics")
+	p.typeAll("topics.1.retention.ms=14")
+	p.assertAsCLI(dir, sixBrokers+"sizes.csv --with orders:retention=14d")
+	p.assertChangeState("measured")
+	p.click("#steady")
+	p.waitFor("#sentence .i-ok")
+	p.assertAsCLI(dir, sixBrokers+"sizes.csv today=steady-state --with orders:retention=14d")
+
+	p.drop("newer.csv", strings.Replace(sizes, "2400GB", "2500GB", 1))
+	p.click("#paste-add")
+	p.waitText("#sentence", "if today's usage is steady")
+	assert.Equal(t, "14d", p.value(field("topics.1.retention.ms")))
+}
+
+func TestExampleOfAChangeMakesWay(t *testing.T) {
+	detail(t)
+	p := startChange(t)
+	p.click("#sentence a")
+	p.waitText("#sentence", "Example: A disk is full after 8 days")
+	p.assertChangeState("example")
+	p.click("#clear-example")
+	p.waitFocus(field("today.brokers"))
+	assert.Zero(t, p.count("#settings .given"))
+	p.click("#undo")
+	p.waitFor("#is-example")
+}
+
+func TestChangeFromTheScriptWithSchemas(t *testing.T) {
+	detail(t)
+	const name = "broker-1.txt"
+	_, output, _ := strings.Cut(projectFile(t, "cmd/partsize/testdata/cases/size/script-with-schemas.txtar"), "-- "+name+" --\n")
+	dir := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(output), 0o644))
+	p := visit(t, runningLink+"&files=none")
+	p.run(recordExports)
+	p.drop(name, output)
+	p.waitFor("#running-chart")
+	p.click("#plan-from-cluster")
+	p.waitFor("[data-topic=_schemas]")
+	try := func(with string) {
+		t.Helper()
+		want := p.assertAsCLI(dir, "compare "+name+" --with "+with)
+		require.NoError(t, os.WriteFile(filepath.Join(dir, "plan.json"), []byte(p.export("#plan-save")), 0o644))
+		assert.Equal(t, want.Transition, askCLI(t, dir, "cluster plan.json").Transition, "the saved plan")
+	}
+	p.typeAll("throughput.factor=2")
+	try("throughput=2x")
+	p.typeAll("throughput.factor= topics.0.retention.ms=10")
+	try("gps:retention=10d")
+	p.addTopic(4, "#.topic.name=new #.topic.produce=1 #.retention.ms=7 #.partitions=12")
+	try("gps:retention=10d new:throughput=1MB/s new:retention=7d new:partitions=12 new:replicas=3")
+	p.waitText(".plan-fixes", "Disks of")
+	p.click(solveFor("disk"))
+	p.waitText("#sentence", "Each broker needs")
 }
 
 func TestAmbiguousNumbersOfATableNeedOneAnswer(t *testing.T) {

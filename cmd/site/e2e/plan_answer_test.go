@@ -20,6 +20,7 @@ func TestPlanFromARunningCluster(t *testing.T) {
 	p.waitText("#plan-source", "kafka-1:9092")
 
 	p.click(`[data-topic=audit] [aria-expanded]`)
+	p.click(`[data-topic=audit] [data-act=expand-topic]`)
 	p.set(`[data-topic=audit] [name$="retention.bytes"]`, "200GiB")
 	p.click(`[data-topic=audit] [aria-expanded]`)
 	p.set(field("log.dirs"), "3")
@@ -27,7 +28,7 @@ func TestPlanFromARunningCluster(t *testing.T) {
 	p.click("#case-none")
 	p.waitText("#placed", "moves no replica")
 	p.waitText(fullest, "96 %")
-	p.waitText("#cluster", "2 today")
+	p.waitText(".others summary", "2 → 3")
 	p.unfold("disk-detail")
 	p.waitText("#peaks tbody tr:last-child", "/data/c")
 	assert.Contains(t, p.text("#peaks tbody tr:last-child"), "0 B")
@@ -51,13 +52,16 @@ func TestPlanFromLogDirsKeepsTheFullDisk(t *testing.T) {
 	p := visit(t, "#v=1&view=sizing")
 	p.drop("log-dirs.txt", projectFile(t, measuredFile+"log-dirs.txt"))
 	p.waitFor("#plan-source")
-	p.set(field("disk"), "2TB")
+	p.set(field("today.disk"), "2TB")
 	p.waitText(fullest, "93 %")
 
-	p.set(field("retention.ms"), "14d")
-	p.waitFor(field("measured.retention.ms") + "[aria-invalid=true]:enabled")
-	p.set(field("measured.retention.ms"), "7d")
-	p.wait(`/93 → 14[78]/.test(textOf("#case-time"))`, `textOf("#picture")`) // 1.08 TB more
+	p.set(field("topics.0.retention.ms"), "14d")
+	p.waitFor(field("today.topics.0.retention.ms") + ".needed")
+	p.set(field("today.topics.0.retention.ms"), "7d")
+	p.wait(`/14[78]/.test(textOf("#f-disk-used"))`, `textOf("#cluster")`) // 1.08 TB more
+	p.fill("disk", "4TB")
+	p.waitText(field("disk.used"), "74 %")
+	assert.Contains(t, p.text(field("today.disk.used")), "93 %")
 }
 
 func TestGrowthChartAndTableFollowTheCase(t *testing.T) {

@@ -211,17 +211,20 @@ var planStates = map[string]func(*tab){
 		p.click("#plan-from-cluster")
 		p.waitFor("#plan-source")
 		p.fill("log.dirs", "3")
-		p.waitText("#cluster", "2 today")
+		p.waitText(".others summary", "2 → 3")
 	},
-	"pinned scan": func(p *tab) {
+	"listing": func(p *tab) {
 		p.pasteAsFiles(logDirs)
-		p.fill("disk", "2TB")
-		p.click("#pin-answer")
+		p.fill("today.disk", "2TB")
 		p.fill("log.dirs", "3")
-		p.fill("retention.ms", "9d")
-		p.fill("measured.retention.ms", "7d")
-		p.fill("partitions", "3")
-		p.waitFor(".plan-topic .field-note.differs")
+		p.fill("topics.0.retention.ms", "9d")
+		p.fill("today.topics.0.retention.ms", "7d")
+		p.waitFor(curve)
+	},
+	"pinned": func(p *tab) {
+		p.click("#pin-answer")
+		p.fill("brokers", "6")
+		p.waitText("#pinned-answer", "Brokers changed")
 	},
 }
 

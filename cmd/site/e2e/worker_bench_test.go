@@ -26,37 +26,39 @@ func BenchmarkWorker(b *testing.B) {
 		return string(table)
 	}
 	for _, c := range []struct {
-		name, table    string
-		brokers, edits int
+		name, table            string
+		brokers, edits, visits int
 	}{
-		{"1-topic", columns + "orders,48,3,68MB/s,3d,,", 9, 15},
-		{"tiered-year", columns + "orders,48,3,68MB/s,365d,true,1d", 9, 7},
-		{"50-mixed-topics", mixed(50), 12, 7},
-		{"1000-mixed-topics", mixed(1000), 60, 5},
+		{"1-topic", columns + "orders,48,3,68MB/s,3d,,", 9, 15, 5},
+		{"tiered-year", columns + "orders,48,3,68MB/s,365d,true,1d", 9, 7, 1},
+		{"50-mixed-topics", mixed(50), 12, 7, 5},
+		{"1000-mixed-topics", mixed(1000), 60, 5, 1},
 	} {
 		b.Run(c.name, func(b *testing.B) {
-			rows, err := csv.NewReader(strings.NewReader(c.table)).ReadAll()
-			require.NoError(b, err)
-			p := benchTab(b).load(serve(b).url + planLink)
-			p.waitFor(disks)
-			p.run(`window.measured = await partsize.worker()`)
-			milliseconds := func(panel string) float64 {
-				before := workerTime(p)
-				response := evalBody[string](p, `return new Promise((done) => {
+			reportMedians(b, c.visits, func(s *site, p *tab) map[string]float64 {
+				rows, err := csv.NewReader(strings.NewReader(c.table)).ReadAll()
+				require.NoError(b, err)
+				p.load(s.url + planLink)
+				p.waitFor(disks)
+				p.run(`window.measured = await partsize.worker()`)
+				milliseconds := func(panel string) float64 {
+					before := workerTime(p)
+					response := evalBody[string](p, `return new Promise((done) => {
 					measured.onmessage = ({data}) => JSON.parse(data.split("\n")[0]).Progress || done(data);
 					measured.postMessage(`+quote(diskRequest(b, panel, c.brokers, rows))+`);
 				})`)
-				require.Contains(b, response, `"Cases":[`)
-				return float64((workerTime(p) - before).Milliseconds())
-			}
-			b.ReportMetric(milliseconds("plan"), "first-ms")
-			b.ReportMetric(milliseconds("plan-fixes"), "rest-ms")
-			var edits []float64
-			for i := range c.edits {
-				rows[1][3] = fmt.Sprintf("%dMB/s", 70+i)
-				edits = append(edits, milliseconds("plan"))
-			}
-			b.ReportMetric(percentile(edits, 50), "edit-ms")
+					require.Contains(b, response, `"Cases":[`)
+					return float64((workerTime(p) - before).Milliseconds())
+				}
+				first := milliseconds("plan")
+				rest := milliseconds("plan-fixes")
+				var edits []float64
+				for i := range c.edits {
+					rows[1][3] = fmt.Sprintf("%dMB/s", 70+i)
+					edits = append(edits, milliseconds("plan"))
+				}
+				return map[string]float64{"first-ms": first, "rest-ms": rest, "edit-ms": percentile(edits, 50)}
+			})
 		})
 	}
 }

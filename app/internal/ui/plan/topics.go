@@ -108,6 +108,11 @@ func (v *View) shownRows() (rows []int) {
 			t.kept[row] = true
 		}
 	}
+	for _, name := range v.answer.Needed[:min(len(v.answer.Needed), firstRows)] {
+		if row, _ := view.ParseField(name); row != view.ClusterRow && row < len(all) {
+			t.kept[row] = true
+		}
+	}
 	filter := strings.ToLower(strings.TrimSpace(t.filter))
 	limit := t.limit
 	if v.change != nil && len(all) > limit && limit == firstRows { // the cluster stands above them

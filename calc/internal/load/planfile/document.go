@@ -216,9 +216,12 @@ func (r Row) withPeakRate() link.Pairs {
 // repeatsDefaultRetention reports whether nobody has entered the retention that a topic's size was measured with, and it only
 // repeats Kafka's default. An answer then names that assumption.
 func (d Document) repeatsDefaultRetention(row Row) bool {
-	in := link.Input(slices.Concat(d.Cluster, row.Settings))
 	isInherited := slices.Contains(strings.Split(row.Origins.Get(link.Inherited), ","), cluster.MeasuredRetention)
-	return isInherited && d.Cluster.Get(link.Service) == "" && !in.IsSet("local.retention.ms") && in.Get("retention.ms") == row.Settings.Get(cluster.MeasuredRetention)
+	if !isInherited || d.Cluster.Get(link.Service) != "" {
+		return false
+	}
+	in := link.Input(slices.Concat(d.Cluster, row.Settings))
+	return !in.IsSet("local.retention.ms") && in.Get("retention.ms") == row.Settings.Get(cluster.MeasuredRetention)
 }
 
 // hasFewer reports whether a count of the cluster is below today's, which may be a range such as 2–3.
