@@ -34,6 +34,13 @@ const (
 )
 
 func (o Outlook) changeChart(units format.Units) Chart {
+	c := o.drawChange(units)
+	chart := c.chart(c.bottom+timeAxisHeight, strings.Join(c.summary, ". ")+".")
+	chart.Wide = true // it has no labels to its left
+	return chart
+}
+
+func (o Outlook) drawChange(units format.Units) *changeChart {
 	const usualWidth, usualHeight = 320, 288
 	c := &changeChart{Course: usage.CourseOf(o.Change), units: units}
 	height := cmp.Or(o.Height, usualHeight)
@@ -59,10 +66,7 @@ func (o Outlook) changeChart(units format.Units) Chart {
 	c.place("strong", c.todayText(), spot{point{6, today.y}, "start", below}, spot{point{6, today.y}, "start", above})
 	c.markPeak()
 	c.nameCurves()
-
-	chart := c.chart(height, strings.Join(c.summary, ". ")+".")
-	chart.Wide = true // it has no labels to its left
-	return chart
+	return c
 }
 
 // chooseAxes ends the time soon after the usage has settled, or has left the disk far behind.
@@ -140,7 +144,7 @@ func (c *changeChart) drawTimes() {
 	if c.Undated || c.SettlesAt == 0 {
 		ticks = ticks[:1]
 	}
-	if c.Undated && 0 < c.SettlesAt && c.SettlesAt < c.end() {
+	if c.Undated && c.end()/2 < c.SettlesAt && c.SettlesAt < c.end() {
 		ticks = append(ticks, report.Tick{At: 100 * c.x(c.SettlesAt) / c.right, Label: "One retention time"})
 	}
 	ticks[0].Label = "Today"
@@ -263,7 +267,9 @@ func (c *changeChart) nameCurves() {
 			other = c.unchanged.at(c.right)
 			end = max(end, other+apart)
 		}
-		c.beside("today-text", without, other)
+		excess := max(end+labelHeight/2, other, c.bottom) - c.bottom
+		end -= excess
+		c.beside("today-text", without, other-excess)
 	}
 	c.beside("strong."+class, name, end-labelHeight/2)
 	c.beside(class, words, end+labelHeight/2)

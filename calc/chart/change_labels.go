@@ -20,10 +20,10 @@ func (b box) overlaps(o box) bool {
 // labelledPlot is a canvas that remembers what a label must not cover.
 type labelledPlot struct {
 	canvas
-	width         float64 // of the chart
-	right, bottom float64 // of its plot
-	curves        []curve
-	taken         []box
+	width          float64 // of the chart
+	right, bottom  float64 // of its plot
+	curves         []curve
+	labelled, dots []box
 }
 
 const labelSize, labelHeight = 12.0, 16.0
@@ -49,7 +49,7 @@ func (p *labelledPlot) level(class string, y float64) {
 
 func (p *labelledPlot) dot(class string, at point, radius float64) {
 	p.element("circle."+class, "cx", p.share(at.x), "cy", at.y, "r", radius)
-	p.taken = append(p.taken, box{at.x - radius, at.y - radius/2, at.x + radius, at.y + radius/2})
+	p.dots = append(p.dots, box{at.x - radius, at.y - radius/2, at.x + radius, at.y + radius/2})
 }
 
 // flag is a moment on a curve.
@@ -74,7 +74,7 @@ func (p *labelledPlot) drawFlags(flags []flag) {
 		p.element("rect."+f.class, "x", left-f.x, "y", top, "width", width, "height", height, "rx", 4)
 		p.text("flag-text", f.text, "x", left-f.x+width/2, "y", top+14, "text-anchor", "middle")
 		p.close("svg")
-		p.taken = append(p.taken, box{left, top, left + width, top + height})
+		p.labelled = append(p.labelled, box{left, top, left + width, top + height})
 	}
 }
 
@@ -105,7 +105,7 @@ func (p *labelledPlot) alongCurve(c curve, isHigher bool) []spot {
 
 // place writes a label where it covers least. It prefers the earlier spots, and stays close to them.
 func (p *labelledPlot) place(class, text string, spots ...spot) {
-	const farthest, laterSpot, halfHeight = 36.0, 5.0, 7.0
+	const farthest, laterSpot, halfHeight = 72.0, 5.0, 7.0
 	width := textWidth(report.Words{{Text: text, Strong: strings.Contains(class, "strong")}}, labelSize)
 	var best spot
 	var room box
@@ -120,7 +120,7 @@ func (p *labelledPlot) place(class, text string, spots ...spot) {
 			}
 		}
 	}
-	p.taken = append(p.taken, room)
+	p.labelled = append(p.labelled, room)
 	if p.crossesCurve(room) {
 		class += ".halo"
 	}
@@ -131,8 +131,10 @@ func (p *labelledPlot) place(class, text string, spots ...spot) {
 func (p *labelledPlot) covered(b box) float64 {
 	const onLine, unreadable = 50, 1000
 	switch {
-	case b.left < 0 || b.right > p.width || b.top < 0 || b.bottom > p.bottom || slices.ContainsFunc(p.taken, b.overlaps):
+	case b.left < 0 || b.right > p.width || b.top < 0 || b.bottom > p.bottom || slices.ContainsFunc(p.labelled, b.overlaps):
 		return unreadable
+	case slices.ContainsFunc(p.dots, b.overlaps):
+		return 3 * onLine
 	case p.crossesCurve(b):
 		return onLine
 	}
@@ -152,4 +154,5 @@ func (p *labelledPlot) crossesCurve(b box) bool {
 // beside writes a label right of the plot, with its middle at a height.
 func (p *labelledPlot) beside(class, text string, y float64) {
 	p.text(class, text, "x", p.share(p.right), "dx", 10, "y", y+4)
+	p.labelled = append(p.labelled, box{p.right + 10, y - labelSize/2, p.width, y + labelSize/2})
 }

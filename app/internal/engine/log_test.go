@@ -136,3 +136,12 @@ func TestNoFiguresWithoutAThroughput(t *testing.T) {
 		assert.Less(t, len(g.Actions), 2, "it has a measured size")
 	}
 }
+
+func TestOtherSegmentsOfALongLogAreDrawnSettled(t *testing.T) {
+	t.Parallel()
+	p := open(t, "produce=200kB/s&retention.ms=3d&segment.bytes=128MiB&try=segment.bytes%3D1GiB")
+	trial := get(p, view.LogPanel).Try
+	assert.Equal(t, "50", figureText(trial.Figures, "segments"))
+	assert.Regexp(t, `in (49|50).segments`, get(p, view.FramePanel).Parts[view.PartTryTotal])
+	assert.NotContains(t, strings.Join(trial.Command.Warnings, " "), "lower")
+}

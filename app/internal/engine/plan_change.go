@@ -9,7 +9,6 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
-	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
@@ -40,6 +39,23 @@ func (j *job) addCourse(v *view.Plan, p *planned, c answer.PlanCase) {
 		v.UsageToday = c.Change.Today
 	}
 	j.addRatesToday(v, p, c.Change.RatesToday)
+	j.keepDailyRates(v, p)
+}
+
+// keepDailyRates states a simulated throughput per day if today's is, so that the two can be compared.
+func (j *job) keepDailyRates(v *view.Plan, p *planned) {
+	change, rows := view.ChangeOf(j.Plan), rowsByName(j.Plan)
+	for _, t := range p.plan.Topics {
+		row, hasRow := rows[t.Name]
+		if !hasRow || t.Rate == 0 {
+			continue
+		}
+		if today := change.Today(row).Get("topic.produce"); strings.HasSuffix(today, "d") || strings.HasSuffix(today, "day") {
+			result := v.Topics[t.Name]
+			result.Rate = strings.TrimSuffix(typedRate(p.Units(), t.Rate*calc.ByteRate(calc.Day/calc.Second)), "/s") + "/d"
+			v.Topics[t.Name] = result
+		}
+	}
 }
 
 func (j *job) addRatesToday(v *view.Plan, p *planned, rates map[string]calc.ByteRate) {
@@ -109,69 +125,6 @@ func (j *job) addConditions(v *view.Plan, p *planned) {
 	}
 }
 
-// questionsAboutToday ask for a value of today, and say why.
-var questionsAboutToday = map[string]struct{ question, reason string }{
-	"retention.ms":       {"What is the retention time today?", "It decides whether the change adds or deletes data."},
-	"replication.factor": {"What is the replication factor today?", "It decides whether the change adds or removes replicas."},
-	"partitions":         {"How many partitions are there today?", "The change applies to each partition."},
-}
-
-// neededToday returns the empty fields of the column Today that the figures of a change depend on.
-func (j *job) neededToday(b answer.Brief) (fields []string) {
-	change := view.ChangeOf(j.Plan)
-	for _, g := range b.Gaps {
-		if !g.OfToday {
-			continue
-		}
-		row, key := view.ParseField(j.fieldOfToday(g))
-		_, isAsked := questionsAboutToday[key]
-		if isAsked && change.Exists(row) && change.Entry(row, key).Today == "" && (change.IsTyped() || change.Completion(row, key) != "") {
-			fields = append(fields, view.TodayField(view.FieldName(row, key)))
-		}
-	}
-	return fields
-}
-
-// unshownRetentions returns the fields for today's retention times if the files lack them, and there is no other problem.
-func (j *job) unshownRetentions(problems []view.Problem) (fields []string) {
-	for _, p := range problems {
-		row, key := view.ParseField(p.Field)
-		if key != view.MeasuredRetention || row == view.ClusterRow || !j.Plan.Topics[row].LacksRetention() || j.valuesOf(row).Get(key) != "" {
-			return nil
-		}
-		fields = append(fields, view.TodayField(view.RowField(row, "retention.ms")))
-	}
-	return fields
-}
-
-// fieldOfToday returns the field for a value of today that a gap names. A default of the brokers is entered for all topics.
-func (j *job) fieldOfToday(g answer.Gap) string {
-	topic, key := splitKey(g.Setting)
-	if setting, _, isKnown := calc.SettingOf(key); isKnown {
-		key = setting.Key
-	}
-	if row, hasRow := rowsByName(j.Plan)[topic]; hasRow && !j.isRemainder(topic) {
-		return view.RowField(row, key)
-	}
-	if len(view.TopicsOf(j.Plan)) == 1 && !j.isRemainder(topic) {
-		return view.RowField(0, key)
-	}
-	return key
-}
-
-// askForValues returns the request for [job.neededToday], with the picture of today in place of one that rests on a guess.
-func (j *job) askForValues(fields []string) view.Plan {
-	defer func(plan *view.Document) { j.Plan = plan }(j.Plan)
-	j.Plan = new(j.unchanged())
-	v := view.Plan{Topics: map[string]view.TopicResult{}}
-	if p, _ := j.askPlan(); p != nil && p.plan != nil {
-		j.addDisks(&v, p)
-	}
-	_, key := view.ParseField(fields[0])
-	brief := view.Brief{Headline: view.Plain(questionsAboutToday[key].question), Question: view.Plain(questionsAboutToday[key].reason)}
-	return view.Plan{Result: view.Result{Brief: brief}, Incomplete: true, Needed: fields, Course: v.Course, UsageToday: v.UsageToday}
-}
-
 // hasUsage reports whether the usage of today's disks was typed.
 func (j *job) hasUsage() bool {
 	return j.Plan.Baseline != nil && j.Plan.Baseline.Cluster.Get(view.UsedKey) != ""
@@ -182,75 +135,6 @@ func (j *job) isRemainder(topic string) bool {
 	name := view.Row{}.Label()
 	hasRow := func(r view.Row) bool { return r.Label() == name }
 	return j.hasUsage() && cmp.Or(topic, name) == name && !slices.ContainsFunc(view.TopicsOf(j.Plan), hasRow)
-}
-
-// missingToday returns the empty fields of a typed cluster without which no change to it has an answer.
-func (j *job) missingToday() (fields []string) {
-	today := j.Plan.Baseline
-	if today == nil {
-		return nil
-	}
-	hasTopics := view.TopicsOf(today) != nil || view.HasVolume(today.Cluster)
-	needsHardware := !hasTopics || j.hasUsage() || j.Plan.View() == link.ClusterView
-	for _, key := range []string{"brokers", "disk"} {
-		isInDirs := key == "disk" && strings.Contains(today.Cluster.Get(view.LogDirs), ":")
-		if needsHardware && today.Cluster.Get(key) == "" && !isInDirs {
-			fields = append(fields, view.TodayField(key))
-		}
-	}
-	if !hasTopics && !j.hasUsage() {
-		fields = append(fields, view.TodayField(view.UsedKey))
-	}
-	return fields
-}
-
-// askForToday returns the request for [job.missingToday].
-func (j *job) askForToday(fields []string) view.Plan {
-	v := view.Plan{Incomplete: true}
-	v.Headline, v.Question = view.Plain("Enter your cluster as it is today"), view.Plain("Brokers, disk size and usage are enough to start.")
-	if view.TopicsOf(j.Plan) != nil || len(j.Plan.Cluster.Without("brokers", "disk", view.UsedKey)) > 0 { // the user has passed them
-		v.Needed = fields
-	}
-	if view.TopicsOf(j.Plan.Baseline) != nil {
-		v.Question = view.Plain("The answer needs the number of brokers and the size of their disks.")
-	}
-	return v
-}
-
-// unchanged returns a change with an empty column Try.
-func (j *job) unchanged() view.Document {
-	before, _ := j.Plan.BeforeChange()
-	same := before
-	if j.Plan.Baseline != nil {
-		same.Baseline, same.Cluster = &before, before.Cluster.With(view.UsedKey, j.Plan.Cluster.Get(view.UsedKey))
-	}
-	return same
-}
-
-// problemsOfToday returns the problems that a typed cluster has without its change, at the fields of the column Today.
-func (j *job) problemsOfToday() []view.Problem {
-	if j.Plan.Baseline == nil {
-		return nil
-	}
-	change := view.ChangeOf(j.Plan)
-	defer func() { j.Plan = change.Plan }()
-	j.Plan = new(j.unchanged())
-	ctx, scenario := j.loadPlan(*j.Plan)
-	_, invalid := j.ask(ctx, scenario, answer.Cluster{AnswerOnly: true})
-	problems := j.problemsOf(invalid)
-	for i, p := range problems {
-		was, key := view.ParseField(p.Field)
-		switch row := slices.Index(change.Rows, was); {
-		case key == "" || key == view.NameKey || view.IsGoal(key):
-		case was == view.ClusterRow:
-			problems[i].Field = view.TodayField(key)
-		case row >= 0:
-			problems[i].Field = view.TodayField(view.RowField(row, key))
-		default:
-			problems[i] = view.Problem{Text: fmt.Sprintf("Restore %s to correct it. %s", view.Clip(j.Plan.Topics[was].Label()), p.Text)}
-		}
-	}
-	return problems
 }
 
 // factorProblem returns the page's text for a factor where there is nothing to multiply, or "".

@@ -92,3 +92,39 @@ func (u *user) assertColumnsApply() {
 		assert.Equal(u.t, cmp.Or(own[key], all[key], own[view.TodayField(key)], all[view.TodayField(key)]), row.Settings.Get(key))
 	}
 }
+
+// releasedChange is a plan in the format of 0.14.0. It removes a topic and a setting.
+const releasedChange = `{
+  "format": "partsize-cluster/1",
+  "question": "fit",
+  "throughput.factor": "2x",
+  "brokers": [{"count": 8, "size": "2TB"}],
+  "topics": [
+    {"name": "orders", "produce": "5MB/s", "partitions": 24, "replication.factor": 3, "settings": {"retention.ms": "4d"}}
+  ],
+  "baseline": {
+    "format": "partsize-cluster/1",
+    "question": "fit",
+    "brokers": [{"count": 6, "size": "2TB"}],
+    "topics": [
+      {"name": "orders", "produce": "5MB/s", "partitions": 24, "replication.factor": 3, "settings": {"retention.ms": "3d", "segment.ms": "1h"}},
+      {"name": "clicks", "produce": "1MB/s", "partitions": 12, "replication.factor": 3}
+    ]
+  }
+}
+`
+
+func TestSavedAndKeptChangesOpenWithBothSides(t *testing.T) {
+	t.Parallel()
+	saved, local := newBrowserTab(t, newStorage(), ""), newStorage()
+	saved.openFile(releasedChange)
+	local.Set("partsize.plan.abc", `{"id":"abc","time":"2026-12-31T12:00:00Z","topics":1,"title":"orders"}`+"\n"+releasedChange)
+	for _, b := range []*browserTab{saved, newBrowserTab(t, local, store.KeptAddress("abc"))} {
+		change := view.ChangeOf(b.Plan)
+		assert.Equal(t, []int{1}, change.Removed())
+		assert.Equal(t, view.Entry{Today: "1h", Removed: true}, change.Entry(0, "segment.ms"))
+		assert.Equal(t, view.Entry{Today: "6", Try: "8"}, change.Entry(view.ClusterRow, "brokers"))
+		assert.Equal(t, "10MB/s", b.plan().Topics["orders"].Rate)
+		assert.Equal(t, releasedChange, b.save())
+	}
+}

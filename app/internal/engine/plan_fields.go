@@ -205,7 +205,9 @@ func (j *job) planFixes(a *answer.Answer) (actions []view.Action) {
 		var figure string
 		for _, setting := range slices.Concat(fix.Settings, fix.Unset) {
 			key, value, _ := strings.Cut(setting, "=")
-			_, figure = j.changeFixLabel(key, value)
+			if figure == "" {
+				_, figure = j.changeFixLabel(key, value)
+			}
 			for _, p := range j.perTopic(view.Pairs{{Key: key, Value: value}}) {
 				settings = append(settings, j.settingsOfRow(p)...)
 			}

@@ -105,7 +105,7 @@ func (c *columns) setUnshownDisk(today, tried string) {
 	c.write(view.ClusterRow, "disk", cmp.Or(tried, today), tried != "" && tried == today)
 	c.Plan.Cluster = c.Plan.Cluster.Without(view.DiskTodayKey)
 	if tried != "" {
-		c.Plan.Cluster = c.Plan.Cluster.With(view.DiskTodayKey, cmp.Or(today, " ")) // a blank keeps the Try from becoming today's
+		c.Plan.Cluster = c.Plan.Cluster.With(view.DiskTodayKey, cmp.Or(today, view.UnknownDisk))
 	}
 }
 
@@ -181,7 +181,7 @@ func (c *columns) setUsage(text string) {
 	}
 	c.write(view.ClusterRow, view.UsedKey, text, false)
 	for row, topic := range view.TopicsOf(c.Plan) {
-		if topic.Name == "" { // it would stand for the rest
+		if topic.Label() == (view.Row{}).Label() { // it would stand for the rest
 			c.rename(row, c.unusedName())
 		}
 	}

@@ -19,6 +19,9 @@ const (
 	DiskTodayKey = "disk.today"        // the size of today's disks, if the files lack it and Try has another
 )
 
+// UnknownDisk is the value of [DiskTodayKey] while only Try has a size. The core reads a blank as no value.
+const UnknownDisk = " "
+
 // SteadyState is the value of [SteadyKey].
 const SteadyState = "steady-state"
 
@@ -154,6 +157,9 @@ func (c *Change) Entry(row int, key string) Entry {
 	holder := c.Completion(row, key)
 	if holder != "" {
 		e.Today = cmp.Or(entered.Get(holder), e.Today)
+	}
+	if holder == DiskTodayKey && e.Today == UnknownDisk {
+		e.Today = ""
 	}
 	switch forAll := c.ForAll(row, key); {
 	case holder == key:

@@ -176,10 +176,10 @@ func TestPlanExamplesAreAccessibleAndPrintOnOneSheet(t *testing.T) {
 	exhaustive(t)
 	axe, p := axeSource(t), visit(t, planLink)
 	examples := eval[[]string](p, `$$("#examples-menu a").map((a) => a.hash)`)
-	require.Len(t, examples, 7)
+	require.Len(t, examples, 8)
 	for _, example := range examples {
 		p.follow(example)
-		p.waitFor(disks)
+		p.waitFor(disks + ", " + curve)
 		p.assertAccessible(axe, "light", 390)
 		p.assertAccessible(axe, "dark", 1440)
 		assert.Equal(t, 1, p.printedPages(), example)
@@ -201,11 +201,9 @@ func TestMeasuredSizeAsksForItsRetention(t *testing.T) {
 	p.typeOver(field("retention.ms"), "6d")
 	p.waitText("#sentence", "1.01 TB")
 
-	// A missing value without a field has its key written out.
-	p.click(`#gaps [data-key$="oldest.record"]`)
-	p.waitFocus(cell(0, "overrides"))
-	p.press("3d")
-	p.waitLink("oldest.record=3d")
+	p.click("#steady")
+	p.waitLink("today.state=steady-state")
+	p.waitFor("#sentence[data-verdict=ok]")
 }
 
 func TestRetentionWithoutAThroughputIsASizeLimit(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
@@ -57,9 +58,11 @@ func (v *View) pair(row int, key, label, fallback string) pair {
 		p.Try.Look, p.Try.Placeholder = tried+" "+solving, v.page.Solved.Get(name)
 		p.Try.Note = ui.If(e.Try != "" && e.Try != p.Try.Placeholder, "not used")
 	}
+	// No change alters what today's data is.
+	isFact := key == view.UsedKey || slices.Contains(view.SizeKeys, key)
 	holder := v.change.Completion(row, key)
 	p.Today.IsOutput = !v.change.IsTyped() && holder == ""
-	p.Try.IsOutput = holder == key && key != "disk" || v.change.Exists(row) && slices.Contains(describingKeys, key) && !e.IsChanged()
+	p.Try.IsOutput = holder == key && key != "disk" || isFact && !e.IsChanged()
 	for _, f := range []*field{&p.Today, &p.Try} {
 		if f.Text == "" && slices.Contains(v.answer.Needed, f.Key) {
 			f.Placeholder, f.Look = isNeeded, needed
@@ -67,9 +70,6 @@ func (v *View) pair(row int, key, label, fallback string) pair {
 	}
 	return p
 }
-
-// describingKeys say what today's data is, so no change alters them.
-var describingKeys = []string{view.UsedKey, store.TopicSize, store.PartitionSize, keyCount}
 
 func (v *View) columnField(name, text, label string) field {
 	_, key := view.ParseField(name)
@@ -89,7 +89,7 @@ func (p pair) withChoices(choices []view.Choice) pair {
 		if i := slices.IndexFunc(choices, func(c view.Choice) bool { return c.Value == label }); i >= 0 {
 			label = choices[i].Label
 		}
-		f.Choices = slices.Concat([]view.Choice{{Label: "(" + cmp.Or(label, "same") + ")"}}, choices) //text:yes
+		f.Choices = slices.Concat([]view.Choice{{Label: cmp.Or(label, "same")}}, choices) //text:yes
 		f.Look += ui.If(f.Text == "", " "+unchosen)
 	}
 	return p
@@ -171,8 +171,18 @@ func (f field) cell() ui.Node {
 		text := cmp.Or(f.Text, f.Placeholder)
 		return ui.El("div", ui.El("span.derived", ui.Attrs{"id", f.ID, "class", f.Look}, ui.When(text != "", ui.El("span.vh", f.Label+": ")), text))
 	}
-	const fitting = 8                              // characters
-	f.Look += ui.If(f.length() > fitting, " long") //text:no
+	const inSmallFont = 3 // more characters fit
+	fitting := 8
+	if strings.HasSuffix(f.Key, "retention.ms") { // its column is narrower
+		fitting = 6
+	}
+	if f.Text == "" { // a placeholder is not bold
+		fitting += 2
+	}
+	f.Look += ui.If(f.length() > fitting, " long")                            //text:no
+	if f.Text != "" && f.Choices == nil && f.length() > fitting+inSmallFont { // the field cuts it off
+		f.Note = strings.TrimSpace(view.Clip(f.Text) + " " + f.Note)
+	}
 	return ui.El("div", f.control(), ui.Text("small", f.Note))
 }
 

@@ -40,7 +40,7 @@ func (v *View) changeTopics() ui.Node {
 	}
 	const longName = 16
 	hasLongName := slices.ContainsFunc(rows, func(row int) bool { return len(topics[row].Name) > longName })
-	return ui.El("section.sides.table#topics", ui.Attrs{"class", ui.If(hasLongName, "long-names")}, ui.El("div#"+printedID),
+	return ui.El("section.sides.table#topics", ui.Attrs{"class", ui.If(hasLongName, "long-names")}, ui.Memo(printedID, drawPrinted),
 		ui.El("div.line.groups", ui.Attrs{"aria-hidden", "true"}, ui.El("i"), ui.El("span", labels[store.PerTopic]), ui.El("i"), ui.El("span", labels["retention.ms"])),
 		drawHead(ui.El("h2", "Topics"), 2), ui.Memo(v.allTopicsRow(all), drawChangedRow),
 		ui.El("div", ui.Each(rows, func(row int) ui.Node { return ui.Memo(v.changedRow(row), drawChangedRow) })),
@@ -135,6 +135,8 @@ func (v *View) topicPair(row int, key string) pair {
 	switch key {
 	case policy:
 		return p.withChoices(policies)
+	case keyCount: // it describes the data, so no change alters it
+		p.Try.IsOutput = v.change.Exists(row) && !p.Entry.IsChanged()
 	case tiering:
 		return p.withChoices(switches)
 	case "retention.ms":
@@ -172,7 +174,13 @@ func (v *View) ratePair(row int) pair {
 
 // detailPairs returns the settings of a topic beyond its line: first its counts, and then those with a value or, with all, the usual ones.
 func (v *View) detailPairs(row int, all bool) (pairs []pair) {
-	used := v.change.Keys(row)
+	used, topic := v.change.Keys(row), v.plan.Topics[row]
+	if view.InRecords(topic.Settings.Get(store.PerTopic)) {
+		used = append(used, "record.value", "compression.ratio")
+	}
+	if v.applied(topic, tiering) == "true" {
+		used = append(used, localRetention)
+	}
 	usual := []string{store.TopicSize, "retention.bytes", policy, keyCount, tiering, localRetention, peak, peakHours, "record.value", "compression.ratio"}
 	for _, key := range slices.Concat(countKeys, usual) {
 		if all || slices.Contains(countKeys, key) || slices.Contains(used, key) || slices.Contains(v.table.otherKeys[row], key) {

@@ -131,6 +131,10 @@ func (v *View) followChange() {
 	v.defaultsToday = store.TopicDefaults(&view.Document{Cluster: v.change.Today(view.ClusterRow)})
 	for row, topic := range view.TopicsOf(v.plan) {
 		v.checkUnits(row, topic.Settings)
+		// Beside the usage, the default name stands for the remainder. Only a link or a file can mean that.
+		if v.page.Text(view.UsedKey) != "" && topic.Label() == (view.Row{}).Label() && (v.table.renamed || !v.change.Exists(row)) {
+			v.missing = append(v.missing, view.Problem{Field: view.RowField(row, view.NameKey), Text: "Enter the topic's own name."})
+		}
 		if v.hasOwnChange(row) {
 			v.changedRows = append(v.changedRows, row)
 		}

@@ -14,6 +14,9 @@ import (
 
 const printedID = "printed-topics"
 
+// drawPrinted must be a [ui.Memo]. go-app would reuse a plain element for another one, with the table that it does not know of.
+func drawPrinted(id string) ui.Node { return ui.El("div#" + id) }
+
 // BeforePrint fills in the table of all topics, which replaces the form's rows on paper. Drawing it in each render would
 // delay every key in a large plan.
 func (v *View) BeforePrint() {

@@ -30,6 +30,7 @@ type tableState struct {
 	// order has the rows from the largest, as the first answer ranked them. Rows must not move while the user types.
 	order           []int
 	ranked, touched bool
+	renamed         bool // the user has typed a name
 }
 
 const firstRows, firstChangedRows, moreRows = 8, 5, 50
@@ -57,7 +58,7 @@ func (v *View) topics() ui.Node {
 		longest = max(longest, len(all[row].Name))
 	}
 	names := cmp.Or(ui.If(longest > veryLongName, "very-long-names"), ui.If(longest > longName, "long-names"))
-	return ui.El("section#topics", ui.El("h2", "Topics"), ui.El("div#"+printedID), v.filter(),
+	return ui.El("section#topics", ui.El("h2", "Topics"), ui.Memo(printedID, drawPrinted), v.filter(),
 		ui.El("div.plan-topics", ui.Attrs{"class", names}, ui.Memo(v.lastColumn(), drawHeadings), ui.Each(rows, v.row)).On("paste", v.onPaste),
 		ui.When(len(rows) < len(all), ui.El("p", v.moreTopics(len(all)-len(rows)))), v.adders("Paste spreadsheet rows or files"))
 }
@@ -148,6 +149,7 @@ func (v *View) handleTable(e ui.Event) bool {
 	index, _ := strconv.Atoi(e.Value)
 	if row, key := view.ParseField(e.Key); row != view.ClusterRow && row < len(v.plan.Topics) {
 		t.kept[row], t.touched = true, true
+		t.renamed = t.renamed || key == view.NameKey
 		if e.Act == ui.ActInput && store.SettingOfField(key) == store.PerTopic {
 			t.typedLoad = row
 		}

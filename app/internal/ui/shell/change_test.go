@@ -75,6 +75,7 @@ func TestUsageIsTheTotalBesideTopics(t *testing.T) {
 	assert.Equal(t, "new", v.field("today:topics.0.topic.produce").attribute("placeholder"))
 	assert.Equal(t, "47 %", v.usage())
 	assert.Empty(t, v.text("notices"))
+	assert.NotEmpty(t, v.fill("topics.0.topic.name=").errors(), "it would become the remainder")
 }
 
 func TestRowShowsTheThroughputThatIsSimulated(t *testing.T) {
@@ -96,6 +97,7 @@ func TestPlainNumberHasTheUnitOfTodayOrOfTheRowAbove(t *testing.T) {
 	t.Parallel()
 	v := withOrders(t).fill("today:topics.0.topic.produce=600GB/day today:topics.0.retention.ms=36h topics.0.retention.ms=48")
 	assert.Equal(t, "48h", v.shows("topics.0.retention.ms"))
+	assert.Equal(t, "900GB/d", v.fill("throughput.factor=1.5").field("topics.0.topic.produce").attribute("placeholder"))
 	for _, v := range []*visitor{v, visit(t, newPlan).fill("topics.0.topic.produce=600GB/day")} {
 		assert.Equal(t, "900GB/day", v.click("Add a topic").fill("topics.1.topic.produce=900").shows("topics.1.topic.produce"))
 	}
