@@ -3,6 +3,8 @@ package answer
 import (
 	"errors"
 	"fmt"
+
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 )
 
 // nameSide makes the problems of a plan say that they are in its baseline, if only that is invalid. Both sides have the same keys.
@@ -17,7 +19,9 @@ func (c change) nameSide(err error) error {
 		return err
 	}
 	for i, p := range invalid.Problems {
-		invalid.Problems[i].Text = fmt.Sprintf("in the baseline: %s", p.Text)
+		if p.Key != scenario.UsedKey { // that is today's in any case
+			invalid.Problems[i].Text = fmt.Sprintf("in the baseline: %s", p.Text)
+		}
 	}
 	return err
 }

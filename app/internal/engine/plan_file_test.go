@@ -209,9 +209,7 @@ func TestNewRetentionDoesNotExplainTodaysSize(t *testing.T) {
 	t.Parallel()
 	d := planFrom(t, unevenDirs())
 	d.Cluster, d.Topics[0].Settings = link.Decode("disk=1TB"), link.Decode("retention.ms=14d")
-	problems := savedAnswer(t, d).Problems
-	require.Len(t, problems, 1)
-	assert.Equal(t, view.RowField(0, view.MeasuredRetention), problems[0].Field)
+	assert.Equal(t, []string{"today:topics.0.retention.ms"}, savedAnswer(t, d).Needed)
 
 	d.Topics[0].Settings = d.Topics[0].Settings.With(view.MeasuredRetention, "7d")
 	shown := savedAnswer(t, d)

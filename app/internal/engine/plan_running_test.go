@@ -88,7 +88,7 @@ func TestLogDirsDoNotShowTheRetention(t *testing.T) {
 		assert.Equal(t, usage, plain(view.Plain(savedAnswer(t, d).Cases[0].Figure)), settings)
 	}
 	d.Topics[0].Settings = link.Decode("retention.ms=6d")
-	problem := savedAnswer(t, d).Problems[0]
-	assert.Equal(t, today, problem.Field)
-	assert.NotContains(t, problem.Text, view.MeasuredRetention)
+	asked := savedAnswer(t, d)
+	assert.Equal(t, []string{"today:topics.0.retention.ms"}, asked.Needed)
+	assert.Empty(t, asked.Cases)
 }

@@ -2,6 +2,7 @@ package store
 
 import (
 	"cmp"
+	"math"
 	"regexp"
 	"strconv"
 	"strings"
@@ -115,6 +116,21 @@ func Completed(key, text, unit string) string {
 		return text
 	}
 	return strings.TrimSuffix(strings.TrimSpace(text), ".") + unit
+}
+
+// FactorOf returns a throughput as a multiple of today's, such as 1.5x. It returns "" unless both are rates of bytes.
+func FactorOf(tried, today string) string {
+	perSecond := func(text string) float64 {
+		rate, err := calc.ParseRate(text)
+		if err != nil || rate.Records() || IsPlainNumber(text) {
+			return 0
+		}
+		return float64(rate.PerSecond())
+	}
+	if perSecond(tried) == 0 || perSecond(today) == 0 {
+		return ""
+	}
+	return strconv.FormatFloat(math.Ceil(1000*perSecond(tried)/perSecond(today))/1000, 'f', -1, 64) + "x"
 }
 
 // RawReading says what a plain number of milliseconds or bytes amounts to, such as "7 d". It returns "" for any other text.

@@ -47,6 +47,9 @@ func (v *View) clusterPairs() []pair {
 		disk.Hint = view.Count(dirs, "%s disk per broker", "%s disks per broker")
 	}
 	usage := v.clusterPair(view.UsedKey, cmp.Or(v.answer.UsageToday, ui.If(v.change.IsTyped(), "%")))
+	if !usage.Today.IsOutput { // as it would be typed
+		usage.Today.Placeholder = strings.Join(strings.Fields(usage.Today.Placeholder), "")
+	}
 	switch hasTopics := v.change.IsTyped() && view.TopicsOf(v.plan.Baseline) != nil; {
 	case hasTopics && usage.Entry.Today != "":
 		usage.Hint = "with the topics below"

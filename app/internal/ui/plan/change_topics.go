@@ -53,7 +53,7 @@ func (v *View) allTopicsPairs() []pair {
 	hasTopics := view.TopicsOf(v.plan) != nil
 	hasRemainder := !hasTopics || v.change.Today(view.ClusterRow).Get(view.UsedKey) != ""
 	rate := v.pair(view.ClusterRow, view.FactorKey, labels[store.PerTopic], cmp.Or(ui.If(hasRemainder, "not needed"), v.answer.RateToday))
-	rate.Today.IsOutput = true
+	rate.Today.IsOutput, rate.Try.UnitOf = true, v.answer.RateToday
 	if rate.Try.Text == "" {
 		rate.Hint, rate.Try.Placeholder = "such as +30% or 2x", cmp.Or(rate.Try.Placeholder, ui.If(hasTopics, "+ %"))
 	}

@@ -80,7 +80,8 @@ func TestUsageIsTheTotalBesideTopics(t *testing.T) {
 
 func TestRowShowsTheThroughputThatIsSimulated(t *testing.T) {
 	t.Parallel()
-	v := withOrders(t).fill("throughput.factor=2")
+	v := withOrders(t).fill("throughput.factor=20MB/s")
+	assert.Equal(t, "2x", v.shows(view.FactorKey))
 	assert.Equal(t, "20MB/s", v.field("topics.0.topic.produce").attribute("placeholder"))
 	assert.Equal(t, "65 %", v.usage())
 	v.fill("topics.0.topic.produce=10")

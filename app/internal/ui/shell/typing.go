@@ -36,6 +36,9 @@ func (f textField) key() string {
 
 // valueOf returns the value that a text in a field stands for.
 func (sh *Shell) valueOf(f textField, text string) string {
+	if f.name == view.FactorKey {
+		text = cmp.Or(store.FactorOf(text, f.unitOf), text)
+	}
 	shown := []string{f.text, f.unitOf, f.placeholder}
 	if key, isTried := strings.CutPrefix(f.name, store.TryPrefix); isTried {
 		today := sh.VolumeField(key)
