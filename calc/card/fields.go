@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/load/fields"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/load/planlink"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
 )
@@ -21,8 +22,8 @@ type Field struct {
 	Name       string // KEY or TOPIC:KEY, with any name for the key
 	Key, Value string
 	// Fix searches for the nearest round value that suffices alone, and deletes no record. It returns "" if there is none, or if the card
-	// needs none.
-	Fix func() string
+	// needs none. label offers that value in a few words.
+	Fix func() (value, label string)
 }
 
 // Fields returns the inputs that the option "fields" has chosen, and the usual ones to choose from.
@@ -33,7 +34,7 @@ func (c *Card) Fields() (chosen, offered []Field) {
 	}
 	convert := func(list []fields.Field) (all []Field) {
 		for _, f := range list {
-			all = append(all, Field{f.Name, f.Key, f.Value, func() string { return b.fix(f) }})
+			all = append(all, Field{f.Name, f.Key, f.Value, func() (string, string) { return b.fix(f) }})
 		}
 		return all
 	}
@@ -125,8 +126,20 @@ func (b *builder) edited(state link.State, edits link.Pairs) (link.State, error)
 	return b.changed(state, changes)
 }
 
-// fix is [Field.Fix]. It asks the card's own question, so the rules of a service count too.
-func (b *builder) fix(f fields.Field) string {
+// fix is [Field.Fix].
+func (b *builder) fix(f fields.Field) (value, label string) {
+	value = b.sufficientValue(f)
+	switch {
+	case value == "":
+		return "", ""
+	case b.View == Metadata:
+		return value, brief.SafeWith(value)
+	}
+	return value, brief.FitsWith(value)
+}
+
+// sufficientValue asks the card's own question, so the rules of a service count too.
+func (b *builder) sufficientValue(f fields.Field) string {
 	deletesRemoteData := b.View == Metadata && f.Key != fields.MetadataRetention
 	if !lacksRoom(b.answer.Brief()) || b.View == Sizing || deletesRemoteData {
 		return ""

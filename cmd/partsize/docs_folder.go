@@ -66,7 +66,8 @@ func (f *blockFolder) stat(name string) (info fs.FileInfo, err error) {
 		return nil, err
 	}
 	path := f.root
-	for part := range strings.SplitSeq(filepath.Join(f.base, name), string(filepath.Separator)) {
+	inRoot := filepath.ToSlash(filepath.Join(f.base, name))
+	for part := range strings.SplitSeq(inRoot, "/") {
 		path = filepath.Join(path, part)
 		info, err = os.Lstat(path)
 		if err != nil {

@@ -115,7 +115,7 @@ func TestFigureAgreesWithItsCommand(t *testing.T) {
 				assert.Equal(t, verdictIn(briefOfCommand(t, term, words).Headline), verdictIn(edited.Headline.String()), words)
 
 				now, _ := edited.Fields()
-				if fix := now[i].Fix(); fix != "" {
+				if fix, _ := now[i].Fix(); fix != "" {
 					fixed := briefOfCommand(t, term, slices.Replace(slices.Clone(words), at, at+1, f.Name+"="+fix))
 					assert.True(t, fixed.Status == answer.StatusOK || fixed.Status == answer.StatusUnknown && fixed.IfSteady, "%s: %s", words, fixed.Headline)
 					assert.NotContains(t, fixed.Headline, "deletes", words)
@@ -145,7 +145,8 @@ func TestFixOfAField(t *testing.T) {
 		figure, _, err := figureFolder(t).commandFigure(strings.Fields(c.command), &cardInput{fields: c.field})
 		require.NoError(t, err, c)
 		fields, _ := figure.Cards[0].Fields()
-		assert.Equal(t, c.fix, fields[0].Fix(), c)
+		fix, _ := fields[0].Fix()
+		assert.Equal(t, c.fix, fix, c)
 	}
 }
 

@@ -62,7 +62,7 @@ func cardFields(fields []card.Field) (all []view.CardField) {
 	return all
 }
 
-func (j *job) cardFixes() (fixes view.Pairs) {
+func (j *job) cardFixes() (fixes []view.Action) {
 	figure, err := card.NewFigure(j.variants())
 	j.check()
 	if err != nil {
@@ -70,8 +70,11 @@ func (j *job) cardFixes() (fixes view.Pairs) {
 	}
 	chosen, _ := figure.Cards[0].Fields()
 	for _, f := range chosen {
-		fixes = fixes.With(f.Name, f.Fix())
+		value, label := f.Fix()
 		j.check()
+		if value != "" {
+			fixes = append(fixes, view.Action{Label: label, Act: view.ActFix, Key: f.Name, Value: value})
+		}
 	}
 	return fixes
 }

@@ -16,8 +16,8 @@ const (
 	CardEdits  = "edits"  // their values by name, as a link
 )
 
-// CardFixesPanel has, by the name of a field, a value that suffices alone. Its request is that of [CardPanel].
-var CardFixesPanel = Panel[Pairs]{Name: "card-fixes", Background: true}
+// CardFixesPanel has up to one fix for each field, whose name is its Key. Its request is that of [CardPanel].
+var CardFixesPanel = Panel[[]Action]{Name: "card-fixes", Background: true}
 
 // CardField is an input of a card. Name is KEY or TOPIC:KEY, with any name for the key.
 type CardField struct{ Name, Key, Value string }

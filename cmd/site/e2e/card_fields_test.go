@@ -52,7 +52,7 @@ func TestCardWithFieldsAnswersLikeItsCommand(t *testing.T) {
 			}
 			const places = `$$(".card-fields input").map((field) => field.getBoundingClientRect().top)`
 			agrees("3MB/s", "7d")
-			f.waitText(".card-fix", "1.9MB/s")
+			f.wait(`$$(".card-fix").length === 2`)
 			before := eval[[]float64](f, places)
 			require.Len(t, before, 2)
 

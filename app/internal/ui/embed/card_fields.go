@@ -42,7 +42,7 @@ func (c *Card) renderChosen(p *ui.Page, r view.Request, isCurrent, isInvalid boo
 	if c.shown == nil {
 		return nil
 	}
-	var fixes view.Pairs
+	var fixes []view.Action
 	if isCurrent {
 		if result := store.Use(p.Store, view.CardFixesPanel, r); result.Data != nil && !result.Stale {
 			fixes = *result.Data
@@ -58,22 +58,20 @@ func (c *Card) renderChosen(p *ui.Page, r view.Request, isCurrent, isInvalid boo
 		}
 		like := cmp.Or(ui.If(isFactor(f), view.FactorKey), f.Key)
 		input := ui.Input(id, f.Name, text, ui.LikeAttribute, like, "aria-invalid", ui.Bool(isInvalid && isSuspect), "title", f.Name)
-		fields = append(fields, ui.El("div", ui.Attrs{"data-focus-after", id}, ui.El("label", ui.El("span", label), input), fixButton(f, label, fixes.Get(f.Name))))
+		fields = append(fields, ui.El("div", ui.Attrs{"data-focus-after", id}, ui.El("label", ui.El("span", label), input), fixButton(f, label, fixes)))
 	}
 	return ui.El("div.card-fields.chosen-fields", fields, openLink(p, c.shown.Link))
 }
 
 func isFactor(f view.CardField) bool { return f.Key == store.PerTopic && view.IsFactor(f.Value) }
 
-func fixButton(f view.CardField, label, value string) any {
-	if value == "" {
-		return nil
+func fixButton(f view.CardField, label string, fixes []view.Action) any {
+	for _, fix := range fixes {
+		if fix.Key == f.Name {
+			return ui.Button(".card-fix", fix, "aria-label", label+": "+fix.Label)
+		}
 	}
-	text := fmt.Sprintf("Fits with %s", value)
-	if f.Key == view.MetadataRetention {
-		text = fmt.Sprintf("Safe with %s", value)
-	}
-	return ui.Button(".card-fix", view.Action{Label: text, Act: view.ActFix, Key: f.Name, Value: value}, "aria-label", label+": "+text)
+	return nil
 }
 
 // TopicOf returns the topic that a field names, or "".

@@ -13,7 +13,7 @@ import (
 
 // Heights of the live calculator. A plan's is for a column of 640 pixels, and a partition's also fits a phone.
 const (
-	planHeight      = 1240
+	planHeight      = 1264
 	topicHeight     = 42
 	changeHeight    = 300
 	fixHeight       = 80

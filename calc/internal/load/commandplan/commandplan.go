@@ -163,7 +163,8 @@ func addRow(d *planfile.Document, name string) *planfile.Row {
 	}
 	i := fields.RowOf(*d, row.Label())
 	if i < 0 {
-		i, d.Topics = len(d.Topics), append(d.Topics, row)
+		i = len(d.Topics)
+		d.Topics = append(d.Topics, row)
 	}
 	return &d.Topics[i]
 }
@@ -172,7 +173,8 @@ func addRow(d *planfile.Document, name string) *planfile.Row {
 func (c converter) ofFiles(s *scenario.Scenario) (d planfile.Document) {
 	if c.saved != nil {
 		d = fields.WithDiskPerBroker(*c.saved)
-		d.Topics, c.FromFiles = slices.Clone(d.Topics), len(d.Topics)
+		d.Topics = slices.Clone(d.Topics)
+		c.FromFiles = len(d.Topics)
 		return d
 	}
 	if len(s.Files) == 0 {
