@@ -170,6 +170,9 @@ func (r *reply) ask() (err error) {
 		if baseline == nil {
 			r.drawn = r.leadingAnswer(detail)
 		}
+		if r.drawn.Brief().Headline == r.said.Brief().Headline { // the status must be that of the placement which it names
+			r.said = r.drawn
+		}
 	}
 	return err
 }

@@ -241,7 +241,17 @@ func (t *Topic) fullAt() calc.Millis {
 	if outcome.Predicting(t.answer).Disk == nil {
 		return calc.Never
 	}
-	return t.answer.Disk.Full.At
+	at, dir, span := t.placed.FullAt, t.placed.Dir, t.placed.Span
+	if !t.Scenario.IsCompared() || at == calc.Never || at < 2*span || at != usage.FirstAt(dir.Series, dir.Size, span) {
+		return t.answer.Disk.Full.At
+	}
+	// A comparison has the time of its cluster, whose curve a figure draws below this headline.
+	if at < calc.Day {
+		var filling cluster.Dir
+		filling.High, filling.Size = dir.Series, dir.Size
+		at += timeInInterval(&filling, at, span)
+	}
+	return at
 }
 
 // judge adds the bars, and returns the verdict on the disks.
