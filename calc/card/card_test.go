@@ -151,7 +151,7 @@ func TestUnusualAnswers(t *testing.T) {
 		"disk=10GiB&produce=1MiB/s": "full after",
 		"disk=10GiB":                "Writes above",
 		"view=sizing&for=brokers&disk=1GB&produce=1MB/s":                    "does not fit",
-		"view=service&service=ibm-event-streams&retention.bytes=1GiB":       "The result is unknown without the size of the storage",
+		"view=service&service=ibm-event-streams&retention.bytes=1GiB":       "IBM Event Streams reserves 1.56 GiB for this topic",
 		"view=cluster&c-brokers=60&c-topics=a,600,3,1MB/s,even,&horizon=1d": "The data fits",
 		"view=tiered&remote.storage.enable=true&disk=1GiB&produce=1MiB/s":   "the disk is full after",
 	} {

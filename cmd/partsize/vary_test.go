@@ -111,7 +111,7 @@ func TestRenderDrawsTheQuestionOfAPlan(t *testing.T) {
 		{"name": "clicks", "produce": "20MB/s", "partitions": 24, "replication.factor": 3, "settings": {"retention.ms": "7d"}}]}`
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "plan.json"), []byte(plan), 0o644))
 	out, messages, _ := runScript(t, dir, "partsize render plan.json vary=retention:7d,1d --format md")
-	assert.Regexp(t, `"Each broker needs 7\.9\d.TB.*"Each broker needs 1\.1\d.TB`, out, messages)
+	assert.Regexp(t, `"Each broker needs 7\.9\d.TB.*\n.*"Each broker needs 1\.1\d.TB`, out, messages)
 	_, messages, _ = runScript(t, dir, "partsize render plan.json --view log")
 	assert.Contains(t, messages, "clicks")
 }
