@@ -78,7 +78,7 @@ func TestComparedClustersHaveTheFiguresOfEachSide(t *testing.T) {
 		"topic-2:retention=3d":   "The change deletes records of topic-2.",
 		"retention.bytes=1GB":    "The change deletes records",
 		"retention.bytes=50GB":   "the size limit deletes nothing",
-		"retention=14d disk=1GB": "The data does not fit",
+		"retention=14d disk=1GB": "The change does not fit",
 	} {
 		b := comparedClusters(t, baseline, change)
 		assert.Contains(t, b.Headline, says, change)
@@ -134,7 +134,7 @@ func TestFixesOfComparedClustersMeasureTheirLossAgainstTheBaseline(t *testing.T)
 		isOffered, cut bool // about the fix with a shorter retention
 	}{
 		{"10TB", "orders:retention=30d clicks:retention=7d", true, false}, // it is still longer than today's
-		{"10TB", "retention=14d", false, false},                           // it would cut one topic so that the other keeps more
+		{"10TB", "retention=14d", true, false}, // both topics keep more than today
 		{"10TB", "orders:throughput=12MB/s clicks:throughput=6MB/s", true, true},
 		{"6TB", "retention=8d", true, true}, // the baseline does not fit either
 	} {
@@ -204,7 +204,7 @@ func TestAChangeThatNamesOneTopicKeepsItsEffectOnTheOthers(t *testing.T) {
 		for change, says := range map[string]string{
 			"retention=1d clicks:retention=2d":                   "The change deletes records of orders",
 			"retention.bytes=10GB clicks:retention.bytes=-1":     "The change deletes records of orders",
-			"retention=14d clicks:retention=2d":                  "The data does not fit",
+			"retention=14d clicks:retention=2d": "is full",
 			"growth=20%/month horizon=365d clicks:retention=12h": "is full",
 		} {
 			a := ask(t, baseline, answer.Compare{With: baseline.With(nil, pairs(change)...)})
@@ -263,12 +263,12 @@ func TestAChangeOfASelectedTopicReachesNoOther(t *testing.T) {
 	}
 }
 
-func TestWhatTheDisksNeedAtLeastLeadsWithoutTheAgeOfALog(t *testing.T) {
+func TestTheVerdictLeadsWithoutTheAgeOfALog(t *testing.T) {
 	t.Parallel()
 	const topics = "orders:topic.size=700GB users:topic.size=20GB users:cleanup.policy=compact retention=7d partitions=6 replicas=3 brokers=3 disk=500GB"
 	b := comparedWith(t, answer.Input{Settings: pairs(topics)}, "orders:retention=14d").Brief()
 	assert.Equal(t, answer.StatusUnknown, b.Status)
-	assert.Contains(t, b.Headline, "needs at least 9")
+	assert.Contains(t, b.Headline, "reaches 95 %, if today's usage is steady")
 	assert.True(t, slices.ContainsFunc(b.Gaps, func(g answer.Gap) bool { return strings.HasSuffix(g.Setting, "oldest.record") }), b.Gaps)
 }
 

@@ -91,7 +91,7 @@ func TestAFixOfTheDiskIsPerVolume(t *testing.T) {
 			return ask(t, loadAny(topic+disk), changeOf(ordersKeptFor(24, 1, ""), ordersKeptFor(24, 5, "")))
 		},
 	} {
-		fixes := askWith("disk=100GB").Brief().Fixes
+		fixes := slices.DeleteFunc(askWith("disk=100GB").Brief().Fixes, func(f answer.Fix) bool { return !strings.HasPrefix(f.Settings[0], "disk=") })
 		require.NotEmpty(t, fixes, name)
 		assert.Regexp(t, `^disk=36\dGB$`, fixes[0].Settings[0], name)
 		fixed := askWith(fixes[0].Settings[0])

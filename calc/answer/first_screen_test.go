@@ -141,7 +141,7 @@ func TestAFixAboveTheBaselineDeletesNothing(t *testing.T) {
 	t.Parallel()
 	today := load("topic.produce=20MB/s retention.ms=2d partitions=6 replication.factor=3 brokers=6 disk=3TB")
 	fixes := ask(t, today, answer.Compare{With: today.With(nil, pairs("retention.ms=4d")...)}).Brief().Fixes
-	require.Contains(t, fmt.Sprint(fixes), "retention.ms=65h")
+	require.Contains(t, fmt.Sprint(fixes), "retention.ms=66h")
 	for _, fix := range fixes {
 		assert.False(t, fix.DeletesRecords, fix.Settings)
 	}

@@ -179,6 +179,6 @@ func TestAFixOfAComparisonIsMeasuredAgainstItsBaseline(t *testing.T) {
 	t.Parallel()
 	s := load("topic.produce=20MB/s replication.factor=3 retention.ms=2d brokers=6 disk=3TB")
 	fixes := ask(t, s, answer.Compare{With: s.With(nil, pairs("retention.ms=4d")...)}).Brief().Fixes
-	assert.Contains(t, fmt.Sprint(fixes), "retention.ms=65h")
+	assert.Contains(t, fmt.Sprint(fixes), "retention.ms=66h")
 	assert.False(t, slices.ContainsFunc(fixes, func(f answer.Fix) bool { return f.DeletesRecords }))
 }

@@ -65,3 +65,10 @@ func (c *Cluster) namesInChange(t cluster.TopicChange) bool {
 	hasOwnFactor := link.Pairs(c.Factors()).Get(t.Name+":throughput") != ""
 	return t.Was == nil || t.Log != t.Old || hasOwnFactor || !cluster.IsRescaled(t.Topic)
 }
+
+// isFaultOfChange reports whether a finding needs a fix beside the verdict on a change. One that the topic has today does not, and neither
+// does a log above its size limit, as long as the disks hold it.
+func (t *Topic) isFaultOfChange(f *why.Finding) bool {
+	isOld := slices.ContainsFunc(t.baseline.Why().Findings(), func(old *why.Finding) bool { return old.Warn && old.ID == f.ID })
+	return f.Problem().Kind != remedy.Fault || f.Rank < brief.Warning || !isOld && !f.IsAboveLimit()
+}

@@ -319,7 +319,7 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 	if tight := answer.TightDisk(); isPlanned && tight != nil { // a longer horizon would fix nothing
 		toFix = tight
 	}
-	if t.baseline != nil && t.Worst.Size > 0 && toFix != nil && toFix.IsAboveLimit() { // the disk holds the excess
+	if t.baseline != nil && t.Worst.Size > 0 && toFix != nil && !t.isFaultOfChange(toFix) {
 		toFix = nil
 	}
 	if outcome.KeysAssumed(t.answer) { // no simulation can verify a fix
