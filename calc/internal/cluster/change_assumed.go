@@ -115,6 +115,9 @@ func (b *Baseline) needsPartitions(d *Description, c continuation) (atMost calc.
 	if c.isSame || !c.past.sizeTyped || c.past.size == nil || !c.past.unset.partitions {
 		return 0, false
 	}
+	if hasKey(b.d.settingsOf(c.past.Topic), "partition.size") { // the size of each does not depend on their number
+		return 0, false
+	}
 	old, now := b.d.TopicInput(c.past.Topic), d.TopicInput(c.now)
 	isChanged := func(key string) bool {
 		before, _ := old.KafkaValue(key)

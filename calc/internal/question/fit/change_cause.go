@@ -3,6 +3,9 @@ package fit
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/question/remedy"
+	"github.com/partsize/partsize/calc/internal/question/why"
+
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"

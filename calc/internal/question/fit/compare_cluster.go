@@ -86,7 +86,12 @@ func (c *Cluster) withoutUnchanged(faults []brief.Entry, w brief.Words) []brief.
 	if c.Baseline == nil || !slices.ContainsFunc(faults, isWarning) {
 		return faults
 	}
-	old := Faults(Suspects(c.Baseline.input.Description), len(c.Baseline.Cluster.Brokers), c.Units)
+	remaining := c.sides()
+	suspects := slices.DeleteFunc(Suspects(c.Baseline.input.Description), func(s Suspect) bool { // only the largest are examined in full
+		_, remains := remaining[s.Name]
+		return !remains
+	})
+	old := Faults(suspects, len(c.Baseline.Cluster.Brokers), c.Units)
 	for i, e := range faults {
 		if isWarning(e) && slices.ContainsFunc(old, func(other brief.Entry) bool { return w.Sentences(other.Says) == w.Sentences(e.Says) }) {
 			faults[i].Rank, faults[i].Fixes = brief.Detail, nil
