@@ -48,6 +48,10 @@ func (b *Brief) writeHeadline(causes []Part) {
 	}
 	if b.IfSteady() {
 		h.condition = ifSteady{}
+		if premise, ok := h.finding.Premise.(Assuming); ok { // the others have their own line
+			premise.Values = premise.Decisive
+			h.finding.Premise = premise
+		}
 		h.joinReassignment()
 	}
 	if _, isOpen := h.finding.Fact.(despite); isOpen { // the cause would read as that of the gap
