@@ -80,6 +80,10 @@ func (t *Transition) rises(capacity units.Bytes, dirs int) bool {
 	if t.Today.Size > 0 && capacity == t.Today.Capacity && t.Highest.Size > 0 {
 		ceiling = units.Bytes(intmath.MulDiv(int64(ceiling), int64(t.Highest.Size), int64(t.Today.Size)))
 	}
+	if t.Overshoots() && t.HighestAt() == 0 {
+		// Within one interval, the logs that grow count with their end, and those that shrink with their start.
+		ceiling = intmath.Add(ceiling, ceiling/100)
+	}
 	return t.Highest.Peak > ceiling
 }
 
@@ -161,22 +165,22 @@ func (t *Transition) SettlesAt() units.Millis {
 	series := Series(t.Highest.Series)
 	steady := series.From(int(cmp.Or(steadyFrom, t.evaluation.Horizon/2)/t.Span) + 1)
 	least, most := slices.Min(steady), slices.Max(steady)
-	margin := max(most/100, t.Highest.Peak/500) // the peaks of the partitions coincide in other ways on the way
+	margin := max(most/100, t.Highest.Peak/500)
+	// The height of a peak depends on how many partitions happen to peak together, also long after the usage has settled.
+	chance := max(margin, min(t.Today.Swing, most/20))
 	// A log that has settled may be drawn flat at its peak, so the dips of its segments are missing from that range.
 	dips := max(units.Bytes(intmath.Mul(int64(t.Today.Swing), 3)), most/20)
-	at := intervalsUntilWithin(series, least-dips, intmath.Add(most, margin))
+	at := intervalsUntilWithin(series, least-dips, intmath.Add(most, chance))
 	// The usage comes near that range a little before it stops falling or rising.
 	switch {
 	case at == 0 && series[0] >= most-t.tolerance():
 	case at > 0 && series[at-1] > most:
-		for series.At(at) > max(series.At(at+1), most) {
+		for series.At(at) > min(max(series.At(at+1), most), most+margin) {
 			at++
 		}
 	default:
 		rise := most - slices.Min(series[:max(at, 1)])
-		// The highest peak needs many partitions to coincide, which may take much longer than the rise.
-		near := max(most-max(margin, min(t.Today.Swing, most/20)), least-2*margin)
-		for series.At(at) < near {
+		for series.At(at) < max(most-chance, least-2*margin) {
 			at++
 		}
 		slowest := rise / units.Bytes(4*max(at, 1)) // below a quarter of the pace so far, only segments are filling
