@@ -32,6 +32,7 @@ package answer
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -58,7 +59,7 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 		asked.in = s.in.AskedOf(service.ID)
 		s = &asked
 	}
-	if size, ok := q.(Size); ok && size.Baseline != nil {
+	if size, ok := q.(Size); ok && (size.Baseline != nil || size.needsToday(s)) {
 		return size.solveChange(ctx, s)
 	}
 	if size, ok := q.(Size); ok && s.link != nil {
@@ -160,14 +161,15 @@ type Answer struct {
 	plan    func() *solver.Plan  // may be nil
 	storage func() []solver.Line // may be nil
 
-	sharedVolume    string      // a warning for exports; see [job.doubtSharedVolume]
-	failsAtUpperEnd bool        // a disk fills up only at the upper end of the measured traffic
-	overQuota       bool        // the upload quota fills the disks, which no figure shows
-	othersGrowUntil calc.Millis // as in [scenario.Topic]
-	shortenedTo     []calc.Pair // the planned values of the keys in shortened, which may be from files
-	shortened       []calc.Pair // as in [Brief]; set by draft
-	namedLosses     []calc.Pair // those of shortened that the draft names before it becomes a comparison
-	paused          []string    // topics that must not get their solved retention yet
+	sharedVolume    string       // a warning for exports; see [job.doubtSharedVolume]
+	failsAtUpperEnd bool         // a disk fills up only at the upper end of the measured traffic
+	overQuota       bool         // the upload quota fills the disks, which no figure shows
+	othersGrowUntil calc.Millis  // as in [scenario.Topic]
+	shortenedTo     []calc.Pair  // the planned values of the keys in shortened, which may be from files
+	shortened       []calc.Pair  // as in [Brief]; set by draft
+	namedLosses     []calc.Pair  // those of shortened that the draft names before it becomes a comparison
+	factor          *json.Number // of a solved throughput, or nil
+	paused          []string     // topics that must not get their solved retention yet
 
 	topic      *fit.Topic      // of a [Partition]
 	judged     *fit.Topic      // the same, or the new side of a [Compare]

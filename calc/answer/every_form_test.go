@@ -235,3 +235,33 @@ func TestOldSegmentsOutlastAChangeInEveryForm(t *testing.T) {
 		}
 	}
 }
+
+// A solved disk holds what the comparison with it has to hold: the replicas that stay where they are, and the observed growth.
+func TestASolvedDiskHoldsInEveryForm(t *testing.T) {
+	t.Parallel()
+	drawn := drawFluidCluster(rand.New(rand.NewPCG(3, 4)))
+	for _, form := range clusterForms {
+		if !form.isUsage && form.files == nil {
+			continue // nothing was measured
+		}
+		baseline, files := form.enter(form.describable(drawn))
+		for _, growth := range []string{"", " disk.growth=2GB/d"} {
+			const changes = "brokers=6 throughput=1.5x"
+			today := answer.Load(answer.Input{Files: files, Settings: pairs(baseline + growth)})
+			a := ask(t, today.With(nil, pairs(changes)...), answer.Size{For: "disk", Baseline: today, AnswerOnly: true})
+			b := change(t, baseline+growth, changes+" disk="+a.Plan().Solved[0].Value, files...)
+			assert.NotEqual(t, "fails", b.Status, form.name+growth)
+			assert.Equal(t, "ok", barOf(t, b, "After").Status, form.name+growth)
+			assert.Equal(t, growth == "", shareAfter(b) > 0.75, form.name+growth)
+		}
+	}
+}
+
+func TestEveryFormGetsTheSameKindsOfFixes(t *testing.T) {
+	t.Parallel()
+	drawn := drawFluidCluster(rand.New(rand.NewPCG(5, 6)))
+	for _, form := range clusterForms {
+		baseline, files := form.enter(form.describable(drawn))
+		assert.Regexp(t, `^\[{\[throughput=1\.[23]\d?x\].*\[disk=.*\[brokers=`, fmt.Sprint(change(t, baseline, "throughput=1.6x", files...).Fixes), form.name)
+	}
+}

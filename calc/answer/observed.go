@@ -99,7 +99,7 @@ func (j *job) askWithRange(q Question) (*Answer, error) {
 			if len(c.Groups) > 0 {
 				j.addUnread(&d, q, a)
 			}
-			addObserved(&d, new(scan.Lender).Logs(c, j.in.Inventory, j.in.Settings).Observed(free), j.in.KeepsReplicas())
+			addObserved(&d, new(scan.Lender).Logs(c, j.in.Inventory, j.in.Settings).Observed(free), j.in.KeepsReplicas() || j.in.IsCompared())
 			return d
 		}
 	}

@@ -127,7 +127,7 @@ func (c change) solve(q Size) (*Answer, error) {
 	if p == nil || p.Solved == nil {
 		return a, c.ctx.Err()
 	}
-	solved, course, err := c.compare(c.after.With(nil, p.Solved...), Cluster{Seeds: q.Seeds, AnswerOnly: true})
+	solved, course, err := c.compare(c.after.With(nil, c.shortest(q, a, p.Solved)...), Cluster{Seeds: q.Seeds, AnswerOnly: true})
 	if err != nil {
 		return nil, err
 	}
@@ -136,7 +136,7 @@ func (c change) solve(q Size) (*Answer, error) {
 	a.draft = func() brief.Draft {
 		d := draft()
 		solved.disks.AddToSolution(&d, a.namedLosses)
-		solved.disks.AddGrowthToSolution(&d)
+		solved.disks.AddGrowthToSolution(&d, q.For == solver.Disk || q.For == solver.Brokers)
 		a.shortened = link.Override(solved.disks.ShortenedSinceToday(), a.shortened)
 		return d
 	}

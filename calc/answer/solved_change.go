@@ -1,14 +1,26 @@
 package answer
 
 import (
+	"cmp"
 	"context"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
 
 	"github.com/partsize/partsize/calc/internal/question/solver"
 )
 
+// needsToday reports whether a question replaces the disks on which disk.growth was observed. It is then a change of them.
+func (q Size) needsToday(s *Scenario) bool {
+	isHardware := q.For == solver.Disk || q.For == solver.Brokers
+	isMeasured := s.in.HasMeasuredSizes() || s.in.DiskUsed() != ""
+	return isHardware && isMeasured && s.in.Goals.Growth > 0 && s.in.Given(string(q.For)) != nil && !s.in.IsCompared() && s.in.Document == nil && s.link == nil
+}
+
 // solveChange answers a [Size] with a Baseline, as it does for a plan with both sides.
 func (q Size) solveChange(ctx context.Context, changed *Scenario) (*Answer, error) {
-	today := q.Baseline
+	today := cmp.Or(q.Baseline, changed)
 	q.Baseline = nil
 	if err := today.in.NeedsToday(); err != nil {
 		return nil, (&job{ctx, today}).refuse(err)
@@ -22,4 +34,15 @@ func (q Size) solveChange(ctx context.Context, changed *Scenario) (*Answer, erro
 	}
 	changed = &Scenario{in: changed.in.ReachingSomeTopic(today.in).ForSolving(string(q.For), q.Topic), progress: changed.progress}
 	return change{ctx: ctx, before: today, after: changed}.solve(q)
+}
+
+// shortest returns the settings of a solution, or one factor if that says the same as a throughput for each topic.
+func (c change) shortest(q Size, a *Answer, solved []calc.Pair) []calc.Pair {
+	factor := a.factor
+	isNewRate := func(p calc.Pair) bool { return notation.IsLoad(p) && !slices.Contains(c.before.in.Settings, p) }
+	hasOwnRates := c.after.in.Factors() != nil || slices.ContainsFunc(c.after.in.Settings, isNewRate)
+	if factor == nil || len(solved) < 2 || q.Topic != "" || q.Leading || hasOwnRates || c.after.in.Document != nil {
+		return solved
+	}
+	return []calc.Pair{{Key: "topic.produce", Value: factor.String() + "x"}}
 }

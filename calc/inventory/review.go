@@ -121,6 +121,13 @@ func (inv *Inventory) shadowed(use Use) (all []Notice) {
 		if synonym == nil || slices.ContainsFunc(use.Overrides, func(p calc.Pair) bool { return p.Key == row.Key }) {
 			continue
 		}
+		lacksIt := func(t Topic) bool {
+			_, isListed := t.Setting(row.Key)
+			return !isListed && slices.ContainsFunc(t.Settings, func(s Setting) bool { return s.Origin == kafkaconf.OriginUnclear })
+		}
+		if slices.ContainsFunc(topics, lacksIt) { // every topic would list a value of the brokers
+			continue
+		}
 		for i := range topics {
 			if s, ok := topics[i].Setting(row.Key); ok && s.Origin == kafkaconf.OriginUnclear {
 				all = append(all, Notice{Place: s.Place, Effect: kafkaconf.Harmless, Text: fmt.Sprintf(

@@ -8,7 +8,9 @@ import (
 	"io"
 	"os"
 	"slices"
+	"strings"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/fleet"
@@ -165,6 +167,10 @@ func (t *terminal) exportChange(source *inputFlags, baseArgs, changes []string, 
 		}
 	}
 	in.KafkaDefaults = true // a service's defaults are not a change
+	restated, _ := splitArguments(changes)
+	if name := onlyTopicOf(restated); in.Topic == "" && name != "" && needsTopic(answer.Load(in)) {
+		in.Topic = name
+	}
 	before, after := t.changedTopic(source, &in, changes)
 	if len(changes) == 0 {
 		before = nil
@@ -175,7 +181,6 @@ func (t *terminal) exportChange(source *inputFlags, baseArgs, changes []string, 
 		unchanged = unchanged && o.Text == "" && len(o.Warnings) == 0
 		return o
 	}
-	restated, _ := splitArguments(changes)
 	change := answer.Change{Before: before, After: after, Restated: restated, FromDefaults: fromDefaults, Write: write}
 	o, err := answer.Export(context.Background(), change, format)
 	t.endProgress()
@@ -197,6 +202,25 @@ func (t *terminal) exportChange(source *inputFlags, baseArgs, changes []string, 
 		o.Warnings = append(o.Warnings, "No topic or broker setting differs from the baseline. Add key=value changes, or use --from-defaults.")
 	}
 	return t.writeExport(o)
+}
+
+// onlyTopicOf returns the topic that all settings name, or "".
+func onlyTopicOf(settings []calc.Pair) (topic string) {
+	for _, p := range settings {
+		name, _, isNamed := strings.Cut(p.Key, ":")
+		if !isNamed || topic != "" && name != topic {
+			return ""
+		}
+		topic = name
+	}
+	return topic
+}
+
+// needsTopic reports whether a scenario has several topics to select from.
+func needsTopic(s *answer.Scenario) bool {
+	_, err := s.Topic(context.Background())
+	invalid, ok := errors.AsType[*answer.Invalid](err)
+	return ok && invalid.NeedsTopic
 }
 
 // createsTopics reports whether a plan has a topic that neither runs nor has a declaration. selected is "" for any topic.

@@ -23,6 +23,11 @@ func (t *terminal) changedTopic(source *inputFlags, in *answer.Input, changes []
 	if inv := after.Inventory(); in.Topic == "" || len(inv.Topics)+len(inv.Rates) > 0 || source.hasDescription() {
 		return before, after
 	}
+	unselected := *in
+	unselected.Topic = ""
+	if needsTopic(answer.Load(unselected)) { // several topics were typed
+		return before, after
+	}
 	in.Settings = append([]calc.Pair{{Key: "topic.name", Value: in.Topic}}, in.Settings...)
 	in.Topic = ""
 	return t.changed(source, *in, changes)

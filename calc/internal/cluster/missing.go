@@ -40,7 +40,12 @@ func (o *omission) add(t *Topic, atMost calc.Bytes) {
 func (o *omission) gap(d *Description) gap.Gap {
 	g := gap.Gap{Missing: fmt.Sprintf("%s of %s", o.what, TopicList(o.topics)), Of: o.topics[0], About: gap.Usage, AtMost: o.atMost % unbounded}
 	g.Small = o.keepSize == len(o.topics)
+	if g.Small {
+		g.If = "if the brokers' default retention is limited" //text:yes
+	}
 	switch {
+	case g.Small && d.change != nil && len(o.topics) < len(d.Topics): // one step for all, which replaces no topic's own value
+		g.Next = gap.Set("", "log.retention.ms=TIME")
 	case o.settings == nil:
 		g.Next = gap.Advise("kafka-log-dirs.sh for all brokers")
 	case len(o.topics) < len(d.Topics):
@@ -129,6 +134,13 @@ func Missing(d *Description, ofDisks bool) (gaps []gap.Gap) {
 // retention would explain the same size.
 func (d *Description) keepsMeasuredSize(t *Topic) bool {
 	return t.size.Applies() && t.size.Source == measured.FromSize && t.size.DefaultRetention && !d.TopicInput(t).IsSet("retention.ms")
+}
+
+// DefaultRetentionDecides reports whether the size of some topic follows from a retention time that nobody has specified.
+func DefaultRetentionDecides(d *Description) bool {
+	return slices.ContainsFunc(d.Topics, func(t Topic) bool {
+		return d.isWritten(&t) && !d.TopicInput(&t).IsSet("retention.ms") && LogOf(d, &t).Delete && !d.keepsMeasuredSize(&t)
+	})
 }
 
 // skipsBursts reports whether a step raises the throughput of a topic with bursts, which stay as they are.

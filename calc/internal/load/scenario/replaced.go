@@ -1,6 +1,11 @@
 package scenario
 
-import "github.com/partsize/partsize/calc/internal/parse/notation"
+import (
+	"strconv"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
+)
 
 // Entered reports whether the user has typed a setting. If it was typed twice, as when a fix is appended to a command, replaced is
 // the first value.
@@ -21,4 +26,21 @@ func (s *Scenario) Entered(key string) (replaced string, isTyped bool) {
 		return values[0], true
 	}
 	return "", values != nil
+}
+
+// ReplacedRetentions returns the running topics whose own retention time a typed one for all topics replaces. It may have been meant as
+// the brokers' default.
+func (s *Scenario) ReplacedRetentions() (topics []string) {
+	typed := calc.Pair{Key: "retention.ms", Value: valueOf(s.Settings, "retention.ms")}
+	wanted, err := calc.ParseMillis(typed.Value)
+	if err != nil || len(s.Inventory.Sizes) == 0 {
+		return nil
+	}
+	for i := range s.Inventory.Topics {
+		t := &s.Inventory.Topics[i]
+		if value, _ := valueInFile(t, typed.Key); value != "" && value != strconv.FormatInt(int64(wanted), 10) {
+			topics = append(topics, t.Name)
+		}
+	}
+	return topics
 }

@@ -35,6 +35,8 @@ type Gap struct {
 	IfSteady bool
 	// OfToday reports that Next is a setting of the baseline of a comparison, and not of its change.
 	OfToday bool
+	// If is a condition under which the verdict holds despite a Small gap, or "". A steady usage implies it.
+	If string
 	// HasFix reports that a fix of the answer has the missing value. The gap still withholds an all-clear, but nobody is asked for it.
 	HasFix bool
 	// Says, if not empty, is a sentence that names the gap below the headline, whatever the status is.

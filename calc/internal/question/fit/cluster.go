@@ -87,6 +87,9 @@ func (c *Cluster) Draft() brief.Draft {
 	d.Assumed = slices.DeleteFunc(d.Assumed, func(a calc.Assumption) bool { // the headline says so
 		return a.Key == "topic.produce" || a.Key == "disk" && a.Value == "unlimited"
 	})
+	if c.Baseline != nil && !cluster.DefaultRetentionDecides(c.input.Description) {
+		d.Assumed = slices.DeleteFunc(d.Assumed, func(a calc.Assumption) bool { return a.Key == "retention.ms" })
+	}
 	d.Next = []brief.Step{{Type: "--details", For: "thresholds, replica moves, open files"}}
 	if created := cluster.CreatedOnly(c.input.Description); created != nil {
 		d.Question = Topics(c.Units, c.TypedTopics(), Inputs(created)...) + Brokers(c.Cluster, c.Units)
@@ -155,7 +158,7 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	d.Say(brief.Warning, cluster.MismatchText(c.input.Description, c.Units))
 	_, endless := own.Clause.(brief.Endless)
-	suspects := Suspects(c.input.Description)
+	suspects := c.suspects()
 	for i := range suspects {
 		suspects[i].GrowthNamed = endless
 	}

@@ -40,8 +40,11 @@ func (c *Cluster) AddBaseline(d *brief.Draft, said []calc.Pair) {
 	c.addUnexplainedBaseline(d, before.input.Description, c.input.Description)
 	c.addLosses(d, before, said)
 	if !c.reassigns(before) && c.addsEmptyBrokers(before) {
-		balance := brief.Step{Type: balancedSetting, For: "see the disks after balancing"}
-		d.Add(brief.Entry{Rank: brief.Cause, Causes: []brief.Part{changes.StayEmpty{}}, Next: []brief.Step{balance}})
+		entry := brief.Entry{Rank: brief.Cause, Causes: []brief.Part{changes.StayEmpty{}}, Refutes: brief.ItsCause}
+		if !slices.ContainsFunc(d.Answer().Fixes, onlyBalances) {
+			entry.Next = []brief.Step{{Type: balancedSetting, For: "see the disks after balancing"}}
+		}
+		d.Add(entry)
 	}
 	for _, change := range c.Settings {
 		if topics := c.unreachedBy(change); topics != nil {
@@ -63,6 +66,13 @@ func (c *Cluster) nameChange(d *brief.Draft) {
 	question := explain.Changed{Added: c.addedTopics(before), Settings: c.changedSettings(before), Baseline: d.Words().Say("%s", baseline)}
 	d.Question = question.Phrase(d.Words()).Capital()
 	CompleteQuestion(d, before.Scenario, before.input.Description)
+	if replaced := before.ReplacedRetentions(); replaced != nil {
+		d.Add(brief.Entry{
+			Rank:   brief.Doubt,
+			Alerts: []brief.Part{d.Words().Say("%s replaces today's value of %s", "retention.ms", cluster.TopicList(replaced))},
+			Says:   d.Words().Say("for the brokers' default, use log.retention.ms"),
+		})
+	}
 }
 
 // GrowsAfter returns the simulated time, and whether the usage still grows at its end.
@@ -98,6 +108,24 @@ func (c *Cluster) withoutUnchanged(faults []brief.Entry, w brief.Words) []brief.
 		}
 	}
 	return faults
+}
+
+// suspects returns the topics to check for faults. One that a change does not touch has those of today, even if it gets a retention that
+// Kafka ignores.
+func (c *Cluster) suspects() []Suspect {
+	all := Suspects(c.input.Description)
+	if c.Baseline == nil {
+		return all
+	}
+	for _, t := range c.fromToday().Topics() {
+		if t.IsTouched || t.Log == t.Old || c.hasOwnSettings(t.Name) {
+			continue
+		}
+		if i := slices.IndexFunc(all, func(s Suspect) bool { return s.Name == t.Name }); i >= 0 {
+			all[i] = SuspectOf(c.Baseline.input.Description, t.Was)
+		}
+	}
+	return all
 }
 
 // today returns the settings that a topic has before any change, and so before that of a comparison.
@@ -196,6 +224,9 @@ func (c *Cluster) valueOf(key string, except []string) string {
 	}
 	if key == "brokers" {
 		return strconv.Itoa(len(c.Cluster.Brokers))
+	}
+	if key == "disk" && c.Given(key) == nil && c.Cluster.Disk() > 0 {
+		return c.Units.SettingDown(c.Cluster.Disk())
 	}
 	if _, _, isOfTopic := calc.SettingOf(setting); !isOfTopic || cluster.IsBrokerKey(setting) {
 		return link.Pairs(c.Settings).Get(key)

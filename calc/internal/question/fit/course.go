@@ -3,6 +3,8 @@ package fit
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/wording/changes"
+
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -85,6 +87,9 @@ func (c *Cluster) AddToSolution(d *brief.Draft, said []calc.Pair) {
 	c.nameChange(d)
 	from.addDelta(d)
 	c.addLosses(d, c.Baseline, said)
+	if !from.Reassigns && c.addsEmptyBrokers(c.Baseline) {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: changes.StayEmpty{}})
+	}
 	d.Change = &brief.Change{HasDates: from.hasDates()}
 	d.Add(brief.Entry{Rank: brief.Risk, Clause: from.reassignment()})
 	if full := c.addBars(&brief.Draft{Units: c.Units}); full.Fact != nil { // a search does not follow scheduled changes

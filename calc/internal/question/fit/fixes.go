@@ -106,10 +106,13 @@ func (d Disks) largerDisk(e *usage.Evaluation, worst usage.Case) []brief.Fix {
 }
 
 // moreBrokers proposes the number of brokers that "size" finds, with balanced replicas if that needs clearly fewer. The replicas
-// of a known assignment stay where they are, so there is no such fix for them.
+// of a known assignment stay where they are, unless they are balanced.
 func (d Disks) moreBrokers(e *usage.Evaluation) []brief.Fix {
-	if d.SameBrokers || slices.ContainsFunc(e.Topics, func(t usage.Topic) bool { return t.Assignment != nil }) {
+	if d.SameBrokers {
 		return nil
+	}
+	if slices.ContainsFunc(e.Topics, func(t usage.Topic) bool { return t.Assignment != nil }) {
+		return d.moreBalancedBrokers(e)
 	}
 	most := usage.ReasonableBrokers(len(e.Brokers))
 	var placement []string
@@ -140,6 +143,24 @@ func (d Disks) moreBrokers(e *usage.Evaluation) []brief.Fix {
 		onMore.Effect = fmt.Sprintf("%s with %s partitions", onMore.Effect, retry.Assumed[i].Value)
 	}
 	return []brief.Fix{{Settings: settings, Effect: onMore.Phrase(brief.Words{Units: d.Units}).String()}}
+}
+
+// moreBalancedBrokers is [Disks.moreBrokers] for a change to replicas whose brokers are known. Balanced disks are nearly even, so it tries
+// only the first counts that could hold the data.
+func (d Disks) moreBalancedBrokers(e *usage.Evaluation) []brief.Fix {
+	if d.Again == nil || !d.IsCompared() {
+		return nil
+	}
+	racks := max(len(e.Racks()), 1)
+	least := max(e.EvenBrokers(d.limit().Of(e.Disk())), len(e.Brokers)+1)
+	least = (least + racks - 1) / racks * racks
+	for count := least; count <= min(least+racks, usage.ReasonableBrokers(len(e.Brokers))); count += racks {
+		settings := []string{"brokers=" + strconv.Itoa(count), balancedSetting}
+		if worst, ok := d.fits(d.Again(pairsOf(settings))); ok {
+			return []brief.Fix{{Settings: settings, Effect: fmt.Sprintf("%s after balancing", d.peaksAt(worst))}}
+		}
+	}
+	return nil
 }
 
 // fewestBrokers returns the smallest larger cluster that fits with the placement of an evaluation, or 0. placement has the setting that

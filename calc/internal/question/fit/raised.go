@@ -142,13 +142,19 @@ func (c changeSearch) throughputLever() (l lever) {
 			key = p.Key
 		}
 		rate, err := calc.ParseRate(p.Value)
-		if err != nil || key != "topic.produce" && key != "produce" {
+		if err != nil || key != "topic.produce" && key != "produce" && key != "topic.peak" {
 			continue
 		}
 		r := raise{key: p.Key, wanted: int64(perDay(rate)), round: roundLike(rate, p.Value)}
 		for _, t := range c.Topics() {
 			if t.Was != nil && (isNamed && t.Name == name || !isNamed && t.Produce != t.Was.Produce) {
 				r.today = max(r.today, todaysPart(r.wanted, t))
+			}
+		}
+		if key == "topic.peak" {
+			r.today = r.wanted
+			if old, err := calc.ParseRate(link.Pairs(c.before.Settings).Get(p.Key)); err == nil && old.Records() == rate.Records() {
+				r.today = int64(perDay(old))
 			}
 		}
 		if r.today < r.wanted {

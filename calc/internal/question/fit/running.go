@@ -1,12 +1,14 @@
 package fit
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -55,29 +57,55 @@ func (c *Cluster) observedFill() (at calc.Millis, decides bool) {
 		if delta == nil {
 			at = min(at, timeToGrow(dir.Size-used, c.Goals.Growth))
 		} else {
-			at = min(at, c.fillAfterChange(dir, delta, explained))
+			at = min(at, c.fillAfterChange(dir, explained))
 		}
 	}
-	planned := c.result.Horizon
-	if !cluster.HorizonChosen(c.input.Description) {
-		planned = max(planned, cluster.PlannedTime)
+	return at, at < simulated && at <= GrowthTime(c.input.Description, c.result.Horizon)
+}
+
+// GrowthTime returns the time for which disk.growth must fit.
+func GrowthTime(d *cluster.Description, simulated calc.Millis) calc.Millis {
+	if cluster.HorizonChosen(d) {
+		return simulated
 	}
-	return at, at < simulated && at <= planned
+	return max(simulated, cluster.PlannedTime)
+}
+
+// GrowthPerDir returns what disk.growth adds daily to each log directory after a change. The new ones share what today's gain, unless they
+// stay empty.
+func GrowthPerDir(daily calc.Bytes, d *cluster.Description, disks usage.Cluster) calc.Bytes {
+	today := max(cluster.DeltaOf(d).Start.Dirs, 1)
+	isAssigned := func(t cluster.Topic) bool { return t.Assignment != nil }
+	if disks.DirCount() > today && !disks.Balanced && slices.ContainsFunc(d.Topics, isAssigned) {
+		return daily
+	}
+	return calc.Bytes(intmath.MulDivUp(int64(daily), int64(today), int64(max(disks.DirCount(), 1))))
+}
+
+// diskForGrowth returns the disk that holds a change, and disk.growth for the time to plan for.
+func (c *Cluster) diskForGrowth() []brief.Fix {
+	if c.AnswerOnly || c.placed == nil || c.result.Growing != nil {
+		return nil
+	}
+	until := GrowthTime(c.input.Description, c.result.Horizon)
+	peak := intmath.Add(c.Worst.Peak, measured.PerDay(GrowthPerDir(c.Goals.Growth, c.input.Description, c.Cluster)).In(until))
+	fixes := c.largerDisk(c.placed, usage.Case{Fullest: usage.Fullest{Peak: peak}})
+	for i, fix := range fixes {
+		fix.Settings = written(c.typed("", pairsOf(fix.Settings)))
+		fix.Effect = fmt.Sprintf("stays below %s at that growth", c.limit())
+		fixes[i] = fix.OnlyUntil(until)
+	}
+	return fixes
 }
 
 func timeToGrow(free, daily calc.Bytes) calc.Millis {
 	return calc.Millis(intmath.MulDiv(int64(max(free, 0)), int64(calc.Day), int64(max(daily, 1))))
 }
 
-// fillAfterChange returns when a log directory is full if disk.growth comes on top of a change. The new disks share what today's gain.
+// fillAfterChange returns when a log directory is full if disk.growth comes on top of a change.
 // explained is the part of that growth which the simulation has already.
-func (c *Cluster) fillAfterChange(dir *cluster.Dir, delta *cluster.Delta, explained calc.Bytes) calc.Millis {
-	daily := c.Goals.Growth
-	isAssigned := func(t cluster.Topic) bool { return t.Assignment != nil }
-	staysEmpty := len(c.result.Dirs) > delta.Start.Dirs && !c.Cluster.Balanced && slices.ContainsFunc(c.input.Topics, isAssigned)
-	if !staysEmpty {
-		daily = calc.Bytes(intmath.MulDivUp(int64(daily), int64(max(delta.Start.Dirs, 1)), int64(len(c.result.Dirs))))
-	}
+func (c *Cluster) fillAfterChange(dir *cluster.Dir, explained calc.Bytes) calc.Millis {
+	daily := GrowthPerDir(c.Goals.Growth, c.input.Description, c.Cluster)
 	at := calc.Never
 	for i, level := range dir.High {
 		start := calc.Millis(i) * c.result.Span
@@ -95,13 +123,16 @@ func (c *Cluster) FillsAsObserved() bool {
 	return decides
 }
 
-// AddGrowthToSolution says when disk.growth fills the disks of a solved change. No search counts it.
-func (c *Cluster) AddGrowthToSolution(d *brief.Draft) {
+// AddGrowthToSolution says when disk.growth fills the disks of a solved change, or that the solution includes it.
+func (c *Cluster) AddGrowthToSolution(d *brief.Draft, isIncluded bool) {
 	at, decides := c.observedFill()
 	d.UsesGrowth = at != calc.Never
 	if decides {
 		full := brief.FillsUp{Disk: c.Fullest(), FullAt: brief.FullAt{At: at}}
 		d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Fails, Clause: d.Words().Say("at the observed growth, %s", full)})
+	} else if d.UsesGrowth && isIncluded {
+		until := GrowthTime(c.input.Description, c.result.Horizon)
+		d.Add(brief.Entry{Rank: brief.Risk, Clause: d.Words().Say("that includes %s of the observed growth", until)})
 	}
 }
 
@@ -121,7 +152,10 @@ func (c *Cluster) addObservedGrowth(d *brief.Draft) {
 	verdict := brief.Finding{Verdict: brief.Fit{Status: brief.Fails}, Fact: fact}
 	if c.IsCompared() { // its levels still show what the change itself does
 		cause := d.Words().Say("the levels leave out the growth of %s per day", c.Goals.Growth)
-		d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Fails, Headline: verdict, Causes: []brief.Part{cause}, Refutes: brief.ItsCause | brief.ItsFixes})
+		d.Add(brief.Entry{
+			Rank: brief.Failure, Status: brief.Fails, Headline: brief.Finding{Fact: fact}, Causes: []brief.Part{cause},
+			Fixes: c.diskForGrowth(), Refutes: brief.ItsCause | brief.ItsFixes,
+		})
 		return
 	}
 	_, today := cluster.FullestToday(c.result)

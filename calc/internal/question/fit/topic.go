@@ -346,7 +346,7 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 			entry.Rank = brief.Detail
 		}
 		isUnaffected := f.Note != nil && entry.Rank >= brief.Warning && slices.Contains(t.unchanged, d.Words().Sentences(f.Note))
-		if isUnaffected {
+		if isUnaffected || t.baseline != nil && t.Worst.Size > 0 && !f.CountsFiles() && f.Warn && !t.isFaultOfChange(f) {
 			entry.Rank = brief.Detail
 		}
 		if f == toFix && (!isUnaffected || f.Problem().Kind.IsOfDisk()) { // the verdict still needs its fixes

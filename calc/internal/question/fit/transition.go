@@ -154,6 +154,9 @@ func (f FromToday) addWay(d *brief.Draft) {
 	}
 	if f.WaitingIsEnough() && way.AboveUntil > 0 {
 		above := brief.AboveFor{Limit: d.Limit}
+		if !way.IsJudged && way.Highest.Size != way.Today.Size {
+			above.Highest = brief.Amount{Bytes: way.Highest.Peak, Size: way.Highest.Size}
+		}
 		if f.hasDates() {
 			above.Time = way.AboveUntil - way.AboveFrom
 		}

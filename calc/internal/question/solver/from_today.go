@@ -6,8 +6,10 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -55,4 +57,14 @@ func (s *solver) factorSetting(t *cluster.Topic, prefix string) (setting calc.Pa
 	today := max(during(delta.Topics()[i].Was.Produce, calc.Day), 1)
 	permille := (intmath.MulDiv(during(t.Produce, calc.Day), 10_000, today) + 5) / 10
 	return calc.Pair{Key: prefix + "topic.produce", Value: notation.FactorText(permille, 1000)}, true
+}
+
+// observedGrowth returns what disk.growth adds to a broker of a change in the time to plan for. Only hardware is solved with it, because no
+// setting is known to stop that growth.
+func (s *solver) observedGrowth(a *attempt) calc.Bytes {
+	if s.scenario.Goals.Growth == 0 || cluster.DeltaOf(a.topics) == nil || !s.buysHardware() {
+		return 0
+	}
+	perDir := measured.PerDay(fit.GrowthPerDir(s.scenario.Goals.Growth, a.topics, a.placement.Cluster))
+	return calc.Bytes(intmath.Mul(int64(perDir.In(fit.GrowthTime(a.topics, a.workload.Horizon))), int64(a.placement.FewestDirs())))
 }

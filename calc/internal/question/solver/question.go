@@ -243,7 +243,7 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 	}
 
 	// Today's assignment stays only if the question is about today's brokers. If the user types brokers=6 and only 3 of them have
-	// replicas, the user wants the replicas spread over all 6. There are two exceptions: a plan keeps its placed replicas when brokers
+	// replicas, the user wants the replicas spread over all 6. There are two exceptions: a change keeps its placed replicas when brokers
 	// are added, and balancing starts from today's assignment.
 	existing := cluster.Existing(d)
 	used := map[int32]bool{} // the brokers that have replicas today
@@ -253,7 +253,7 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 		}
 	}
 	_, countTyped := typedValue(typed, "brokers")
-	startsFromToday := s.scenario.KeepsReplicas() || s.template.Balanced
+	startsFromToday := s.scenario.KeepsReplicas() || s.scenario.IsCompared() || s.template.Balanced
 	asksToSpread := countTyped && len(used) != s.brokers && !startsFromToday
 	sameBrokers := s.target != Brokers && len(d.Brokers) == s.brokers
 	keep := sameBrokers && !asksToSpread

@@ -46,8 +46,8 @@ func (b *Brief) writeHeadline(causes []Part) {
 	if b.Change != nil {
 		h.sayAsChange(*b.Change)
 	}
-	if b.IfSteady() {
-		h.condition = ifSteady{}
+	h.condition = b.condition()
+	if h.condition != nil {
 		if premise, ok := h.finding.Premise.(Assuming); ok { // the others have their own line
 			premise.Values = premise.Decisive
 			h.finding.Premise = premise
@@ -102,7 +102,7 @@ func (b *Brief) writeHeadline(causes []Part) {
 func (b *Brief) undecided() (_ Finding, caveat Part) {
 	if b.figureLeads() {
 		own := b.Leading()
-		if !b.IfSteady() && !b.leadsAboveLimit() {
+		if b.condition() == nil && !b.leadsAboveLimit() {
 			own.Verdict = nil
 		}
 		return own, nil

@@ -33,6 +33,17 @@ func (b *Brief) IfSteady() bool {
 	return b.figureLeads() && slices.ContainsFunc(b.Gaps[:b.Deciding], holdsIfSteady)
 }
 
+// condition returns what the verdict holds under despite the gaps that can turn it, or nil.
+func (b *Brief) condition() Part {
+	switch {
+	case b.IfSteady():
+		return ifSteady{}
+	case b.Deciding == 1 && b.figureLeads() && b.Gaps[0].If != "":
+		return Text(b.Gaps[0].If)
+	}
+	return nil
+}
+
 // leadsAboveLimit reports whether a comparison exceeds the maximum usage, whatever its gaps add to that.
 func (b *Brief) leadsAboveLimit() bool {
 	verdict, _ := b.Leading().Verdict.(Fit)

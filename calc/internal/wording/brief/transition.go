@@ -33,16 +33,21 @@ func (o OldRecordsStay) Phrase(w Words) Phrase {
 
 // AboveFor is the time that a disk spends above the maximum usage, before it falls without any action.
 type AboveFor struct {
-	Limit Limit
-	Time  calc.Millis // 0 if it is not known
+	Limit   Limit
+	Time    calc.Millis // 0 if it is not known
+	Highest Amount      // empty unless today's data moves to other disks, and the headline has the settled level
 }
 
 // Phrase returns words such as "the usage stays above 80 % for 2 days".
 func (a AboveFor) Phrase(w Words) Phrase {
-	if a.Time == 0 {
-		return w.Say("the usage stays above %s until today's records expire", a.Limit)
+	stays := w.Say("the usage stays above %s", a.Limit)
+	if a.Highest.Size > 0 {
+		stays = w.Say("the usage starts at %s, and stays above %s", format.Share(a.Highest.Bytes, a.Highest.Size), a.Limit)
 	}
-	return w.Say("the usage stays above %s for about %s", a.Limit, format.About(a.Time))
+	if a.Time == 0 {
+		return w.Say("%s until today's records expire", stays)
+	}
+	return w.Say("%s for about %s", stays, format.About(a.Time))
 }
 
 // IfStartsEmpty is the condition of a comparison that lacks today's data of some topics. Topics is "" if the cluster has no others.
