@@ -23,7 +23,7 @@ func TestAChangeHasTheSameFiguresInEveryForm(t *testing.T) {
 	for i, edit := range fluidChanges {
 		drawn := drawFluidCluster(random)
 		for k, form := range clusterForms {
-			isInTurn := (i+k)%testsize.Pick(9, 1) == 0
+			isInTurn := (i+k)%testsize.Pick(7, 1) == 0
 			if !isInTurn || form.isOneTopic && edit.namesTopic {
 				continue
 			}
