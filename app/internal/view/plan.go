@@ -39,6 +39,17 @@ func InstanceOf(options Pairs) *provider.Request {
 	return r
 }
 
+// HasBrokerDisks reports whether an answer about a cluster follows the disks of each broker.
+func HasBrokerDisks(cluster Pairs) bool {
+	instance := InstanceOf(cluster)
+	return instance.Limits().Scope == BrokerStorage && cluster.Get(link.Service) != AllServices && !instance.Service.AlwaysTiered
+}
+
+// ServicesWithDisks returns the [ServiceChoices] on which a change can start from today's disks.
+func ServicesWithDisks(selected string) []Choice {
+	return ServiceChoices(selected, func(s *provider.Service) bool { return HasBrokerDisks(Pairs{{Key: link.Service, Value: s.ID}}) })
+}
+
 // StorageScope says which storage the customer of a service chooses.
 type StorageScope = provider.StorageScope
 

@@ -19,8 +19,8 @@ func TestJobSendTheResult(t *testing.T) {
 	p.press(kb.Escape)
 
 	p.pasteAsFiles(logDirs)
-	p.fill("disk", "2TB")
-	p.fill("topic.produce", "7MB/s")
+	p.fill("today.disk", "2TB")
+	p.fill("topics.0.topic.produce", "7MB/s")
 	p.waitText(curve, "Full after")
 	p.click("#share")
 	p.waitText("#share-no-link", "cannot hold the pasted files")

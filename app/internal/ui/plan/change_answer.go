@@ -47,7 +47,7 @@ func (v *View) summary() []any {
 
 // changeNotices says that a service without disks per broker ignores today's data.
 func (v *View) changeNotices() []view.Notice {
-	if v.change == nil || v.page.Text(link.Service) == "" || hasBrokerDisks(v.plan.Cluster) {
+	if v.change == nil || v.page.Text(link.Service) == "" || view.HasBrokerDisks(v.plan.Cluster) {
 		return nil
 	}
 	return []view.Notice{view.Noticef(view.Warning, "This service has no disks per broker, so the answer starts from empty storage.")}

@@ -10,7 +10,6 @@ import (
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/provider"
 )
 
 // This file has the switch to a change of a running cluster, and the fields of that cluster.
@@ -98,8 +97,7 @@ func (v *View) foldedPairs() []pair {
 
 // goalFields returns the fields that apply to both sides of a change.
 func (v *View) goalFields() []field {
-	hasDisks := func(s *provider.Service) bool { return hasBrokerDisks(view.Pairs{{Key: link.Service, Value: s.ID}}) }
-	fields := slices.Concat(v.serviceFields(view.ServiceChoices(v.page.Text(link.Service), hasDisks)),
+	fields := slices.Concat(v.serviceFields(view.ServicesWithDisks(v.page.Text(link.Service))),
 		[]field{v.maxUsage(), v.survive(), v.horizon(), v.price()})
 	for _, key := range []string{link.ClusterSeed, link.ClusterFiles, link.ClusterMaps} {
 		if v.page.Text(key) != "" {
@@ -107,12 +105,6 @@ func (v *View) goalFields() []field {
 		}
 	}
 	return fields
-}
-
-// hasBrokerDisks reports whether the answer can follow each broker's disks from today.
-func hasBrokerDisks(cluster view.Pairs) bool {
-	instance := view.InstanceOf(cluster)
-	return instance.Limits().Scope == view.BrokerStorage && cluster.Get(link.Service) != view.AllServices && !instance.Service.AlwaysTiered
 }
 
 // changeSettings draws the fold below the topics. Closed, it names the changes in it, or else what it assumes.

@@ -20,7 +20,8 @@ func (v *View) picture() any {
 	case a.Limits != nil:
 		return ui.El("section.plan-picture.padded.svc#picture", v.dimmed("Service limits"), alone, ui.Table(a.Limits))
 	case v.showsCourse():
-		return ui.El("section.plan-picture#picture", v.dimmed("The fullest disk over time"), v.tabs(view.CourseCase), ui.Memo(a.Course, drawCourse))
+		return ui.El("section.plan-picture#picture", v.dimmed("The fullest disk over time"), v.tabs(view.CourseCase),
+			ui.When(drawn.Placement != nil, ui.El("p#case-why", ui.El("span#placed", drawn.Placement))), ui.Memo(a.Course, drawCourse))
 	case len(a.Cases) == 0 && v.change != nil:
 		return v.emptyCourse()
 	case len(a.Cases) == 0:

@@ -101,6 +101,8 @@ func (v *visitor) contradicts(key, value string) bool {
 	switch key {
 	case link.MaxUsage:
 		return number > 100
+	case view.UsedKey: // the placeholder is what the topics alone use
+		return number > 100 || number < leadingNumber(v.field(view.TodayField(key)).attribute("placeholder"))
 	case "compression.ratio":
 		return number < 1
 	case "min.cleanable.dirty.ratio":
@@ -112,7 +114,8 @@ func (v *visitor) contradicts(key, value string) bool {
 	case link.Racks:
 		return number > other("brokers") || number < 2 && v.Text(link.Survive) == "rack"
 	case "brokers":
-		return number < max(other("replication.factor"), other(link.Racks))
+		folded := leadingNumber(v.Plan.Topics[0].Settings.Get("replication.factor"))
+		return number < max(folded, other("replication.factor"), other(link.Racks))
 	case "local.retention.ms":
 		return number > other("retention.ms")
 	case "retention.ms":

@@ -27,12 +27,16 @@ func (c *Cluster) Course(unchanged *Cluster) *usage.Course {
 	course.PeakAt = usage.FirstAt(course.Changed, course.Peak, course.Span)
 	if way := from.Way; way != nil && from.Settles {
 		course.Settled = usage.OnDiskOf(course.Size, []calc.Bytes{way.Settled.Peak}, way.Settled.Size)[0]
-		course.PeakAt, course.SettlesAt, course.Overshoots = way.HighestAt(), way.SettlesAt(), way.Overshoots()
+		course.PeakAt = way.HighestAt()
+		course.SettlesAt = way.SettlesAt()
+		course.Overshoots = way.Overshoots()
 	}
 	if full, fills := from.Qualify(c.addBars(&brief.Draft{Units: c.Units})).Fact.(brief.FillsUp); fills {
-		course.FullAt, course.Full = full.At, full.FullAt.Phrase(brief.Words{Units: c.Units}).Capital()
+		course.FullAt = full.At
+		course.Full = full.FullAt.Phrase(brief.Words{Units: c.Units}).Capital()
 	}
-	course.AboveAt, course.ChangesNothing = calc.Never, c.Scenario.ChangesNothing()
+	course.AboveAt = calc.Never
+	course.ChangesNothing = c.Scenario.ChangesNothing()
 	if from.Way != nil {
 		course.AboveAt = from.Way.AboveFrom
 	} else if course.Size > 0 {
