@@ -35,8 +35,7 @@ func (a *Answer) weighRunningGaps(d *brief.Draft, j *job, q Question) {
 	}
 	most, quiet := new(scan.Lender).Logs(observed, s.Inventory, s.Settings).QuietGrowth(names, max(all.Horizon, 30*calc.Day))
 	if disk := a.tightest(d); quiet && most < disk.Size-disk.Peak {
-		missing := fit.ThroughputGap(names, len(all.Topics) > 1)
-		d.Gaps = slices.DeleteFunc(d.Gaps, func(g gap.Gap) bool { return g.Missing == missing.Missing })
+		d.Gaps = slices.DeleteFunc(d.Gaps, func(g gap.Gap) bool { return g.OfRates && (g.Of == "" || slices.Contains(names, g.Of)) })
 		d.Add(brief.Entry{Rank: brief.Detail, Says: brief.QuietTopics(cluster.TopicList(names))})
 	}
 }

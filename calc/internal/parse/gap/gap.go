@@ -37,6 +37,8 @@ type Gap struct {
 	OfToday bool
 	// If is a condition under which the verdict holds despite a Small gap, or "". A steady usage implies it.
 	If string
+	// OfRates reports that the gap is for topics that have no throughput at all.
+	OfRates bool
 	// HasFix reports that a fix of the answer has the missing value. The gap still withholds an all-clear, but nobody is asked for it.
 	HasFix bool
 	// Says, if not empty, is a sentence that names the gap below the headline, whatever the status is.

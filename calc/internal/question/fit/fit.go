@@ -160,13 +160,13 @@ func (d Disks) addPremise(draft *brief.Draft, judged, fits bool, topics int) {
 // ThroughputGap is the gap for topics without a throughput. several reports whether the scenario has more than one topic.
 func ThroughputGap(names []string, several bool) gap.Gap {
 	if !several {
-		return gap.Gap{Missing: "the throughput", Next: gap.Set("", "topic.produce=RATE"), About: gap.Usage}
+		return gap.Gap{Missing: "the throughput", Next: gap.Set("", "topic.produce=RATE"), About: gap.Usage, OfRates: true}
 	}
 	next := gap.Set(names[0], "topic.produce=RATE")
 	if len(next.Text) > 60 { // it would not fit on a line
 		next.Text = "TOPIC:topic.produce=RATE"
 	}
-	return gap.Gap{Missing: fmt.Sprintf("the throughput of %s", cluster.TopicList(names)), Of: names[0], Next: next, About: gap.Usage}
+	return gap.Gap{Missing: fmt.Sprintf("the throughput of %s", cluster.TopicList(names)), Of: names[0], Next: next, About: gap.Usage, OfRates: true}
 }
 
 // KeysGap is the gap for a compacted topic whose keys are assumed to be unique, which is the worst case.
