@@ -73,7 +73,8 @@ func transitionOf(t *brief.Transition) *Transition {
 	}
 	out := &Transition{Today: t.Today.Used, Highest: t.Highest.Peak, HighestAt: t.HighestAt()}
 	if t.Settles {
-		out.Settled, out.SettlesAt = new(t.Settled.Peak), new(t.SettlesAt())
+		out.Settled = new(t.Settled.Peak)
+		out.SettlesAt = new(t.SettlesAt())
 	}
 	return out
 }

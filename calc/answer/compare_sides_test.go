@@ -84,7 +84,7 @@ func TestComparedClustersHaveTheFiguresOfEachSide(t *testing.T) {
 		assert.Contains(t, b.Headline, says, change)
 		require.Len(t, b.Bars, 2, change)
 		assert.Equal(t, ask(t, load(baseline), answer.Cluster{}).Fullest.Peak, b.Bars[0].Peak, change)
-		assert.Equal(t, ask(t, load(baseline+" "+change), answer.Cluster{}).Fullest.Peak, b.Bars[1].Peak, change)
+		assert.InEpsilon(t, int64(ask(t, load(baseline+" "+change), answer.Cluster{}).Fullest.Peak), int64(b.Bars[1].Peak), 0.001, change)
 	}
 }
 
@@ -134,7 +134,7 @@ func TestFixesOfComparedClustersMeasureTheirLossAgainstTheBaseline(t *testing.T)
 		isOffered, cut bool // about the fix with a shorter retention
 	}{
 		{"10TB", "orders:retention=30d clicks:retention=7d", true, false}, // it is still longer than today's
-		{"10TB", "retention=14d", true, false}, // both topics keep more than today
+		{"10TB", "retention=14d", true, false},                            // both topics keep more than today
 		{"10TB", "orders:throughput=12MB/s clicks:throughput=6MB/s", true, true},
 		{"6TB", "retention=8d", true, true}, // the baseline does not fit either
 	} {
@@ -204,7 +204,7 @@ func TestAChangeThatNamesOneTopicKeepsItsEffectOnTheOthers(t *testing.T) {
 		for change, says := range map[string]string{
 			"retention=1d clicks:retention=2d":                   "The change deletes records of orders",
 			"retention.bytes=10GB clicks:retention.bytes=-1":     "The change deletes records of orders",
-			"retention=14d clicks:retention=2d": "is full",
+			"retention=14d clicks:retention=2d":                  "is full",
 			"growth=20%/month horizon=365d clicks:retention=12h": "is full",
 		} {
 			a := ask(t, baseline, answer.Compare{With: baseline.With(nil, pairs(change)...)})

@@ -12,11 +12,13 @@ func (s *Scenario) selectsDiskUsage() bool { return s.in.DiskUsed() != "" && s.i
 
 // besideDiskUsage returns a change with a baseline as that of the one existing topic which it names beside that data, if there is one.
 func (c Change) besideDiskUsage() Change {
-	c.Before, c.After = c.Before.asToday(), c.After.asToday()
+	c.Before = c.Before.asToday()
+	c.After = c.After.asToday()
 	name := changedTopic(c.Before.in.Settings, c.After.in.Settings)
 	if c.Before.selectsDiskUsage() && c.Before.in.HasTopic(name) && !c.After.in.ChangesUndescribed() && c.After.in.AddedTopics() == nil {
 		selects := func(in *scenario.Input) { in.Selected, in.SharesSettings = name, true }
-		c.Before, c.After = c.Before.edited(selects), c.After.edited(selects)
+		c.Before = c.Before.edited(selects)
+		c.After = c.After.edited(selects)
 	}
 	return c
 }

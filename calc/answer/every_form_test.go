@@ -245,7 +245,11 @@ func TestASolvedDiskHoldsInEveryForm(t *testing.T) {
 			continue // nothing was measured
 		}
 		baseline, files := form.enter(form.describable(drawn))
-		for _, growth := range []string{"", " disk.growth=2GB/d"} {
+		growths := []string{"", " disk.growth=2GB/d"}
+		if form.isPlaced { // these take longest
+			growths = growths[:testsize.Pick(1, 2)]
+		}
+		for _, growth := range growths {
 			const changes = "brokers=6 throughput=1.5x"
 			today := answer.Load(answer.Input{Files: files, Settings: pairs(baseline + growth)})
 			a := ask(t, today.With(nil, pairs(changes)...), answer.Size{For: "disk", Baseline: today, AnswerOnly: true})

@@ -31,7 +31,9 @@ func (o exportOrder) warning(s *Scenario) string {
 // changesCounts reports whether the topic gets other partitions or replicas than it is known to have.
 func (t *TopicChange) changesCounts() bool {
 	for _, key := range countKeys {
-		if before, after := countIn(t.Before, key), countIn(t.After, key); before > 0 && after > 0 && before != after {
+		before := countIn(t.Before, key)
+		after := countIn(t.After, key)
+		if before > 0 && after > 0 && before != after {
 			return true
 		}
 	}

@@ -251,7 +251,9 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts link.Pairs) {
 	if t.Origin("partitions") == scenario.Assumed {
 		p.assumedPartitions = append(p.assumedPartitions, t.Name)
 	}
-	if isAssumed, replicas := t.Origin("replication.factor") == scenario.Assumed, p.source.in.ServiceReplicas(); isAssumed && replicas != "" {
+	isAssumed := t.Origin("replication.factor") == scenario.Assumed
+	replicas := p.source.in.ServiceReplicas()
+	if isAssumed && replicas != "" {
 		counts = counts.With("replication.factor", replicas)
 	} else if isAssumed {
 		p.assumedReplicas = append(p.assumedReplicas, t.Name)

@@ -148,7 +148,8 @@ func (c Change) ofTopic(ctx context.Context, isResource bool) (*TopicChange, err
 	case c.Before != nil:
 		t.today = c.today(t.Name, c.Before.in.Settings)
 		old, invalid := c.Before.edited(scenario.WithoutMetadataSettings).Topic(ctx)
-		t.Before, err = old.topic.Exportable(), invalid
+		t.Before = old.topic.Exportable()
+		err = invalid
 	case len(c.After.in.Files) > 0:
 		files, invalid := c.After.edited(func(in *scenario.Input) { in.Settings = nil }).Topic(ctx)
 		t.Before = revertToFiles(t.After, files.topic.Exportable(), invalid)

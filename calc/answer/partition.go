@@ -99,7 +99,8 @@ func (q Compare) ask(j *job) (*Answer, error) {
 		return a, err
 	}
 	today, now := compared(j.ctx, j.Scenario, q.With, true)
-	if q.With = now; today.in != j.in {
+	q.With = now
+	if today.in != j.in {
 		j = &job{j.ctx, today}
 		before = j.in.Topic(j.step)
 	}

@@ -86,7 +86,8 @@ func (j *job) weighReadings(q Question, a *Answer) {
 		readings := slices.Concat(separateDisksOf(s, a), atSpecifiedTotal(s), withScheduledChanges(s, q))
 		weigh := func(r reading) {
 			entry, solved := j.weigh(r, q, a, draft())
-			if all = append(all, entry); sum == nil {
+			all = append(all, entry)
+			if sum == nil {
 				sum = solved
 			}
 		}
@@ -101,7 +102,8 @@ func (j *job) weighReadings(q Question, a *Answer) {
 	})
 	a.draft = func() brief.Draft {
 		d := draft()
-		if d.Add(entries()...); sum != nil {
+		d.Add(entries()...)
+		if sum != nil {
 			d.Sum = sum
 		}
 		return d

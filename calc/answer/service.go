@@ -137,7 +137,8 @@ func (j *job) shareDisks(q Service, r *render.Service) {
 		return
 	}
 	d := a.disks.Draft()
-	r.Disks, r.PerBroker.Lost = d.Answer(), a.disks.Worst.Failure
+	r.Disks = d.Answer()
+	r.PerBroker.Lost = a.disks.Worst.Failure
 	r.Disks.Causes = slices.DeleteFunc(slices.Clone(r.Disks.Causes), func(p brief.Part) bool { return p != brief.UnevenDisks{} })
 	r.Disks.Fixes = slices.DeleteFunc(slices.Clone(r.Disks.Fixes), func(f brief.Fix) bool {
 		var settings []calc.Pair

@@ -25,7 +25,8 @@ func (q Size) solveChange(ctx context.Context, changed *Scenario) (*Answer, erro
 	if err := today.in.NeedsToday(); err != nil {
 		return nil, (&job{ctx, today}).refuse(err)
 	}
-	today, changed = today.asToday(), changed.asToday()
+	today = today.asToday()
+	changed = changed.asToday()
 	if q.For == solver.Throughput && q.Topic != "" {
 		changed = &Scenario{in: changed.in.WithOpenThroughput(today.in, q.Topic), progress: changed.progress}
 	}

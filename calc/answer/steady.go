@@ -44,8 +44,11 @@ func addSmallTopics(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions, 
 		if names == nil {
 			return
 		}
-		g, counted := fit.ThroughputGap(names, true), brief.AtTodaysSize(cluster.TopicList(names))
-		g.Small, g.IfSteady, g.AtMost = like.Small, like.IfSteady, like.AtMost
+		g := fit.ThroughputGap(names, true)
+		counted := brief.AtTodaysSize(cluster.TopicList(names))
+		g.Small = like.Small
+		g.IfSteady = like.IfSteady
+		g.AtMost = like.AtMost
 		d.Add(brief.Entry{Rank: brief.Detail, Says: counted, Despite: []brief.Open{{Gap: g, Tells: counted.Phrase(d.Words()).String()}}})
 	}
 	add(others, gap.Gap{Small: !isGrowing})

@@ -46,7 +46,8 @@ func (in *Input) readChanges(baseline *Scenario, settings []calc.Pair, factors m
 			all[name] = cluster.Factor{Num: 1, Den: 1}
 		}
 	}
-	if in.factors = all; named == nil {
+	in.factors = all
+	if named == nil {
 		return
 	}
 	today := baseline.mergeAll(false).Topics

@@ -136,7 +136,8 @@ func LossClause(e effect.Effect) string {
 		return ""
 	}
 	if e.Loss == effect.Expired && e.NewLife > 0 {
-		now, before := format.Duration(format.Nearest(e.NewLife)), format.Duration(format.Nearest(e.OldLife))
+		now := format.Duration(format.Nearest(e.NewLife))
+		before := format.Duration(format.Nearest(e.OldLife))
 		if now == before {
 			return fmt.Sprintf("records still stay for about %s", now)
 		}

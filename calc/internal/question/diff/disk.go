@@ -114,7 +114,9 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 			return err
 		}
 		if newDirs == nil || fullest(dirs).share() > fullest(newDirs).share() {
-			r.placed, r.transition, newDirs = placed, transition, dirs
+			r.placed = placed
+			r.transition = transition
+			newDirs = dirs
 		}
 	}
 	oldDirs, err := peaks(oldPlaced, d.survives)

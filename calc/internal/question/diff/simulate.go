@@ -87,7 +87,9 @@ func (r *Result) handOver(before, after *side, topics []Topic, progress func(don
 // describing returns the description of some topics of a side, without brokers and steps.
 func (s *side) describing(topics []*state) *cluster.Description {
 	d := *s.Description
-	d.Brokers, d.Changes, d.Topics = nil, nil, nil
+	d.Brokers = nil
+	d.Changes = nil
+	d.Topics = nil
 	for _, t := range topics {
 		d.Topics = append(d.Topics, t.Topic)
 	}

@@ -32,11 +32,13 @@ func (c changeSearch) fixes() (fixes []brief.Fix, lowersRetention bool) {
 	if c.Again == nil {
 		return nil, false
 	}
-	if fixes = c.uploadFirst(); fixes != nil {
+	fixes = c.uploadFirst()
+	if fixes != nil {
 		return fixes, true
 	}
 	for _, l := range c.retentionLevers() {
-		if fixes = c.mostOf(l); fixes != nil {
+		fixes = c.mostOf(l)
+		if fixes != nil {
 			return fixes, true
 		}
 	}
@@ -57,7 +59,8 @@ func (c changeSearch) mostOf(l lever) (best []brief.Fix) {
 		return nil
 	}
 	target := int64(c.limit())*100 - margin
-	low, high := probe{l[0].today, c.guessAtToday()}, probe{l[0].wanted, shareOf(c.worst)}
+	low := probe{l[0].today, c.guessAtToday()}
+	high := probe{l[0].wanted, shareOf(c.worst)}
 	least := low.value + max(low.value/16, 1)
 	if low.value == 0 {
 		least = high.value / 50
@@ -119,7 +122,8 @@ func (c changeSearch) isRefused(settings []calc.Pair) bool {
 	return c.Offer() != nil && slices.ContainsFunc(c.Topics(), func(t cluster.TopicChange) bool {
 		var own []calc.Pair
 		for _, p := range settings {
-			if p.Key = strings.TrimPrefix(p.Key, t.Name+":"); link.IsTopicSetting(p.Key) {
+			p.Key = strings.TrimPrefix(p.Key, t.Name+":")
+			if link.IsTopicSetting(p.Key) {
 				own = append(own, p)
 			}
 		}

@@ -28,7 +28,8 @@ func Compare(before, after *Topic) brief.Draft {
 	after.waits = after.fromToday(before).WaitingIsEnough()
 	d := after.draft(before, true)
 	question := explain.Changed{Baseline: before.question(), Settings: after.relativeChanges(before.Disks)}
-	oldDisk, newDisk := link.Pairs(before.Settings).Get("disk"), link.Pairs(after.Settings).Get("disk")
+	oldDisk := link.Pairs(before.Settings).Get("disk")
+	newDisk := link.Pairs(after.Settings).Get("disk")
 	hasTypedDisks := oldDisk != "" && newDisk != ""
 	if hasTypedDisks && oldDisk != newDisk {
 		question.Settings = append(question.Settings, [3]string{"disk", oldDisk, newDisk})
@@ -158,7 +159,8 @@ func changedFigures(w brief.Words, before, after *calc.Answer, hasVerdict bool) 
 			shown.Segments = a.Timeline.Counts().Segments
 		}
 		if !hasVerdict {
-			shown.Replica, shown.Topic = outcome.ReplicaPeak(a), outcome.TopicPeak(a)
+			shown.Replica = outcome.ReplicaPeak(a)
+			shown.Topic = outcome.TopicPeak(a)
 			shown.Record = calc.Bytes(a.Scenario.Batch().MilliBytesPerRecord+500) / 1000
 		}
 		return shown

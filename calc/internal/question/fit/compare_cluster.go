@@ -296,7 +296,8 @@ func (l *losers) add(t *cluster.Topic, change Change) {
 	if change.Without("retention.ms").Loss == effect.Retained {
 		age = calc.Unlimited
 	}
-	l.names, l.ages = append(l.names, calc.Printable(t.Name)), append(l.ages, age)
+	l.names = append(l.names, calc.Printable(t.Name))
+	l.ages = append(l.ages, age)
 	l.hasUnnamed = l.hasUnnamed || cluster.IsDiskUsage(t) || t.Name == cluster.DefaultTopic
 }
 

@@ -139,7 +139,8 @@ func (c *Cluster) AddGrowthToSolution(d *brief.Draft, isIncluded bool) {
 // addObservedGrowth says when disk.growth fills a disk.
 func (c *Cluster) addObservedGrowth(d *brief.Draft) {
 	at, decides := c.observedFill()
-	if d.UsesGrowth = at != calc.Never; !d.UsesGrowth {
+	d.UsesGrowth = at != calc.Never
+	if !d.UsesGrowth {
 		return
 	}
 	full := brief.FillsUp{Disk: c.Fullest(), FullAt: brief.FullAt{At: at}}

@@ -241,7 +241,9 @@ func (t *Topic) fullAt() calc.Millis {
 	if outcome.Predicting(t.answer).Disk == nil {
 		return calc.Never
 	}
-	at, dir, span := t.placed.FullAt, t.placed.Dir, t.placed.Span
+	at := t.placed.FullAt
+	dir := t.placed.Dir
+	span := t.placed.Span
 	if !t.Scenario.IsCompared() || at == calc.Never || at < 2*span || at != usage.FirstAt(dir.Series, dir.Size, span) {
 		return t.answer.Disk.Full.At
 	}

@@ -186,14 +186,17 @@ func (f FromToday) addDelta(d *brief.Draft) {
 func todaysDataGap(delta *cluster.Delta, severalTopics bool) gap.Gap {
 	g := gap.Gap{Missing: "today's size", Next: gap.Set("", "topic.size=SIZE"), About: gap.Usage, AtMost: delta.AtMost}
 	if severalTopics {
-		g.Missing, g.Next = fmt.Sprintf("today's size of %s", cluster.TopicList(delta.Unknown)), gap.Set(delta.Unknown[0], "topic.size=SIZE")
+		g.Missing = fmt.Sprintf("today's size of %s", cluster.TopicList(delta.Unknown))
+		g.Next = gap.Set(delta.Unknown[0], "topic.size=SIZE")
 	}
 	return g
 }
 
 // bars returns both sides with the time that the change takes, and the levels that differ from both.
 func (f FromToday) bars(sides Sides) []brief.Bar {
-	way, before, after := f.Way, sides.Before, sides.After
+	way := f.Way
+	before := sides.Before
+	after := sides.After
 	before.Label, after.Label = "Before", "After" //text:yes
 	before.Aside = true
 	if way == nil || len(sides.Others) > 0 {

@@ -104,7 +104,8 @@ func (c *Cluster) addUnknownKeys(own *brief.Entry, mayExcuse bool) {
 		name = all.Topics[i].Name
 	}
 	keys := TopicKeysGap(name, len(all.Topics) > 1 && name != "" && !c.IsDiskUsage(name))
-	keys.Gap.MayExcuse, keys.Gap.AtMost = mayExcuse, c.mostOfNewKeys()
+	keys.Gap.MayExcuse = mayExcuse
+	keys.Gap.AtMost = c.mostOfNewKeys()
 	own.Despite = append(own.Despite, keys)
 }
 

@@ -285,7 +285,8 @@ func (a *attempt) replicated() *usage.Workload {
 	paired.Topics = slices.Clone(w.Topics)
 	for i := range paired.Topics {
 		if t := &paired.Topics[i]; t.Name == used.Name {
-			t.Replication, t.Profiles = 2, t.Profiles[:(len(t.Profiles)+1)/2]
+			t.Replication = 2
+			t.Profiles = t.Profiles[:(len(t.Profiles)+1)/2]
 		}
 	}
 	return &paired

@@ -60,7 +60,8 @@ func (s *solver) weighKeys() {
 // unknownRatesOf returns the topics of an attempt that lack a throughput. Those that are held have one.
 func (s *solver) unknownRatesOf(a *attempt) cluster.UnknownRates {
 	u := cluster.UnknownRatesOf(a.topics)
-	if u.Open = slices.DeleteFunc(u.Open, func(t *cluster.Topic) bool { return slices.Contains(s.held, t.Name) }); len(u.Open) == 0 {
+	u.Open = slices.DeleteFunc(u.Open, func(t *cluster.Topic) bool { return slices.Contains(s.held, t.Name) })
+	if len(u.Open) == 0 {
 		u.Open = nil
 	}
 	return u

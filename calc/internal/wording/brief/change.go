@@ -84,7 +84,8 @@ func (c Change) level(w Words, f Fit, u Usage, followsAlert bool) (verdict, fact
 	share, lost := format.Share(u.Bytes, u.Size), f.Lost != usage.NoFailure
 	switch {
 	case f.Status == OK:
-		verdict, fact = w.Say("the change fits"), w.Say("at %s", share)
+		verdict = w.Say("the change fits")
+		fact = w.Say("at %s", share)
 		if followsAlert || c.IsEmpty {
 			verdict = w.Say("the data fits")
 		}

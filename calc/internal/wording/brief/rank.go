@@ -23,7 +23,9 @@ func (b *Brief) rank() {
 	}
 	slices.SortStableFunc(b.entries, func(x, y Entry) int { return cmp.Compare(x.Rank, y.Rank) })
 	if slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Refutes&ItsFigures != 0 }) {
-		b.Bars, b.DiskBars, b.Sum = nil, nil, nil
+		b.Bars = nil
+		b.DiskBars = nil
+		b.Sum = nil
 		b.Figures = layout.Table{}
 	}
 	var bars []Bar
