@@ -92,7 +92,7 @@ func (c TopicChange) StartsTiering() bool {
 // its throughput then does not matter.
 func KeepsSizeIfSteady(d *Description, t *Topic) bool {
 	isMeasured := t.size != nil && t.Present != nil && t.unmeasured == nil
-	if !isMeasured || !LogOf(d, t).Compact || !LogToday(d, t).Compact {
+	if !isMeasured || !LogOf(d, t).Compact || !CurrentLog(d, t).Compact {
 		return false
 	}
 	if _, isOff := CleanerOff(d); isOff {

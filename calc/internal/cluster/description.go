@@ -49,7 +49,7 @@ type Description struct {
 	unknown         []inventory.Unknown     // settings that no file shows for any topic
 	other           usage.OtherData         // of a running cluster
 	order           usage.Order             // in which the topics are created; nil: as they are listed
-	live            live                    // what the files prove about the real cluster
+	realCluster     realCluster             // what the files prove about the real cluster
 	pinned          bool                    // the seed was specified, so it selects one placement
 	balanced        bool                    // placement=balanced
 	hasPlacement    bool                    // placement is set, to either value

@@ -5,6 +5,25 @@
 // each distinct combination of settings and throughput (package calc), places all replicas as
 // Kafka does (package placement), and adds up the usage per log directory.
 //
+// # Files
+//
+// The prefix of a file names its job. All three work on the types in description*.go.
+//
+//   - load: [Merge] turns files and settings into a description, and decides what they leave open. Start in load.go.
+//   - run: [Run] simulates and places it. Start in run.go. The files result*.go read and write what it returns.
+//   - change: a second description continues from the data of the first. Start in change_baseline.go, and follow the data through
+//     change_hand_over.go and change_transition.go.
+//
+// A running cluster appears in five roles:
+//
+//   - Its measured bytes are [Topic.Present] (load_measured.go), and [MeasuredByDir] once they are placed.
+//   - Its brokers and replicas, as the files prove them, are a realCluster (load_real_cluster.go). Exports rely on that.
+//   - Its configs before any typed setting are [CurrentInput] (change_current_configs.go). Every loss is measured against them.
+//   - The future of its logs may be the forecast of a scan (run_scan_forecast.go).
+//   - Its stored logs, measured or simulated, are the [Baseline] of a comparison (change_baseline.go).
+//
+// # Accuracy
+//
 // Replica placement for a seed and the size of each partition are exact. These are upper bounds:
 //
 //   - Sums over different partitions. Time is divided into about a thousand intervals, and peaks

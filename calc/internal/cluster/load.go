@@ -154,9 +154,9 @@ func Merge(in Input, o Options) *Merged {
 	l.scaleThroughputs()
 	l.weighTotalRate()
 	l.assumePurges()
-	l.addLive(in.Settings)
+	l.addRealCluster(in.Settings)
 	l.defineBrokers(in.Settings)
-	l.applyLiveRacks()
+	l.applyRealRacks()
 	l.addRoom()
 	l.editCounts()
 	if o.Complete != nil && len(l.Brokers) > 0 && !l.incomplete {

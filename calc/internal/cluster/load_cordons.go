@@ -49,7 +49,7 @@ func (l *loader) addCordons() {
 		}
 		paths := convert(b.Dirs, func(d placement.DirSpec) string { return d.Path })
 		cordoned, unnamed := CordonsOf(l.Inventory, b.ID, paths)
-		l.live.unnamedCordon = l.live.unnamedCordon || unnamed && !l.scanned
+		l.realCluster.unnamedCordon = l.realCluster.unnamedCordon || unnamed && !l.scanned
 		if len(cordoned) > 0 {
 			b.Cordoned = slices.DeleteFunc(paths, func(path string) bool { return !slices.Contains(cordoned, path) && !slices.Contains(b.Cordoned, path) })
 			l.Use.BrokerKeys = append(l.Use.BrokerKeys, CordonKey)

@@ -94,12 +94,12 @@ func (s *Scenario) WhatIfHorizon(settings []calc.Pair) calc.Millis {
 	return s.merge(settings, cluster.Options{ForScan: true}).Horizon
 }
 
-// InputToday is [cluster.InputToday] for the topic.
-func (t *Topic) InputToday() calc.Input {
+// CurrentInput is [cluster.CurrentInput] for the topic.
+func (t *Topic) CurrentInput() calc.Input {
 	if t.merged == nil {
 		return t.Input
 	}
-	return cluster.InputToday(t.merged.Description, &t.merged.Topics[t.merged.Selected])
+	return cluster.CurrentInput(t.merged.Description, &t.merged.Topics[t.merged.Selected])
 }
 
 // WithSeries returns a description in which a topic has the series from a file, or nil if there is none.

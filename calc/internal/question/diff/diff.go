@@ -207,7 +207,7 @@ func (t *Topic) findDrift(before *side, isResumed bool) {
 	if !setsLimit || t.loss() != "" {
 		return
 	}
-	today := cluster.LogToday(before.Description, &t.before.Topic)
+	today := cluster.CurrentLog(before.Description, &t.before.Topic)
 	if sizes, limit := t.before.measured, t.after.log.RetentionBytes; len(sizes) > 0 && slices.Max(sizes) < limit && !today.RemoteStorage {
 		today.RetentionBytes = limit // no partition has reached it
 	}

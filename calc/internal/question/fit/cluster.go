@@ -49,7 +49,7 @@ func OfCluster(s *scenario.Scenario, input *scenario.Cluster, r *cluster.Result)
 	if dir, peak := cluster.FullestDir(r); dir != nil {
 		c.Worst.Peak, c.Worst.Size = peak, dir.Size
 	}
-	for i, used := range cluster.Present(r) {
+	for i, used := range cluster.MeasuredByDir(r) {
 		c.fullNow = c.fullNow || measured.IsFull(used, r.Dirs[i].Size)
 	}
 	if !cluster.StaysAsPlaced(r) {
@@ -335,7 +335,7 @@ func (c *Cluster) addBars(d *brief.Draft) (verdict brief.Finding) {
 	if c.Worst.Failure != usage.NoFailure {
 		bars = append(bars, c.Bar(c.Worst, calc.Never))
 	}
-	present, fulls := cluster.Present(r), 0
+	present, fulls := cluster.MeasuredByDir(r), 0
 	for _, i := range cluster.ByUrgency(r) {
 		dir := &r.Dirs[i]
 		_, peak := dir.Peak()

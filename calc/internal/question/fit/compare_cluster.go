@@ -133,10 +133,10 @@ func (c *Cluster) today(t *cluster.Topic) calc.Input {
 	if c.Baseline != nil {
 		running := c.Baseline.input
 		if i := slices.IndexFunc(running.Topics, func(old cluster.Topic) bool { return old.Name == t.Name }); i >= 0 {
-			return cluster.InputToday(running.Description, &running.Topics[i])
+			return cluster.CurrentInput(running.Description, &running.Topics[i])
 		}
 	}
-	return cluster.InputToday(c.input.Description, t)
+	return cluster.CurrentInput(c.input.Description, t)
 }
 
 // unreachedBy returns the topics that keep their own value in spite of a change without a name.

@@ -48,7 +48,7 @@ func (c *Cluster) observedFill() (at calc.Millis, decides bool) {
 	if delta != nil {
 		explained = delta.RiseWithoutChange()
 	}
-	for i, used := range cluster.Present(c.result) {
+	for i, used := range cluster.MeasuredByDir(c.result) {
 		dir := &c.result.Dirs[i]
 		if dir.Size == 0 {
 			continue

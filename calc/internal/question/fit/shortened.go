@@ -32,7 +32,7 @@ func CutOf(o scenario.Omissions, solved func(topic string) bool) (cut Cut) {
 		if solved != nil && solved(t.Name) {
 			continue
 		}
-		today := cluster.LogToday(o.Description, t)
+		today := cluster.CurrentLog(o.Description, t)
 		planned := cluster.LogOf(o.Description, t)
 		cut.Shrinks = cut.Shrinks || planned.Delete && cluster.IsBelowMeasured(o.Description, t)
 		loss := Deletes(today, planned) // a lower local retention alone leaves the records in remote storage

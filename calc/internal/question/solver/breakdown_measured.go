@@ -25,9 +25,9 @@ func measuredDirOf(d *cluster.Description, result *cluster.Result) *measuredDir 
 		return nil
 	}
 	fullest, _ := cluster.FullestDir(result)
-	for i, used := range cluster.Present(result) {
+	for i, used := range cluster.MeasuredByDir(result) {
 		if &result.Dirs[i] == fullest && used > 0 {
-			return &measuredDir{fullest, used, cluster.PresentByTopic(result, i), cluster.ChangesReplication(d)}
+			return &measuredDir{fullest, used, cluster.MeasuredByTopic(result, i), cluster.ChangesReplication(d)}
 		}
 	}
 	return nil

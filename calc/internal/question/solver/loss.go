@@ -27,7 +27,7 @@ func (s *solver) effectOf(settings []calc.Pair) (worst effect.Effect) {
 	for i := range s.topics.Topics {
 		t := &s.topics.Topics[i]
 		if own := slices.Concat(byTopic[""], byTopic[t.Name]); len(own) > 0 && !slices.Contains(s.scenario.AddedTopics(), t.Name) {
-			worst = worst.Or(effect.OfSettings(cluster.InputToday(s.topics, t), own...))
+			worst = worst.Or(effect.OfSettings(cluster.CurrentInput(s.topics, t), own...))
 		}
 		if worst.Loss == effect.Retained { // deleting retained records is the worst loss
 			break
@@ -155,8 +155,8 @@ func (s *solver) mayLose(a *attempt) bool {
 // keptToday returns today's configuration of a topic, with a retention time that covers its oldest record. shown is false if
 // nothing says that the topic exists, or how long it keeps its records.
 func (s *solver) keptToday(t *cluster.Topic) (log calc.LogConfig, shown bool) {
-	log = cluster.LogToday(s.topics, t)
-	in := cluster.InputToday(s.topics, t)
+	log = cluster.CurrentLog(s.topics, t)
+	in := cluster.CurrentInput(s.topics, t)
 	if age, err := calc.ParseMillis(in.Get("oldest.record")); err == nil && log.RetentionMs >= 0 {
 		log.RetentionMs = max(log.RetentionMs, age)
 	}

@@ -116,8 +116,8 @@ func (r *Result) fullestText() string {
 	return fmt.Sprintf("The fullest log directory peaks at %s.", amount)
 }
 
-// Present returns the measured bytes in each log directory at the start.
-func Present(r *Result) []calc.Bytes {
+// MeasuredByDir returns the measured bytes in each log directory at the start.
+func MeasuredByDir(r *Result) []calc.Bytes {
 	present := make([]calc.Bytes, len(r.Dirs))
 	for i := range r.Dirs {
 		present[i] = r.layout.otherIn(&r.Dirs[i].Directory)

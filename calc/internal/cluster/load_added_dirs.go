@@ -31,7 +31,7 @@ func (l *loader) scheduleAddedDir() {
 		if err == nil && hasDir(&b, dir.Path) {
 			err = &calc.FieldError{Problem: fmt.Sprintf("is already a log directory of broker %d", b.ID), Hint: "use another path"}
 		}
-		if !slices.Contains(l.live.down(), b.ID) {
+		if !slices.Contains(l.realCluster.down(), b.ID) {
 			steps = append(steps, Change{Do: placement.AddDir{Broker: b.ID, Dir: own}})
 		}
 	}

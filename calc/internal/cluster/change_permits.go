@@ -11,10 +11,10 @@ import (
 
 // Permits gives package permit what the files show of a real cluster, for the moves of one export.
 type Permits struct {
-	run    *runner
-	live   *live
-	ledger *permit.Ledger
-	sizes  map[replicaID]calc.Bytes
+	run         *runner
+	realCluster *realCluster
+	ledger      *permit.Ledger
+	sizes       map[replicaID]calc.Bytes
 }
 
 type replicaID struct {
@@ -26,8 +26,8 @@ type replicaID struct {
 func PermitsOf(r *Result) *Permits { return newPermits(r.layout.runner) }
 
 func newPermits(run *runner) *Permits {
-	p := &Permits{run: run, live: &run.d.live, sizes: map[replicaID]calc.Bytes{}}
-	c := permit.Cluster{Limit: p.live.limit, Version: p.live.version, Repairs: true}
+	p := &Permits{run: run, realCluster: &run.d.realCluster, sizes: map[replicaID]calc.Bytes{}}
+	c := permit.Cluster{Limit: p.realCluster.limit, Version: p.realCluster.version, Repairs: true}
 	for _, b := range run.d.Brokers {
 		c.Brokers = append(c.Brokers, p.brokerOf(b))
 	}
@@ -38,7 +38,7 @@ func newPermits(run *runner) *Permits {
 
 // addRoom tells the balanced placement how full the log directories are today, so that it plans what the export permits.
 func (l *loader) addRoom() {
-	today := l.live.today
+	today := l.realCluster.today
 	if today == nil {
 		return
 	}
@@ -53,7 +53,7 @@ func (l *loader) addRoom() {
 	}
 }
 
-func (p *Permits) isDown(b placement.BrokerSpec) bool { return b.Fenced || p.live.isDown(b.ID) }
+func (p *Permits) isDown(b placement.BrokerSpec) bool { return b.Fenced || p.realCluster.isDown(b.ID) }
 
 // brokerOf returns a broker without its replicas.
 func (p *Permits) brokerOf(spec placement.BrokerSpec) permit.Broker {
@@ -61,15 +61,15 @@ func (p *Permits) brokerOf(spec placement.BrokerSpec) permit.Broker {
 	if p.isDown(spec) {
 		b.State = permit.Down
 		return b
-	} else if p.live.today != nil && slices.Contains(p.live.today.Closed, spec.ID) {
+	} else if p.realCluster.today != nil && slices.Contains(p.realCluster.today.Closed, spec.ID) {
 		b.State = permit.Impaired
 	}
 	for _, dir := range spec.Dirs {
 		d := permit.Dir{
 			Path: dir.Path, Size: dir.Size, Used: p.run.d.other.In(spec.ID, dir.Path, dir.Size),
-			Cordoned: slices.Contains(spec.Cordoned, dir.Path), Unseen: p.live.partial,
+			Cordoned: slices.Contains(spec.Cordoned, dir.Path), Unseen: p.realCluster.partial,
 		}
-		for _, actual := range p.live.brokers[spec.ID] {
+		for _, actual := range p.realCluster.brokers[spec.ID] {
 			if actual.Path == dir.Path {
 				d.Size = permit.RealSize(d.Size, actual.Size)
 			}
@@ -81,7 +81,7 @@ func (p *Permits) brokerOf(spec placement.BrokerSpec) permit.Broker {
 
 // measure adds the replicas that the log directories hold today.
 func (p *Permits) measure() {
-	for _, s := range p.live.sizes {
+	for _, s := range p.realCluster.sizes {
 		if s.Broker == nil {
 			continue
 		}
@@ -92,7 +92,7 @@ func (p *Permits) measure() {
 			continue
 		}
 		d.Used += s.Bytes
-		if p.live.obstacleOf(partition) == permit.Reassigning || p.live.lagging[partition] { // it is catching up
+		if p.realCluster.obstacleOf(partition) == permit.Reassigning || p.realCluster.lagging[partition] { // it is catching up
 			d.Incoming += max(0, p.sizeOf(partition)-s.Bytes)
 		}
 	}
@@ -120,7 +120,7 @@ func (p *Permits) moveOf(from, to Move) permit.Move {
 }
 
 func (p *Permits) check(m permit.Move) permit.Obstacle {
-	if obstacle := p.live.obstacleOf(m.Partition); obstacle != permit.None {
+	if obstacle := p.realCluster.obstacleOf(m.Partition); obstacle != permit.None {
 		return obstacle
 	}
 	return p.ledger.Check(m)
@@ -157,7 +157,7 @@ func (p *Permits) Precautions() permit.Precautions { return p.ledger.Precautions
 
 // IsReassigning reports whether the files show a reassignment in progress.
 func (p *Permits) IsReassigning() bool {
-	for _, obstacle := range p.live.obstacles {
+	for _, obstacle := range p.realCluster.obstacles {
 		if obstacle == permit.Reassigning {
 			return true
 		}

@@ -182,7 +182,7 @@ func (d *Description) futures() []future {
 
 // isUnlimitedToday reports whether a topic without a steady state already runs with the limits that it is planned with.
 func (d *Description) isUnlimitedToday(t *Topic) bool {
-	today, planned := LogToday(d, t), LogOf(d, t)
+	today, planned := CurrentLog(d, t), LogOf(d, t)
 	oldTime, oldSize := today.LocalRetention()
 	newTime, newSize := planned.LocalRetention()
 	return t.observed != nil && today.Delete == planned.Delete && oldTime == newTime && oldSize == newSize

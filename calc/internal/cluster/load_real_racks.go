@@ -8,28 +8,28 @@ import (
 	"github.com/partsize/partsize/calc/placement"
 )
 
-// applyLiveRacks puts the brokers into their real racks, if all are known. Only a different number of racks is a what-if.
-func (l *loader) applyLiveRacks() {
-	names := slices.Compact(slices.Sorted(maps.Values(l.live.racks)))
+// applyRealRacks puts the brokers into their real racks, if all are known. Only a different number of racks is a what-if.
+func (l *loader) applyRealRacks() {
+	names := slices.Compact(slices.Sorted(maps.Values(l.realCluster.racks)))
 	typed, _ := parseCount(valueOf(l.Use.Overrides, "racks"))
-	if len(names) == 0 || slices.Max(names) == "" || typed > 0 && typed != len(names) || !l.live.knowsRacksOf(l.Brokers) {
+	if len(names) == 0 || slices.Max(names) == "" || typed > 0 && typed != len(names) || !l.realCluster.knowsRacksOf(l.Brokers) {
 		return
 	}
-	if l.live.today != nil {
-		l.live.today.RackLimit = l.live.limit
+	if l.realCluster.today != nil {
+		l.realCluster.today.RackLimit = l.realCluster.limit
 	}
 	for i := range l.Brokers {
 		b := &l.Brokers[i]
-		rack, known := l.live.racks[b.ID]
+		rack, known := l.realCluster.racks[b.ID]
 		if !known {
-			rack = l.live.likelyRack(b.ID, names)
+			rack = l.realCluster.likelyRack(b.ID, names)
 		}
 		b.Rack, b.Racked = rack, rack != ""
 	}
 }
 
 // knowsRacksOf reports whether the files show the rack of each broker that runs, or that it has none.
-func (v *live) knowsRacksOf(brokers []placement.BrokerSpec) bool {
+func (v *realCluster) knowsRacksOf(brokers []placement.BrokerSpec) bool {
 	return !slices.ContainsFunc(brokers, func(b placement.BrokerSpec) bool {
 		_, known := v.racks[b.ID]
 		return !known && !v.isDown(b.ID)
@@ -37,7 +37,7 @@ func (v *live) knowsRacksOf(brokers []placement.BrokerSpec) bool {
 }
 
 // likelyRack returns the rack that most partitions of a stopped broker lack, or else a rack of its own. No move depends on it.
-func (v *live) likelyRack(stopped int32, names []string) string {
+func (v *realCluster) likelyRack(stopped int32, names []string) string {
 	peers, partitions := map[string]int{}, 0
 	for _, t := range v.topics {
 		for _, ids := range t.Replicas {
@@ -59,7 +59,7 @@ func (v *live) likelyRack(stopped int32, names []string) string {
 }
 
 // contradictsRacksOf reports whether some brokers share racks in another way than the files show.
-func (v *live) contradictsRacksOf(brokers []placement.BrokerSpec) bool {
+func (v *realCluster) contradictsRacksOf(brokers []placement.BrokerSpec) bool {
 	pairs, actual, planned := map[[2]string]bool{}, map[string]bool{}, map[string]bool{}
 	for _, b := range brokers {
 		if rack, known := v.racks[b.ID]; known {

@@ -119,7 +119,7 @@ func (l *loader) withRunningConfigs(t *Topic, in calc.Input) calc.Input {
 		if _, complete := l.shown(t.Name); !complete {
 			return in
 		}
-		return InputToday(l.Description, t)
+		return CurrentInput(l.Description, t)
 	})
 	for _, key := range effect.DeletingKeys() {
 		file := t.origins[key].File

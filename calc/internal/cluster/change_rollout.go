@@ -91,7 +91,7 @@ func RolloutOf(r *Result) *Rollout {
 		return newRollout(run, w, balancedTopics(usage.Evaluate(w, usage.NewPlacement(c, w.Topics))))
 	}
 	o := newRollout(run, w, planned).withOtherReceivers(replan)
-	if v := &run.d.live; o.Proof != Proven || v.oneRack || v.knowsRacksOf(run.d.Brokers) || !o.CrossesBrokers && len(o.Created) == 0 {
+	if v := &run.d.realCluster; o.Proof != Proven || v.oneRack || v.knowsRacksOf(run.d.Brokers) || !o.CrossesBrokers && len(o.Created) == 0 {
 		return &o.Rollout
 	}
 	if len(o.Created) > 0 {
@@ -138,7 +138,7 @@ func (o *rollout) withOtherReceivers(replan func(func(*usage.Today)) *rollout) *
 func newRollout(run *runner, today *usage.Workload, planned []usage.Topic) *rollout {
 	o := &rollout{Permits: newPermits(run), sized: run.cluster.Disk() > 0, dirCounts: map[int32]int{}}
 	o.Created, o.LeftOut = map[string][][]int32{}, map[permit.Obstacle][]placement.Partition{}
-	o.Partial, o.Limit, o.ListedTopics = o.live.partial, o.live.limit, o.live.listedTopics
+	o.Partial, o.Limit, o.ListedTopics = o.realCluster.partial, o.realCluster.limit, o.realCluster.listedTopics
 	for _, b := range run.d.Brokers {
 		if o.isDown(b) {
 			o.Down = append(o.Down, b.ID)
@@ -151,7 +151,7 @@ func newRollout(run *runner, today *usage.Workload, planned []usage.Topic) *roll
 	var existing []int // they come last, because a log directory that a new topic names cannot be cordoned
 	for i, t := range today.Topics {
 		own := run.topics[run.byName[t.Name]]
-		if t.Assignment == nil && o.live.topics[t.Name] == nil && (own.Present == nil || own.sizeTyped) {
+		if t.Assignment == nil && o.realCluster.topics[t.Name] == nil && (own.Present == nil || own.sizeTyped) {
 			o.create(own, planned[i])
 		} else if o.proveReplicas(t) {
 			existing = append(existing, i)
@@ -176,11 +176,11 @@ func newRollout(run *runner, today *usage.Workload, planned []usage.Topic) *roll
 }
 
 func (o *rollout) isClosed(id int32) bool {
-	return slices.Contains(o.Down, id) || o.live.today != nil && slices.Contains(o.live.today.Closed, id)
+	return slices.Contains(o.Down, id) || o.realCluster.today != nil && slices.Contains(o.realCluster.today.Closed, id)
 }
 
 func (o *rollout) proveBrokers() Proof {
-	if len(o.live.brokers) == 0 {
+	if len(o.realCluster.brokers) == 0 {
 		return BrokersUnnamed
 	}
 	pathsOf := func(dirs []placement.DirSpec) []string {
@@ -190,21 +190,21 @@ func (o *rollout) proveBrokers() Proof {
 		paths := pathsOf(b.Dirs)
 		switch {
 		case o.isClosed(b.ID):
-		case !slices.Equal(paths, pathsOf(o.live.brokers[b.ID])):
+		case !slices.Equal(paths, pathsOf(o.realCluster.brokers[b.ID])):
 			return BrokersDiffer
 		case len(paths) > 1 && slices.ContainsFunc(paths, func(path string) bool { return !strings.HasPrefix(path, "/") }):
 			return BrokersUnnamed
 		}
 	}
-	for id := range o.live.brokers {
+	for id := range o.realCluster.brokers {
 		if o.dirCounts[id] == 0 && !o.isClosed(id) {
 			return BrokersDiffer
 		}
 	}
-	if o.live.contradictsRacksOf(o.Brokers) {
+	if o.realCluster.contradictsRacksOf(o.Brokers) {
 		return BrokersDiffer
 	}
-	if o.live.unnamedCordon {
+	if o.realCluster.unnamedCordon {
 		return CordonUnnamed
 	}
 	return Proven
@@ -213,14 +213,14 @@ func (o *rollout) proveBrokers() Proof {
 // proveReplicas checks an existing topic against the files. It reports whether its replicas have a place to start from.
 func (o *rollout) proveReplicas(t usage.Topic) bool {
 	switch {
-	case o.live.today == nil:
+	case o.realCluster.today == nil:
 		o.Proof = min(o.Proof, ReplicasUnlisted)
-	case slices.Contains(o.live.recounted, t.Name):
+	case slices.Contains(o.realCluster.recounted, t.Name):
 		o.Proof = min(o.Proof, CountsDiffer)
 		o.Recounted = append(o.Recounted, t.Name)
 		return false
-	case o.live.lists(t.Name):
-		listed := o.live.topics[t.Name].Replicas
+	case o.realCluster.lists(t.Name):
+		listed := o.realCluster.topics[t.Name].Replicas
 		same := len(listed) == len(t.Assignment)
 		for n, ids := range t.Assignment {
 			same = same && slices.Equal(ids, listed[int32(n)])
@@ -229,7 +229,7 @@ func (o *rollout) proveReplicas(t usage.Topic) bool {
 			o.Proof = min(o.Proof, CountsDiffer)
 			o.Recounted = append(o.Recounted, t.Name)
 		}
-	case t.Assignment == nil || o.Proof > ReplicasUnlisted && !o.live.hasLists():
+	case t.Assignment == nil || o.Proof > ReplicasUnlisted && !o.realCluster.hasLists():
 		o.Proof = min(o.Proof, ReplicasUnlisted)
 	}
 	return t.Assignment != nil
@@ -294,7 +294,7 @@ func (o *rollout) reassign(existing []int, today, planned []usage.Topic) {
 // addIfPermitted adds the move of an existing partition, or notes why it is left out.
 func (o *rollout) addIfPermitted(m permit.Move) bool {
 	switch obstacle := o.check(m); {
-	case o.live.lagging[m.Partition]:
+	case o.realCluster.lagging[m.Partition]:
 		o.Lagging = append(o.Lagging, m.Partition)
 	case obstacle == permit.None:
 		o.add(m)
@@ -339,7 +339,7 @@ func (o *rollout) rowOf(m permit.Move) Move {
 
 // countRacks finds the existing partitions that end in too few racks. A reassignment in progress is not judged.
 func (o *rollout) countRacks(today, exported []usage.Topic) {
-	if !o.live.knowsRacksOf(o.run.d.Brokers) {
+	if !o.realCluster.knowsRacksOf(o.run.d.Brokers) {
 		return
 	}
 	rackOf, open := map[int32]string{}, map[string]bool{}
@@ -360,7 +360,7 @@ func (o *rollout) countRacks(today, exported []usage.Topic) {
 	for i, t := range today {
 		for n, ids := range t.Assignment {
 			p := placement.Partition{Topic: t.Name, Number: int32(n)}
-			if obstacle := o.live.obstacleOf(p); !o.live.lists(t.Name) || obstacle == permit.Reassigning {
+			if obstacle := o.realCluster.obstacleOf(p); !o.realCluster.lists(t.Name) || obstacle == permit.Reassigning {
 				continue
 			}
 			before, after := racks(ids), racks(exported[i].Assignment[n])
@@ -406,7 +406,7 @@ func (o *rollout) forecast(w *usage.Workload) (Level, calc.Millis) {
 // IsLevel reports whether a result has the balanced placement, and every replica is there already.
 func IsLevel(r *Result) bool {
 	run := r.layout.runner
-	if !run.d.balanced || run.d.live.today == nil || run.d.live.down() != nil {
+	if !run.d.balanced || run.d.realCluster.today == nil || run.d.realCluster.down() != nil {
 		return false
 	}
 	for _, t := range run.unbalanced {
@@ -419,18 +419,18 @@ func IsLevel(r *Result) bool {
 }
 
 // DownBrokers returns the IDs of the brokers that the files show to be down.
-func DownBrokers(r *Result) []int32 { return r.layout.d.live.down() }
+func DownBrokers(r *Result) []int32 { return r.layout.d.realCluster.down() }
 
 // LiveKeys returns those of [BrokerKeys] whose real value the files show.
 func LiveKeys(d *Description) (keys []string) {
-	if len(d.live.brokers) == 0 {
+	if len(d.realCluster.brokers) == 0 {
 		return nil
 	}
 	keys = []string{"brokers", "log.dirs", "volumes"}
-	if len(d.live.racks) > 0 {
+	if len(d.realCluster.racks) > 0 {
 		keys = append(keys, "racks")
 	}
-	for _, dirs := range d.live.brokers {
+	for _, dirs := range d.realCluster.brokers {
 		if slices.ContainsFunc(dirs, func(dir placement.DirSpec) bool { return dir.Size == 0 }) {
 			return keys
 		}

@@ -13,9 +13,9 @@ import (
 // Shown returns the values that the files show for a topic. complete reports that it runs, and has no other overrides.
 type Shown func(topic string) (values calc.Input, complete bool)
 
-// InputToday returns the settings of a topic before the user's changes. For a topic that is not known to exist, they are the
+// CurrentInput returns the settings of a topic before the user's changes. For a topic that is not known to exist, they are the
 // planned ones.
-func InputToday(d *Description, t *Topic) calc.Input {
+func CurrentInput(d *Description, t *Topic) calc.Input {
 	in := d.TopicInput(t)
 	for _, p := range t.replaced {
 		_ = in.Set(p.Key, p.Value) // the file's reader has validated it
@@ -67,9 +67,9 @@ func measuredKey(d *Description, t *Topic, retention string) string {
 	return "retention.ms"
 }
 
-// LogToday is [LogOf] for [InputToday].
-func LogToday(d *Description, t *Topic) calc.LogConfig {
-	return cmp.Or(d.cache, new(infer.Cache)).Log(InputToday(d, t))
+// CurrentLog is [LogOf] for [CurrentInput].
+func CurrentLog(d *Description, t *Topic) calc.LogConfig {
+	return cmp.Or(d.cache, new(infer.Cache)).Log(CurrentInput(d, t))
 }
 
 // IsBelowMeasured reports whether a topic's disks keep records for less than the [MeasuredRetention] of its size.

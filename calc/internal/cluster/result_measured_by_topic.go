@@ -2,8 +2,8 @@ package cluster
 
 import "github.com/partsize/partsize/calc"
 
-// PresentByTopic divides the replicas that [Present] counts for one log directory by their topic.
-func PresentByTopic(r *Result, dir int) map[string]calc.Bytes {
+// MeasuredByTopic divides the replicas that [MeasuredByDir] counts for one log directory by their topic.
+func MeasuredByTopic(r *Result, dir int) map[string]calc.Bytes {
 	present := map[string]calc.Bytes{}
 	for _, ref := range r.layout.during(0).of(dir) {
 		if t := r.layout.topics[ref.topic]; int(ref.number) < len(t.Present) {

@@ -7,13 +7,13 @@ import (
 
 // FullestToday returns the fullest log directory with today's data: where the files show the replicas, and where a result places them.
 func FullestToday(r *Result) (measured, placed Level) {
-	sized, listed := r.layout.runner.cluster.Disk() > 0, listedBytes(r.layout.d.live.sizes)
+	sized, listed := r.layout.runner.cluster.Disk() > 0, listedBytes(r.layout.d.realCluster.sizes)
 	raise := func(fullest *Level, used, size calc.Bytes) {
 		if fullness(used, size, sized) > fullness(fullest.Used, fullest.Size, sized) {
 			*fullest = Level{used, size}
 		}
 	}
-	for i, present := range Present(r) {
+	for i, present := range MeasuredByDir(r) {
 		dir := &r.Dirs[i]
 		raise(&measured, intmath.Add(r.layout.otherIn(&dir.Directory), listed[listedDir{dir.Broker, dir.Path}]), dir.Size)
 		raise(&placed, present, dir.Size)

@@ -13,8 +13,8 @@ import (
 	"github.com/partsize/partsize/calc/placement"
 )
 
-// live is what the files prove about a real cluster. Settings and assumptions never change it, so an export can rely on it.
-type live struct {
+// realCluster is what the files prove about a real cluster. Settings and assumptions never change it, so an export can rely on it.
+type realCluster struct {
 	today     *usage.Today // nil unless the files list log directories
 	brokers   map[int32][]placement.DirSpec
 	racks     map[int32]string // "" for a broker that is known to have none
@@ -33,12 +33,12 @@ type live struct {
 }
 
 // NamesBrokers reports whether some file has the real brokers. Without them, no export can carry out a balanced placement.
-func NamesBrokers(d *Description) bool { return len(d.live.brokers) > 0 }
+func NamesBrokers(d *Description) bool { return len(d.realCluster.brokers) > 0 }
 
-// addLive notes the real cluster, before settings change the brokers. It adds the brokers that are down.
-func (l *loader) addLive(settings []calc.Pair) {
+// addRealCluster notes the real cluster, before settings change the brokers. It adds the brokers that are down.
+func (l *loader) addRealCluster(settings []calc.Pair) {
 	racks, _ := parseCount(valueOf(settings, "racks")) // defineBrokers reports an invalid count
-	l.live = live{
+	l.realCluster = realCluster{
 		brokers: map[int32][]placement.DirSpec{}, racks: map[int32]string{}, oneRack: racks == 1,
 		topics: map[string]*inventory.Topic{}, sizes: l.Inventory.Sizes, limit: usage.Goals{MaxUsage: l.MaxUsage}.Limit(),
 		obstacles: map[placement.Partition]permit.Obstacle{}, lagging: map[placement.Partition]bool{},
@@ -49,19 +49,19 @@ func (l *loader) addLive(settings []calc.Pair) {
 	}
 	for i := range l.Inventory.Topics {
 		if t := &l.Inventory.Topics[i]; t.Live {
-			l.live.topics[t.Name] = t
+			l.realCluster.topics[t.Name] = t
 			if l.recounts(t) {
-				l.live.recounted = append(l.live.recounted, t.Name)
+				l.realCluster.recounted = append(l.realCluster.recounted, t.Name)
 			}
 		}
 	}
 	l.addLiveBrokers()
 	if len(l.Inventory.LogDirs) > 0 && !l.incomplete {
-		l.live.today = &usage.Today{Uncounted: usage.OtherData{}}
+		l.realCluster.today = &usage.Today{Uncounted: usage.OtherData{}}
 		l.addAbsentBrokers()
 		l.addObstacles()
 	}
-	l.applyLiveRacks()
+	l.applyRealRacks()
 }
 
 // ScannedVersion returns the version of the oldest broker in a scan, or 0 without one. The setting kafka.version can lower it.
@@ -83,7 +83,7 @@ func (l *loader) hasFormat(formats ...kafkaconf.Format) bool {
 
 // addLiveBrokers notes the IDs, paths and racks. What Kafka has printed outranks a description.
 func (l *loader) addLiveBrokers() {
-	brokers := l.live.brokers
+	brokers := l.realCluster.brokers
 	hasIDs := !l.hasFormat(kafkaconf.FormatListing) || l.hasFormat(snapshot.Format, kafkaconf.FormatLogDirs) // ls shows none
 	for _, dir := range l.Inventory.LogDirs {
 		if hasIDs && dir.Broker >= 0 && dir.Error == "" {
@@ -98,13 +98,13 @@ func (l *loader) addLiveBrokers() {
 			brokers[b.ID] = slices.Clone(b.Dirs)
 		}
 		if b.Racked {
-			l.live.racks[b.ID] = b.Rack
+			l.realCluster.racks[b.ID] = b.Rack
 		}
 	}
 	for _, b := range l.scannedBrokers() {
-		_, described := l.live.racks[b.ID]
+		_, described := l.realCluster.racks[b.ID]
 		if b.Rack != "" || !described && (b.State == snapshot.Running || b.State == snapshot.Unreachable) {
-			l.live.racks[b.ID] = b.Rack
+			l.realCluster.racks[b.ID] = b.Rack
 		}
 	}
 }
@@ -118,8 +118,8 @@ func (l *loader) scannedBrokers() []snapshot.Broker {
 
 // addAbsentBrokers finds the brokers that cannot receive replicas. One that is assigned, but neither listed nor in sync, is down.
 func (l *loader) addAbsentBrokers() {
-	runs, listed, today := map[int32]bool{}, map[int32]bool{}, l.live.today
-	for _, t := range l.live.topics {
+	runs, listed, today := map[int32]bool{}, map[int32]bool{}, l.realCluster.today
+	for _, t := range l.realCluster.topics {
 		for n, ids := range t.Replicas {
 			for _, id := range ids {
 				runs[id] = runs[id] || !slices.Contains(t.OutOfSync[n], id)
@@ -154,35 +154,35 @@ func (l *loader) addAbsentBrokers() {
 // addObstacles finds the partitions that must stay. Without any replica list, nothing is exported, so the figure may move all.
 func (l *loader) addObstacles() {
 	logs := map[placement.Partition][]*inventory.Size{}
-	for i := range l.live.sizes {
-		if s := &l.live.sizes[i]; s.Broker != nil {
+	for i := range l.realCluster.sizes {
+		if s := &l.realCluster.sizes[i]; s.Broker != nil {
 			p := placement.Partition{Topic: s.Topic, Number: s.Partition}
 			logs[p] = append(logs[p], s)
 		}
 	}
-	today, hasLists, scanned := l.live.today, l.live.hasLists(), l.hasFormat(snapshot.Format)
+	today, hasLists, scanned := l.realCluster.today, l.realCluster.hasLists(), l.hasFormat(snapshot.Format)
 	sizedTopics := map[string]bool{}
 	for p := range logs {
 		sizedTopics[p.Topic] = true
 	}
 	if !scanned && !slices.ContainsFunc(l.Inventory.LogDirs, func(d inventory.LogDir) bool { return d.Total > 0 }) {
-		l.live.listedTopics = len(sizedTopics)
+		l.realCluster.listedTopics = len(sizedTopics)
 	}
 	for i := range l.Topics {
 		t := &l.Topics[i]
 		stray, sized := t.isStray(), sizedTopics[t.Name]
 		for n, ids := range t.Assignment {
 			p := placement.Partition{Topic: t.Name, Number: int32(n)}
-			facts, lags := l.live.factsOf(p, logs[p], scanned)
+			facts, lags := l.realCluster.factsOf(p, logs[p], scanned)
 			switch obstacle := facts.Obstacle(); {
 			case !hasLists || stray:
 			case obstacle != permit.None:
-				l.live.obstacles[p] = obstacle
+				l.realCluster.obstacles[p] = obstacle
 			case lags && today.Down == nil:
-				l.live.lagging[p] = true
+				l.realCluster.lagging[p] = true
 			}
 			sized = sized || !facts.Served
-			if l.live.obstacleOf(p) != permit.None || l.live.lagging[p] || stray || today.Down == nil && !p.Movable() {
+			if l.realCluster.obstacleOf(p) != permit.None || l.realCluster.lagging[p] || stray || today.Down == nil && !p.Movable() {
 				today.Staying = append(today.Staying, p)
 			}
 			for _, s := range logs[p] {
@@ -191,8 +191,8 @@ func (l *loader) addObstacles() {
 				}
 			}
 		}
-		if !sized && !scanned && hasLists && l.live.topics[t.Name] != nil && today.Closed == nil {
-			l.live.partial = true
+		if !sized && !scanned && hasLists && l.realCluster.topics[t.Name] != nil && today.Closed == nil {
+			l.realCluster.partial = true
 		}
 	}
 }
@@ -206,7 +206,7 @@ func (t *Topic) presentAt(partition int) calc.Bytes {
 }
 
 // hasLists reports whether Kafka has listed the replicas of some topic.
-func (v *live) hasLists() bool {
+func (v *realCluster) hasLists() bool {
 	for name := range v.topics {
 		if v.lists(name) {
 			return true
@@ -216,7 +216,7 @@ func (v *live) hasLists() bool {
 }
 
 // lists reports whether Kafka has listed the replicas of all partitions of a topic.
-func (v *live) lists(topic string) bool {
+func (v *realCluster) lists(topic string) bool {
 	t := v.topics[topic]
 	return t != nil && t.Partitions != nil && len(t.Replicas) > 0 && int64(len(t.Replicas)) == t.Partitions.N
 }
@@ -236,17 +236,17 @@ func (l *loader) lacksOnlyNewPartitions(t *Topic) bool {
 	})
 }
 
-func (v *live) down() []int32 {
+func (v *realCluster) down() []int32 {
 	if v.today == nil {
 		return nil
 	}
 	return v.today.Down
 }
 
-func (v *live) isDown(id int32) bool { return slices.Contains(v.down(), id) }
+func (v *realCluster) isDown(id int32) bool { return slices.Contains(v.down(), id) }
 
 // obstacleOf returns what forbids every move of a partition.
-func (v *live) obstacleOf(p placement.Partition) permit.Obstacle {
+func (v *realCluster) obstacleOf(p placement.Partition) permit.Obstacle {
 	if obstacle, found := v.obstacles[p]; found {
 		return obstacle
 	}
@@ -254,7 +254,7 @@ func (v *live) obstacleOf(p placement.Partition) permit.Obstacle {
 }
 
 // factsOf judges a partition with its logs. Unlike a scan, two listings may be cut off, or be from different times.
-func (v *live) factsOf(p placement.Partition, logs []*inventory.Size, scanned bool) (f permit.Facts, lags bool) {
+func (v *realCluster) factsOf(p placement.Partition, logs []*inventory.Size, scanned bool) (f permit.Facts, lags bool) {
 	if !v.lists(p.Topic) {
 		return permit.Facts{Settled: true}, false
 	}

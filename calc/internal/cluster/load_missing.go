@@ -119,7 +119,7 @@ func Missing(d *Description, ofDisks bool) (gaps []gap.Gap) {
 		gaps = append(gaps, gap.Gap{Missing: "the bursts after the traffic step", Next: gap.Do("multiply burst.rate and the throughput, and remove the step"), About: gap.Usage})
 	}
 	unsized := func(b placement.BrokerSpec) bool {
-		if d.balanced && d.live.isDown(b.ID) { // its replicas have moved
+		if d.balanced && d.realCluster.isDown(b.ID) { // its replicas have moved
 			return false
 		}
 		return slices.ContainsFunc(b.Dirs, func(dir placement.DirSpec) bool { return dir.Size == 0 })
