@@ -55,7 +55,7 @@ func (l *loader) addRealCluster(settings []calc.Pair) {
 			}
 		}
 	}
-	l.addLiveBrokers()
+	l.addRealBrokers()
 	if len(l.Inventory.LogDirs) > 0 && !l.incomplete {
 		l.realCluster.today = &usage.Today{Uncounted: usage.OtherData{}}
 		l.addAbsentBrokers()
@@ -81,8 +81,8 @@ func (l *loader) hasFormat(formats ...kafkaconf.Format) bool {
 	return slices.ContainsFunc(l.Inventory.Files, func(f inventory.File) bool { return slices.Contains(formats, f.Format) })
 }
 
-// addLiveBrokers notes the IDs, paths and racks. What Kafka has printed outranks a description.
-func (l *loader) addLiveBrokers() {
+// addRealBrokers notes the IDs, paths and racks. What Kafka has printed outranks a description.
+func (l *loader) addRealBrokers() {
 	brokers := l.realCluster.brokers
 	hasIDs := !l.hasFormat(kafkaconf.FormatListing) || l.hasFormat(snapshot.Format, kafkaconf.FormatLogDirs) // ls shows none
 	for _, dir := range l.Inventory.LogDirs {

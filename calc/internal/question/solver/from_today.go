@@ -62,7 +62,7 @@ func (s *solver) factorSetting(t *cluster.Topic, prefix string) (setting calc.Pa
 // observedGrowth returns what disk.growth adds to a broker of a change in the time to plan for. Only hardware is solved with it, because no
 // setting is known to stop that growth.
 func (s *solver) observedGrowth(a *attempt) calc.Bytes {
-	if s.scenario.Goals.Growth == 0 || cluster.DeltaOf(a.topics) == nil || !s.buysHardware() {
+	if s.scenario == nil || s.scenario.Goals.Growth == 0 || cluster.DeltaOf(a.topics) == nil || !s.buysHardware() {
 		return 0
 	}
 	perDir := measured.PerDay(fit.GrowthPerDir(s.scenario.Goals.Growth, a.topics, a.placement.Cluster))
