@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/load/planlink"
+	"github.com/partsize/partsize/calc/internal/picture/curveview"
 	"github.com/partsize/partsize/calc/internal/picture/diskview"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
@@ -93,11 +94,7 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 // drawCurve makes the course of a change the card's drawing.
 func (b *builder) drawCurve(o chart.Outlook) {
 	b.Summary = plain(o.Chart().Summary)
-	b.Drawing = func(width, height float64) (string, float64) {
-		sized := o
-		sized.Width, sized.Height = width, height
-		return sized.Chart().Plot, height
-	}
+	b.Drawing = curveview.Drawing(o)
 }
 
 // describeChange makes the caption name the change and today's cluster, in place of the settings after the change.

@@ -1,10 +1,6 @@
 package fields
 
 import (
-	"math"
-	"strconv"
-	"strings"
-
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/load/planlink"
 	"github.com/partsize/partsize/calc/link"
@@ -31,7 +27,7 @@ func WithDiskPerBroker(d planfile.Document) planfile.Document {
 	each, dirs := d.Cluster.Get("disk"), sharingDirs(d)
 	total := planlink.ScaledSize(each, dirs, 1)
 	number, unit := cutUnit(total)
-	if round := withUnit(math.Round(100*number)/100, unit); planlink.ScaledSize(round, 1, dirs) == each {
+	if round := withUnit((number+hundredth/2)/hundredth*hundredth, unit); planlink.ScaledSize(round, 1, dirs) == each {
 		total = round
 	}
 	d.Cluster = d.Cluster.With("disk", total)
@@ -54,15 +50,4 @@ func LinkOf(d planfile.Document) link.State {
 		_ = state.Settings.Set("disk", WithDiskPerBroker(d).Cluster.Get("disk")) // the question reports an invalid one
 	}
 	return state
-}
-
-// cutUnit returns the number that a value starts with, or 0, and the rest.
-func cutUnit(value string) (number float64, unit string) {
-	unit = strings.TrimLeft(value, "0123456789.")
-	number, _ = strconv.ParseFloat(strings.TrimSuffix(value, unit), 64)
-	return number, unit
-}
-
-func withUnit(number float64, unit string) string {
-	return strconv.FormatFloat(number, 'f', -1, 64) + unit
 }

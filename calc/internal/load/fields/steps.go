@@ -1,7 +1,6 @@
 package fields
 
 import (
-	"math"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -14,50 +13,50 @@ import (
 //text:no
 func Steps(f Field) (values []string) {
 	if num, den, isFactor := notation.ThroughputFactor(f.Key, f.Value); isFactor {
-		return written(descending(roundNumbers(1, float64(num)/float64(den))), "x")
+		return written(descending(roundNumbers(one, ratio(num, den))), "x")
 	}
 	number, unit := cutUnit(f.Value)
 	switch f.Key {
 	case throughput, "produce", "retention.bytes", "local.retention.bytes":
 		return written(descending(roundNumbers(number/1000, number)), unit)
 	case "disk", "storage":
-		return written(roundNumbers(number, 100*number), unit)
+		return written(roundNumbers(number, number.times(100)), unit)
 	case "brokers":
-		return written(wholeNumbers(number, 10*number), unit)
+		return written(wholeNumbers(number, number.times(10)), unit)
 	case "partitions":
 		return written(descending(wholeNumbers(0, number)), unit)
 	case "retention.ms", "local.retention.ms":
 		hours := hoursOf(f.Value)
-		return append(written(descending(wholeNumbers(0, hours/24)), "d"), written(descending(wholeNumbers(0, min(hours, 24))), "h")...)
+		return append(written(descending(wholeNumbers(0, hours/24)), "d"), written(descending(wholeNumbers(0, min(hours, 24*one))), "h")...)
 	case MetadataRetention:
-		return written(wholeNumbers(hoursOf(f.Value)/24, mostDays), "d")
+		return written(wholeNumbers(hoursOf(f.Value)/24, mostDays*one), "d")
 	}
 	return nil
 }
 
 const mostDays = 3650
 
-func hoursOf(text string) float64 {
+func hoursOf(text string) decimal {
 	time, err := calc.ParseMillis(text)
 	if err != nil || time < 0 {
-		return 24 * mostDays
+		return 24 * mostDays * one
 	}
-	return float64(time) / float64(calc.Hour)
+	return ratio(int64(time), int64(calc.Hour))
 }
 
 // wholeNumbers returns those between two bounds, but not more than a search needs.
-func wholeNumbers(low, high float64) (all []float64) {
-	for n := math.Floor(low) + 1; n < high && len(all) < mostDays; n++ {
-		all = append(all, n)
+func wholeNumbers(low, high decimal) (all []decimal) {
+	for n := low/one + 1; n <= (high-1)/one && len(all) < mostDays; n++ {
+		all = append(all, n*one)
 	}
 	return all
 }
 
 // roundNumbers returns the numbers between two bounds that have two significant digits.
-func roundNumbers(low, high float64) (all []float64) {
-	for exponent := range 16 {
-		for digits := 10.0; digits < 100; digits++ {
-			if n := digits * math.Pow10(exponent) / 1000; low < n && n < high {
+func roundNumbers(low, high decimal) (all []decimal) {
+	for scale := decimal(1); scale <= 1e15; scale *= 10 {
+		for digits := decimal(10); digits < 100; digits++ {
+			if n := digits * scale; low < n && n < high {
 				all = append(all, n)
 			}
 		}
@@ -65,12 +64,12 @@ func roundNumbers(low, high float64) (all []float64) {
 	return all
 }
 
-func descending(numbers []float64) []float64 {
+func descending(numbers []decimal) []decimal {
 	slices.Reverse(numbers)
 	return numbers
 }
 
-func written(numbers []float64, unit string) (values []string) {
+func written(numbers []decimal, unit string) (values []string) {
 	for _, n := range numbers {
 		values = append(values, withUnit(n, unit))
 	}

@@ -1,0 +1,13 @@
+// Package curveview draws the usage of one disk over time on a card.
+package curveview
+
+import "github.com/partsize/partsize/calc/chart"
+
+// Drawing returns a chart as the drawing of a card.
+func Drawing(o chart.Outlook) func(width, height float64) (svg string, used float64) {
+	return func(width, height float64) (string, float64) {
+		sized := o
+		sized.Width, sized.Height = width, height
+		return sized.Chart().Plot, height
+	}
+}
