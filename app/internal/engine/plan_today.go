@@ -37,7 +37,8 @@ func (j *job) missingToday() (fields []string) {
 func (j *job) askForToday(fields []string) view.Plan {
 	v := view.Plan{Incomplete: true}
 	v.Headline, v.Question = view.Plain("Enter your cluster as it is today"), view.Plain("Brokers, disk size and usage are enough to start.")
-	if view.TopicsOf(j.Plan) != nil || len(j.Plan.Cluster.Without("brokers", "disk", view.UsedKey)) > 0 { // the user has passed them
+	hasLoad := slices.ContainsFunc(j.Plan.Topics, func(r view.Row) bool { return view.HasVolume(r.Settings) })
+	if hasLoad || len(j.Plan.Cluster.Without("brokers", "disk", view.UsedKey)) > 0 { // the user has passed them
 		v.Needed = fields
 	}
 	if view.TopicsOf(j.Plan.Baseline) != nil {

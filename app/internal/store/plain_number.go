@@ -85,6 +85,9 @@ func Completed(key, text, unit string) string {
 	if key == "disk" && printedDisk.MatchString(strings.TrimSpace(text)) {
 		return strings.ReplaceAll(text, ",", "")
 	}
+	if percentage := strings.TrimSpace(text) + "%"; key == view.FactorKey && view.IsFactor(percentage) { // it has a sign
+		return percentage
+	}
 	number, ok := positiveNumber(text)
 	if !ok {
 		return text

@@ -50,7 +50,7 @@ func withOrders(t *testing.T) *visitor {
 func TestUsageSufficesUntilTheRetentionChanges(t *testing.T) {
 	t.Parallel()
 	v := sixBrokers(t).fill("today:disk.used=70")
-	for _, factor := range []string{"+30%", "1.3x", "1.3"} {
+	for _, factor := range []string{"+30%", "+30", "1.3x", "1.3"} {
 		assert.Equal(t, "91 %", v.fill("throughput.factor="+factor).usage(), factor)
 		assert.Equal(t, v.shows(view.FactorKey), visit(t, v.Link()).shows(view.FactorKey))
 	}
