@@ -118,7 +118,7 @@ func (c *changeChart) curveOf(series []calc.Bytes) curve {
 		points = append(points, point{c.x(c.Span * calc.Millis(done+slices.Index(part, highest)+1)), c.y(highest)})
 		done += len(part)
 	}
-	points = points.withoutTeeth(tooth)
+	points = points.withoutTeeth(tooth).withoutTeeth(tooth) // those of fast topics ride on those of slow ones
 	// The simulation of a steady log may end early.
 	last := points[len(points)-1]
 	if isSteady := math.Abs(points.at(last.x*3/4)-last.y) < 2; isSteady || done == c.intervals {

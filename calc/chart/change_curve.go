@@ -71,7 +71,7 @@ func (c curve) withoutTeeth(depth float64) curve {
 		}
 		bridge := curve{c[from], end}
 		isApart := func(p point) bool { return p.y < bridge.at(p.x)-1 || p.y > bridge.at(p.x)+depth }
-		if isShort := to-from < len(c)/3; isShort && !slices.ContainsFunc(c[from:to+1], isApart) {
+		if isShort := end.x-c[from].x < c[len(c)-1].x/3; isShort && !slices.ContainsFunc(c[from:to+1], isApart) {
 			smooth = append(smooth, end)
 		} else {
 			smooth = append(smooth, c[from+1:to+1]...)

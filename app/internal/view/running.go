@@ -180,7 +180,7 @@ type RunningChange struct {
 }
 
 // PlanLink names the link from a running cluster to the Plan tab, which is the one place for a change.
-const PlanLink = "Change this cluster"
+const PlanLink = "Plan a change to this cluster"
 
 // Editable is a measured value that a what-if can replace.
 type Editable struct {

@@ -42,7 +42,7 @@ func (v *View) summary() []any {
 	if v.change == nil {
 		return []any{ui.El("span", cause), ui.When(text != nil, ui.El("span", text)), button}
 	}
-	return []any{ui.El("span", cause, ui.If(len(cause) > 0 && text != nil, " "), text), button, ui.When(len(a.Fixes) > 0, ui.Button(".bare.to-fixes", toFixes))}
+	return []any{ui.El("span", cause, ui.If(len(cause) > 0 && text != nil, " "), text), button, ui.When(len(a.Fixes) > 0 && v.page.Embed == nil, ui.Button(".bare.to-fixes", toFixes))}
 }
 
 // changeNotices says that a service without disks per broker ignores today's data.
