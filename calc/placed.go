@@ -123,7 +123,7 @@ func (s *Scenario) continued(site *usage.Site, axis usage.Axis, indexes []int) (
 	} else {
 		c.Rate = measured.Over(Bytes(intmath.MulDiv(int64(s.MeanRate()), s.partitions, 1)), Second) // topic.produce is not set
 	}
-	c.AfterFirstCheck = site.Start != nil && len(site.Stored) == len(indexes)
+	c.AfterFirstCheck = len(site.Stored) == len(indexes) && (site.Start != nil || s.largestStored().AwaitsUpload(s.log))
 	_, classes := s.classes()
 	for i, class := range indexes {
 		p := site.Continuer.Continue(site.Name, i, c).Profile()

@@ -66,9 +66,6 @@ func (s *Scenario) startingWith(stored usage.Stored, simulated usage.Profile, al
 	case stored.Bytes == 0:
 		return simulated
 	}
-	if changed.Past == nil {
-		changed.Past = usage.PastOf(changed.Plan)
-	}
 	p, _, _ := changed.Follow(axis, simulated, func(until Millis) usage.Profile {
 		plan := changed.Plan
 		plan.Until = until

@@ -5,6 +5,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -13,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/inventory"
 )
 
 // A change to a steady cluster has the figures of simple arithmetic, however that cluster is entered. To extend this law, add a row to
@@ -268,4 +270,51 @@ func TestEveryFormGetsTheSameKindsOfFixes(t *testing.T) {
 		baseline, files := form.enter(form.describable(drawn))
 		assert.Regexp(t, `^\[{\[throughput=1\.[23]\d?x\].*\[disk=.*\[brokers=`, fmt.Sprint(change(t, baseline, "throughput=1.6x", files...).Fixes), form.name)
 	}
+}
+
+// Outside a comparison, a typed setting that replaces a file's value continues the same data. So does a fix, also for a typed size.
+func TestEveryQuestionContinuesMeasuredData(t *testing.T) {
+	t.Parallel()
+	const days = 1000 * fluidPartitions * 86400.0 / 2
+	slow := fluidCluster{topics: []fluidTopic{{"orders", 1000 * fluidPartitions, 7 * 24}}, brokers: 4, replicas: 2, disk: 15 * days}
+	size := slow.topics[0].size() * fluidPartitions * 2
+	table := fmt.Sprintf("topic,partitions,replicas,retention.ms,segment.ms,remote.storage.enable,size\norders,12,2,7d,7d,false,%dB\n", size)
+	_, tools := slow.toolOutput()
+	_, snapshot := slow.snapshot()
+	const tiering = "remote.storage.enable=true local.retention.ms=1h retention.ms=30d horizon=20d remote.upload.rate="
+	all := []string{"segment.ms=1h", tiering + "500B/s", tiering + "1MB/s"}
+	for name, form := range map[string]struct {
+		settings string
+		files    []inventory.Source
+		changes  []string
+	}{
+		"spreadsheet": {"brokers=4", []inventory.Source{{Name: "sizes.csv", Data: []byte(table)}}, all},
+		"tools":       {"", tools, []string{"segment.bytes=4MiB"}},
+		"snapshot":    {"", snapshot, all},
+		"typed":       {fmt.Sprintf("brokers=4 replicas=2 partitions=12 retention=7d topic.size=%dB", size), nil, nil},
+	} {
+		today := fmt.Sprintf("%s disk=%.0fB ", form.settings, slow.disk)
+		for _, q := range []answer.Question{answer.Partition{}, answer.Cluster{}, answer.Size{}}[:testsize.Pick(2, 3)] {
+			with := func(changes string) answer.Brief {
+				return ask(t, answer.Load(answer.Input{Files: form.files, Settings: pairs(today + changes)}), q).Brief()
+			}
+			for _, changes := range form.changes {
+				want := change(t, today, changes, form.files...).Transition.Highest
+				assert.InEpsilon(t, float64(want), float64(with(changes).Bars[0].Peak), 0.02, "%s %T %s", name, q, changes)
+			}
+			fixes := with("").Fixes
+			assert.NotEmpty(t, fixes, "%s %T", name, q)
+			for _, fix := range fixes {
+				b := change(t, today, strings.Join(fix.Settings, " "), form.files...)
+				assert.Less(t, float64(b.Transition.Highest), 0.81*float64(barOf(t, b, "After").Size), "%s %T %s", name, q, fix.Settings)
+			}
+		}
+	}
+}
+
+// Smaller segments still help a measured topic that has no large ones yet.
+func TestSmallerSegmentsFixAYoungTopic(t *testing.T) {
+	t.Parallel()
+	young := pairs("throughput=20kB/s retention=7d partitions=24 replicas=3 brokers=3 disk=25GB topic.size=5.2GB oldest.record=1d")
+	assert.Contains(t, fmt.Sprint(ask(t, answer.Load(answer.Input{Settings: young}), answer.Partition{}).Brief().Fixes), "[segment.")
 }

@@ -201,7 +201,7 @@ func (c *class) levelToday(all []usage.Stored, partition int, peak calc.Bytes) l
 	wait := intmath.Add(c.scenario.Broker().RetentionCheckInterval, c.scenario.Log().FileDeleteDelayMs)
 	untilDeleted := calc.Bytes(intmath.MulDiv(int64(stored.Bytes), int64(min(wait, stored.Age)), int64(max(stored.Age, 1))))
 	l := level{used: overhead.On(stored.Bytes)}
-	isMeasured := c.input.IsSet("backlog")
+	isMeasured := c.input.IsSet("backlog") || c.stored.Bytes > 0
 	if !isMeasured { // a measured size stays the figure that the user knows
 		// The rest of what its peak has beside the records, such as the copy of a cleaning, comes and goes.
 		l.used += min(indexes, calc.Bytes(intmath.MulDiv(int64(indexes), int64(stored.Bytes), int64(max(c.atPeak.Log, 1)))), stored.Bytes/100)

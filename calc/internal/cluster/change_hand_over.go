@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
@@ -107,24 +106,4 @@ func respread(stored []usage.Stored, partitions int) []usage.Stored {
 	}
 	all.Bytes /= calc.Bytes(partitions)
 	return slices.Repeat([]usage.Stored{all}, partitions)
-}
-
-// SetStored makes the simulations of an input start as a topic of a description does, if a change has left its data as it was.
-func SetStored(in *calc.Input, d *Description, t *Topic) {
-	stored := t.stored
-	if stored == nil && t.age > 0 && d.change == nil && !isUnexplained(t.size) {
-		log := StandIn(d, t).Apply(LogOf(d, t))
-		stored = convert(t.Present, func(size calc.Bytes) usage.Stored { return usage.StoredBy(log, size, t.age) })
-	}
-	if stored == nil && d.change == nil {
-		return
-	}
-	site := usage.DefaultSite()
-	if given := *private.Of(in); given != nil {
-		*site = *given
-	}
-	if site.Stored = stored; d.change != nil {
-		site.Start = &d.change.Start
-	}
-	*private.Of(in) = site
 }

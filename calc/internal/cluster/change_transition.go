@@ -32,8 +32,16 @@ func (r *runner) startFromStored(c *class, logs *surveyor) {
 	}
 	if c.running > 0 {
 		c.adopt(c.changed().Forecast(r.axis(), c.profile()))
-		return
+	} else {
+		r.followStored(c, logs)
 	}
+	if r.d.change == nil {
+		c.countFromNow()
+	}
+}
+
+// followStored simulates a class until today's data is replaced.
+func (r *runner) followStored(c *class, logs *surveyor) {
 	empty := c.simulated
 	var early simulated
 	p, joined, isReplaced := c.changed().Follow(r.axis(), empty.profile(), func(until calc.Millis) usage.Profile {

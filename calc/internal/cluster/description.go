@@ -142,7 +142,7 @@ type Topic struct {
 	age          calc.Millis         // of Present, if other traffic has written it; otherwise 0
 	replaced     []calc.Pair         // see [loader.noteReplaced]
 	added        int                 // the last partitions, which a change adds to those of today
-	stored       []usage.Stored      // in a comparison, today's data of each partition; it takes the place of Present
+	stored       []usage.Stored      // after a change, today's data of each partition; it takes the place of Present
 	isSteady     bool                // stored is the steady state of its own settings
 	isBusier     bool                // a comparison multiplies its throughput by more than 1, even if that is unknown
 	rescaled     bool                // a comparison has derived its throughput from today's

@@ -12,7 +12,7 @@
 //   - load: [Merge] turns files and settings into a description, and decides what they leave open. Start in load.go.
 //   - run: [Run] simulates and places it. Start in run.go. The files result*.go read and write what it returns.
 //   - change: a second description continues from the data of the first. Start in change_baseline.go, and follow the data through
-//     change_hand_over.go and change_transition.go.
+//     change_hand_over.go and change_transition.go. Without a comparison, change_measured.go supplies that data.
 //
 // A running cluster appears in five roles:
 //

@@ -271,7 +271,7 @@ func (d *Description) inferThroughput(cache *infer.Cache, t *Topic, earlier func
 		t.size = &measured.Size{
 			Throughput: before.Throughput, Bytes: before.Bytes, Sizes: before.Sizes, Replicas: before.Replicas, Age: before.Age,
 			Written: before.Written, Settings: before.Settings, Counted: before.Counted, Specified: true, Retained: -1,
-			IsDiskUsage: before.IsDiskUsage, RetentionAssumed: before.RetentionAssumed,
+			IsDiskUsage: before.IsDiskUsage, RetentionAssumed: before.RetentionAssumed, Config: before.Config,
 		}
 		if before.Written != sumOf(d.specifiedRates(t)) {
 			t.age = before.DataAge()
@@ -305,6 +305,9 @@ func (d *Description) explain(cache *infer.Cache, t *Topic, in calc.Input, rates
 	size.Counted = !t.unset.partitions && len(size.Sizes) == t.Partitions
 	if size.Applies() {
 		size.Written = size.Rate
+	}
+	if isUnexplained(size) {
+		size.Config = nil
 	}
 	return size
 }

@@ -28,7 +28,8 @@ func Shortened(d *Description) *Description {
 		if c := &r.classes[i]; !c.idle() {
 			needed, grows = max(needed, infer.ShortHorizon(c.scenario, c.settles)), grows || GrowthOf(c.input) > 0
 			shrinks = shrinks || GrowthOf(c.input) < 0 // such a log peaks at the start
-			scheduled = scheduled || slices.ContainsFunc([]string{"steps", "backlog", "produce.start", "produce.stop", "produce.series"}, c.input.IsSet)
+			scheduled = scheduled || c.stored.Bytes > 0 ||
+				slices.ContainsFunc([]string{"steps", "backlog", "produce.start", "produce.stop", "produce.series"}, c.input.IsSet)
 			if whole, settles := c.scenario.SteadyHorizon(); settles && d.Horizon == 0 {
 				horizon = max(horizon, whole) // that of remote storage
 			}

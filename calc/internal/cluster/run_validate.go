@@ -41,6 +41,7 @@ func IsCreatedByKafka(topic string) bool {
 
 // check fills in defaults and finds all mistakes in the description, without simulating.
 func (r *runner) check() error {
+	r.d.resumeMeasured()
 	r.complete()
 	if r.prepare(); !r.huge {
 		r.resolveClasses()

@@ -99,3 +99,16 @@ func (t *Topic) Specifies(key string) bool {
 func (t *Topic) Described() bool {
 	return t.Measured != nil && t.Read != nil && t.Read.Live && !t.Specifies("topic.size") && !t.Specifies("partition.size")
 }
+
+// FromToday returns a variant of the topic's scenario that starts with the measured data as it is stored today, whatever its own configs are.
+func (t *Topic) FromToday(variant calc.Scenario) calc.Scenario {
+	in := variant.Input()
+	if t.merged == nil || cluster.DeltaOf(t.merged.Description) != nil || !cluster.SetStored(&in, t.merged) {
+		return variant
+	}
+	resumed, err := calc.NewScenario(in)
+	if err != nil { // the question with those configs reports it
+		return variant
+	}
+	return resumed
+}

@@ -92,7 +92,7 @@ func (s *Scenario) Topic(progress func(done, all int) bool) *Topic {
 	t.place(s, progress)
 	standIn := cluster.StandIn(m.Description, own)
 	cluster.SetStandIn(&t.Input, standIn)
-	cluster.SetStored(&t.Input, m.Description, own)
+	cluster.SetStored(&t.Input, m)
 	if standIn.Size > 0 {
 		t.Warnings = append(t.Warnings, "the storage of this topic is not simulated, so it is assumed to keep its size")
 	}

@@ -108,7 +108,7 @@ func (c *Cache) Explain(t Topic) *measured.Size {
 	if m == nil {
 		return nil
 	}
-	s := &measured.Size{Replicas: t.Replicas, Age: t.Age, Specified: t.Rates != nil, Sizes: t.Sizes}
+	s := &measured.Size{Replicas: t.Replicas, Age: t.Age, Specified: t.Rates != nil, Sizes: t.Sizes, Config: &m.log}
 	s.Retention, s.DefaultRetention = m.retentionText(slices.Max(t.Sizes)), m.curve != nil && !t.Input.IsSet("retention.ms") && !t.Input.IsSet("local.retention.ms")
 	for _, size := range t.Sizes {
 		s.Bytes = intmath.Add(s.Bytes, size)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -127,6 +128,8 @@ type Size struct {
 	Written PerDay
 	// Settings identifies the settings that state the size and its age. It is "" if only a listing does.
 	Settings string
+	// Config has written the data. It is nil if it is unknown, or does not explain that much data.
+	Config *sim.LogConfig
 	// Counted reports that the number of partitions is known. Otherwise Sizes has an assumed one.
 	Counted bool
 	// IsDiskUsage reports that the size is the data that disk.used stands for. It belongs to topics that the input does not describe.

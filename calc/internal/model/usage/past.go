@@ -1,6 +1,7 @@
 package usage
 
 import (
+	"cmp"
 	"reflect"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -144,9 +145,15 @@ func atEnd(plan sim.Plan) *sim.Simulation { return sim.Summary{}.Timeline(plan).
 // a survey.
 func (s Stored) Continue(plan sim.Plan) sim.Plan {
 	var past *sim.Simulation
-	if cleans := plan.Log.Compact || plan.Cleaner != nil; cleans && !reflect.DeepEqual(plan.Cleaner, s.Past.plan.Cleaner) {
+	switch cleans := plan.Log.Compact || plan.Cleaner != nil; {
+	case s.Past == nil:
+		today := plan
+		today.Log = *cmp.Or(s.Config, &plan.Log)
+		s.Past = PastOf(today)
+		past = s.writtenAtOnce(plan.Cleaner)
+	case cleans && !reflect.DeepEqual(plan.Cleaner, s.Past.plan.Cleaner):
 		past = s.writtenAtOnce(plan.Cleaner) // a log has one model of its keys, and the new one must not change today's size
-	} else {
+	default:
 		past = s.log()
 	}
 	if s.AwaitsUpload(plan.Log) && plan.Remote != nil && s.uploadRate(plan) == s.QuotaShare {
@@ -169,7 +176,11 @@ func (s resumedSteps) Past() *sim.Simulation { return s.past }
 
 // AwaitsUpload reports whether a config turns tiering on for the data.
 func (s Stored) AwaitsUpload(log sim.LogConfig) bool {
-	return s.Bytes > 0 && s.Past != nil && log.TieredCopy() && !s.Past.plan.Log.TieredCopy()
+	today := s.Config
+	if s.Past != nil {
+		today = &s.Past.plan.Log
+	}
+	return s.Bytes > 0 && today != nil && log.TieredCopy() && !today.TieredCopy()
 }
 
 // uploadRate returns how fast a plan with remote storage uploads the data.

@@ -12,8 +12,9 @@ type Stored struct {
 	Age   units.Millis // of its oldest record
 	// Segment is the size of its segments, which no later setting changes.
 	Segment units.Bytes
-	// Past has written it. It is nil outside a comparison, where the settings of the plan itself stand for it.
-	Past *Past
+	// Past has written it. It is nil outside a comparison, where the plan itself stands for it, with Config unless that is nil.
+	Past   *Past
+	Config *sim.LogConfig
 	// QuotaShare is its part of the broker's upload quota, if the change turns tiering on. It is 0 without a quota.
 	QuotaShare units.ByteRate
 

@@ -83,6 +83,7 @@ func (t *Topic) try(changed calc.Scenario, change []calc.Pair) *remedy.Trial {
 	if trial := t.trials[key]; trial != nil {
 		return trial
 	}
+	changed = t.input.FromToday(changed)
 	a := t.Why().Simulate(changed)
 	if a == nil {
 		return nil

@@ -156,6 +156,9 @@ func (t *Topic) draft(before *Topic, whole bool) brief.Draft {
 		own.Covers = append(own.Covers, "partitions", "replication.factor")
 	}
 	d.Add(own)
+	if before == nil {
+		t.addOldRecords(&d)
+	}
 	if whole && t.input.HasThroughput() {
 		t.addCoveredRack(&d, t.placed.Evaluation, t.Worst)
 		AddReassignment(&d, t.placed.Evaluation, t.Worst)

@@ -7,7 +7,9 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -161,6 +163,20 @@ func (f FromToday) addWay(d *brief.Draft) {
 			above.Time = way.AboveUntil - way.AboveFrom
 		}
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: above})
+	}
+}
+
+// addOldRecords names today's data as the cause of a peak that the figures of one partition leave out. A comparison has [FromToday.addWay].
+func (t *Topic) addOldRecords(d *brief.Draft) {
+	in := t.answer.Scenario.Input()
+	site := *private.Of(&in)
+	if site == nil || site.Stored == nil || site.Start != nil || t.Worst.Peak == 0 {
+		return
+	}
+	shown := usage.OverheadOf(in.Given).On(outcome.ReplicaPeak(t.answer))
+	if slices.ContainsFunc(t.placed.Own.Profiles, func(p usage.Profile) bool { return p.Peak > shown && usage.Differ(p.Peak, shown) }) {
+		stay := brief.OldRecordsStay{Uploaded: site.Stored[0].AwaitsUpload(t.answer.Scenario.Log())}
+		d.Add(brief.Entry{Rank: brief.Cause, Causes: []brief.Part{stay}, Refutes: brief.ItsCause})
 	}
 }
 
