@@ -96,7 +96,7 @@ func (s *Scenario) diskUse(t *Timeline, r *usage.Report) *DiskUse {
 	// The timeline t is that of one replica. It gives the directory's exact times only if the directory holds nothing but equal
 	// copies of that replica. dir.Replicas is the divisor below.
 	onlyThisTopic := r.OtherTopics == 0 && dir.Other == 0 && dir.Replicas > 0 // no other topic or data shares the log directory
-	inStep := s.shares == nil && !r.Staggered                                 // no skew, and the replicas reach their peaks together
+	inStep := s.shares == nil && !r.Staggered && !s.rollsOutOfStep()          // no skew, and the replicas reach their peaks together
 	// No overhead is added, and the logs start as simulated, not from the observed logs of a running cluster.
 	asSimulated := usage.OverheadOf(s.input.Given) == 0 && s.site().Continuer == nil
 	if s.site().Stored != nil && (r.Transition == nil || r.Transition.IsJudged) {

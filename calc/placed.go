@@ -71,6 +71,9 @@ func (s *Scenario) measure(logs *partitionLogs, alive func() bool) (m measuremen
 	}
 	overhead := usage.OverheadOf(s.input.Given) // the setting overhead: a percentage on top of the data
 	for i, p := range own.Profiles {
+		if s.rollsOutOfStep() {
+			p = s.changed(usage.Stored{}).OutOfStep(own.Axis, p, s.site().Measured)
+		}
 		own.Profiles[i] = overhead.OnProfile(p)
 	}
 	own.Topics = []usage.Topic{s.topic(profiles)}
@@ -88,6 +91,10 @@ func (s *Scenario) measure(logs *partitionLogs, alive func() bool) (m measuremen
 	m.report.Own = own
 	m.report.Measured = s.site().Measured
 	return m
+}
+
+func (s *Scenario) rollsOutOfStep() bool {
+	return s.shares == nil && usage.RollsOutOfStep(s.site().Measured, s.site().StandIn)
 }
 
 // seekWhile calls a function that seeks in a timeline, which can take as long as its simulation. It abandons the call once

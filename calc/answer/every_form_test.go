@@ -282,7 +282,7 @@ func TestEveryQuestionContinuesMeasuredData(t *testing.T) {
 	_, tools := slow.toolOutput()
 	_, snapshot := slow.snapshot()
 	const tiering = "remote.storage.enable=true local.retention.ms=1h retention.ms=30d horizon=20d remote.upload.rate="
-	all := []string{"segment.ms=1h", tiering + "500B/s", tiering + "1MB/s"}
+	all := []string{"segment.ms=1h", tiering + "500B/s", tiering + "1MB/s"}[:testsize.Pick(2, 3)]
 	for name, form := range map[string]struct {
 		settings string
 		files    []inventory.Source

@@ -45,6 +45,7 @@ func (b *Baseline) HandOver(d *Description) {
 		if added := c.addedPartitions(); added > 0 {
 			c.now.added = added
 		}
+		c.now.keepsLocal = d.keepsLocal && !c.isSame && LogOf(b.d, c.past.Topic).RemoteStorage && !LogOf(d, c.now).RemoteStorage
 		if !c.hasOwnSize && c.past.stored != nil {
 			c.handOver(d)
 		}

@@ -27,17 +27,45 @@ func (c *class) changed() usage.Changed {
 // partition has that data already.
 func (r *runner) startFromStored(c *class, logs *surveyor) {
 	c.steadyFrom = r.axis().SteadyFrom(c.scenario.Log(), c.settles)
-	if c.stored.Bytes == 0 || c.high == nil { // a canceled run leaves classes without sizes
+	switch {
+	case c.high == nil: // a canceled run leaves classes without sizes
 		return
-	}
-	if c.running > 0 {
+	case c.stored.Bytes == 0:
+	case c.running > 0:
 		c.adopt(c.changed().Forecast(r.axis(), c.profile()))
-	} else {
+	default:
 		r.followStored(c, logs)
 	}
-	if r.d.change == nil {
+	if c.stored.AwaitsUpload(c.scenario.Log()) && c.changed().FallsBehind() { // beside today's data, the rise may be too small to see
+		c.growing = true
+	}
+	if usage.RollsOutOfStep(c.topic.size, c.key.standIn) && c.topic.Skew.Kind == Even {
+		c.rollOutOfStep(r.axis())
+	}
+	if c.stored.Config != nil {
 		c.countFromNow()
 	}
+}
+
+// rollOutOfStep applies [usage.Changed.OutOfStep].
+func (c *class) rollOutOfStep(axis usage.Axis) {
+	p := c.profile()
+	if c.settled != nil {
+		p.Settled = new(c.settled.profile())
+	}
+	p = c.changed().OutOfStep(axis, p, c.topic.size)
+	c.lowerTo(p)
+	if c.settled != nil {
+		c.settled.lowerTo(*p.Settled)
+	}
+}
+
+// lowerTo sets the sizes of a lower profile. The records keep their share of the peak.
+func (s *simulated) lowerTo(p usage.Profile) {
+	for _, part := range []*calc.Bytes{&s.atPeak.Log, &s.atPeak.AwaitingLog} {
+		*part = calc.Bytes(intmath.MulDiv(int64(*part), int64(p.Peak), int64(max(s.load.Bytes, 1))))
+	}
+	s.setSizes(p)
 }
 
 // followStored simulates a class until today's data is replaced.
@@ -70,10 +98,7 @@ func (c *class) adopt(p usage.Profile) {
 		return
 	}
 	settled := c.simulated
-	settled.setSizes(*p.Settled)
-	for _, part := range []*calc.Bytes{&settled.atPeak.Log, &settled.atPeak.AwaitingLog} { // the same share of the lower peak
-		*part = calc.Bytes(intmath.MulDiv(int64(*part), int64(p.Settled.Peak), int64(max(p.Peak, 1))))
-	}
+	settled.lowerTo(*p.Settled)
 	c.settled = &settled
 }
 

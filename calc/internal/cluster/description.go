@@ -67,6 +67,7 @@ type Description struct {
 	steadyToday     bool // see [IsSteadyToday]
 
 	divided    usage.Divisible // see [IsDivisible]
+	keepsLocal bool            // see [KeepLocalRetention]
 	usageTopic string          // see [DiskUsage.Topic]
 	change     *Delta          // nil unless it is the new side of a comparison
 }
@@ -144,6 +145,7 @@ type Topic struct {
 	added        int                 // the last partitions, which a change adds to those of today
 	stored       []usage.Stored      // after a change, today's data of each partition; it takes the place of Present
 	isSteady     bool                // stored is the steady state of its own settings
+	keepsLocal   bool                // see [usage.StandIn.KeepsLocalRetention]
 	isBusier     bool                // a comparison multiplies its throughput by more than 1, even if that is unknown
 	rescaled     bool                // a comparison has derived its throughput from today's
 	isNew        bool                // the user's settings add it to existing topics

@@ -16,6 +16,7 @@ import (
 // StandIn returns what limits a topic in place of Kafka's retention: its application, or storage that Partsize does not
 // simulate. It also keeps segments from adding to the data of disk.used.
 func StandIn(d *Description, t *Topic) (s usage.StandIn) {
+	s.KeepsLocalRetention = t.keepsLocal
 	switch e := t.observed; {
 	case t.divisible:
 		s.IsDivisible = true
@@ -31,6 +32,9 @@ func StandIn(d *Description, t *Topic) (s usage.StandIn) {
 	}
 	return s
 }
+
+// KeepLocalRetention notes that the cluster's service has the rule of [usage.StandIn.KeepsLocalRetention].
+func KeepLocalRetention(d *Description) { d.keepsLocal = true }
 
 // isPurgedByName reports whether a topic is as Kafka Streams creates a repartition topic, and shows no backlog.
 func isPurgedByName(d *Description, t *Topic) bool {

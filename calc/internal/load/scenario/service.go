@@ -151,6 +151,9 @@ func (svc *Service) apply(id string, d *cluster.Description) (err error) {
 			svc.supplied[t.Name+":"+row.Key] = true
 		}
 	}
+	if svc.Offer.ID == "amazon-msk" { // see its rule tiered.off
+		cluster.KeepLocalRetention(d)
+	}
 	svc.Limits = req.Limits()
 	// The retention that is solved for a tiered topic is its local one, to which a service's minimum of retention.ms does not apply.
 	onDisk := *req

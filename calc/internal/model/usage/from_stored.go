@@ -42,6 +42,12 @@ func (c Changed) drain() (rate units.ByteRate, ok bool) {
 	return c.uploadRate(c.Plan) - c.Rate, true
 }
 
+// FallsBehind reports whether the change turns tiering on, and the uploads never catch up with the writes.
+func (c Changed) FallsBehind() bool {
+	drain, uploads := c.drain()
+	return uploads && drain < 0
+}
+
 // uploadedBy returns when the uploads have caught up, with a margin for the indexes. It is 0 if they need not, or never do.
 func (c Changed) uploadedBy() units.Millis {
 	drain, _ := c.drain()

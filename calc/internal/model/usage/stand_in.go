@@ -12,12 +12,17 @@ type StandIn struct {
 	Size     units.Bytes  // at which storage that is not simulated keeps a replica; 0 if there is none
 	// IsDivisible reports that the log is only a share of some data whose partitions are unknown, and whose size includes their overhead.
 	IsDivisible bool
+	// KeepsLocalRetention reports that a service still applies local.retention.ms after a change has turned tiering off.
+	KeepsLocalRetention bool
 }
 
 // Apply returns the config with which Kafka would limit a log in the same way.
 func (s StandIn) Apply(log sim.LogConfig) sim.LogConfig {
 	if retention, _ := log.LocalRetention(); s.PurgeAge > 0 && (retention < 0 || retention > s.PurgeAge) {
 		log.RetentionMs = s.PurgeAge
+	}
+	if s.KeepsLocalRetention && log.LocalRetentionMs >= 0 && (log.RetentionMs < 0 || log.RetentionMs > log.LocalRetentionMs) {
+		log.RetentionMs = log.LocalRetentionMs
 	}
 	if s.Size > 0 {
 		log.RetentionBytes = s.Size

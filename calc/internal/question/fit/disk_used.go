@@ -9,8 +9,10 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file has the words for the data of disk.used. They repeat only what the user has typed.
@@ -45,6 +47,15 @@ func withDiskUsage(key string, units format.Units, names []string, topics []calc
 		parts = append(parts, w.Say("%s", textfmt.Count(topic.Replicas, "replica", "replicas")))
 	}
 	return w.Join(", ", parts...).Capital()
+}
+
+// beside returns what shares the disks with the topic.
+func (t *Topic) beside() explain.Beside {
+	isOtherData := func(other usage.Topic) bool { return other.Name != t.input.Name && t.IsDiskUsage(other.Name) }
+	if slices.ContainsFunc(t.placed.Evaluation.Topics, isOtherData) {
+		return explain.Beside{Topics: t.placed.OtherTopics - 1, OtherData: true}
+	}
+	return explain.Beside{Topics: t.placed.OtherTopics}
 }
 
 // ThroughputGapOf is [ThroughputGap] for topics among which that data may be. The setting without a name is then for it.

@@ -211,7 +211,7 @@ func (t *Topic) question() brief.Part {
 		all.Only = append(all.Only, explain.Brokers{Size: t.Cluster.Disk()})
 	}
 	if t.placed.OtherTopics > 0 {
-		all.Only = append(all.Only, explain.Beside(t.placed.OtherTopics))
+		all.Only = append(all.Only, t.beside())
 	}
 	return all
 }

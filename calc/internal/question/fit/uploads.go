@@ -44,6 +44,9 @@ func (u *Uploads) AddTo(d *brief.Draft) {
 	if u == nil {
 		return
 	}
+	if u.Lasting && d.Transition != nil {
+		d.Transition.Settles = false
+	}
 	fact := explain.OverQuota{Led: u.Rate, Allowed: u.Allowed(), Lasting: u.Lasting}
 	quota := d.Units.SettingUp(outcome.Times(calc.Bytes(u.Busiest), 2)) // with room to catch up after an outage
 	entry := brief.Entry{

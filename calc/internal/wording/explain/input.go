@@ -169,12 +169,22 @@ func (b Brokers) Phrase(w brief.Words) brief.Phrase {
 	return p
 }
 
-// Beside is the number of other topics on the disks.
-type Beside int
+// Beside is what else is on the disks.
+type Beside struct {
+	Topics    int
+	OtherData bool // the remainder of disk.used, which is no topic
+}
 
 // Phrase returns words such as "beside 3 other topics".
 func (b Beside) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("beside %s", textfmt.Count(int(b), "other topic", "other topics"))
+	topics := textfmt.Count(b.Topics, "other topic", "other topics")
+	switch {
+	case !b.OtherData:
+		return w.Say("beside %s", topics)
+	case b.Topics == 0:
+		return w.Say("beside other data")
+	}
+	return w.Say("beside %s and other data", topics)
 }
 
 // Changed is the input of a comparison.
