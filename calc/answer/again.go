@@ -81,10 +81,25 @@ func (j *job) disksAgain(q Question) fit.Again {
 		switch asked := q.(type) {
 		case Compare:
 			return j.again(Compare{asked.With.With(nil, asked.With.forMainTopic(settings)...)}, unchanged).disks()
+		case Cluster:
+			if j.in.IsCompared() && link.Pairs(settings).Get("brokers") != "" {
+				return j.again(q, j.comparedAnew(settings)).disks()
+			}
 		case Partition:
 			settings = j.forMainTopic(settings)
 		}
 		return j.again(q, changing(settings...)).disks()
+	}
+}
+
+// comparedAnew is [changing] for other brokers in a comparison, whose sides share the partition counts that they assume for them.
+func (j *job) comparedAnew(settings []calc.Pair) variation {
+	return func(s *Scenario) *Scenario {
+		changed := s.With(nil, settings...)
+		if s.in.SharesAssumedCounts() {
+			_, changed = compared(j.ctx, &Scenario{in: s.in.BeforeChange(), progress: s.progress}, changed, false)
+		}
+		return changed
 	}
 }
 

@@ -176,3 +176,16 @@ func TestPlanGetsTheMostOfARetentionForAllTopics(t *testing.T) {
 		assert.Regexp(t, want, strings.Join(askPlan(t, plan).Brief().Fixes[0].Settings, " "))
 	}
 }
+
+func TestProposedBrokersHoldWhenTheyAreEntered(t *testing.T) {
+	t.Parallel()
+	const shared, change = "brokers=5 disk=2.4TB replicas=3 clicks:throughput=4.4MB/s retention=3d ", "clicks:throughput=11MB/s "
+	for _, rest := range []string{"disk.used=53.5%", "logs:throughput=3.9MB/s", "logs:topic.size=3TB"} {
+		for _, fix := range comparedClusters(t, shared+rest, change).Fixes {
+			assert.Contains(t, comparedClusters(t, shared+rest, change+strings.Join(fix.Settings, " ")).Headline, " fits ", "%s %s", rest, fix.Settings)
+		}
+		today := load(shared + rest)
+		solved := ask(t, today.With(nil, pairs(change)...), answer.Size{For: sizing.Brokers, Baseline: today, AnswerOnly: true}).Plan().Solved
+		assert.Contains(t, comparedClusters(t, shared+rest, change+"brokers="+solved[0].Value).Headline, " fits ", rest)
+	}
+}

@@ -128,7 +128,8 @@ func TestTheTimesOfAChangeCountFromToday(t *testing.T) {
 		b := change(t, running, c.change)
 		assert.Equal(t, c.status, b.Status, c.change)
 		assert.Regexp(t, c.headline, b.Headline, c.change)
-		assert.Equal(t, c.status == "fails", len(b.Fixes) > 0, "%s: waiting is enough unless a disk fills up", c.change)
+		assert.Equal(t, c.status != "ok", len(b.Fixes) > 0, c.change)
+		assert.Equal(t, c.status == "fails", strings.Contains(fmt.Sprint(b.Fixes), "disk="), "%s: waiting is enough unless a disk fills up", c.change)
 	}
 }
 

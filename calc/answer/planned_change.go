@@ -61,6 +61,7 @@ func hasBrokerDisks(s *scenario.Scenario) bool {
 type change struct {
 	ctx           context.Context
 	before, after *Scenario
+	repeats       int  // of a search whose solution did not hold
 	isPlanOfFiles bool // a saved plan has both sides, and its files show today's
 }
 
@@ -130,6 +131,13 @@ func (c change) solve(q Size) (*Answer, error) {
 	solved, course, err := c.compare(c.after.With(nil, c.shortest(q, a, p.Solved)...), Cluster{Seeds: q.Seeds, AnswerOnly: true})
 	if err != nil {
 		return nil, err
+	}
+	// The search places all replicas anew, but the comparison moves today's, which can leave a disk fuller.
+	const mostRepeats = 4
+	if q.For == solver.Brokers && solved.disks.ExceedsLimit() && c.repeats < mostRepeats {
+		c.repeats++
+		c.after = c.after.edited(func(in *scenario.Input) { in.LeastBrokers = len(solved.disks.Cluster.Brokers) + 1 })
+		return c.solve(q)
 	}
 	a.drawOver(course)
 	draft := a.draft

@@ -1,6 +1,10 @@
 package cluster
 
-import "github.com/partsize/partsize/calc/internal/base/intmath"
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+)
 
 // SharedCounts returns the assumed partition counts for both sides of a change, by topic. A count that uses the log directories of its
 // side evenly still does so: it is 18 for 6 and 9 brokers. Otherwise the difference would be that of an uneven placement.
@@ -44,3 +48,8 @@ func (d *Description) inflatesUsage(t *Topic, count int) bool {
 
 // mostSharedCount keeps a topic on hundreds of disks from getting more partitions than anybody would create.
 const mostSharedCount = 10_000
+
+// AssumesCounts reports whether some topic of today has a count that [SharedCounts] chooses.
+func (b *Baseline) AssumesCounts() bool {
+	return slices.ContainsFunc(b.d.Topics, func(t Topic) bool { return t.countAssumed && !t.divisible })
+}

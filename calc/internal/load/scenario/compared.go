@@ -189,3 +189,9 @@ func (s *Scenario) ForSolving(target, topic string) *Scenario {
 
 // SettingsForAll returns the topic settings that a plan has for all its rows.
 func (in *Input) SettingsForAll() []calc.Pair { return slices.Clone(in.forAll) }
+
+// SharesAssumedCounts reports whether the baseline of a comparison has a topic whose partition count follows the brokers of both sides.
+func (s *Scenario) SharesAssumedCounts() bool {
+	baseline := s.comparison.baselines.of(false)
+	return baseline != nil && baseline.AssumesCounts()
+}

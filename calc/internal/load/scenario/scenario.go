@@ -101,6 +101,8 @@ type Input struct {
 	AddDir string
 	// KafkaDefaults keeps the service's defaults away from a question about one topic, as an exported change requires.
 	KafkaDefaults bool
+	// LeastBrokers is the count below which a search for the brokers need not look, or 0.
+	LeastBrokers int
 	// IsRetry marks the input of a question that is asked again for another answer. It gets no fixes, and is not asked again itself.
 	IsRetry bool
 }

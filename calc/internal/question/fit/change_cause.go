@@ -60,7 +60,7 @@ func (c *Cluster) changedShare() brief.Part {
 	if names == nil || bytes > peak-peak/20 {
 		return nil
 	}
-	return brief.LargestTopic{Topic: cluster.TopicList(names), Bytes: bytes, Peak: peak}
+	return brief.LargestTopic{Topic: cluster.TopicList(names), Bytes: bytes, Peak: peak, IsOnlyChange: len(names) == 1}
 }
 
 // namesInChange reports whether the change has more for a topic than the factor for all.

@@ -72,6 +72,11 @@ func (c *Cluster) Fails() bool {
 	return c.fullNow || c.result.Full() || c.limit().Status(c.Worst.Peak, c.Worst.Size) == brief.Fails
 }
 
+// ExceedsLimit reports whether the replicas, as they are placed, take a disk above the maximum usage.
+func (c *Cluster) ExceedsLimit() bool {
+	return c.placed != nil && c.limit().Status(c.Worst.Peak, c.Worst.Size) != brief.OK
+}
+
 // Draft returns the verdict, its cause and the fixes.
 func (c *Cluster) Draft() brief.Draft {
 	r := c.result
@@ -124,7 +129,12 @@ func (c *Cluster) Draft() brief.Draft {
 	var fixes diskFixes
 	held, keyless := cluster.Keyless(c.input.Description, cluster.WorkloadOf(r))
 	needsFix := unknown.Open == nil && !answered && (c.Fails() || c.limit().Status(c.Worst.Peak, c.Worst.Size) != brief.OK)
-	needsFix = needsFix && (c.Baseline == nil || !c.fromToday().WaitingIsEnough())
+	if needsFix && c.Baseline != nil && c.fromToday().WaitingIsEnough() { // that is worth neither a purchase nor a deletion
+		needsFix = false
+		if !c.AnswerOnly {
+			fixes.ofChange, _ = c.changeSearch().fixes()
+		}
+	}
 	if needsFix && c.AddDir != "" && c.placed == nil && !c.AnswerOnly {
 		c.fixAddedDir(&fixes)
 	}
@@ -135,7 +145,8 @@ func (c *Cluster) Draft() brief.Draft {
 	c.addEndless(&d, &own, &fixes)
 	c.addRelief(&d)
 	c.addObservedGrowth(&d)
-	if c.Cluster.Balanced && !c.Fails() && !isLevel && cluster.NamesBrokers(c.input.Description) {
+	isExportable := c.Baseline == nil || !isResized(c.Baseline.Cluster, c.Cluster)
+	if c.Cluster.Balanced && isExportable && !c.Fails() && !isLevel && cluster.NamesBrokers(c.input.Description) {
 		own.Next = append(own.Next, c.exportStep())
 	}
 	if held == nil && keyless == nil { // unique keys are only a bound, which is worth neither a purchase nor a deletion

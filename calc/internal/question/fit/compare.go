@@ -189,7 +189,7 @@ func compareBars(d *brief.Draft, before, after *Topic) *Sides {
 	if before.Worst.Peak == 0 || after.Worst.Peak == 0 {
 		return nil
 	}
-	sides := &Sides{Before: before.Bar(before.Worst, calc.Never), After: after.Bar(after.Worst, calc.Never)}
+	sides := &Sides{Title: after.titleOfSides(before.Worst, after.Worst), Before: before.Bar(before.Worst, calc.Never), After: after.Bar(after.Worst, calc.Never)}
 	if len(d.Bars) == 1 && after.input.HasThroughput() {
 		sides.After = d.Bars[0] // it says when the disk is full
 	}
@@ -201,3 +201,11 @@ func compareBars(d *brief.Draft, before, after *Topic) *Sides {
 
 // ifKeysAreUnique is the note of a bar that is the worst case of a compacted topic.
 const ifKeysAreUnique = "if no key repeats" //text:yes
+
+// titleOfSides returns [Sides.Title]. It names a failure only if both bars are for it.
+func (d Disks) titleOfSides(before, after usage.Case) string {
+	if before.Failure == after.Failure {
+		return ""
+	}
+	return d.Fullest().Label()
+}

@@ -159,7 +159,7 @@ func (c *Cluster) compareFullest(d *brief.Draft, before *Cluster) *Sides {
 	if cluster.KeysAssumed(c.result) && !cluster.KeysAssumed(before.result) {
 		changed.Note = ifKeysAreUnique
 	}
-	return &Sides{Before: before.Bar(before.Worst, calc.Never), After: changed}
+	return &Sides{Title: c.titleOfSides(before.Worst, c.Worst), Before: before.Bar(before.Worst, calc.Never), After: changed}
 }
 
 // addDiskChange leads with both peaks if the disks have no size, and so no verdict.
@@ -288,6 +288,7 @@ func (c *Cluster) addLosses(d *brief.Draft, before *Cluster, said []calc.Pair) {
 type losers struct {
 	names      changes.Names
 	hasUnnamed bool
+	isCertain  bool          // today's retention of one of them is known
 	ages       []calc.Millis // beyond which each loses them; negative unless the retention time alone decides that
 }
 
@@ -298,6 +299,7 @@ func (l *losers) add(t *cluster.Topic, change Change) {
 	}
 	l.names = append(l.names, calc.Printable(t.Name))
 	l.ages = append(l.ages, age)
+	l.isCertain = l.isCertain || age < 0 || !cluster.RetentionAssumed(t)
 	l.hasUnnamed = l.hasUnnamed || cluster.IsDiskUsage(t) || t.Name == cluster.DefaultTopic
 }
 
@@ -306,6 +308,8 @@ func (l *losers) loss(topics int) brief.Part {
 	switch {
 	case l.names == nil:
 		return nil
+	case !l.isCertain && slices.Min(l.ages) == slices.Max(l.ages):
+		return explain.DeletesAnyOlder(l.ages[0])
 	case (l.hasUnnamed || len(l.names) == topics) && l.ages[0] >= 0 && slices.Min(l.ages) == slices.Max(l.ages):
 		return explain.DeletesOlder(l.ages[0])
 	case l.hasUnnamed:
@@ -337,8 +341,8 @@ func (c *Cluster) reassigns(before *Cluster) bool {
 	})
 }
 
-// addsEmptyBrokers reports whether the change adds brokers beside replicas whose brokers are known, and moves none.
+// addsEmptyBrokers reports whether the change adds brokers or volumes beside replicas whose brokers are known, and moves none.
 func (c *Cluster) addsEmptyBrokers(before *Cluster) bool {
 	isAssigned := func(t cluster.Topic) bool { return t.Assignment != nil }
-	return !c.Cluster.Balanced && len(c.Cluster.Brokers) > len(before.Cluster.Brokers) && slices.ContainsFunc(c.input.Topics, isAssigned)
+	return !c.Cluster.Balanced && c.Cluster.DirCount() > before.Cluster.DirCount() && slices.ContainsFunc(c.input.Topics, isAssigned)
 }

@@ -98,6 +98,8 @@ func (c *Cluster) AddToSolution(d *brief.Draft, said []calc.Pair) {
 	d.Add(brief.Entry{Rank: brief.Risk, Clause: from.reassignment()})
 	if full := c.addBars(&brief.Draft{Units: c.Units}); full.Fact != nil { // a search does not follow scheduled changes
 		d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Fails, Clause: from.Qualify(full).Fact})
+	} else if c.ExceedsLimit() && c.Worst.Peak-c.Worst.Size/100 > c.limit().Of(c.Worst.Size) && !cluster.KeysAssumed(c.result) {
+		d.Add(brief.Entry{Rank: brief.Risk, Status: brief.Tight, Clause: c.Usage(c.Worst, brief.Peak)})
 	}
 	if way := from.Way; way != nil {
 		d.Transition = &brief.Transition{Transition: way, Settles: from.Settles}

@@ -143,7 +143,10 @@ func (f FromToday) AddTo(d *brief.Draft, sides *Sides) {
 // addWay says what today's records do to the disks until they expire.
 func (f FromToday) addWay(d *brief.Draft) {
 	way := f.Way
-	if way.IsJudged && way.Overshoots() {
+	if f.Settles {
+		d.Add(brief.Entry{Rank: brief.Detail, Covers: []string{"horizon"}})
+	}
+	if way.IsJudged && way.Overshoots() && usage.Differ(way.Highest.Peak, way.Settled.Peak) {
 		stay := brief.OldRecordsStay{Uploaded: f.startsTiering()}
 		if f.hasDates() {
 			stay.HighestAt = way.HighestAt()

@@ -65,6 +65,8 @@ func (s *solver) solveOtherPlacement(a *attempt, o *solver) (*attempt, error) {
 		// A reservation does not depend on the placement. And the first screen does not wait for a second search of seconds (costly),
 		// unless nothing fits: the other placement may then be the fix. The shortcuts below need a.fits for the same reason.
 		return nil, nil
+	case s.template.Balanced && s.target == Brokers && s.scenario.IsCompared() && cluster.NamesBrokers(s.topics):
+		return nil, nil // added brokers stay empty without balancing
 	case !s.template.Balanced && a.fits && s.isLevel(a): // Kafka's placement is even already
 		return nil, nil
 	case s.target == Disk && s.reassigns && !s.template.Balanced:

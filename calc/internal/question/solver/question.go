@@ -335,6 +335,9 @@ func replicasOf(d *cluster.Description) (n int) {
 // fewestBrokers returns the smallest cluster that the replication factors and constraints allow.
 func (s *solver) fewestBrokers() int {
 	n := max(s.racks, s.replication())
+	if s.scenario != nil {
+		n = max(n, s.scenario.LeastBrokers)
+	}
 	if s.survive != Normal {
 		n = max(n, 2) // one broker must remain to take the lost replicas
 	}

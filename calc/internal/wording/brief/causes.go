@@ -24,9 +24,10 @@ func (m ReplicasMoved) Phrase(w Words) Phrase {
 
 // LargestTopic is the topic that has the largest share of the fullest disk's peak.
 type LargestTopic struct {
-	Topic       string // such as "topic orders"
-	Bytes, Peak calc.Bytes
-	OnEveryDisk bool // it has that share of every disk, and so of the cluster's data
+	Topic        string // such as "topic orders"
+	Bytes, Peak  calc.Bytes
+	IsOnlyChange bool // the question already names it
+	OnEveryDisk  bool // it has that share of every disk, and so of the cluster's data
 }
 
 // Phrase names the topic and its share.

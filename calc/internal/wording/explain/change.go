@@ -139,6 +139,14 @@ func (t AfterTime) Phrase(w brief.Words) brief.Phrase {
 	return w.Say("after %s of growth", about(calc.Millis(t)))
 }
 
+// DeletesAnyOlder is [DeletesOlder] for data whose age nobody knows.
+type DeletesAnyOlder calc.Millis
+
+// Phrase returns the alert.
+func (d DeletesAnyOlder) Phrase(w brief.Words) brief.Phrase {
+	return w.Say("the change deletes records if any are older than %s", calc.Millis(d))
+}
+
 // DeletesOlder is a change that shortens the retention time.
 type DeletesOlder calc.Millis
 

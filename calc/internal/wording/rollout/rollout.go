@@ -94,7 +94,8 @@ func (g *Guide) Missing() string {
 			"Add a scan of the cluster, or a cluster description that names them."
 	case cluster.BrokersDiffer:
 		return "The plan has other brokers, log directories or racks than the files show. " +
-			"Change the cluster and scan it again, or remove brokers, log.dirs and racks from the settings."
+			"Add the new ones to the cluster and scan it again, or remove brokers, log.dirs and racks from the settings. " +
+			"Never remove a broker or a log directory before its replicas have moved."
 	case cluster.CordonUnnamed:
 		return "A broker config cordons all log directories, but does not name its broker. Add its node.id to that file, or add a scan."
 	case cluster.ReplicasUnlisted:
