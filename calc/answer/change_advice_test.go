@@ -186,6 +186,7 @@ func TestProposedBrokersHoldWhenTheyAreEntered(t *testing.T) {
 		}
 		today := load(shared + rest)
 		solved := ask(t, today.With(nil, pairs(change)...), answer.Size{For: sizing.Brokers, Baseline: today, AnswerOnly: true}).Plan().Solved
+		assert.Equal(t, "7", solved[0].Value, "11.6 TB on disks that may hold 1.92 TB: %s", rest)
 		assert.Contains(t, comparedClusters(t, shared+rest, change+"brokers="+solved[0].Value).Headline, " fits ", rest)
 	}
 }

@@ -74,7 +74,7 @@ func TestComparedClustersHaveTheFiguresOfEachSide(t *testing.T) {
 	for change, says := range map[string]string{
 		"segment.bytes=128MB":    "The fullest broker's peak falls by 22.",
 		"brokers=6":              "this needs a reassignment",
-		"retention=3d":           "The change deletes records of topic-1",
+		"retention=3d":           "The change deletes records older than 3 days",
 		"topic-2:retention=3d":   "The change deletes records of topic-2.",
 		"retention.bytes=1GB":    "The change deletes records",
 		"retention.bytes=50GB":   "the size limit deletes nothing",

@@ -58,7 +58,7 @@ func (b *Baseline) HandOver(d *Description) {
 // keepsPartitions reports whether today's records stay in their partitions. If the count is only assumed, each side has its own.
 func (c continuation) keepsPartitions() bool {
 	counted, _ := Specified(c.past.Topic)
-	return !c.now.countAssumed || counted && !(c.past.countAssumed && c.past.size != nil)
+	return !c.now.countAssumed || counted && !c.past.countAssumed
 }
 
 // addedPartitions returns by how many partitions the change raises a known count. It is negative if it lowers it.

@@ -28,12 +28,9 @@ func SharedCounts(before, after *Description) map[string]int {
 	}
 	for i := range before.Topics {
 		t := &before.Topics[i]
-		switch {
-		case !t.countAssumed || !before.inflatesUsage(t, counts[t.Name]):
-		case t.size != nil: // each side divides that data among its own count
-			delete(counts, t.Name)
-		case before.usageTopic != "":
-			counts[t.Name] = t.Partitions
+		isMeasured := t.size != nil || before.usageTopic != ""
+		if t.countAssumed && isMeasured && before.inflatesUsage(t, counts[t.Name]) {
+			delete(counts, t.Name) // each side divides that data among its own count
 		}
 	}
 	return counts
