@@ -154,12 +154,25 @@ func (v *View) followChange() {
 // atColumns moves problems to the fields of a change that show their values. Each field keeps its first.
 func (v *View) atColumns(problems []view.Problem) (moved []view.Problem) {
 	for _, p := range problems {
-		p.Field = v.columnOf(p.Field)
+		if !v.isCausedByTry(p) {
+			p.Field = v.columnOf(p.Field)
+		}
 		if p.Field == "" || ui.ProblemOf(moved, p.Field) == "" {
 			moved = append(moved, p)
 		}
 	}
 	return moved
+}
+
+// isCausedByTry reports whether a problem is about a value that is valid today, such as three replicas before a change to two brokers.
+// The engine reports those of today's cluster at its own fields.
+func (v *View) isCausedByTry(p view.Problem) bool {
+	row, key := view.ParseField(p.Field)
+	if row >= len(view.TopicsOf(v.plan)) || !v.change.IsTyped() || key == view.UsedKey || slices.Contains(v.missing, p) {
+		return false
+	}
+	e := v.change.Entry(row, key)
+	return e.Today != "" && e.Follows == ""
 }
 
 // checkUnits asks for a unit that is missing or ambiguous. A link may mean 7 ms, but a user who types retention.ms=7 does not.

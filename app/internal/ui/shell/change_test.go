@@ -236,3 +236,12 @@ func TestLogOfAChangedTopicTriesTheChange(t *testing.T) {
 	assert.Equal(t, "3d", v.Valid.Get("retention.ms"))
 	assert.ElementsMatch(t, link.Decode("topic.produce=20MB/s&retention.ms=12d"), v.Tried())
 }
+
+func TestProblemIsInTheColumnThatCausesIt(t *testing.T) {
+	t.Parallel()
+	for _, column := range []string{"", "today:"} {
+		v := withOrders(t).fill(column + "brokers=2")
+		require.Len(t, v.errors(), 1)
+		assert.Equal(t, "true", v.field(column+"topics.0.replication.factor").attribute("aria-invalid"), column)
+	}
+}
