@@ -18,22 +18,27 @@ type blockInput struct {
 	command []string // with its arguments; nil if the block has none
 	name    string
 	varied  bool // also if its values are invalid
+
+	folder    *blockFolder
+	abandoned bool // further lines would only repeat an error
 }
 
 // readLine adds one line of the block.
 func (in *blockInput) readLine(line string) error {
-	words, err := commandWords(line)
-	for _, prompt := range []string{"$", "partsize"} { // as copied from a terminal
-		if in.command == nil && len(words) > 0 && words[0] == prompt {
-			words = words[1:]
+	if in.abandoned {
+		return nil
+	}
+	if in.command != nil {
+		return in.continueCommand(line)
+	}
+	if canStart := !in.fromLink && len(in.pairs.Without(link.At)) == 0; canStart && !isLink(line) {
+		words, namesProgram := cutPrompt(shellWords(line))
+		if len(words) > 0 && !strings.Contains(words[0], "=") && (namesProgram || resemblesCommand(words[0])) {
+			return in.startCommand(words)
 		}
 	}
-	canStart := !in.fromLink && len(in.pairs.Without(link.At)) == 0
-	if in.command != nil || canStart && len(words) > 0 && isCommand(words[0]) {
-		return errors.Join(err, in.readCommand(words))
-	}
-	line, err = in.cutLink(line)
-	pairs, wordErr := blockSettings(line)
+	line, err := in.cutLink(line)
+	pairs, wordErr := blockSettings(straightQuotes(line))
 	errs := []error{err, wordErr}
 	for _, pair := range pairs {
 		errs = append(errs, in.setOnce(pair))
@@ -41,11 +46,43 @@ func (in *blockInput) readLine(line string) error {
 	return errors.Join(errs...)
 }
 
+func resemblesCommand(word string) bool {
+	near, _ := findCommand(closest(word, commandNames()))
+	return isCommand(word) || near.inquire != nil
+}
+
+func (in *blockInput) startCommand(words []string) error {
+	args, err := shellArguments(words)
+	if err == nil {
+		_, err = findCommand(args[0])
+	}
+	in.abandoned = err != nil
+	return errors.Join(err, in.readCommand(args))
+}
+
+func (in *blockInput) continueCommand(line string) error {
+	args, err := shellArguments(shellWords(line))
+	rest := args
+	if len(rest) > 0 && strings.HasPrefix(in.command[len(in.command)-1], "-") { // the line may start with that flag's value
+		rest = rest[1:]
+	}
+	if len(rest) > 0 && !in.mayBeArgument(rest[0]) {
+		in.abandoned = true
+		return errors.New("this line starts with no setting, flag or file; a block has one command, so remove any output or further command")
+	}
+	return errors.Join(err, in.readCommand(args))
+}
+
+// mayBeArgument reports whether a word looks like a flag, a setting or a file.
+func (in *blockInput) mayBeArgument(word string) bool {
+	return strings.HasPrefix(word, "-") || strings.ContainsAny(word, "=./") || in.folder.has(word)
+}
+
 func (in *blockInput) readCommand(words []string) error {
 	var errs []error
 	for _, word := range words {
 		key, value, isSetting := strings.Cut(word, "=")
-		if isSetting && (key == "name" || isFigureKey(key)) {
+		if isSetting && (key == "name" || figureKeyLike(key) != "") {
 			errs = append(errs, in.setOnce(calc.Pair{Key: key, Value: value}))
 		} else {
 			in.command = append(in.command, word)
@@ -87,26 +124,6 @@ func (in *blockInput) setOnce(pair calc.Pair) error {
 		return fmt.Errorf("%s is set twice; remove one", pair.Key)
 	}
 	return in.set(pair)
-}
-
-var (
-	// commandWord matches an argument, or a quote that is not closed. A list continues after a comma and a space.
-	commandWord = regexp.MustCompile(`(?:"[^"]*"|'[^']*'|, +|[^\s"'])+|["']`)
-	quotedPart  = regexp.MustCompile(`"([^"]*)"|'([^']*)'`)
-)
-
-// commandWords splits one line of a command. It has a shell's quotes and comments, and may end with a backslash. Nothing is expanded.
-func commandWords(line string) (words []string, err error) {
-	for _, word := range commandWord.FindAllString(strings.TrimSuffix(line, `\`), -1) {
-		switch {
-		case strings.HasPrefix(word, "#"):
-			return words, nil
-		case word == `"` || word == "'":
-			return words, errors.New("a quote is not closed; close it on the same line")
-		}
-		words = append(words, quotedPart.ReplaceAllString(word, "$1$2"))
-	}
-	return words, nil
 }
 
 // blockKeyword ends a link. Other words may belong to it, because the values of a link can have spaces.

@@ -183,12 +183,20 @@ func (d *document) load() {
 	}
 	lines := slices.Collect(strings.Lines(string(data)))
 	blocks, strays := findBlocks(lines)
+	if len(blocks) == 0 && hasBlocksBetweenCRs(string(data)) {
+		d.errs = append(d.errs, d.at(0, errors.New("the lines end with CR only; save the file with LF or CRLF line endings"))...)
+	}
 	for _, line := range strays {
 		d.errs = append(d.errs, d.at(line, errors.New("this generated text follows no partsize block; move it under its block, or delete it with its markers"))...)
 	}
 	if len(blocks) > 0 {
 		d.lines, d.blocks, d.pictures = lines, blocks, make([]picture, len(blocks))
 	}
+}
+
+func hasBlocksBetweenCRs(text string) bool {
+	blocks, _ := findBlocks(strings.Split(text, "\r"))
+	return len(blocks) > 0
 }
 
 // update checks or writes the pictures and the text under the blocks.
@@ -206,9 +214,10 @@ func (d *document) update() {
 			d.report("warning: %s:%d: %s", d.name, b.line+1, warning)
 		}
 		rewrite, failures := false, len(d.errs)
-		for n, file := range p.files {
-			textIsCurrent := n > 0 || b.shows(p.markdown) // it is reported with the first picture
-			rewrite = d.updatePicture(b, file, textIsCurrent) || rewrite
+		staleText := b.differenceFrom(p.markdown)
+		for _, file := range p.files {
+			rewrite = d.updatePicture(b, file, staleText) || rewrite
+			staleText = "" // it is reported with the first picture
 		}
 		if !rewrite || len(d.errs) > failures {
 			continue
@@ -240,7 +249,7 @@ func generatedLines(lines []string, b *markdownBlock, markdown string) string {
 
 // updatePicture checks or writes the SVG file, and reports the block if the picture or its text is out of date.
 // The result tells whether the text under the block is to be written too.
-func (d *document) updatePicture(b *markdownBlock, file svgFile, textIsCurrent bool) (rewrite bool) {
+func (d *document) updatePicture(b *markdownBlock, file svgFile, staleText string) (rewrite bool) {
 	name := filepath.Join(filepath.Dir(d.name), file.name)
 	var old []byte
 	info, err := os.Lstat(name)
@@ -254,10 +263,10 @@ func (d *document) updatePicture(b *markdownBlock, file svgFile, textIsCurrent b
 		err = fmt.Errorf("%s: %v", name, plainError(err))
 	case exists && !strings.HasPrefix(string(old), svgSignature):
 		err = fmt.Errorf("%s exists and was not written by partsize docs; move it, or set name=NAME", name)
-	case current && textIsCurrent:
+	case current && staleText == "":
 		return false
 	case d.check:
-		what := "the text under this block is out of date"
+		what := staleText
 		if !exists {
 			what = name + " is missing"
 		} else if !current {
@@ -304,7 +313,7 @@ func (d *document) draw(b *markdownBlock, number int) (p picture) {
 	if b.problem != "" {
 		return picture{errs: d.at(b.line, errors.New(b.problem))}
 	}
-	in := &blockInput{name: strconv.Itoa(number)}
+	in := &blockInput{name: strconv.Itoa(number), folder: folderOf(d.name)}
 	errorLine := b.line // for the problems of the scenario
 	for i, line := range b.content {
 		if err := in.readLine(line); err != nil {
@@ -321,7 +330,7 @@ func (d *document) draw(b *markdownBlock, number int) (p picture) {
 	if p.errs != nil {
 		return p
 	}
-	silent := &terminal{folder: folderOf(d.name)} // blocks are drawn in parallel
+	silent := &terminal{folder: in.folder} // blocks are drawn in parallel
 	figure, warnings, err := silent.figure(in.command, &in.cardInput, nil)
 	if _, isOfCommand := errors.AsType[*usageError](err); isOfCommand && !p.varied {
 		errorLine = b.line

@@ -119,6 +119,29 @@ func (b *markdownBlock) shows(markdown string) bool {
 	return len(b.generated) == 1 && unformatted(b.generated[0]) == unformatted(markdown)
 }
 
+// differenceFrom says why the text under the block is not some Markdown, or returns "" if it is.
+func (b *markdownBlock) differenceFrom(markdown string) string {
+	if b.shows(markdown) {
+		return ""
+	}
+	const stale = "the text under this block is out of date"
+	has, wanted := linkedSite(strings.Join(b.generated, " ")), linkedSite(markdown)
+	if has == "" || wanted == "" || has == wanted {
+		return stale
+	}
+	return fmt.Sprintf("%s: it links to %s, but this run uses %s; to keep the link, add --site %[2]s", stale, has, wanted)
+}
+
+var pictureLink = regexp.MustCompile(`\.svg\)\]\((http[^#]+)#`)
+
+// linkedSite returns the site that a generated picture links to, or "".
+func linkedSite(markdown string) (site string) {
+	if m := pictureLink.FindStringSubmatch(unformatted(markdown)); m != nil {
+		site, _ = parseSite(m[1])
+	}
+	return site
+}
+
 // generatedText returns the lines that follow a block, for the given Markdown and line ending.
 func (b *markdownBlock) generatedText(markdown, ending string) string {
 	begin, end := beginMarker, endMarker

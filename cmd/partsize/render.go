@@ -323,6 +323,9 @@ func (in *cardInput) readLink(text string) (err error) {
 
 // set applies a setting, an option of a link, the view, the theme, vary or fields.
 func (in *cardInput) set(p calc.Pair) (err error) {
+	if key := figureKeyLike(p.Key); key != "" && key != p.Key {
+		return bad(fmt.Sprintf("did you mean %s?", key), "unknown setting %q", p.Key)
+	}
 	if p.Key == varyKey {
 		return in.setVary(p.Value)
 	}

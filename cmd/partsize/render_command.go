@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/agext/levenshtein"
+
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/link"
@@ -15,9 +17,14 @@ import (
 
 const fieldsKey = "fields"
 
-// isFigureKey reports whether a key describes the figure, and is no argument of its command.
-func isFigureKey(key string) bool {
-	return slices.Contains([]string{fieldsKey, varyKey, link.View, link.At, link.Theme}, key)
+// figureKeyLike returns the key of the figure itself that a name is or misspells. It returns "" for an argument of the command.
+func figureKeyLike(name string) string {
+	for _, key := range []string{fieldsKey, varyKey, link.View, link.At, link.Theme} {
+		if levenshtein.Distance(name, key, nil) <= len(key)/3 {
+			return key
+		}
+	}
+	return ""
 }
 
 func isCommand(word string) bool { return slices.Contains(commandNames(), word) }
@@ -31,7 +38,7 @@ func cutCommand(args []string) (own, command []string) {
 		case isOwnFlag && !hasValue && i+1 < len(args):
 			own = append(own, args[i], args[i+1])
 			i++
-		case isOwnFlag, hasValue && isFigureKey(name), name == "--help", name == "-h":
+		case isOwnFlag, hasValue && figureKeyLike(name) != "", name == "--help", name == "-h":
 			own = append(own, args[i])
 		default:
 			command = append(command, args[i])

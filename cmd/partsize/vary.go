@@ -52,7 +52,11 @@ func (in *cardInput) setVary(text string) error {
 		values[i] = strings.TrimSpace(values[i])
 	}
 	vary := &variation{topic, name, values}
-	name = realSetting(calc.Pair{Key: name, Value: values[0]}).Key
+	first := realSetting(calc.Pair{Key: name, Value: values[0]})
+	if err := checkNotation(first); err != nil {
+		return fmt.Errorf("vary: %w", err)
+	}
+	name = first.Key
 	switch {
 	case name == link.View || !isSettingKey(name) && !link.IsOption(name) && name != "cluster.produce" && name != usedKey:
 		hint := `use at, or a key that "partsize settings" lists`
