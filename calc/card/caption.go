@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planlink"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -46,6 +47,11 @@ func phrase(key, value string) string {
 		if time, err := calc.ParseMillis(value); err == nil {
 			return fmt.Sprintf("metadata retention %s", report.RetentionText(time))
 		}
+	case "produce.growth":
+		if strings.Trim(value, "+-0123456789.%") == "" {
+			return fmt.Sprintf("growth %s%%/month", strings.TrimSuffix(value, "%"))
+		}
+		return fmt.Sprintf("growth %s", value)
 	case "replication.factor":
 		return fmt.Sprintf("replication factor %s", value)
 	}
@@ -173,11 +179,14 @@ func (b *builder) caption() {
 	if len(b.ignored) > 0 {
 		sentences = append(sentences, fmt.Sprintf("Not simulated: %s.", strings.Join(b.ignored, ", ")))
 	}
-	if b.answer.Brief().IfSteady { // the headline says that
+	if b.answer.Brief().IfSteady || b.options.Get(scenario.TodayOption) != "" { // the headline says that, or the author has confirmed it
 		b.omitAssumed("oldest.record", scenario.TodayKey)
 	}
 	var assumed []calc.Pair
 	for _, a := range b.assumed {
+		if a.Key == "oldest.record" && b.showsAllTopics() { // each topic has another age
+			a = cluster.SteadyToday
+		}
 		if a.Key == "record.keys" && a.Value == "" {
 			a.Key, a.Value = "record.keys.distribution", "unique"
 		}

@@ -83,6 +83,7 @@ func (r *reply) draw() (*builder, error) {
 		r.today = answer.Load(r.Input)
 	}
 	r.tried = r.tried.Without(link.At, scenario.UsedKey)
+	r.reachSomeTopic()
 	if err := r.ask(); err != nil {
 		return nil, err
 	}
@@ -107,6 +108,25 @@ func (r *reply) draw() (*builder, error) {
 		b.Warnings = append(b.Warnings, fmt.Sprintf("%s does not affect the answer", key))
 	}
 	return b, r.addLink(b)
+}
+
+// reachSomeTopic tries a value on each topic if all have their own, as a comparison does by itself.
+func (r *reply) reachSomeTopic() {
+	if len(r.tried) == 0 || r.Change != nil || r.Input.Topic != "" {
+		return
+	}
+	today := scenario.Load(scenarioInput(r.Input))
+	changed := today.With(nil, r.tried)
+	kept := changed.ReachingSomeTopic(today).Settings
+	var named link.Pairs
+	for _, p := range changed.Settings {
+		if topic, _ := fields.Split(p.Key); topic != "" && !slices.Contains(kept, p) {
+			named = named.With(topic+":"+r.tried[0].Key, r.tried[0].Value)
+		}
+	}
+	if named != nil {
+		r.tried = named
+	}
 }
 
 // describeInput makes the caption list the files and the arguments, unless the link says the same in better words.

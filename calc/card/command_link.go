@@ -21,7 +21,7 @@ import (
 
 // planWith returns the command as a plan, with some tried settings.
 func (r *reply) planWith(tried link.Pairs) *commandplan.Plan {
-	in := scenario.Input{Input: clusterInput(r.Input), Read: r.Input.Read, Selected: r.Input.Topic, ServiceID: r.Input.Service, Series: r.Input.Series}
+	in := scenarioInput(r.Input)
 	if r.view == Service {
 		in.ServiceID = r.drawn.Instance.Service.ID
 	}
@@ -43,6 +43,10 @@ func (r *reply) planWith(tried link.Pairs) *commandplan.Plan {
 func hasCurve(a *answer.Answer) bool {
 	plan := a.Plan()
 	return plan != nil && slices.ContainsFunc(plan.Cases, func(c answer.PlanCase) bool { return c.Change != nil })
+}
+
+func scenarioInput(in answer.Input) scenario.Input {
+	return scenario.Input{Input: clusterInput(in), Read: in.Read, Selected: in.Topic, ServiceID: in.Service, Series: in.Series}
 }
 
 func clusterInput(in answer.Input) cluster.Input {
@@ -71,7 +75,7 @@ func (r *reply) addLink(b *builder) error {
 	list := r.Options.Get(fields.Option)
 	published := textfmt.Count(r.plan.FromFiles, "topic", "topics")
 	if r.plan.FromFiles > 0 && list == "" && r.plan.Lost == nil {
-		b.Warnings = append(b.Warnings, fmt.Sprintf("the picture has no link, which would publish the name and the traffic of %s; fields=KEY allows that", published))
+		b.Warnings = append(b.Warnings, fmt.Sprintf("the picture has no link, which would publish the name and the write throughput of %s; fields=KEY allows that", published))
 		return nil
 	}
 	opened, err := r.openLink()
@@ -84,7 +88,7 @@ func (r *reply) addLink(b *builder) error {
 	case err != nil:
 		return fmt.Errorf("fields needs a link, but %w; remove fields", err)
 	case r.plan.FromFiles > 0:
-		b.Warnings = append(b.Warnings, fmt.Sprintf("the link publishes the name and the traffic of %s", published))
+		b.Warnings = append(b.Warnings, fmt.Sprintf("the link publishes the name and the write throughput of %s", published))
 	}
 	b.Linked, b.Fragment, b.source = true, opened.Fragment, opened
 	opened.fieldList = list

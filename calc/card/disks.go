@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planlink"
 	"github.com/partsize/partsize/calc/internal/picture/curveview"
 	"github.com/partsize/partsize/calc/internal/picture/diskview"
@@ -78,17 +79,28 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 			Size: disk.Size, SizeText: disk.SizeText, Limit: a.UsageLimit(disk.Size), BinaryUnits: plan.BinaryUnits,
 		})
 		b.omitAssumed(link.MaxUsage) // the chart labels it
-		b.describeChange(a)
 	} else if b.disks = diskview.OfPlan(plan, a.Units()).Picture(deciding); b.disks != nil {
 		b.Summary = b.disks.Sentence
 		b.note(b.disks.Omitted)
 		b.omitAssumed(link.MaxUsage) // the drawing labels it
 		b.nameTopics(len(plan.Topics))
 	}
+	if deciding.Change != nil && b.isChange() {
+		b.describeChange(a)
+	} else if deciding.Change == nil && fillsFromEmpty(a) {
+		b.note("Times count from empty disks.")
+	}
 	b.assumed = slices.DeleteFunc(b.assumed, func(a calc.Assumption) bool { // the drawing has no lost broker and no racks
 		return a.Key == link.Survive && a.Value == "none" || a.Key == link.Racks && a.Value == "1"
 	})
 	return deciding
+}
+
+// fillsFromEmpty reports whether a disk fills up in a cluster that starts without data. Readers may take it for their running one.
+func fillsFromEmpty(a *answer.Answer) bool {
+	r, isCluster := a.Detail.(*cluster.Result)
+	hasData := func(measured calc.Bytes) bool { return measured > 0 }
+	return isCluster && r.Full() && !slices.ContainsFunc(cluster.MeasuredByDir(r), hasData)
 }
 
 // drawCurve makes the course of a change the card's drawing.

@@ -80,26 +80,32 @@ func (b *builder) form() fields.Form {
 		form.Assumed = form.Assumed.With(assumed.Key, assumed.Value)
 	}
 	state, _ := link.Parse(b.Fragment)
+	form.Plan = b.inputsOf(state)
+	return form
+}
+
+// inputsOf returns the plan of a [fields.Form].
+func (b *builder) inputsOf(state link.State) planfile.Document {
 	if b.showsAllTopics() {
-		form.Plan = fields.WithDiskPerBroker(fields.PlanOf(state))
-		return form
+		return fields.WithDiskPerBroker(fields.PlanOf(state.With(link.View, b.View.Tab())))
 	}
 	own, shared := link.SplitSettings(state.Entered())
-	form.Plan = planfile.Document{Cluster: slices.Concat(shared, state.Options), Topics: []planfile.Row{{Name: own.Get("topic.name"), Settings: own}}}
+	plan := planfile.Document{Cluster: slices.Concat(shared, state.Options), Topics: []planfile.Row{{Name: own.Get("topic.name"), Settings: own}}}
 	if b.View == Metadata {
 		for _, t := range link.FurtherTopics(state.Options) {
-			form.Plan.Topics = append(form.Plan.Topics, planfile.Row{Name: t.Name, Settings: t.Settings})
+			plan.Topics = append(plan.Topics, planfile.Row{Name: t.Name, Settings: t.Settings})
 		}
 	}
-	return form
+	return plan
 }
 
 // edited returns a link with the values that a reader has entered into its fields.
 func (b *builder) edited(state link.State, edits link.Pairs) (link.State, error) {
 	var entered []fields.Field
 	var errs []error
+	form := fields.Form{Plan: b.inputsOf(state)}
 	for _, edit := range edits {
-		f, err := fields.Read(edit)
+		f, err := form.Read(edit)
 		if problem, ok := errors.AsType[*calc.FieldError](err); ok {
 			err = errors.New(report.ProblemText(problem))
 		}
@@ -150,7 +156,7 @@ func (b *builder) sufficientValue(f fields.Field) string {
 		return ""
 	}
 	verdict := b.verdictWith(f.Name, steps[i])
-	if verdict.Status != answer.StatusOK && !fitsIfSteady(verdict) || len(verdict.Shortened) > 0 {
+	if verdict.Status != answer.StatusOK && !hasVerdictIfSteady(verdict) || len(verdict.Shortened) > 0 {
 		return ""
 	}
 	return steps[i]
@@ -171,8 +177,8 @@ func lacksRoom(verdict answer.Brief) bool {
 	return isOver(verdict.Status) || slices.ContainsFunc(verdict.Bars, func(bar answer.Bar) bool { return !bar.Aside && isOver(bar.Status) })
 }
 
-// fitsIfSteady reports whether only the condition in the headline keeps a verdict from being an all-clear.
-func fitsIfSteady(verdict answer.Brief) bool {
+// hasVerdictIfSteady reports whether only the condition in the headline makes a verdict unknown.
+func hasVerdictIfSteady(verdict answer.Brief) bool {
 	return verdict.Status == answer.StatusUnknown && verdict.IfSteady && !slices.ContainsFunc(verdict.Gaps, isOpen)
 }
 

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/load/fields"
 	"github.com/partsize/partsize/calc/internal/picture/diskview"
 	"github.com/partsize/partsize/calc/internal/picture/logview"
 	"github.com/partsize/partsize/calc/link"
@@ -115,6 +117,10 @@ func (f *Figure) label(code func(key string) string) string {
 		return "Topic age"
 	case "":
 		return "Settings"
+	}
+	field := fields.Named(f.key)
+	if row, _, known := calc.SettingOf(field.Key); known && field.Topic != "" { // TOPIC:KEY is no name that readers know from Kafka
+		return escapeMarkdown(fmt.Sprintf("%s (%s)", row.Label, oneLine(textfmt.Clip(field.Topic, 40))))
 	}
 	return code(oneLine(f.key))
 }

@@ -114,7 +114,7 @@ func Attribute(text string) string {
 func (c *Card) HTML(p Placement) string {
 	picture := c.htmlPicture(p) + "<br />" + escapeMarkdown(c.headline()) //text:no
 	if !c.Linked {
-		return picture + "\n"
+		return picture + pictureStyle() + "\n"
 	}
 	parameters := link.Pairs{}.With(link.Lock, strings.Join(p.Lock, ",")).With(fields.Option, c.fieldNames())
 	if c.View == Metadata {
@@ -134,6 +134,14 @@ func (c *Card) htmlPicture(p Placement) string {
 	return fmt.Sprintf(`<a href="%s">%s</a>`, Attribute(c.URL(p.Site)), picture)
 }
 
+// pictureStyle fits the pictures into their column where web/card.js does not. MDX accepts no CSS in a style attribute or element.
+//
+//text:no
+func pictureStyle() string {
+	const css = `img[width="688"][height="310"]{max-width:100%;height:auto;@media(max-width:480px){aspect-ratio:1}}`
+	return `<link rel="stylesheet" href="data:text/css,` + textfmt.PercentEncode(css, "-:;=@") + `" />`
+}
+
 // element returns one of the elements of web/card.js, with that script.
 func element(name string, parameters link.Pairs, p Placement, content string) string {
 	if p.Theme == chart.Light || p.Theme == chart.Dark {
@@ -145,6 +153,6 @@ func element(name string, parameters link.Pairs, p Placement, content string) st
 	}
 	// Markdown passes a div through as it is, but would put a custom element into a paragraph.
 	//text:no
-	return fmt.Sprintf("<div>\n<script async src=\"%s\"></script>\n<%s%s>%s</%[2]s>\n</div>\n",
-		Attribute(textfmt.PercentEncode(p.Site, safeInURL+"[]")+"web/card.js"), name, attributes, content)
+	return fmt.Sprintf("<div>\n<script async src=\"%s\"></script>\n<%s%s>%s</%[2]s>\n<noscript>%[5]s</noscript>\n</div>\n",
+		Attribute(textfmt.PercentEncode(p.Site, safeInURL+"[]")+"web/card.js"), name, attributes, content, pictureStyle())
 }

@@ -36,6 +36,9 @@ func (b *builder) top(a *answer.Answer) {
 	if b.Status == chart.OK && !judged && b.View != Service && b.View != Metadata {
 		b.Status = chart.NoStatus // the answer is a figure
 	}
+	if hasVerdictIfSteady(brief) && lacksRoom(brief) { // the condition cannot make it fit
+		b.Status = chart.Warning
+	}
 	if b.varied { // like the sentences of the other values
 		brief.Headline = strings.TrimSuffix(brief.Headline, ".") + "."
 	}

@@ -15,13 +15,14 @@ type shape struct {
 	width, height               float64
 	margin, padding             float64 // at the sides, and above the sentence
 	headlineLines, captionLines int     // a longer sentence gets a smaller font, and a longer caption is cut
+	legendLines                 int
 }
 
 // A page without our script, such as a README, shrinks the wide picture on a phone. The bare shape keeps its labels readable.
 var shapes = []shape{
-	{id: "wide", width: CardWidth, height: pictureHeight, margin: 24, padding: 14, headlineLines: 2, captionLines: 3},
-	{id: "narrow", width: NarrowWidth, height: NarrowWidth, margin: 14, padding: 14, headlineLines: 3, captionLines: 5},
-	{id: "bare", width: 444, height: 200, margin: 10, padding: 4},
+	{id: "wide", width: CardWidth, height: pictureHeight, margin: 24, padding: 14, headlineLines: 2, captionLines: 3, legendLines: 2},
+	{id: "narrow", width: NarrowWidth, height: NarrowWidth, margin: 14, padding: 14, headlineLines: 3, captionLines: 7, legendLines: 4},
+	{id: "bare", width: 444, height: 200, margin: 10, padding: 4, legendLines: 2},
 }
 
 //text:no
@@ -65,10 +66,13 @@ func (c *Card) layOut(s shape) *layout {
 	if len(l.headline) > s.headlineLines {
 		l.headline, l.headlineClass, l.headlineLeading = wrap(c.Headline, 13, inner-c.indent(), s.headlineLines+4), "headline.long", 17
 	}
-	if !isBare {
-		l.caption, l.legend = c.caption(inner, s.captionLines), c.legend(inner, s.captionLines-1)
-	}
 	l.top = s.padding + height(l.headline, l.headlineLeading) + s.padding*2/3
+	l.legend = c.legend(inner, s.legendLines)
+	if isBare {
+		l.caption = c.shortCaption(inner, l.captionTop()-l.top-height(l.legend, legendLeading))
+	} else {
+		l.caption = c.caption(inner, s.captionLines)
+	}
 	l.bottom = l.captionTop() - height(l.legend, legendLeading) - s.padding/2
 	return l
 }
@@ -88,6 +92,13 @@ func (c *Card) caption(width float64, limit int) []report.Words {
 	}
 	assumed := wrap(slices.Concat(c.Note, plain(" "+c.Assumptions)), 11, width, limit-1)
 	return append(wrap(plain(c.Inputs), 11, width, limit-len(assumed)), assumed...)
+}
+
+// shortCaption wraps the caption of the bare shape, which shares some room with the drawing. The inputs are cut last.
+func (c *Card) shortCaption(width, room float64) []report.Words {
+	const leastDrawing, fewestLines, mostLines = 110, 2, 3
+	limit := min(max(int((room-leastDrawing)/captionLeading), fewestLines), mostLines)
+	return wrap(slices.Concat(plain(c.Inputs+" "), c.Note, plain(" "+c.Assumptions)), 11, width, limit)
 }
 
 // legend wraps the legend.

@@ -36,7 +36,10 @@ func Of(in scenario.Input, change cluster.Input, keepsToday bool) *Plan {
 	saved := takeSavedPlan(&in)
 	today := scenario.Load(in)
 	changed := today.With(change.Files, change.Settings)
-	c := converter{Plan: p, saved: saved, used: used, added: changed.AddedTopics()}
+	if keepsToday && in.Selected == "" && used == nil { // the data of disk.used has no values of its own
+		changed = changed.ReachingSomeTopic(today)
+	}
+	c := converter{Plan: p, saved: saved, used: used, added: changed.AddedTopics(), arguments: slices.Concat(in.Settings, change.Settings)}
 
 	p.Document = c.convert(changed)
 	for _, factor := range changed.Factors() {
@@ -46,7 +49,7 @@ func Of(in scenario.Input, change cluster.Input, keepsToday bool) *Plan {
 	if keepsToday && p.Baseline == nil { // a saved plan may have its own
 		p.Baseline = new(c.convert(today))
 	}
-	p.Typed = slices.DeleteFunc(slices.Concat(changed.Settings, used, changed.Factors()), func(p calc.Pair) bool { return !isKnown(p.Key) })
+	p.Typed = slices.DeleteFunc(slices.Concat(c.withPeriods(changed.Settings), used, changed.Factors()), func(p calc.Pair) bool { return !isKnown(p.Key) })
 	if changed.AddDir != "" {
 		p.Typed = p.Typed.With(cluster.AddDirKey, changed.AddDir)
 		p.Lost = append(p.Lost, "a link cannot hold add_dir")
@@ -84,6 +87,25 @@ type converter struct {
 	saved *planfile.Document
 	used  link.Pairs
 	added []string
+
+	arguments link.Pairs // as typed
+}
+
+// withPeriods restores each growth as it was typed, such as 40%/year. Loading has converted it to a month.
+func (c converter) withPeriods(settings link.Pairs) link.Pairs {
+	const growth = "produce.growth"
+	settings = slices.Clone(settings)
+	for _, typed := range c.arguments {
+		f := fields.Named(typed.Key)
+		if f.Key != growth {
+			continue
+		}
+		monthly, _ := notation.Read(growth, typed.Value)
+		if i := slices.Index(settings, calc.Pair{Key: strings.TrimPrefix(f.Topic+":"+growth, ":"), Value: monthly.Value}); i >= 0 {
+			settings[i].Value = typed.Value
+		}
+	}
+	return settings
 }
 
 // convert returns one side. As in a command, a setting for all topics overrides the files, and a topic's own overrides that.
@@ -100,7 +122,7 @@ func (c converter) convert(s *scenario.Scenario) planfile.Document {
 		addRow(&d, s.Selected)
 	}
 	var named link.Pairs
-	for _, p := range s.Settings {
+	for _, p := range c.withPeriods(s.Settings) {
 		topic, key := fields.Split(p.Key)
 		switch {
 		case scenario.IsDirSize(p.Key) || topic == "was":

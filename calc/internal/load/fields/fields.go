@@ -27,6 +27,7 @@ const (
 	MetadataRetention = "rlmm.config.remote.log.metadata.topic.retention.ms"
 
 	throughput = "topic.produce"
+	growth     = "produce.growth"
 	most       = 3 // that fit on a phone
 )
 
@@ -135,7 +136,7 @@ func (form Form) Offered() (all []Field) {
 	}
 	added := addedTopics(d)
 	for _, name := range added {
-		add(name, link.Override(d.Topics[RowOf(d, name)].Settings, d.Cluster))
+		add(name, d.Topics[RowOf(d, name)].Settings)
 	}
 	add("", d.Cluster)
 	for _, row := range d.Topics {

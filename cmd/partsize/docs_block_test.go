@@ -1,0 +1,144 @@
+package main
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/card"
+	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/link"
+)
+
+func readBlockText(text string) (in *blockInput, err error) {
+	in = &blockInput{folder: folderOf("testdata/a.md")}
+	for line := range strings.Lines(text) {
+		err = errors.Join(err, in.readLine(bare(line)))
+	}
+	return in, err
+}
+
+func TestBlockReadsAPastedCommand(t *testing.T) {
+	t.Parallel()
+	for _, start := range []string{
+		"", "$", "partsize", "./partsize", "ops@host:~$ partsize", "[root@host partsize]# /opt/bin/partsize", "➜ partsize git:(main) partsize",
+		`PS C:\docs> .\partsize.exe`, `C:\docs>partsize`, `& "C:\Program Files\partsize.exe"`, "# partsize cluster\n",
+	} {
+		for _, file := range []string{`data/a\ b.csv`, `"data\a b.csv"`, `data/'a b'.csv`, "“data/a b.csv”", "„data/a b.csv“", "‘data/a b.csv’"} {
+			for _, space := range []string{" ", "\n", " \\\n> ", " ^\n", " `\n>> "} {
+				text := start + " " + strings.Join([]string{"size", file, "brokers=6", "--for", "disk"}, space) + " # it's from partsize scan | less"
+				in, err := readBlockText(text)
+				require.NoError(t, err, text)
+				require.Equal(t, []string{"size", "data/a b.csv", "brokers=6", "--for", "disk"}, in.command, text)
+			}
+		}
+	}
+}
+
+func TestBlockNamesTheCauseOnce(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]string{
+		"szie a.csv\n--for disk":                       `"szie"; did you mean size?`,
+		"size a.csv | head -2":                         `cannot use "|"`,
+		"size brokers=6 2>/dev/null":                   `cannot use "2>"`,
+		"cd data && partsize size a.csv":               `cannot use "&&"`,
+		"size --details\nEach broker needs\ntoday's 6": "remove any output",
+		"$ partsize size a.csv\n$ partsize size b.csv": "one command",
+		"size a.csv field=brokers":                     "did you mean fields?",
+		"view=sizing feilds=brokers":                   "did you mean fields?",
+		"size vary=retention:1,7,30":                   "retention=1d",
+	} {
+		_, err := readBlockText(text)
+		require.Error(t, err, text)
+		errs := new(document).at(0, err)
+		require.Len(t, errs, 1, text)
+		assert.ErrorContains(t, errs[0], want)
+	}
+	for _, name := range answer.TaughtNames() {
+		assert.Empty(t, figureKeyLike(name))
+	}
+	for _, row := range calc.Settings() {
+		assert.Empty(t, figureKeyLike(row.Key))
+	}
+}
+
+func drawBlockText(t *testing.T, text string) *card.Figure {
+	in, err := readBlockText(text)
+	require.NoError(t, err, text)
+	figure, _, err := figureFolder(t).figure(in.command, &in.cardInput, nil)
+	require.NoError(t, err, text)
+	return figure
+}
+
+func TestBlockSaysWhereTimesStart(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]bool{
+		"cluster topics.csv brokers=6 disk=1TB":                                 true,
+		"cluster topics.csv brokers=6 disk=4TB":                                 false,
+		"cluster sizes.csv brokers=6 disk=2TB orders:throughput=50MB/s":         false,
+		"cluster throughput=50MB/s replicas=3 brokers=6 disk=2TB disk.used=50%": false,
+		"compare topics.csv brokers=6 disk=2TB --with retention=9d":             false,
+	} {
+		alt := drawBlockText(t, text).Cards[0].Alt()
+		assert.Equal(t, want, strings.Contains(alt, "from empty disks"), "%s: %s", text, alt)
+	}
+}
+
+func TestBlockKeepsThePeriodOfAGrowth(t *testing.T) {
+	t.Parallel()
+	for _, command := range []string{"size brokers=3", "simulate"} {
+		text := command + " throughput=50kB/s retention=3d horizon=60d fields=growth growth="
+		drawn, want := drawBlockText(t, text+"40%/year").Cards[0], drawBlockText(t, text+"90%/year").Cards[0]
+		assert.Contains(t, drawn.Inputs, "growth 40%/year")
+		state, _ := link.Parse(drawn.Fragment)
+		for _, typed := range []string{"90%", "90%/year"} {
+			edited, err := card.New(card.Source{State: state.With(fieldsKey, "growth"), View: drawn.View, Changes: link.Pairs{{Key: "growth", Value: typed}}})
+			require.NoError(t, err)
+			assert.Equal(t, want.Text(), edited.Text())
+			assert.Contains(t, edited.Inputs, "growth 90%/year")
+		}
+	}
+}
+
+func TestBlockVariesTopicsWithTheirOwnValues(t *testing.T) {
+	t.Parallel()
+	const topics = " a:throughput=5MB/s a:retention=7d b:throughput=5MB/s replicas=3 brokers=3 disk=8TB vary=retention:1d,3d"
+	for text, want := range map[string]string{
+		"cluster b:retention=5d": "11 %", // 864 GB
+		"compare b:retention=5d": "11 %",
+		"cluster":                "43 %", // a keeps its 7 days
+	} {
+		first := drawBlockText(t, text+topics).Cards[0]
+		assert.Contains(t, plainSpaces(first.Text()), want, text)
+		assert.True(t, first.Linked, first.Warnings)
+	}
+}
+
+func TestBlockOfAVariedChangeIsInWords(t *testing.T) {
+	t.Parallel()
+	figure := drawBlockText(t, "compare brokers=6 disk=4TB disk.used=65% rf=3 --with new:throughput=3MB/s new:partitions=24 vary=new:retention:1d,7d")
+	assert.Contains(t, figure.Markdown(card.Placement{Image: "a.svg"}), "\nRetention time (new):")
+	assert.Equal(t, chart.Unknown, figure.Cards[0].Status, "it fits only if today's usage is steady")
+	assert.Equal(t, chart.Warning, figure.Cards[1].Status, "it exceeds the limit in any case")
+	_, onPhone, _ := strings.Cut(figure.Cards[0].SVG(chart.Light), "id='bare'")
+	assert.Contains(t, onPhone, ">Existing data<")
+	assert.Contains(t, plainSpaces(onPhone), "New topic new (3 MB/s, 1 day")
+}
+
+func TestBlockAssumesWhatItsCommandDoes(t *testing.T) {
+	t.Parallel()
+	const text = "compare sizes.csv brokers=6 disk=2TB --with orders:retention=9d"
+	assert.Equal(t, "Assumed: today=steady-state.", drawBlockText(t, text).Cards[0].Assumptions)
+	assert.Empty(t, drawBlockText(t, text+" today=steady-state").Cards[0].Assumptions)
+}
+
+func TestBlockBetweenCRsIsNoticed(t *testing.T) {
+	t.Parallel()
+	assert.True(t, hasBlocksBetweenCRs("# Title\r```partsize\rsize\r```\r"))
+	assert.False(t, hasBlocksBetweenCRs("````\r\n```partsize\r\nsize\r\n```\r\n````\r\n"))
+}
