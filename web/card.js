@@ -20,6 +20,7 @@
   // The sizes of a live card, as in calc/chart/card.go. Pictures of version 0.6 and earlier have these sizes too.
   const wide = { width: 688, height: 420 }, narrow = { width: 360, height: 540 };
   const pictureHeight = 310, rowHeight = 44, compactHeight = 162;
+  const errorHeight = 100; // a live card without an answer is lower; see card.css
   const patience = 30000; // in milliseconds, until a failure is reported
 
   const sheet = new CSSStyleSheet();
@@ -29,6 +30,7 @@
     @container (max-width:480px){.box{aspect-ratio:${narrow.width}/${narrow.height};--px:calc(100cqw/${narrow.width});--margin:14}}
     a,img,iframe{position:absolute;inset:0;width:100%;height:100%;border:0}
     iframe{opacity:0;pointer-events:none} .live iframe{opacity:1;pointer-events:auto} .live :is(a,.row){display:none}
+    .failed{margin-bottom:${errorHeight}px} .failed iframe{top:100%;height:${errorHeight}px;opacity:1;pointer-events:auto}
     .row{position:absolute;left:calc(var(--margin)*var(--px));right:calc(130*var(--px));bottom:0;height:calc(44*var(--px));
       display:flex;align-items:center;gap:8px;font:max(11px,12*var(--px))/1.1 system-ui,sans-serif;color:#16191c;pointer-events:none}
     button{font:inherit;color:inherit;background:var(--paper,#fff);border:1px solid #7b7f85;border-radius:4px;min-height:26px;padding:0 10px;
@@ -145,6 +147,7 @@
     #start() {
       if (this.#button.ariaDisabled === "true") return;
       this.#frame?.remove();
+      this.#box.classList.remove("failed");
       this.#frame = Object.assign(document.createElement("iframe"), { title: "{{frame}}", src: this.#address, inert: true });
       this.#box.append(this.#frame);
       this.#show("{{loading}}", "", true);
@@ -153,16 +156,22 @@
     }
 
     /**
-     * The frame reports its height, which is zero until it has drawn the card.
+     * The frame reports its height, which is zero until it has drawn the card or an error. A card fills the frame.
      * @param {MessageEvent} event
      */
     #receive = ({ source, origin, data }) => {
       const frame = this.#frame;
-      if (!frame?.inert || source !== frame.contentWindow || origin !== site.origin && origin !== "null") return;
-      if (!(data?.["datawrapper-height"]?.partsize > 100)) return;
+      if (!frame || source !== frame.contentWindow || origin !== site.origin && origin !== "null") return;
+      const height = data?.["datawrapper-height"]?.partsize;
+      if (!(height > 0) || this.#box.classList.contains("live")) return;
       const focused = this.shadowRoot?.activeElement === this.#button;
       clearTimeout(this.#timer);
       frame.inert = false;
+      this.#box.classList.toggle("failed", height < errorHeight);
+      if (height < errorHeight) {
+        this.#show("{{retry}}", "{{notLoaded}}", false);
+        return;
+      }
       this.#box.classList.add("live");
       if (focused) frame.focus();
     };

@@ -62,6 +62,8 @@ func TestCardWithFieldsAnswersLikeItsCommand(t *testing.T) {
 			f.waitGone(".card-fix")
 			assert.Equal(t, before, eval[[]float64](f, places), "the fields stay where they are")
 
+			f.set("#card-field-1", "fast")
+			f.waitText("#card-notices", "Write throughput “fast”:")
 			for _, wrong := range []string{"soon", ""} {
 				f.set("#card-field-1", wrong)
 				f.waitFor(".live-card.outdated #card-notices .notice")
@@ -74,6 +76,25 @@ func TestCardWithFieldsAnswersLikeItsCommand(t *testing.T) {
 			assert.NotContains(t, eval[string](f, `$(".whole a").href`), "fields")
 		})
 	}
+}
+
+func TestCardWithoutAnAnswerKeepsItsPicture(t *testing.T) {
+	detail(t)
+	p := newTab(t).navigate(hostPage(t, fmt.Sprintf(
+		`<script src="%sweb/card.js"></script><partsize-card fields="colour"><a href="%[1]s#v=1&amp;retention.ms=1d"><img src="%[1]sweb/icon.svg" alt="Card"></a></partsize-card>`, siteURL())))
+	p.until(inCard(0, "button"))
+	p.run(inCard(0, "button") + ".click()")
+	p.until(inCard(0, ".failed iframe"))
+	assert.True(t, p.is(inCard(0, "img")+".checkVisibility()"))
+	p.frame("view=card").waitText("#card-notices", "not an input")
+}
+
+func TestHTMLOfACardFitsAPhoneWithoutItsScript(t *testing.T) {
+	detail(t)
+	snippet := figureCLI(t)("render --format html size topics.csv brokers=6")
+	require.NotContains(t, snippet, "<script")
+	p := newTab(t).resize(390, 844).navigate(hostPage(t, snippet))
+	p.until(`$("img").naturalWidth && $("img").width <= 390 && $("img").height === $("img").width`)
 }
 
 func TestShareChoosesTheFields(t *testing.T) {

@@ -59,13 +59,12 @@ func (c *Card) Render(p *ui.Page) any {
 			c.shown = result.Data
 		}
 	}
-	var picture any
-	if c.shown != nil {
-		picture = Picture("card-picture", c.shown)
-	}
 	notices := p.Status()
 	for _, problem := range problems[:min(len(problems), 3)] {
-		notices = append(notices, view.Noticef(view.Error, "%s", problem))
+		notices = append(notices, view.Noticef(view.Error, "%s", c.withLabel(problem)))
+	}
+	if c.shown == nil {
+		return failedCard(notices)
 	}
 	var fields any
 	if chosenFields(p) == "" {
@@ -73,9 +72,14 @@ func (c *Card) Render(p *ui.Page) any {
 	} else {
 		fields = c.renderChosen(p, r, !result.Stale && len(problems) == 0, !result.Stale && len(problems) > 0)
 	}
-	return ui.El("div.live-card", ui.Attrs{"class", ui.If(result.Stale || len(problems) > 0, "outdated")}, picture,
-		ui.El("div#card-notices", ui.Attrs{"role", "status"}, ui.Each(notices, ui.Notice), ui.When(c.shown != nil && len(notices) == 0, ui.El("span.vh", c.text()))),
+	return ui.El("div.live-card", ui.Attrs{"class", ui.If(result.Stale || len(problems) > 0, "outdated")}, Picture("card-picture", c.shown),
+		ui.El("div#card-notices", ui.Attrs{"role", "status"}, ui.Each(notices, ui.Notice), ui.When(len(notices) == 0, ui.El("span.vh", c.shown.Text))),
 		fields)
+}
+
+// failedCard draws why there is no first answer. Its low height tells web/card.js to show it below the static picture.
+func failedCard(notices []view.Notice) ui.Node {
+	return ui.El("div.live-card.failed", ui.El("div#card-notices", ui.Attrs{"role", "status"}, ui.Each(notices, ui.Notice)))
 }
 
 func cardFields(p *ui.Page, metadata bool) ui.Node {
@@ -98,21 +102,18 @@ func showsSeveralTopics(p *ui.Page) bool {
 // LogCard draws the live card of the row of segment files. Like [Card.Render], it has no height until the first answer.
 func LogCard(p *ui.Page, parts Parts) any {
 	row := parts.Part(p, link.PartLog)
-	if store.Shown(p.Store, view.FramePanel).Data == nil && (p.Busy() || !app.IsClient) {
+	hasAnswer := store.Shown(p.Store, view.FramePanel).Data != nil
+	if !hasAnswer && (p.Busy() || !app.IsClient) {
 		return nil
 	}
 	problems := slices.DeleteFunc(p.Notices(), func(n view.Notice) bool { return n.Level != view.Error && n.Level != view.Progress })
 	for i := range problems {
 		problems[i].Actions = p.Usable(problems[i].Actions)
 	}
-	return ui.El("div.live-card", row, ui.El("div#card-notices", ui.Each(problems[:min(len(problems), 3)], ui.Notice)), cardFields(p, p.IsTiered()))
-}
-
-func (c *Card) text() string {
-	if c.shown == nil {
-		return ""
+	if !hasAnswer && len(problems) > 0 {
+		return failedCard(problems)
 	}
-	return c.shown.Text
+	return ui.El("div.live-card", row, ui.El("div#card-notices", ui.Each(problems[:min(len(problems), 3)], ui.Notice)), cardFields(p, p.IsTiered()))
 }
 
 // shortLabels fit above a field that is 80 pixels wide.

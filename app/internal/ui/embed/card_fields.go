@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
@@ -39,9 +40,6 @@ func (c *Card) Handle(p *ui.Page, e ui.Event) bool {
 
 // renderChosen draws each field above its fix. isCurrent reports that the picture has the values of the fields.
 func (c *Card) renderChosen(p *ui.Page, r view.Request, isCurrent, isInvalid bool) any {
-	if c.shown == nil {
-		return nil
-	}
 	var fixes []view.Action
 	if isCurrent {
 		if result := store.Use(p.Store, view.CardFixesPanel, r); result.Data != nil && !result.Stale {
@@ -61,6 +59,20 @@ func (c *Card) renderChosen(p *ui.Page, r view.Request, isCurrent, isInvalid boo
 		fields = append(fields, ui.El("div", ui.Attrs{"data-focus-after", id}, ui.El("label", ui.El("span", label), input), fixButton(f, label, fixes)))
 	}
 	return ui.El("div.card-fields.chosen-fields", fields, openLink(p, c.shown.Link))
+}
+
+// withLabel restates a problem that starts with the setting of a chosen field. Readers see only its label.
+func (c *Card) withLabel(problem string) string {
+	if c.shown == nil {
+		return problem
+	}
+	name, _, _ := strings.Cut(problem, "=")
+	for _, f := range c.shown.Fields {
+		if name == f.Name || strings.TrimPrefix(name, TopicOf(f)+":") == f.Key {
+			return labelAmong(f, c.shown.Fields) + " " + view.WithoutKey(view.WithoutKey(problem, f.Name), f.Key)
+		}
+	}
+	return problem
 }
 
 func isFactor(f view.CardField) bool { return f.Key == store.PerTopic && view.IsFactor(f.Value) }
@@ -98,6 +110,9 @@ var chosenLabels = map[string]string{
 func Label(f view.CardField) string {
 	if isFactor(f) {
 		return "Throughput factor"
+	}
+	if f.Key == "produce.growth" && strings.ContainsFunc(f.Value, unicode.IsLetter) { // the value names its period
+		return "Growth"
 	}
 	return cmp.Or(chosenLabels[f.Key], shortLabels[f.Key], store.Help(f.Key).Label, f.Key)
 }

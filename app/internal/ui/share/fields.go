@@ -31,9 +31,10 @@ func (d *Dialog) fieldChoices(c *view.Card) any {
 		}
 		byTopic[topic] = append(byTopic[topic], f)
 	}
+	box := func(f view.CardField) ui.Node { return d.fieldBox(f, choiceLabel(f, c.Offered)) }
 	group := func(topic string) ui.Node {
 		name := cmp.Or(ui.If(topic != "", fmt.Sprintf("Topic %s", topic)), ui.If(len(topics) > 1, "Cluster"), "Settings")
-		return ui.El("fieldset.picks", ui.El("legend", name), ui.Each(byTopic[topic], d.fieldBox))
+		return ui.El("fieldset.picks", ui.El("legend", name), ui.Each(byTopic[topic], box))
 	}
 	open := min(len(topics), openGroups)
 	return ui.El("div#share-fields", ui.El("h4", "Fields that readers can change"), ui.Each(topics[:open], group),
@@ -41,11 +42,21 @@ func (d *Dialog) fieldChoices(c *view.Card) any {
 		ui.El("p.cap", "Select up to three. Everything else is then fixed."))
 }
 
-func (d *Dialog) fieldBox(f view.CardField) ui.Node {
+// choiceLabel tells a setting for all topics apart from a topic's own.
+func choiceLabel(f view.CardField, all []view.CardField) string {
+	label := embed.Label(f)
+	overrides := func(other view.CardField) bool { return embed.TopicOf(other) != "" && embed.Label(other) == label }
+	if embed.TopicOf(f) == "" && slices.ContainsFunc(all, overrides) {
+		return fmt.Sprintf("%s (default)", label)
+	}
+	return label
+}
+
+func (d *Dialog) fieldBox(f view.CardField, label string) ui.Node {
 	isTicked := slices.Contains(d.fields, f.Name)
 	box := ui.El("input", ui.Attrs{"type", "checkbox", "name", fieldChoice + f.Name, "checked", ui.Bool(isTicked),
 		"disabled", ui.If(!isTicked && len(d.fields) == mostFields, "true")})
-	return ui.El("label", box, ui.El("span", embed.Label(f)))
+	return ui.El("label", box, ui.El("span", label))
 }
 
 func (d *Dialog) toggleField(name string) {
