@@ -63,7 +63,7 @@ func (o Outlook) drawChange(units format.Units) *changeChart {
 	}
 	today := point{0, c.y(c.Today.Used)}
 	c.dot("a-index", today, 4.5)
-	c.place("strong", c.todayText(), spot{point{6, today.y}, "start", below}, spot{point{6, today.y}, "start", above})
+	c.place("strong", fmt.Sprintf("Today %s", c.todayText()), spot{point{6, today.y}, "start", below}, spot{point{6, today.y}, "start", above})
 	c.markPeak()
 	c.nameCurves()
 	return c
@@ -256,7 +256,9 @@ func (c *changeChart) nameCurves() {
 		}
 		c.place("strong."+class, name, c.alongCurve(c.changed, isHigher)...)
 		if hasOther {
-			c.place("today-text", without, c.alongCurve(c.unchanged, !isHigher)...)
+			// The level tells it from a limit nearby.
+			shown := c.shown(c.Unchanged)
+			c.place("today-text", without+": "+c.levelText(slices.Max(shown[len(shown)*3/4:])), c.alongCurve(c.unchanged, !isHigher)...)
 		}
 		return
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/picture/svgtext"
 )
 
 // Lengths in percent of the plot's height.
@@ -52,12 +53,14 @@ func (p *Picture) HTML() string {
 
 // Drawing returns the picture as the drawing of a card. It has the same scale as each of all, which includes it.
 func (p *Picture) Drawing(all []*Picture) func(width, height float64) (svg string, used float64) {
-	const axisWidth, tagHeight = 62, 18
+	const tagHeight = 18
+	axisWidth := 62.0
 	var top, overflow calc.Bytes
 	rows := 0
 	for _, other := range all {
 		top = max(top, other.Capacity)
 		rows = max(rows, other.rows())
+		axisWidth = max(axisWidth, svgtext.Width("*"+other.capacityLabel+"*"))
 		for i := range other.disks {
 			overflow = max(overflow, other.disks[i].used())
 		}
@@ -66,7 +69,7 @@ func (p *Picture) Drawing(all []*Picture) func(width, height float64) (svg strin
 		bottom := height - float64(rows*rowHeight)
 		plot := max(bottom-tagHeight, 1) * 100 / max(100, min(percent(overflow, top)+tip, highest+tip))
 		d := p.layOut(top)
-		d.add("<svg x='%d' y='%.1f' width='%.0f' height='%.1f' overflow='visible'>", axisWidth, bottom-plot, width-axisWidth, plot)
+		d.add("<svg x='%.0f' y='%.1f' width='%.0f' height='%.1f' overflow='visible'>", axisWidth, bottom-plot, width-axisWidth, plot)
 		d.shapes()
 		d.labels(width-axisWidth, plot)
 		d.add("</svg>")
