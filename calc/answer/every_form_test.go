@@ -294,13 +294,16 @@ func TestEveryQuestionContinuesMeasuredData(t *testing.T) {
 		"typed":       {fmt.Sprintf("brokers=4 replicas=2 partitions=12 retention=7d topic.size=%dB", size), nil, nil},
 	} {
 		today := fmt.Sprintf("%s disk=%.0fB ", form.settings, slow.disk)
-		for _, q := range []answer.Question{answer.Partition{}, answer.Cluster{}, answer.Size{}}[:testsize.Pick(2, 3)] {
+		for _, q := range []answer.Question{answer.Partition{}, answer.Cluster{}, answer.Size{For: "disk"}}[:testsize.Pick(2, 3)] {
 			with := func(changes string) answer.Brief {
 				return ask(t, answer.Load(answer.Input{Files: form.files, Settings: pairs(today + changes)}), q).Brief()
 			}
 			for _, changes := range form.changes {
 				want := change(t, today, changes, form.files...).Transition.Highest
 				assert.InEpsilon(t, float64(want), float64(with(changes).Bars[0].Peak), 0.02, "%s %T %s", name, q, changes)
+			}
+			if _, isSolved := q.(answer.Size); isSolved { // a solved disk needs no fix
+				continue
 			}
 			fixes := with("").Fixes
 			assert.NotEmpty(t, fixes, "%s %T", name, q)

@@ -3,6 +3,7 @@ package answer_test
 import (
 	"errors"
 	"fmt"
+	"math"
 	"math/rand/v2"
 	"regexp"
 	"slices"
@@ -217,8 +218,10 @@ func checkProduct(t *testing.T, line answer.PlanLine) {
 			product /= factorValue(t, factors[i+1])
 		}
 	}
-	_, unit, _ := strings.Cut(line.Value, " ")
-	assert.InDelta(t, factorValue(t, line.Value), product, 0.00501*factorValue(t, "1 "+unit), "%s = %s", note, line.Value)
+	number, unit, _ := strings.Cut(line.Value, " ")
+	_, decimals, _ := strings.Cut(number, ".")
+	lastDigit := factorValue(t, "1 "+unit) / math.Pow10(len(decimals))
+	assert.InDelta(t, factorValue(t, line.Value), product, 0.501*lastDigit, "%s = %s", note, line.Value)
 }
 
 func TestPrintedFactorsGiveThePrintedProduct(t *testing.T) {

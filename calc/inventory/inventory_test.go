@@ -3,6 +3,7 @@ package inventory_test
 import (
 	"encoding/json"
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -118,8 +119,11 @@ func TestInheritedValueGivesWayToTheBroker(t *testing.T) {
 	assert.False(t, own)
 	assert.Equal(t, "2097152", in.Get("log.segment.bytes"))
 
-	warnings, _ := read(t, listing).Review(inventory.Use{Parts: inventory.Topics, Overrides: []calc.Pair{{Key: "log.segment.bytes", Value: "1GiB"}}})
+	use := inventory.Use{Parts: inventory.Topics, Overrides: []calc.Pair{{Key: "log.segment.bytes", Value: "1GiB"}}}
+	warnings, _ := read(t, strings.Replace(listing, "retention.ms=1000", "segment.bytes=2097152", 1)).Review(use)
 	assert.Contains(t, fmt.Sprint(warnings), "topic orders lists segment.bytes=2097152, which overrides your log.segment.bytes")
+	warnings, _ = read(t, listing).Review(use)
+	assert.Empty(t, warnings, "topic audit would also list a value of the brokers")
 }
 
 func TestOverriddenRetentionOfZeroIsValid(t *testing.T) {

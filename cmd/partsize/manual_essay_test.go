@@ -117,7 +117,7 @@ func TestEssayOnServices(t *testing.T) {
 
 func TestEssayOnAChange(t *testing.T) {
 	e := readEssay(t)
-	state, _ := link.Parse(regexp.MustCompile(`#(v=1&\S*baseline\.plan=\S+)`).FindStringSubmatch(e.text)[1])
+	state, _ := link.Parse(regexp.MustCompile(`#(v=1&\S*baseline\.plan=[^\s)]+)`).FindStringSubmatch(e.text)[1])
 	plan := answer.DocumentOfLink(state)
 	a, err := answer.Ask(t.Context(), answer.LoadDocument(plan, answer.Input{}), answer.Cluster{AnswerOnly: true})
 	require.NoError(t, err)

@@ -171,7 +171,7 @@ func TestManualExitCodes(t *testing.T) {
 		"Everything fits":            {"cluster disk=8TB" + topic, "size" + topic, "simulate" + topic},
 		"A disk peaks above":         {"size disk=4TB" + topic, "check --service amazon-msk disk=4TB" + topic},
 		"Nothing is known to fail":   {change + "disk=3TB"},
-		"`size`, `cluster`, `scan`":  {"size disk=2TB" + topic, "cluster disk=2TB" + topic, "check disk=2TB" + topic, "scan snapshot.json"},
+		"`compare --for`, `cluster`": {"compare disk=2TB" + topic + " --with retention.ms=2d --for brokers", "size disk=2TB" + topic, "cluster disk=2TB" + topic, "check disk=2TB" + topic, "scan snapshot.json"},
 		"`scan`: a broker":           {"scan stopped.json"},
 		"`check`: a service's limit": {"check --service oci-streaming retention.ms=30d", "check topics.txt __remote_log_metadata:retention.ms=7d"},
 		"Any other failure":          {"simulate disk=2TB" + topic, "compare disk=2TB" + topic + " --with segment.ms=1h", "cluster stopped.json"},

@@ -26,9 +26,9 @@ func TestSnapshotPlanLooksBeyondTheScan(t *testing.T) {
 	testsize.Slow(t)
 	t.Parallel()
 	for _, c := range []struct{ cluster, status, says string }{
-		{"disk=6TiB", "fails", `^The data does not fit: /data/a on broker 2 is full after 4[89] days( \d+ hours?)?\n`},
-		{"disk=40TiB", "fails", `full after 3[56]\d days.*upper end`},
-		{"disk=42TiB", "tight", `^Above the 80 % limit in 3[56]\d days: /data/a on broker 2`},
+		{"disk=6TiB", "fails", `^/data/a on broker 2 is full after 4[89] days( \d+ hours?)?\n`},
+		{"disk=40TiB", "fails", `may fill up in 3[56]\d days.*\n.*upper end`},
+		{"disk=42TiB", "tight", `^Above the 80 % limit after 3[56]\d days: (?s:.*)/data/a on broker 2`},
 		{"disk=6TiB&horizon=30d", "ok", `/data/a on broker 2 is full in about 4[89] days`},
 		{"disk=6TiB&service=strimzi", "fails", `4[89] days`},
 		{"disk=6TiB&service=amazon-msk", "fails", `4[89] days`},
@@ -57,7 +57,7 @@ func TestSnapshotPlanAboveItsLimitHasAFix(t *testing.T) {
 
 	fixed := examplePlan(t, "")
 	fixed.Topics[1].Settings = view.Pairs{{Key: "retention.bytes", Value: link.Decode(shown.Fixes[1].Value)[0].Value}}
-	assert.Contains(t, plain(panelOf(t, view.PlanPanel, fixed).Headline), "only on the first day")
+	assert.Regexp(t, `^The change deletes records of audit\. The data fits at 7\d %`, plain(panelOf(t, view.PlanPanel, fixed).Headline))
 }
 
 func TestBothTabsAgreeOnASnapshot(t *testing.T) {
