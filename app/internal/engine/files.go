@@ -49,7 +49,7 @@ func (j *job) measuredDisks() []disk {
 		}
 		seen[d.Volume] = true
 		next := disk{name: d.Name, key: d.Name + ":disk", used: *cmp.Or(d.VolumeUsed, d.Used), hasSize: d.Capacity != nil, hasID: d.Broker != nil}
-		if next.broker = strings.TrimPrefix(d.Name, d.Path); d.Broker != nil {
+		if next.broker = hostOf(d); d.Broker != nil {
 			next.key = fmt.Sprintf("%d:%s:disk", *d.Broker, d.Path) //text:no
 		}
 		disks = append(disks, next)

@@ -50,6 +50,9 @@ func (j *job) pasteIntoPlan() (v view.PlanPaste) {
 		}
 	}
 	v.Cluster = append(replacedBy(v.Cluster, nil), v.Cluster...)
+	if len(v.Topics)+len(v.Cluster) == 0 {
+		v.Volumes = j.pastedVolumes()
+	}
 	return v
 }
 

@@ -77,6 +77,20 @@ func (s *Store) PastedFields(read *view.PlanPaste) view.Pairs {
 	return fields
 }
 
+// WithVolumes returns a paste that enters the usage of its disks, if the plan is a typed change.
+func (s *Store) WithVolumes(read *view.PlanPaste) *view.PlanPaste {
+	volumes, today := read.Volumes, s.Plan.Baseline
+	if volumes == nil || today == nil {
+		return read
+	}
+	fields := volumes.Fields
+	isCounted := today.Cluster.Get("brokers") != "" && s.ExampleFields().Get(view.TodayField("brokers")) == ""
+	if !isCounted { // the files may show only some of the brokers
+		fields = fields.With("brokers", volumes.Hosts)
+	}
+	return &view.PlanPaste{Formats: read.Formats, Cluster: fields, Warnings: []string{volumes.Note}}
+}
+
 // PastedPlan returns the plan of a paste that describes a whole cluster.
 func PastedPlan(read *view.PlanPaste) view.Document {
 	plan := view.Document{Question: "disk", Cluster: view.WithChanges(nil, read.Cluster), Topics: read.Topics}

@@ -53,6 +53,14 @@ type PlanPaste struct {
 	Topics   []Row
 	Cluster  Pairs // an empty value unsets its key
 	Warnings []string
+	Volumes  *PastedVolumes // nil unless the files show nothing but how full the disks are
+}
+
+// PastedVolumes is the usage of a running cluster, as it would be typed.
+type PastedVolumes struct {
+	Fields Pairs
+	Hosts  string // their number, if there are several
+	Note   string // names the disk that the fields describe
 }
 
 // IsTable reports whether the files are one table of topics.

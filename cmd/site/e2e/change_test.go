@@ -147,6 +147,17 @@ func TestChangeFromTheUsage(t *testing.T) {
 	p.assertAsCLI(repo, sixBrokers+"disk.used=70% retention=3d --with throughput=+30% retention=5d")
 }
 
+func TestChangeFromPastedDf(t *testing.T) {
+	detail(t)
+	p := startChange(t)
+	p.drop("df.txt", "Filesystem Size Used Avail Use% Mounted on\n/dev/sdb 800G 600G 200G 75% /data\n")
+	p.waitText("#paste-read", "like /data")
+	p.click("#paste-add")
+	p.waitValue(field("today.disk.used"), "75%")
+	p.typeAll("throughput.factor=+20%")
+	p.assertAsCLI(repo, "compare brokers=6 disk=800GiB disk.used=75% --with throughput=+20%")
+}
+
 func TestChangeOfTypedTopics(t *testing.T) {
 	detail(t)
 	p, today := startChange(t), sixBrokers+"partitions=24 replicas=3"

@@ -70,7 +70,7 @@ func (d *Dialog) readForPlan(files []view.File) {
 		case read.Placed:
 			d.planFromCluster()
 		default:
-			d.startReview(read)
+			d.startReview(p.WithVolumes(read))
 		}
 	})
 }

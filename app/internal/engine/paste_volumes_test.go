@@ -1,0 +1,32 @@
+package engine_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
+)
+
+func TestPastedDfFillsInToday(t *testing.T) {
+	t.Parallel()
+	df := func(host, lines string) string {
+		return "ops@" + host + ":~$ df -h\nFilesystem Size Used Avail Use% Mounted on\n" + lines
+	}
+	const system, half, fuller = "/dev/sda1 30G 27G 3G 90% /\n", "/dev/sdb 1000G 500G 500G 50% /data\n", "/dev/sdb 1000G 750G 250G 75% /data\n"
+	for name, c := range map[string]struct{ text, typedBrokers, want string }{
+		"the fullest of two": {df("a", half) + df("b", fuller), "", "brokers=2&disk=1000GiB&disk.used=75%25"},
+		"some of six":        {df("a", fuller) + df("b", half), "6", "brokers=6&disk=1000GiB&disk.used=75%25"},
+		"a system disk":      {df("a", system+half), "", "disk=1000GiB&disk.used=50%25"},
+		"only a system disk": {df("a", system), "", "disk=30GiB&disk.used=90%25"},
+	} {
+		p := open(t, store.EmptyChangeLink())
+		p.Enter(view.TodayField("brokers"), c.typedBrokers)
+		p.AddTopics(nil, p.PastedFields(p.WithVolumes(p.readForPlan(c.text))))
+		assert.ElementsMatch(t, link.Decode(c.want), p.Plan.Baseline.Cluster, name)
+	}
+	p := open(t, "view=sizing")
+	assert.Empty(t, p.WithVolumes(p.readForPlan(df("a", half))).Cluster, "a new cluster has no usage")
+}
