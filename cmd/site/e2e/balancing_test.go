@@ -77,4 +77,11 @@ func TestFromAnEmptyBrokerToItsMoves(t *testing.T) {
 	p.waitText("#balancing .figures", "65 %")
 	p.waitText("#export-collect", "kafka-topics.sh")
 	assert.NotContains(t, p.text("#exporting"), "--execute", "this listing does not prove the replicas of a partition")
+	assert.Zero(t, p.count("#start-brokers"))
+
+	p.press(kb.Escape)
+	p.fill("brokers", "9")
+	p.waitIdle()
+	p.click(".acts [data-act=export-open]")
+	p.waitFor("#start-brokers")
 }

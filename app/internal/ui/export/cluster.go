@@ -2,6 +2,7 @@ package export
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/ui"
@@ -31,9 +32,22 @@ func collectSteps(p *ui.Page, out *view.Balancing) []any {
 			p.Commands("the commands that list the replicas", replicaCommands...)}
 	}
 	return []any{
+		ui.When(addsBrokers(p.Plan), ui.El("li#start-brokers", ui.El("b", "Start the new brokers."), " ", "The commands need their real IDs and log directories.")),
 		ui.El("li#export-collect", collect),
 		ui.El("li", p.ClusterZone("Add all of the output here."), ui.El("p", ui.Anchor("docs/balance.html#what-the-export-needs", "Other files that work"))),
 	}
+}
+
+// addsBrokers reports whether a change has more brokers than run today.
+func addsBrokers(plan *view.Document) bool {
+	change := view.ChangeOf(plan)
+	if change == nil {
+		return false
+	}
+	brokers := change.Entry(view.ClusterRow, "brokers")
+	today, _ := strconv.Atoi(strings.TrimSpace(brokers.Today))
+	tried, _ := strconv.Atoi(strings.TrimSpace(brokers.Try))
+	return today > 0 && tried > today
 }
 
 // clusterSummary names the files that show the real brokers, or returns nil.

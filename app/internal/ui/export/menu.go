@@ -97,6 +97,9 @@ func (m *Menu) items(p *ui.Page) []any {
 	}
 	if p.ShowsPlan() {
 		hints[view.ExportCommand] = "--create"
+		if view.HasToday(p.Plan) {
+			hints[view.ExportCommand] = "and kafka-configs.sh"
+		}
 	}
 	return []any{
 		ui.Text("p.status#export-blocked", c.blocked),
