@@ -79,7 +79,7 @@ func (s *scanned) addLogDirs(v *view.Running, shown int, selected string) {
 		v.Legend = append(v.Legend, view.LegendItem{Swatch: chart.Swatch("perhaps"), Label: "Possibly not in replicas"})
 	}
 	if assumed := s.assumedDisk(); assumed > 0 {
-		v.AssumedDisk = s.size(assumed)
+		v.AssumedDisk = s.diskSetting(assumed)
 	}
 	for i := range s.measured.LogDirs {
 		if d := &s.measured.LogDirs[i]; d.Used != nil {

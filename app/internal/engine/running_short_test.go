@@ -41,6 +41,7 @@ func TestThePeakOfAnUncheckedBrokerDoesNotSqueezeAMeasuredDisk(t *testing.T) {
 	require.NoError(t, err)
 	assert.InDelta(t, 100, width, 0.01)
 	assert.Regexp(t, `^1.?000.GiB$`, v.Dirs[0].Capacity.Text, "it is in the unit of what is used")
+	assert.Equal(t, v.Dirs[0].Capacity.Text, v.AssumedDisk)
 }
 
 func TestLargeCausesFollowTheHeadline(t *testing.T) {
