@@ -39,34 +39,50 @@ func (j *job) addCourse(v *view.Plan, p *planned, c answer.PlanCase) {
 		v.UsageToday = c.Change.Today
 	}
 	j.addRatesToday(v, p, c.Change.RatesToday)
-	j.keepDailyRates(v, p)
+	j.matchRatesToToday(v, p)
 }
 
-// keepDailyRates states a simulated throughput per day if today's is, so that the two can be compared.
-func (j *job) keepDailyRates(v *view.Plan, p *planned) {
-	change, rows := view.ChangeOf(j.Plan), rowsByName(j.Plan)
+// rateUnits returns the units for the throughputs of a change: those of the first one under Today. The answer's follow the disks.
+func (j *job) rateUnits(p *planned) answer.Units {
+	for _, row := range cmp.Or(j.Plan.Baseline, j.Plan).Topics {
+		rate := strings.ToLower(cmp.Or(row.Today.Get("topic.produce"), row.Settings.Get("topic.produce")))
+		switch {
+		case strings.Contains(rate, "ib"):
+			return answer.Units{}
+		case strings.Contains(rate, "b"):
+			return answer.DecimalUnits()
+		}
+	}
+	return p.Units()
+}
+
+// matchRatesToToday states each simulated throughput in today's units, and per day if today's is, so that the two can be compared.
+func (j *job) matchRatesToToday(v *view.Plan, p *planned) {
+	change, rows, units := view.ChangeOf(j.Plan), rowsByName(j.Plan), j.rateUnits(p)
 	for _, t := range p.plan.Topics {
 		row, hasRow := rows[t.Name]
 		if !hasRow || t.Rate == 0 {
 			continue
 		}
+		result := v.Topics[t.Name]
+		result.Rate = typedRate(units, t.Rate)
 		if today := change.Today(row).Get("topic.produce"); strings.HasSuffix(today, "d") || strings.HasSuffix(today, "day") {
-			result := v.Topics[t.Name]
-			result.Rate = strings.TrimSuffix(typedRate(p.Units(), t.Rate*calc.ByteRate(calc.Day/calc.Second)), "/s") + "/d"
-			v.Topics[t.Name] = result
+			result.Rate = strings.TrimSuffix(typedRate(units, t.Rate*calc.ByteRate(calc.Day/calc.Second)), "/s") + "/d"
 		}
+		v.Topics[t.Name] = result
 	}
 }
 
 func (j *job) addRatesToday(v *view.Plan, p *planned, rates map[string]calc.ByteRate) {
 	var total calc.ByteRate
+	units := j.rateUnits(p)
 	for name, rate := range rates {
 		result := v.Topics[name]
-		result.RateToday = typedRate(p.Units(), rate)
+		result.RateToday = typedRate(units, rate)
 		v.Topics[name], total = result, total+rate
 	}
 	if !j.hasUsage() && total > 0 { // the throughput of the remainder is only inferred
-		v.RateToday = p.Units().Size(calc.Bytes(total)) + "/s"
+		v.RateToday = units.Size(calc.Bytes(total)) + "/s"
 	}
 }
 

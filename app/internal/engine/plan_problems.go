@@ -2,6 +2,7 @@ package engine
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -40,6 +41,19 @@ func (j *job) problemsOf(invalid *answer.Invalid) (problems []view.Problem) {
 		}
 	}
 	return problems
+}
+
+// withRowNames rewrites the warnings about a topic's throughput, whose key the form does not show.
+func (j *job) withRowNames(warnings []string) (named []string) {
+	for _, warning := range warnings {
+		setting, _, _ := strings.Cut(warning, "=")
+		topic, key := splitKey(setting)
+		if key == "topic.produce" && slices.ContainsFunc(j.Plan.Topics, func(r view.Row) bool { return r.Label() == topic }) {
+			warning = fmt.Sprintf("Write throughput of %s: %s", view.Clip(topic), view.WithoutKey(warning, key))
+		}
+		named = append(named, warning)
+	}
+	return named
 }
 
 // retentionInsteadOf returns the field for today's retention if that can replace an empty field for a throughput, or "".

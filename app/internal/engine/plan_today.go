@@ -68,6 +68,10 @@ func (j *job) problemsOfToday() []view.Problem {
 	ctx, scenario := j.loadPlan(*j.Plan)
 	_, invalid := j.ask(ctx, scenario, answer.Cluster{AnswerOnly: true})
 	problems := j.problemsOf(invalid)
+	if slices.ContainsFunc(problems, func(p view.Problem) bool { return p.Field == "disk" || p.Field == "brokers" }) {
+		// The usage is a share of those, so it cannot be checked yet.
+		problems = slices.DeleteFunc(problems, func(p view.Problem) bool { return p.Field == view.UsedKey })
+	}
 	for i, p := range problems {
 		was, key := view.ParseField(p.Field)
 		switch row := slices.Index(change.Rows, was); {

@@ -63,6 +63,9 @@ func (v *View) pair(row int, key, label, fallback string) pair {
 	holder := v.change.Completion(row, key)
 	p.Today.IsOutput = !v.change.IsTyped() && holder == ""
 	p.Try.IsOutput = holder == key && key != "disk" || isFact && !e.IsChanged()
+	if isFact && !v.change.Exists(row) {
+		p.Try.Placeholder = ""
+	}
 	for _, f := range []*field{&p.Today, &p.Try} {
 		if f.Text == "" && slices.Contains(v.answer.Needed, f.Key) {
 			f.Placeholder, f.Look = isNeeded, needed

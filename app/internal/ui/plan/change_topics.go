@@ -55,7 +55,7 @@ func (v *View) allTopicsPairs() []pair {
 	rate := v.pair(view.ClusterRow, view.FactorKey, labels[store.PerTopic], cmp.Or(ui.If(hasRemainder, "not needed"), v.answer.RateToday))
 	rate.Today.IsOutput, rate.Try.UnitOf = true, v.answer.RateToday
 	if rate.Try.Text == "" {
-		rate.Hint, rate.Try.Placeholder = "such as +30% or 2x", cmp.Or(rate.Try.Placeholder, ui.If(hasTopics, "+ %"))
+		rate.Hint, rate.Try.Placeholder = "such as +30% or 2x", cmp.Or(rate.Try.Placeholder, ui.If(hasTopics, "e.g. 2x"))
 	}
 	pairs := []pair{rate}
 	for _, key := range view.AllTopicsKeys {
@@ -181,6 +181,9 @@ func (v *View) detailPairs(row int, all bool) (pairs []pair) {
 	if v.applied(topic, tiering) == "true" {
 		used = append(used, localRetention)
 	}
+	if v.change.IsTyped() && !view.HasThroughput(topic.Settings) { // operators often know a topic's size instead
+		used = append(used, store.TopicSize)
+	}
 	usual := []string{store.TopicSize, "retention.bytes", policy, keyCount, tiering, localRetention, peak, peakHours, "record.value", "compression.ratio"}
 	for _, key := range slices.Concat(countKeys, usual) {
 		if all || slices.Contains(countKeys, key) || slices.Contains(used, key) || slices.Contains(v.table.otherKeys[row], key) {
@@ -232,8 +235,12 @@ func drawChangedRow(d changedRow) ui.Node {
 	var actions any
 	if d.Index != view.ClusterRow {
 		title, kind = d.Name.control(), ""
+		more := "More settings"
+		if d.Menu != nil {
+			more = "Fewer settings"
+		}
 		actions = ui.El("p.row-actions",
-			ui.Button(".bare", view.Action{Label: "More settings", Act: actExpandTopic, Value: index}, "aria-expanded", ui.Bool(d.Menu != nil)),
+			ui.Button(".bare", view.Action{Label: more, Act: actExpandTopic, Value: index}, "aria-expanded", ui.Bool(d.Menu != nil)),
 			ui.When(d.HasLog, ui.LogLink(d.Index, d.Name.value())),
 			ui.When(d.CanRemove, ui.Button(".bare", view.Action{Label: "Remove this topic", Act: actRemoveTopic, Value: index})))
 	}

@@ -245,3 +245,36 @@ func TestProblemIsInTheColumnThatCausesIt(t *testing.T) {
 		assert.Equal(t, "true", v.field(column+"topics.0.replication.factor").attribute("aria-invalid"), column)
 	}
 }
+
+func TestInvalidHardwareDoesNotBlameTheUsage(t *testing.T) {
+	t.Parallel()
+	for field, text := range map[string]string{"today:disk": "1000G", "today:brokers": "many", "today:disk.used": "170"} {
+		v := sixBrokers(t).fill("today:disk.used=70 " + field + "=" + text)
+		assert.Len(t, v.errors(), 1, field)
+		assert.Equal(t, "true", v.field(field).attribute("aria-invalid"), field)
+	}
+}
+
+func TestAddedTopicTakesASizeInsteadOfAThroughput(t *testing.T) {
+	t.Parallel()
+	v := sixBrokers(t).click("Add a topic")
+	require.Contains(t, v.text("topics"), "Measured size")
+	v.fill("today:topics.0.topic.size=6TB today:topics.0.retention.ms=3 today:topics.0.partitions=24 topics.0.retention.ms=6")
+	assert.Equal(t, "50 %", v.usage())
+	assert.NotContains(t, withOrders(t).text("topics"), "Measured size")
+}
+
+func TestDoubtAboutAThroughputNamesItsRow(t *testing.T) {
+	t.Parallel()
+	v := withOrders(t).fill("today:disk.used=40 topics.0.topic.produce=2mb/s")
+	assert.Contains(t, v.text("notices"), "Write throughput of orders: 2mb/s is read as 2MB/s")
+}
+
+func TestThroughputsKeepTodaysUnitsOnAnyDisk(t *testing.T) {
+	t.Parallel()
+	for disk, unit := range map[string]string{"4TiB": "MB/s", "4TB": "MiB/s"} {
+		v := withOrders(t).fill("today:disk=" + disk + " today:topics.0.topic.produce=10" + unit + " throughput.factor=2")
+		assert.Equal(t, "20"+unit, v.field("topics.0.topic.produce").attribute("placeholder"))
+		assert.Contains(t, v.text("topics"), "10 "+unit, "the total")
+	}
+}
