@@ -211,7 +211,7 @@ func TestHostileNamesStayText(t *testing.T) {
 
 	p := card.Placement{Site: "https://example.com/", Image: "a (1)\".svg", Lock: []string{name[:12]}}
 	assert.Regexp(t, "^\\[!\\[[^][<>`|{}*\n]+\\]\\([^ ()\"]+\\)\\]\\([^ ()\"]+\\)\n\n[^][<>`|{}*\n]+\n$", c.Markdown(p))
-	assert.Regexp(t, `^(\s*</?(div|script|partsize-card|a|img)( async| \w+="[^"<>{}\n]*")*( /)?>|<br />[^<>{}*\x60\n]+)+\n$`, c.HTML(p))
+	assert.Regexp(t, `^(\s*</?(div|script|noscript|link|partsize-card|a|img)( async| \w+="[^"<>{}\n]*")*( /)?>|<br />[^<>{}*\x60\n]+)+\n$`, c.HTML(p))
 }
 
 // Text must stay inside the picture, however much of it there is.
