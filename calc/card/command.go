@@ -63,7 +63,8 @@ type given struct {
 	said           *answer.Answer // has the headline
 	drawn          *answer.Answer // has the disks that the headline is about; usually the same
 	compares       bool
-	listsArguments bool // in the caption
+	listsArguments bool   // in the caption
+	diskGrowth     string // as typed; the headline counts it, but the simulation does not
 }
 
 // reply is the answer to a command for one value of Vary.
@@ -78,11 +79,11 @@ type reply struct {
 
 func (r *reply) draw() (*builder, error) {
 	r.Options = link.Override(r.Options, r.tried.Only(link.At))
-	if used := r.tried.Only(scenario.UsedKey); used != nil { // it describes today
-		r.Input.Settings = link.Override(r.Input.Settings, used)
+	if observed := r.tried.Only(scenario.UsedKey, scenario.GrowthKey); observed != nil { // it describes today
+		r.Input.Settings = link.Override(r.Input.Settings, observed)
 		r.today = answer.Load(r.Input)
 	}
-	r.tried = r.tried.Without(link.At, scenario.UsedKey)
+	r.tried = r.tried.Without(link.At, scenario.UsedKey, scenario.GrowthKey)
 	r.reachSomeTopic()
 	if err := r.ask(); err != nil {
 		return nil, err
@@ -96,6 +97,7 @@ func (r *reply) draw() (*builder, error) {
 		return r.draw()
 	}
 	r.compares = r.Change != nil || hasCurve(r.drawn)
+	r.diskGrowth = r.plan.Typed.Without(r.said.Brief().Unused...).Get(scenario.GrowthKey)
 
 	b := &builder{Card: Card{View: r.view}, varied: len(r.Vary) > 1, verbatim: true, given: &r.given}
 	state := r.stateOf(r.plan)

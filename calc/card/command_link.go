@@ -86,7 +86,7 @@ func (r *reply) addLink(b *builder) error {
 	case err != nil && r.plan.FromFiles > 0:
 		return fmt.Errorf("fields needs a link, but %w; %s", err, summarizeTopics)
 	case err != nil:
-		return fmt.Errorf("fields needs a link, but %w; remove fields", err)
+		return fmt.Errorf("fields needs a link, but %w; remove fields, or offer some values with vary=KEY:A,B instead", err)
 	case r.plan.FromFiles > 0:
 		b.Warnings = append(b.Warnings, fmt.Sprintf("the link publishes the name and the write throughput of %s", published))
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planlink"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/picture/curveview"
 	"github.com/partsize/partsize/calc/internal/picture/diskview"
 	"github.com/partsize/partsize/calc/inventory"
@@ -71,8 +72,15 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 	if plan == nil {
 		return deciding
 	}
+	b.remoteStorage = remoteStorageOf(plan)
 	deciding = plan.Cases[max(0, slices.IndexFunc(plan.Cases, func(c answer.PlanCase) bool { return c.Deciding }))]
-	if deciding.Change != nil && b.isChange() && !b.varied {
+	grows := b.given != nil && b.given.diskGrowth != "" // a curve would claim that the usage settles
+	if grows {
+		b.note(fmt.Sprintf("The bars leave out the growth of %s per disk.", b.given.diskGrowth))
+		b.unlisted = append(b.unlisted, scenario.GrowthKey)
+		b.omitAssumed("oldest.record", scenario.TodayKey)
+	}
+	if deciding.Change != nil && b.isChange() && !b.varied && !grows {
 		disk := deciding.Disks[deciding.Fullest]
 		b.drawCurve(chart.Outlook{
 			Usage: deciding.Course, Span: deciding.Span, Change: deciding.Change,

@@ -137,7 +137,7 @@ func (f *Figure) Markdown(p Placement) string {
 		if i == 0 {
 			text = "**" + text + "**"
 		}
-		links = append(links, fmt.Sprintf(`[%s](%s%s "%s"): %[4]s`, text, c.image(f.placement(p, i)), c.URL(""), escapeMarkdown(c.headline()))) //text:no
+		links = append(links, fmt.Sprintf(`[%s](%s%s "%s"): %[4]s`, text, c.image(f.placement(p, i)), c.URL(""), escapeMarkdown(c.results()))) //text:no
 	}
 	label := f.label(func(key string) string { return "`" + strings.ReplaceAll(key, "`", "") + "`" })
 	const lineBreak = "  \n"
@@ -160,7 +160,7 @@ func (f *Figure) HTML(p Placement) string {
 			href = fmt.Sprintf(` href="%s"`, Attribute(c.URL(p.Site)))
 		}
 		links = append(links, fmt.Sprintf(`<a%s title="%s" data-picture="%s">%s</a>: %s`,
-			href, Attribute(c.headline()), Attribute(c.image(f.placement(p, i))), escapeMarkdown(oneLine(f.values[i])), escapeMarkdown(c.headline())))
+			href, Attribute(c.results()), Attribute(c.image(f.placement(p, i))), escapeMarkdown(oneLine(f.values[i])), escapeMarkdown(c.results())))
 	}
 	label := f.label(func(key string) string { return "<code>" + escapeMarkdown(key) + "</code>" })
 	return element("partsize-figure", nil, p, first.htmlPicture(f.placement(p, 0))+"<br />"+label+":<br />"+strings.Join(links, "<br />"))

@@ -45,6 +45,9 @@ func (c *Card) image(p Placement) string {
 // headline returns the headline as a sentence.
 func (c *Card) headline() string { return oneLine(strings.TrimSuffix(c.Headline.String(), ".") + ".") }
 
+// results returns the text by which the values of a figure are compared.
+func (c *Card) results() string { return oneLine(c.headline() + " " + c.aside) }
+
 // Text returns the headline and the summary.
 func (c *Card) Text() string { return oneLine(c.headline() + " " + c.Summary.String()) }
 
