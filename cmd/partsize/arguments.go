@@ -65,13 +65,13 @@ func (f *blockFolder) joinUnits(args []string) (joined []string) {
 	return joined
 }
 
-// isUnit reports whether a word is the unit of a rate, a size or a time.
+// isUnit reports whether a word is the unit of a rate, a size, a time or a share.
 func isUnit(word string) bool {
 	_, rateErr := calc.ParseRate("1" + word)
 	_, sizeErr := calc.ParseBytes("1" + word)
 	_, timeErr := calc.ParseMillis("1" + word)
 	parses := rateErr == nil || sizeErr == nil || timeErr == nil
-	return parses && strings.IndexFunc(word, unicode.IsLetter) == 0
+	return word == "%" || parses && strings.IndexFunc(word, unicode.IsLetter) == 0
 }
 
 // splitArguments separates key=value settings from file names. An argument that contains "=" is a setting, unless a file

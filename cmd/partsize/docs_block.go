@@ -80,7 +80,7 @@ func (in *blockInput) mayBeArgument(word string) bool {
 
 func (in *blockInput) readCommand(words []string) error {
 	var errs []error
-	for _, word := range words {
+	for _, word := range in.folder.joinFigureValues(words) {
 		key, value, isSetting := strings.Cut(word, "=")
 		if isSetting && (key == "name" || figureKeyLike(key) != "") {
 			errs = append(errs, in.setOnce(calc.Pair{Key: key, Value: value}))

@@ -142,3 +142,56 @@ func TestBlockBetweenCRsIsNoticed(t *testing.T) {
 	assert.True(t, hasBlocksBetweenCRs("# Title\r```partsize\rsize\r```\r"))
 	assert.False(t, hasBlocksBetweenCRs("````\r\n```partsize\r\nsize\r\n```\r\n````\r\n"))
 }
+
+func TestBlockKeepsAUnitWithItsValue(t *testing.T) {
+	t.Parallel()
+	for key, values := range map[string][]string{
+		"retention": {"1d", "36 hours", "1 week"}, "a:throughput": {"5 MB/s", "100 Mbps", "1 TB/day"}, "disk.used": {"50 %", "70 %"}, "at": {"1 day", "2 days"},
+	} {
+		for _, comma := range []string{",", ", "} {
+			vary := "vary=" + key + ":" + strings.Join(values, comma)
+			text := "size brokers=3 " + vary + " a.csv"
+			want := []string{"size", "brokers=3", "a.csv"}
+			in, err := readBlockText(text)
+			require.NoError(t, err, text)
+			assert.Equal(t, values, in.vary.values)
+			assert.Equal(t, want, in.command)
+
+			own, command := cutCommand(strings.Fields(text))
+			assert.Equal(t, []string{vary}, own)
+			assert.Equal(t, want, command)
+		}
+	}
+}
+
+func TestBlockStatesTheResultBelowTheHeadline(t *testing.T) {
+	t.Parallel()
+	const plan = "size throughput=40MB/s rf=3 brokers=6 partitions=48 retention=9d"
+	for command, want := range map[string]string{
+		plan + " remote.storage.enable=true local.retention=12h":  "Remote storage: 104 TB.", // 40 MB/s × 30 d
+		"simulate throughput=20MB/day segment.ms=7d retention=9d": "Records stay for up to 37 days",
+	} {
+		varied := drawBlockText(t, command+" vary=retention:9d,30d")
+		assert.Contains(t, plainSpaces(varied.Markdown(card.Placement{Image: "a.svg"})), want)
+
+		drawn := drawBlockText(t, command+" fields=retention").Cards[0]
+		state, _ := link.Parse(drawn.Fragment)
+		edited, err := card.New(card.Source{State: state.With(fieldsKey, "retention"), View: drawn.View, Changes: link.Pairs{{Key: "retention", Value: "30d"}}})
+		require.NoError(t, err)
+		assert.Contains(t, plainSpaces(edited.Note.String()), want)
+	}
+	assert.NotContains(t, drawBlockText(t, plan).Cards[0].Alt(), "Remote")
+}
+
+func TestBlockOfGrowingDisks(t *testing.T) {
+	t.Parallel()
+	const today = " brokers=4 disk=2TB disk.used=62 % rf=3 "
+	varied := drawBlockText(t, "cluster"+today+"vary=disk.growth:5GB/day,10GB/day") // 760 GB are free
+	assert.Contains(t, plainSpaces(varied.Cards[0].Text()), "152 days")
+	assert.Contains(t, plainSpaces(varied.Cards[1].Text()), "76 days")
+
+	growing := drawBlockText(t, "compare"+today+"disk.growth=5GB/day --with disk=3TB").Cards[0].Alt()
+	assert.Contains(t, growing, "leave out the growth of 5GB/d")
+	assert.NotRegexp(t, "settles|steady", growing)
+	assert.Contains(t, drawBlockText(t, "compare"+today+"--with disk=3TB").Cards[0].Alt(), "settles")
+}

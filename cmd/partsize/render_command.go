@@ -5,6 +5,7 @@ import (
 	"flag"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/agext/levenshtein"
 
@@ -29,8 +30,33 @@ func figureKeyLike(name string) string {
 
 func isCommand(word string) bool { return slices.Contains(commandNames(), word) }
 
+// joinFigureValues restores the settings of a figure that were split at a space, as in vary=retention:1 day, 1 week. Otherwise the command
+// would add such a unit to its own last argument.
+func (f *blockFolder) joinFigureValues(words []string) (joined []string) {
+	for _, word := range words {
+		if last := len(joined) - 1; last >= 0 && continuesFigureValue(joined[last], word) && !f.has(word) {
+			joined[last] += " " + word
+		} else {
+			joined = append(joined, word)
+		}
+	}
+	return joined
+}
+
+// continuesFigureValue reports whether a word is the next item of a setting's list, or the unit of its last number.
+func continuesFigureValue(setting, word string) bool {
+	key, value, _ := strings.Cut(setting, "=")
+	if figureKeyLike(key) == "" || value == "" || strings.Contains(word, "=") || strings.HasPrefix(word, "--") {
+		return false
+	}
+	unit, _, _ := strings.Cut(word, ",")
+	end := rune(value[len(value)-1])
+	return end == ',' || end == ':' || unicode.IsDigit(end) && isUnit(unit)
+}
+
 // cutCommand separates a command and its arguments from the flags and settings of render. Without one, command is nil.
 func cutCommand(args []string) (own, command []string) {
+	args = anyPath.joinFigureValues(args)
 	for i := 0; i < len(args); i++ {
 		name, _, hasValue := strings.Cut(args[i], "=")
 		isOwnFlag := strings.HasPrefix(name, "-") && slices.Contains([]string{"format", "image", "site", "theme", "view"}, strings.TrimLeft(name, "-"))
@@ -65,7 +91,7 @@ func (t *terminal) commandFigure(words []string, in *cardInput) (*card.Figure, [
 		for _, value := range in.vary.values {
 			drawn.Vary = append(drawn.Vary, calc.Pair{Key: in.vary.topic + in.vary.name, Value: value})
 		}
-		if c.name == "compare" && in.vary.name != usedKey { // the values may be the whole change
+		if c.name == "compare" && !describesToday(in.vary.name) { // the values may be the whole change
 			args = append(slices.Clip(args), "--with", drawn.Vary[0].Key+"="+drawn.Vary[0].Value)
 		}
 	}

@@ -15,7 +15,6 @@ import (
 
 const (
 	varyKey     = "vary"
-	usedKey     = "disk.used"
 	varyExample = "write it as vary=segment.ms:7d,1d,6h"
 	mostValues  = 5 // whose buttons fit on a phone
 )
@@ -31,6 +30,9 @@ func isSettingKey(key string) bool {
 	_, _, ok := calc.SettingOf(key)
 	return ok
 }
+
+// describesToday reports whether a key is an observation of the disks, which is no change to try.
+func describesToday(key string) bool { return key == "disk.used" || key == "disk.growth" }
 
 // setVary reads the value of vary. An error about its key does not repeat the values, which may be secrets.
 func (in *cardInput) setVary(text string) error {
@@ -58,7 +60,7 @@ func (in *cardInput) setVary(text string) error {
 	}
 	name = first.Key
 	switch {
-	case name == link.View || !isSettingKey(name) && !link.IsOption(name) && name != "cluster.produce" && name != usedKey:
+	case name == link.View || !isSettingKey(name) && !link.IsOption(name) && name != "cluster.produce" && !describesToday(name):
 		hint := `use at, or a key that "partsize settings" lists`
 		if near := answer.NearestName(name); near != "" {
 			hint = fmt.Sprintf("did you mean %s?", near)
