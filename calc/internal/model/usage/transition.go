@@ -72,8 +72,10 @@ func (e *Evaluation) Transition(today Start, goals Goals) (*Evaluation, *Transit
 
 // rises reports whether a disk gets fuller than the fullest is today. Other disks of the same cluster may have other sizes, so their shares
 // count. If the change replaces the disks, only their bytes can be compared. If it adds some, the level after the reassignment takes the place of today's.
+// So does the level after a deletion, if the disk then passes the limit again.
 func (t *Transition) rises(capacity units.Bytes, dirs int) bool {
-	if dirs > t.Today.Dirs && t.Overshoots() && t.Highest.Peak > intmath.Add(t.Highest.Series[0], t.tolerance()) {
+	passesLimit := t.AboveFrom > 0 && t.AboveFrom != units.Never
+	if t.Climbs() && (dirs > t.Today.Dirs || passesLimit) {
 		return true
 	}
 	ceiling := intmath.Add(t.Today.Used, t.Today.Swing)
@@ -149,6 +151,11 @@ func (t *Transition) tolerance() units.Bytes { return max(t.Today.Swing, t.Settl
 func (t *Transition) Overshoots() bool {
 	// Both levels are peaks, so the large segments of a slow topic, or a daily pattern, do not explain a large difference.
 	return t.Highest.Peak-min(t.tolerance(), t.Highest.Peak/10) > t.Settled.Peak
+}
+
+// Climbs reports whether the highest level is clearly above both the first one after the change, and the settled one.
+func (t *Transition) Climbs() bool {
+	return t.Overshoots() && t.Highest.Peak > intmath.Add(t.Highest.Series[0], t.tolerance())
 }
 
 // HighestAt returns when the usage is highest, to within the swing of the segments.

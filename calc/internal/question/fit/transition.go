@@ -237,7 +237,7 @@ func (f FromToday) bars(sides Sides) []brief.Bar {
 		if f.Settles {
 			bars = append(bars, aside("Settled", way.Settled, way.SettlesAt()))
 		}
-	case way.Overshoots() && (way.Highest.Size != today.Size || way.Highest.Peak > before.Peak && usage.Differ(way.Highest.Peak, before.Peak)):
+	case way.Climbs(), way.Overshoots() && (way.Highest.Size != today.Size || way.Highest.Peak > before.Peak && usage.Differ(way.Highest.Peak, before.Peak)):
 		bars = append(bars, aside("Highest", way.Highest, way.HighestAt()))
 	case max(after.Peak-before.Peak, before.Peak-after.Peak) < before.Peak/100: // a time beside equal bars would be that of no change
 		reached = 0
