@@ -77,3 +77,15 @@ func IsBelowMeasured(d *Description, t *Topic) bool { return t.size != nil && d.
 
 // IsNew reports whether a snapshot shows that a topic does not exist yet.
 func IsNew(d *Description, t *Topic) bool { return d.scanned && t.observed == nil && t.Present == nil }
+
+// LogBeforeChange returns the config that a topic has in the baseline of a comparison, if it is there.
+func LogBeforeChange(d *Description, t *Topic) (log calc.LogConfig, existed bool) {
+	if d.change == nil {
+		return log, false
+	}
+	past := d.change.baseline.of(t)
+	if past == nil {
+		return log, false
+	}
+	return LogOf(d.change.baseline.d, past.Topic), true
+}

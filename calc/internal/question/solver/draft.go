@@ -180,7 +180,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		if len(s.topics.Topics) > 1 {
 			prefix = calc.Printable(r.Topics[solved].Name) + ":"
 		}
-		purpose := brief.SetOnTopic{Deletes: losses != nil || s.cutsBaseline(a), MayDelete: replacesTotal || s.mayLose(a)}
+		purpose := brief.SetOnTopic{Deletes: s.deletes(a), MayDelete: replacesTotal || s.mayLose(a)}
 		step := brief.Step{Type: s.settingsOf(config, prefix), For: purpose.Phrase(d.Words()).String()}
 		if leading != a { // the configs are for the second figure of the headline
 			step.For = fmt.Sprintf("without balancing, %s", step.For)
@@ -241,7 +241,7 @@ func (s *solver) balancingFix(balanced *attempt) brief.Fix {
 	if cluster.NamesBrokers(s.topics) { // an export needs their IDs
 		fix.Effect = fmt.Sprintf(`%s; "partsize export" gives the commands`, s.figure(balanced))
 	}
-	if s.varied != nil && s.losses(balanced) != nil {
+	if s.varied != nil && s.deletes(balanced) {
 		fix.Change.Loss = effect.Retained
 	}
 	return fix

@@ -156,6 +156,9 @@ func (s *solver) mayLose(a *attempt) bool {
 // nothing says that the topic exists, or how long it keeps its records.
 func (s *solver) keptToday(t *cluster.Topic) (log calc.LogConfig, shown bool) {
 	log = cluster.CurrentLog(s.topics, t)
+	if old, existed := cluster.LogBeforeChange(s.topics, t); existed { // the value after --with was never applied
+		log = old
+	}
 	in := cluster.CurrentInput(s.topics, t)
 	if age, err := calc.ParseMillis(in.Get("oldest.record")); err == nil && log.RetentionMs >= 0 {
 		log.RetentionMs = max(log.RetentionMs, age)
@@ -171,6 +174,9 @@ func (s *solver) keptToday(t *cluster.Topic) (log calc.LogConfig, shown bool) {
 	// A file that defines the topic, or an entered retention.ms, shows today's retention.
 	return log, t.Place.File != "" && !in.IsUnknown("retention.ms") || in.IsSet("retention.ms")
 }
+
+// deletes reports whether the solved retention deletes records that the input shows.
+func (s *solver) deletes(a *attempt) bool { return s.losses(a) != nil || s.cutsBaseline(a) }
 
 // cutsBaseline reports whether the solved retention deletes records that the baseline of a comparison keeps.
 func (s *solver) cutsBaseline(a *attempt) bool {
