@@ -45,7 +45,9 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 	if c.Before != nil {
 		c = c.besideDiskUsage()
 	}
-	if c.After.selectsDiskUsage() && c.After.in.AddedTopics() != nil && format != export.JSON && format != export.Properties {
+	added := c.After.in.AddedTopics()
+	onlyCreates := c.After.selectsDiskUsage() || c.Before != nil && slices.Contains(added, c.After.in.Selected)
+	if added != nil && onlyCreates && format != export.JSON && format != export.Properties {
 		return ExportTopics(ctx, c.After, nil, format)
 	}
 	write := c.Write

@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/fleet"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/wording/rollout"
 )
@@ -69,6 +70,10 @@ func reassignmentOf(ctx context.Context, s *Scenario, a *Answer) (o rollout.Reas
 		if a, err = Ask(ctx, s, Cluster{}); err != nil {
 			return o, err
 		}
+	}
+	if cluster.RemovesBrokers(a.disks.Description()) { // the suggested moves would start from replicas that are not there yet
+		guide := rollout.Guide{Rollout: &cluster.Rollout{Proof: cluster.BrokersDiffer}}
+		return rollout.Reassignment{Warnings: []string{guide.Missing()}, Incomplete: true}, nil
 	}
 	o = rollout.Suggested(a.Detail.(*fleet.Result), s.Inventory())
 	o.Warnings = append(o.Warnings, a.Warnings...)
