@@ -190,3 +190,21 @@ func TestProposedBrokersHoldWhenTheyAreEntered(t *testing.T) {
 		assert.Contains(t, comparedClusters(t, shared+rest, change+"brokers="+solved[0].Value).Headline, " fits ", rest)
 	}
 }
+
+func TestTodaysBrokersNeedNoReassignment(t *testing.T) {
+	t.Parallel()
+	for form, today := range adviceForms(4) {
+		kept := comparedClusters(t, today+" max.disk.usage=55%", "brokers=3")
+		assert.Regexp(t, `\[brokers=6\] [^}]*today's brokers`, fmt.Sprint(kept.Fixes), form)
+		assert.NotContains(t, fmt.Sprint(comparedClusters(t, today, "brokers=3").Fixes), "today's brokers", form)
+	}
+}
+
+func TestAnUnlimitedTopicIsOnlyTheCauseIfItFillsTheDisk(t *testing.T) {
+	t.Parallel()
+	const ledger = "ledger:retention=-1 ledger:partitions=6 horizon=1y ledger:throughput="
+	for form, today := range adviceForms(4) {
+		assert.Contains(t, comparedClusters(t, today, ledger+"200kB/s").Headline, "ledger", form)
+		assert.NotContains(t, comparedClusters(t, today, ledger+"10kB/s orders:throughput=5x").Headline, "ledger", form)
+	}
+}

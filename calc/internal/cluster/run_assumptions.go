@@ -71,7 +71,7 @@ func (r *runner) topicAssumptions() []calc.Assumption {
 		if !in.IsSet("retention.ms") && !r.d.hasBrokerConfig && !isAnyRetention && c.scenario.Log().Delete && (!c.unknown || r.highest > 0 && LogOf(r.d, t).Delete) {
 			assume("retention.ms", in.Get("retention.ms"), "No retention time was specified, so Kafka's default is used.")
 		}
-		if c.idle() && total(t.Present) > 0 && limit.Expires(c.scenario.Log()) {
+		if c.idle() && total(t.Present) > 0 && c.scenario.Input().IsSet("backlog") && limit.Expires(c.scenario.Log()) {
 			assume("backlog.age", "0", "The age of the existing data is unknown, so it is kept for a full retention time.")
 		}
 		if _, known := ofClass[t.classes[0]]; !known {

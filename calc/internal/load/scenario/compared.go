@@ -53,6 +53,14 @@ func (s *Scenario) Unchanged() *Scenario {
 // IsCompared reports whether the scenario is the new side of a comparison.
 func (in *Input) IsCompared() bool { return in.comparison != nil }
 
+// BrokersToday returns the number of brokers in the baseline of a comparison, or 0 without one.
+func (s *Scenario) BrokersToday() int {
+	if s == nil || !s.IsCompared() {
+		return 0
+	}
+	return len(cluster.BrokersOf(s.comparison.scenario.mergeAll(false).Description).Brokers)
+}
+
 // Supposing returns the scenario with settings that have been true all along, so that they also explain the measured sizes and today's data.
 func (s *Scenario) Supposing(settings []calc.Pair) *Scenario {
 	other := s.Edited(func(in *Input) { in.Settings = slices.Concat(in.Settings, settings) })

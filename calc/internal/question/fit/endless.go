@@ -84,6 +84,10 @@ func (c *Cluster) addEndless(d *brief.Draft, own *brief.Entry, fixes *diskFixes)
 	if !c.Fails() {
 		return
 	}
+	if c.Baseline != nil && c.isFullRegardlessOf(endless) { // in the headline, it would read as the cause
+		own.Clause = nil
+		d.Add(brief.Entry{Rank: brief.Note, Says: endless})
+	}
 	causes := []brief.Part{brief.SizesAfter(c.result.Horizon)}
 	largest, _ := c.largest()
 	isInHeadline := largest != nil && c.result.Full() && keepsForever(cluster.LogOf(c.input.Description, largest))
@@ -99,6 +103,12 @@ func (c *Cluster) addEndless(d *brief.Draft, own *brief.Entry, fixes *diskFixes)
 	if c.placed != nil && !c.AnswerOnly {
 		fixes.others = append(c.hardwareForYears(), fixes.others...)
 	}
+}
+
+// isFullRegardlessOf reports whether a disk is full before the topics without a limit have added a hundredth of it.
+func (c *Cluster) isFullRegardlessOf(endless brief.Endless) bool {
+	added := calc.Bytes(intmath.MulDiv(int64(endless.PerDay), int64(c.lasts()), int64(calc.Day)))
+	return endless.PerDay > 0 && added < c.Worst.Size/100
 }
 
 // hardwareForYears returns the hardware that lasts until the end of the year in which today's is full.

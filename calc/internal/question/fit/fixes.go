@@ -139,6 +139,7 @@ func (d Disks) moreBrokers(e *usage.Evaluation) []brief.Fix {
 		return nil
 	}
 	onMore.Effect = d.peaksAt(worst)
+	onMore.IsToday = !e.Balanced && count == d.BrokersToday()
 	if i := slices.IndexFunc(retry.Assumed, cluster.IsCountAssumption); i >= 0 && d.AssumesCounts && retry.Assumed[i].Value != "1" {
 		onMore.Effect = fmt.Sprintf("%s with %s partitions", onMore.Effect, retry.Assumed[i].Value)
 	}

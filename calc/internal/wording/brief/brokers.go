@@ -47,13 +47,17 @@ const OnlyDiskSized = "Network, CPU and memory are not sized."
 // OnMoreBrokers is the effect of a fix that adds brokers.
 type OnMoreBrokers struct {
 	Effect     string
-	Unbalanced int // the brokers that Kafka's own placement needs instead, or 0
+	Unbalanced int  // the brokers that Kafka's own placement needs instead, or 0
+	IsToday    bool // the fix keeps the brokers that a change would remove
 }
 
 // Phrase returns the effect with its conditions.
 func (m OnMoreBrokers) Phrase(w Words) Phrase {
 	if m.Unbalanced > 0 {
 		return w.Say("%s if balanced; Kafka's own placement needs %d brokers", m.Effect, m.Unbalanced)
+	}
+	if m.IsToday {
+		return w.Say("%s; these are today's brokers", m.Effect)
 	}
 	return w.Say("%s; existing topics need a reassignment", m.Effect)
 }

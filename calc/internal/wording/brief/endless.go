@@ -17,11 +17,11 @@ func (e Endless) Phrase(w Words) Phrase {
 	case e.PerDay == 0 && e.Topics.Count == 0:
 		return w.Say("the topic grows without limit")
 	case e.PerDay == 0:
-		return w.Say(textfmt.Plural(e.Topics.Count, "%s grows without limit", "%s grow without limit"), Text(e.Topics.Names))
+		return w.Say(textfmt.Plural(e.Topics.Count, "%s grows without limit", "%s grow without limit"), Title(e.Topics.Names))
 	case e.Topics.Count == 0:
 		return w.Say("the topic grows without limit, by %s per day with replicas", e.PerDay)
 	}
-	return w.Say(textfmt.Plural(e.Topics.Count, "%s grows without limit, by %s per day with replicas", "%s grow without limit, by %s per day with replicas"), Text(e.Topics.Names), e.PerDay)
+	return w.Say(textfmt.Plural(e.Topics.Count, "%s grows without limit, by %s per day with replicas", "%s grow without limit, by %s per day with replicas"), Title(e.Topics.Names), e.PerDay)
 }
 
 // SizesAfter is the time that the figures for [Endless] topics are for.

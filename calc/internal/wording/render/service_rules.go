@@ -42,6 +42,9 @@ func (c *Service) addLeading(d *brief.Draft, v provider.Verdict) {
 	}
 	alone.addHeadline(&e, d.Limit, brief.Finding{})
 	e.Holds = brief.Finding{}
+	if e.Unconditional { // the service would reject the input with any fix for its disks too
+		e.Refutes = brief.ItsFixes
+	}
 	if rule, _ := c.Request.Service.RuleOf(v.Rule); c.aboutInstance(v) || rule.Reservation != nil { // the simulated log never comes about
 		e.Refutes = brief.ItsCause | brief.ItsFindings | brief.ItsFixes | brief.ItsFigures
 		d.Units = c.Units()
