@@ -92,3 +92,10 @@ func TestExportsOfAChangeToMeasuredReplicas(t *testing.T) {
 		}
 	}
 }
+
+func TestTheBaselineShowsNoThroughputOfAnAssumedRetention(t *testing.T) {
+	t.Parallel()
+	const today = "brokers=4 disk=1TB disk.used=72% old:topic.size=800GB old:replicas=2 old:partitions=16"
+	assert.NotRegexp(t, `B/s|retention`, comparedClusters(t, today, "old:replicas=3").Question)
+	assert.Regexp(t, `B/s.*retention`, comparedClusters(t, today+" old:retention=7d", "old:replicas=3").Question)
+}

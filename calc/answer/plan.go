@@ -141,7 +141,9 @@ func planOf(p *solver.Plan) *Plan {
 			if size := p.Course.Today.Size; size > 0 {
 				today = Percent(p.Course.Today.Used, size)
 			}
-			one.Change, one.Course, one.Span = usage.ChangeOf(p.Course, today), p.Course.Changed, p.Course.Span
+			one.Change = usage.ChangeOf(p.Course, today)
+			one.Course = p.Course.Changed
+			one.Span = p.Course.Span
 		}
 		out.Cases = append(out.Cases, one)
 	}
@@ -183,7 +185,8 @@ func planCase(c solver.DiskCase, p *solver.Plan) PlanCase {
 	}
 	for i, dir := range c.Contents() {
 		disk := PlanDisk{Broker: dir.Broker, Rack: dir.Rack, Path: dir.Path, Size: dir.Size, Peak: dir.Peak, Other: dir.Other, Lost: dir.Lost}
-		disk.LimitAt, disk.FullAt, disk.PeakText = calc.Never, calc.Never, format.OnDisk(p.Units, dir.Peak, dir.Size)
+		disk.LimitAt, disk.FullAt = calc.Never, calc.Never
+		disk.PeakText = format.OnDisk(p.Units, dir.Peak, dir.Size)
 		if dir.Size > 0 {
 			disk.LimitAt = usage.FirstAt(dir.Series, limit.Of(dir.Size)+1, c.Span)
 			disk.FullAt = usage.FirstAt(dir.Series, dir.Size, c.Span)

@@ -79,7 +79,8 @@ func (d Document) asInFiles() Document {
 		if len(row.Today.Only("topic.produce", "topic.size")) == 0 && !hasFactor(row) { // nothing else says what is written today
 			keys = slices.Concat(keys, throughputKeys)
 		}
-		d.Topics[i].Settings, d.Topics[i].Chosen = row.Settings.Only(keys...), false
+		d.Topics[i].Settings = row.Settings.Only(keys...)
+		d.Topics[i].Chosen = false
 	}
 	return d
 }
@@ -130,7 +131,8 @@ func WithoutFactors(d Document) (_ Document, factors map[string]cluster.Factor) 
 	d.Topics = slices.Clone(d.Topics)
 	for i, row := range d.Topics {
 		old, exists := today[row.Label()]
-		was, now := old.Settings.Only(throughputKeys...), changes(row.Settings.Only(throughputKeys...), row.Today)
+		was := old.Settings.Only(throughputKeys...)
+		now := changes(row.Settings.Only(throughputKeys...), row.Today)
 		switch {
 		case exists && hasFactor(row):
 			num, den, _ := notation.ThroughputFactor(now[0].Key, now[0].Value)

@@ -62,7 +62,7 @@ func (c *Cluster) remoteFigure() explain.Simulated {
 // nameChange makes the question of a draft name the change and its baseline.
 func (c *Cluster) nameChange(d *brief.Draft) {
 	before := c.Baseline
-	baseline := Topics(c.Units, TypedNames(before.Scenario, before.input.Description), Inputs(before.input.Description)...) + Brokers(before.Cluster, c.Units)
+	baseline := Topics(c.Units, TypedNames(before.Scenario, before.input.Description), knownInputs(before.input.Description)...) + Brokers(before.Cluster, c.Units)
 	question := explain.Changed{Added: c.addedTopics(before), Settings: c.changedSettings(before), Baseline: d.Words().Say("%s", baseline)}
 	d.Question = question.Phrase(d.Words()).Capital()
 	CompleteQuestion(d, before.Scenario, before.input.Description)
@@ -228,7 +228,7 @@ func (c *Cluster) valueOf(key string, except []string) string {
 	if key == "disk" && c.Given(key) == nil && c.Cluster.Disk() > 0 {
 		return c.Units.SettingDown(c.Cluster.Disk())
 	}
-	if _, _, isOfTopic := calc.SettingOf(setting); !isOfTopic || cluster.IsBrokerKey(setting) {
+	if _, _, isOfTopic := calc.SettingOf(setting); !isOfTopic || cluster.IsBrokerKey(setting) || key == "horizon" {
 		return link.Pairs(c.Settings).Get(key)
 	}
 	var values []string

@@ -54,7 +54,8 @@ func (c *Cluster) Course(unchanged *Cluster) *usage.Course {
 	size := course.Today.Size
 	if course.Today.Capacity == c.Cluster.Capacity() && size > 0 && course.Size > 0 {
 		size = course.Size
-		course.Today.Used, course.Today.Size = usage.OnDiskOf(size, []calc.Bytes{course.Today.Used}, course.Today.Size)[0], size
+		course.Today.Used = usage.OnDiskOf(size, []calc.Bytes{course.Today.Used}, course.Today.Size)[0]
+		course.Today.Size = size
 	}
 	if unchanged != nil {
 		course.Unchanged = usage.Resampled(unchanged.fullestOn(size), unchanged.result.Span, course.Span)

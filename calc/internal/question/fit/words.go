@@ -222,6 +222,19 @@ func Inputs(d *cluster.Description) (all []calc.Input) {
 	return all
 }
 
+// knownInputs is [Inputs] without the throughputs that rest on an assumed retention.
+func knownInputs(d *cluster.Description) (all []calc.Input) {
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		in := cluster.InputOf(d, t)
+		if cluster.RetentionAssumed(t) && !cluster.SizeOf(t).Specified {
+			in.Reset("topic.produce")
+		}
+		all = append(all, slices.Repeat([]calc.Input{in}, max(t.Count, 1))...)
+	}
+	return all
+}
+
 func hasSeveralDirs(b placement.BrokerSpec) bool { return len(b.Dirs) > 1 }
 
 // Brokers continues the words of [Topics], such as ", on 6 brokers in 3 racks with 2 TB".
