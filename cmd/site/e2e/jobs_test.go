@@ -21,6 +21,8 @@ func TestJobSendTheResult(t *testing.T) {
 	p.pasteAsFiles(logDirs)
 	p.fill("today.disk", "2TB")
 	p.fill("topics.0.topic.produce", "7MB/s")
+	p.waitText("#sentence", "What is the retention time today?")
+	p.fill("today.topics.0.retention.ms", "7d")
 	p.waitText(curve, "Full after")
 	p.click("#share")
 	p.waitText("#share-no-link", "cannot hold the pasted files")

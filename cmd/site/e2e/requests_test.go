@@ -62,7 +62,7 @@ func TestFromKafkasToolsToTheMoves(t *testing.T) {
 
 	p.waitFor("#plan-moves")
 	p.click("#plan-moves")
-	p.waitText(fullest, "55 %")
+	p.waitText(curve, "55 %")
 	p.click(".acts [data-act=export-open]")
 	p.waitText("#balancing .figures", "330 GB")
 	assert.Equal(t, 3, strings.Count(p.export("[data-act=export-step-save]"), `"/data2/kafka"`))
@@ -78,7 +78,7 @@ func TestOutputAddedToTheExportJoinsTheCluster(t *testing.T) {
 	p.set(whatIf("each.disk"), "1 TB")
 	p.waitText("#sentence", "88 %")
 	p.click("#plan-moves")
-	p.waitText(fullest, "55 %")
+	p.waitText(curve, "55 %")
 	p.click(".acts [data-act=export-open]")
 	p.waitFor("#export-collect")
 	p.assertFits("the export")
@@ -87,7 +87,7 @@ func TestOutputAddedToTheExportJoinsTheCluster(t *testing.T) {
 	p.waitText("#balancing", "--execute")
 
 	p.press(kb.Escape)
-	p.waitValue(field("disk"), "1 TB")
+	p.waitValue(field("today.disk"), "1 TB")
 	p.switchTo("running")
 	p.waitText("#outputs .replaced", "kafka-log-dirs")
 	assert.Contains(t, p.value("#running-text"), "kafka-topics.sh")
