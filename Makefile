@@ -67,7 +67,8 @@ build/text/overlay.json: FORCE
 # Inlining makes the download a seventh larger, so it is off in COLD, apart from where the simulation spends its time.
 MODULE  := github.com/partsize/partsize
 HOT     := sim units placement internal/model/usage internal/model/reassign internal/model/striped internal/model/balance internal/base/intmath internal/base/chunked
-COLD    := $(MODULE)/... compress/... crypto/... math/big mime/... net/... regexp/... time vendor/... github.com/maxence-charriere/...
+COLD    := $(MODULE)/... compress/... crypto/... math/big mime/... net/... regexp/... time vendor/... github.com/maxence-charriere/... \
+	bufio context database/... encoding/asn1 encoding/pem html io/fs log os path/... syscall unique github.com/dustin/... github.com/google/...
 GCFLAGS := -gcflags=all= $(COLD:%=-gcflags=%=-l) $(HOT:%=-gcflags=$(MODULE)/calc/%=)
 
 # Inlining costs more time in compiling than it saves in the tests. make test-full and QUICK= use Go's defaults, as releases do.
