@@ -74,7 +74,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	a.addService(d, j, q, o)
 	addUnused(d, j, q, o)
 	a.addDefaults(d, s, o)
-	a.addShortened(d, q, o)
+	a.addShortened(d, q, o, s.AddedTopics())
 	fit.AddExpiredInLog(d, s, o)
 	if disk.Size > 0 {
 		concerns |= gap.Usage

@@ -239,3 +239,35 @@ func TestExportOfAChangeTakesNoTypedValueForARead(t *testing.T) {
 	assert.NotContains(t, resources.Text, "orders", "its resource would drop the overrides that nobody has typed")
 	assert.True(t, resources.Incomplete)
 }
+
+func TestARemovedTopicLeadsTheHeadline(t *testing.T) {
+	t.Parallel()
+	const logs = "logs topic.produce=1MB/s retention.ms=1d partitions=6 replication.factor=3"
+	plan := changeOfOrders("disk=3TB", "", logs)
+	plan.Baseline = new(typedPlan(brokersToday, ordersToday, logs))
+	assert.Regexp(t, "^The change fits", askPlan(t, plan).Brief().Headline)
+	plan.Topics = plan.Topics[:1]
+	assert.Regexp(t, `^The change deletes all records of logs\. The data fits`, askPlan(t, plan).Brief().Headline)
+}
+
+func TestAPlusSignIsNotIgnoredInAChange(t *testing.T) {
+	t.Parallel()
+	today := load(brokersToday + strings.TrimPrefix(ordersToday, "orders"))
+	for _, c := range []struct {
+		cluster, orders string
+		isValid         bool
+	}{
+		{cluster: "brokers=+3"}, {cluster: "disk=+1TB"}, {orders: "retention.ms=+2d"}, {orders: "topic.produce=+5MB/s"}, {orders: "partitions=+30"},
+		{"", "topic.produce=+30%", true}, {"", "timestamp.shift=+1min", true}, {"horizon=+30d", "", true},
+	} {
+		_, typed := answer.CompareClusters(t.Context(), today, today.With(nil, pairs(c.cluster+c.orders)...))
+		_, planned := answer.Ask(t.Context(), answer.LoadDocument(changeOfOrders(c.cluster, c.orders), answer.Input{}), answer.Cluster{AnswerOnly: true})
+		for _, err := range []error{typed, planned} {
+			if c.isValid {
+				assert.NoError(t, err, c)
+			} else {
+				assert.ErrorContains(t, err, "without the plus sign", c)
+			}
+		}
+	}
+}

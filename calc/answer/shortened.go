@@ -10,22 +10,23 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// addShortened adds the loss by settings that keep less than a topic does today. A comparison and a solved retention name their own.
-func (a *Answer) addShortened(d *brief.Draft, q Question, o scenario.Omissions) {
+// addShortened adds the loss by settings that keep less than a topic does today. A comparison and a solved retention name their own,
+// and the added topics have no records yet.
+func (a *Answer) addShortened(d *brief.Draft, q Question, o scenario.Omissions, added []string) {
 	var brokers int
 	var disk calc.Bytes
-	solved := map[string]bool{}
+	skipped := map[string]bool{}
 	switch q.(type) {
 	case Partition, Cluster, Service:
 	case Compare:
-		solved[o.Topics[o.Selected].Name] = true
+		skipped[o.Topics[o.Selected].Name] = true
 	case Size:
 		r := a.Detail.(*solver.Result)
 		if !r.Fits {
 			return
 		}
 		for _, t := range r.Topics {
-			solved[t.Name] = t.Config != nil
+			skipped[t.Name] = t.Config != nil
 		}
 		if r.Brokers != nil && r.DiskBytes != nil {
 			brokers, disk = *r.Brokers, *r.DiskBytes
@@ -33,14 +34,17 @@ func (a *Answer) addShortened(d *brief.Draft, q Question, o scenario.Omissions) 
 	default:
 		return
 	}
-	cut := fit.CutOf(o, func(topic string) bool { return solved[topic] })
+	for _, name := range added {
+		skipped[name] = true
+	}
+	cut := fit.CutOf(o, func(topic string) bool { return skipped[topic] })
 	a.shortenedTo = cut.Planned
 	a.shortened = link.Override(a.shortened, cut.Today)
 	if delta := cluster.DeltaOf(o.Description); delta != nil && o.Selected < 0 {
 		for _, t := range delta.Topics() {
-			solved[t.Name] = solved[t.Name] || t.Was != nil && fit.Deletes(t.Old, t.Log) != ""
+			skipped[t.Name] = skipped[t.Name] || t.Was != nil && fit.Deletes(t.Old, t.Log) != ""
 		}
-		cut = fit.CutOf(o, func(topic string) bool { return solved[topic] })
+		cut = fit.CutOf(o, func(topic string) bool { return skipped[topic] })
 	}
 	cut.AddTo(d, brokers, disk)
 	a.namedLosses = link.Override(a.namedLosses, cut.Today)

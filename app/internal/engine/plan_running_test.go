@@ -92,3 +92,13 @@ func TestLogDirsDoNotShowTheRetention(t *testing.T) {
 	assert.Equal(t, []string{"today:topics.0.retention.ms"}, asked.Needed)
 	assert.Empty(t, asked.Cases)
 }
+
+func TestOnlyATopicOfTodayLosesRecords(t *testing.T) {
+	t.Parallel()
+	d := planFrom(t, unevenDirs())
+	d.Cluster = link.Decode("disk=4TB&measured.retention.ms=7d")
+	d.Topics = append(d.Topics, view.Row{Name: "fraud", Settings: link.Decode("topic.produce=1MB/s&retention.ms=1d&partitions=3&replication.factor=1")})
+	assert.Regexp(t, "^The change fits", plain(savedAnswer(t, d).Headline))
+	d.Topics[0].Settings = link.Decode("retention.ms=1d")
+	assert.Regexp(t, "^The change deletes records", plain(savedAnswer(t, d).Headline))
+}

@@ -142,7 +142,7 @@ const addSetting = "Add another setting"
 func settingChoices(row int, shown []pair) []view.Choice {
 	choices, keys := []view.Choice{{Label: addSetting}}, slices.Concat(keysOf(shown), lineKeys, firstScreenKeys)
 	for _, key := range store.ClusterKeys() {
-		if !slices.Contains(keys, key) && !view.IsGoal(key) && (row == view.ClusterRow || link.IsTopicSetting(key)) {
+		if !slices.Contains(keys, key) && !view.IsGoal(key) && key != link.ClusterPolicy && (row == view.ClusterRow || link.IsTopicSetting(key)) {
 			choices = append(choices, view.Choice{Value: key, Label: key})
 		}
 	}

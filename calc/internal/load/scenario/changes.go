@@ -60,6 +60,15 @@ func (in *Input) readChanges(baseline *Scenario, settings []calc.Pair, factors m
 	}
 }
 
+// rejectIncrements reports the changes such as retention=+2d. They would set two days, and so delete records.
+func (in *Input) rejectIncrements(changes []calc.Pair) {
+	for _, p := range changes {
+		if notation.IsIncrement(withoutTopic(KafkaKey(p.Key)), p.Value) {
+			in.unreadable = append(slices.Clip(in.unreadable), invalid(p, "is not added to today's value", "use the new total, without the plus sign"))
+		}
+	}
+}
+
 // AddedTopics returns the topics that the changes of a scenario add.
 func (in *Input) AddedTopics() []string { return slices.Concat(in.newRows, in.added) }
 

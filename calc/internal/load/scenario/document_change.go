@@ -110,6 +110,18 @@ func deletedFromFiles(in Input) (rows []planfile.Row) {
 	return rows
 }
 
+// DeletedTopics returns the topics of today that a plan removes.
+func (s *Scenario) DeletedTopics() []string {
+	if s.plan == nil {
+		return nil
+	}
+	names := planfile.DeletedRows(*s.Document)
+	for _, row := range deletedFromFiles(s.Input) {
+		names = append(names, row.Name)
+	}
+	return names
+}
+
 // TypedToday is a topic of a plan's typed baseline.
 type TypedToday struct {
 	Settings, Shared link.Pairs

@@ -145,6 +145,9 @@ func Load(in Input) *Scenario {
 		s.split = s.Split()
 		s.Inventory = s.split.Inventory(ReadOptions(in.Settings), read)
 	}
+	if !in.loaded && (in.plan != nil || len(in.Files) > 0) {
+		s.rejectIncrements(in.Settings)
+	}
 	in.Settings = s.readSettings(in.Settings, s.Inventory.Service, !in.loaded)
 	s.InvalidGoals, s.loaded = slices.Clone(s.unreadable), true
 	last := map[string]int{}
@@ -239,6 +242,7 @@ func withoutGoals(settings []calc.Pair) []calc.Pair {
 func (s *Scenario) With(files []cluster.File, settings []calc.Pair) *Scenario {
 	in := s.Input
 	settings, factors := cutFactors(settings)
+	in.rejectIncrements(settings)
 	settings = in.readSettings(settings, s.Inventory.Service, true)
 	settings = in.withPeakFactors(settings)
 	in.readChanges(s, settings, factors)

@@ -1,10 +1,12 @@
 package notation
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
@@ -16,6 +18,19 @@ func ThroughputFactor(name, value string) (num, den int64, ok bool) {
 	}
 	r, _ := Read(name, "1MB/s")
 	return num, den, r.Key == "topic.produce" || r.Key == "produce" || r.Key == "cluster.produce" || name == "topic.produce"
+}
+
+// IsIncrement reports whether a value such as +2d reads as an amount to add to a setting, although it would replace it.
+func IsIncrement(name, value string) bool {
+	if !strings.HasPrefix(strings.TrimSpace(value), "+") {
+		return false
+	}
+	r, err := Read(name, value)
+	if err != nil || r.IsFactor || r.Key == "disk.growth" || r.Key == "horizon" { // these two count from today anyway
+		return false
+	}
+	c := Field{Meaning: names.Meaning{Key: r.Key}}.Context()
+	return !c.Signed && slices.Contains([]figure.Quantity{figure.Size, figure.Duration, figure.Count, figure.Rate}, c.Want)
 }
 
 // factorOf reads a multiple, or a percentage with a sign. Without one, 30% could mean 0.3x or 1.3x.

@@ -275,6 +275,9 @@ func (c *Cluster) addLosses(d *brief.Draft, before *Cluster, said []calc.Pair) {
 		all.SafeMetadata = all.SafeMetadata || change.SafeMetadata
 	}
 	all.addCautions(d)
+	if deleted := c.DeletedTopics(); deleted != nil {
+		d.Add(brief.Entry{Rank: brief.Loss, Alerts: []brief.Part{changes.Deletes{Whole: deleted}}})
+	}
 	switch loss := losers.loss(len(old)); {
 	case loss == nil:
 	case len(said) > 0:
