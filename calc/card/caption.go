@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planlink"
@@ -69,7 +70,7 @@ func phrase(key, value string) string {
 func phrases(pairs []calc.Pair) (all []string) {
 	rank := func(p calc.Pair) uint { return uint(slices.Index(leadingKeys, p.Key)) }
 	pairs = slices.Clone(pairs)
-	slices.SortStableFunc(pairs, func(a, b calc.Pair) int { return cmp.Compare(rank(a), rank(b)) })
+	stable.Sort(pairs, func(a, b calc.Pair) int { return cmp.Compare(rank(a), rank(b)) })
 	for _, p := range pairs {
 		if text := phrase(p.Key, p.Value); !slices.Contains(all, text) {
 			all = append(all, text)

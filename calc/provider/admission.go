@@ -2,11 +2,11 @@ package provider
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
@@ -188,6 +188,6 @@ func (a *Account) verified(after Request, t *Topic, proposed []Fix) []Fix {
 			all = append(all, f)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Fix) int { return rank(a) - rank(b) })
+	stable.Sort(all, func(a, b Fix) int { return rank(a) - rank(b) })
 	return all
 }

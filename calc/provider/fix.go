@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 )
 
@@ -152,7 +153,7 @@ func (r *Request) verifyFixes(v *Verdict, all []Verdict) {
 			}
 		}
 	}
-	slices.SortStableFunc(v.Fixes, func(a, b Fix) int { return rank(a) - rank(b) })
+	stable.Sort(v.Fixes, func(a, b Fix) int { return rank(a) - rank(b) })
 	if len(v.Fixes) == 0 && len(v.Missing) == 0 && v.Breach() { // with missing input, the next step is to specify it
 		v.explain("No change of settings was found that fixes this.")
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 )
 
 // laneLife is the local and remote life cycle of a segment. Times that are not reached are Never.
@@ -100,7 +101,7 @@ func newLaneTrack(sim *calc.Simulation, at calc.Millis) *laneTrack {
 			life.local = true
 		}
 	}
-	slices.SortStableFunc(t.lives, func(a, b laneLife) int { return cmp.Compare(a.base, b.base) })
+	stable.Sort(t.lives, func(a, b laneLife) int { return cmp.Compare(a.base, b.base) })
 	for i := range t.lives {
 		life := &t.lives[i]
 		t.place[life.base] = i

@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/provider"
 )
 
@@ -94,7 +95,7 @@ func levelPlot(all []Swing, w Window, levels []Level, sizes format.Sizes) (p Lev
 
 // nameLevels places the names of the thresholds from the top down. Names that would overlap get different sides.
 func (p *LevelPlot) nameLevels(s scale) {
-	slices.SortStableFunc(p.Levels, func(a, b Level) int { return cmp.Compare(b.Bytes, a.Bytes) })
+	stable.Sort(p.Levels, func(a, b Level) int { return cmp.Compare(b.Bytes, a.Bytes) })
 	last := [3]float64{-100, -100, -100}
 	for i := range p.Levels {
 		l := &p.Levels[i]

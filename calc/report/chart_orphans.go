@@ -2,9 +2,9 @@ package report
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 )
 
 // Danger describes which remote segments of a partition are orphaned, according to the metadata check. The
@@ -67,7 +67,7 @@ func (d *Danger) steps() []orphanChange {
 			all = append(all, orphanChange{at: v.Deleted, stays: v.Log})
 		}
 	}
-	slices.SortStableFunc(all, func(a, b orphanChange) int { return cmp.Compare(a.at, b.at) })
+	stable.Sort(all, func(a, b orphanChange) int { return cmp.Compare(a.at, b.at) })
 	joined := all[:0]
 	for _, s := range all {
 		if n := len(joined); n > 0 && joined[n-1].at == s.at {
@@ -172,6 +172,6 @@ func (d *Danger) left(w Window) []laneLife {
 				copied: v.Started, expired: v.Deleted})
 		}
 	}
-	slices.SortStableFunc(all, func(a, b laneLife) int { return cmp.Compare(a.base, b.base) })
+	stable.Sort(all, func(a, b laneLife) int { return cmp.Compare(a.base, b.base) })
 	return all
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 )
 
@@ -403,7 +404,7 @@ func (s *Stay) addEvents(at calc.Millis, compacted bool, sizes format.Sizes) {
 		says = "the segment's files are deleted, freeing " + sizes.Text(r.Freed) + " in total."
 	}
 	add(r.Back.At, says, "file.delete.delay.ms")
-	slices.SortStableFunc(s.Steps, func(a, b StayStep) int { return cmp.Compare(a.At, b.At) })
+	stable.Sort(s.Steps, func(a, b StayStep) int { return cmp.Compare(a.At, b.At) })
 }
 
 // Asked parses a reference to a record: an offset, a simulated time, or an age such as "2h ago". A time

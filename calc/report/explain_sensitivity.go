@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 )
 
 // Variant is the result of halving or doubling one setting.
@@ -108,7 +109,7 @@ func Sensitivities(in calc.Input, peak calc.Bytes, run func(calc.Scenario) (calc
 			all = append(all, s)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Sensitivity) int { return cmp.Compare(b.most, a.most) })
+	stable.Sort(all, func(a, b Sensitivity) int { return cmp.Compare(b.most, a.most) })
 	return all, still, true
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -190,7 +191,7 @@ func (t *Topic) assignAdded(count int, brokers []placement.BrokerSpec) {
 		}
 	}
 	order := convert(brokers, func(b placement.BrokerSpec) int32 { return b.ID })
-	slices.SortStableFunc(order, func(a, b int32) int { return cmp.Compare(stored[b], stored[a]) })
+	stable.Sort(order, func(a, b int32) int { return cmp.Compare(stored[b], stored[a]) })
 	replicas := min(t.Replication, len(order))
 	for added := range count - t.Partitions {
 		ids := make([]int32, replicas)

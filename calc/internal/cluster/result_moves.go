@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -99,7 +100,7 @@ func (r *Result) suggestMoves() {
 		}
 		all = append(all, b.balance(dirs, r.layout.d.cordoned(broker.ID))...)
 	}
-	slices.SortStableFunc(all, func(x, y rankedMove) int {
+	stable.Sort(all, func(x, y rankedMove) int {
 		return cmp.Or(cmp.Compare(x.minor, y.minor), cmp.Compare(y.relieves, x.relieves))
 	})
 	r.Moves = nil
@@ -124,7 +125,7 @@ func (b *balancer) newDir(dir *Dir, refs []ref) *balancedDir {
 			d.movable = append(d.movable, ref)
 		}
 	}
-	slices.SortStableFunc(d.movable, func(x, y ref) int { return cmp.Compare(b.peaks[x.class], b.peaks[y.class]) })
+	stable.Sort(d.movable, func(x, y ref) int { return cmp.Compare(b.peaks[x.class], b.peaks[y.class]) })
 	return d
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	output "github.com/partsize/partsize/calc/internal/markup/layout"
 )
@@ -64,7 +65,7 @@ func (r Tables) Largest(d *Dir) string {
 // BrokerLimits compares the open files and memory maps of some brokers with their limits. It sorts the brokers like the rows.
 func (r Tables) BrokerLimits(brokers []Broker) output.Table {
 	t := output.Table{Rows: [][]string{{"Broker", "Peak", "Open files", "Memory maps"}}, More: seeJSON(len(brokers) - maxRows), Note: "The counts are maximums."}
-	slices.SortStableFunc(brokers, func(a, b Broker) int { return cmp.Compare(b.OpenFiles, a.OpenFiles) })
+	stable.Sort(brokers, func(a, b Broker) int { return cmp.Compare(b.OpenFiles, a.OpenFiles) })
 	for _, b := range brokers[:min(len(brokers), maxRows)] {
 		_, peak := b.Peak()
 		t.Rows = append(t.Rows, []string{fmt.Sprintf("broker %d", b.ID), r.Units.Size(peak), against(b.OpenFiles, r.Limits.OpenFiles), against(b.MemoryMaps, r.Limits.MemoryMaps)})

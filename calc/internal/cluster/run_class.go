@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
@@ -512,7 +513,7 @@ func returnOf(t *calc.Timeline, change int, at calc.Millis) Return {
 // sortChanges puts changes in order of time; those of one time stay in order.
 func sortChanges(changes []Change) []Change {
 	sorted := slices.Clone(changes)
-	slices.SortStableFunc(sorted, func(a, b Change) int {
+	stable.Sort(sorted, func(a, b Change) int {
 		switch {
 		case a.At < b.At:
 			return -1

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -165,7 +166,7 @@ func Spread(draws []Choice) (most, middle, least Choice, ok bool) {
 		return most, middle, least, false
 	}
 	sorted := slices.Clone(draws)
-	slices.SortStableFunc(sorted, func(a, b Choice) int {
+	stable.Sort(sorted, func(a, b Choice) int {
 		return cmp.Or(cmp.Compare(a.Bytes.Permille(), b.Bytes.Permille()), cmp.Compare(a.Seed, b.Seed))
 	})
 	return sorted[0], sorted[(len(sorted)-1)/2], sorted[len(sorted)-1], true

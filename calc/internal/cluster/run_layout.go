@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -192,7 +193,7 @@ func (r *runner) layOut(policy placement.Policy, result *Result) (*layout, bool)
 		}
 		if copied.Takes < p.horizon {
 			pending = append(pending, Change{At: end, Place: change.Place})
-			slices.SortStableFunc(pending, func(a, b Change) int { return cmp.Compare(a.At, b.At) })
+			stable.Sort(pending, func(a, b Change) int { return cmp.Compare(a.At, b.At) })
 		}
 		finish(change.At)
 	}
@@ -307,7 +308,7 @@ func byDir(refs []ref, dirs int) []ref {
 
 // sortRefs puts the replicas of a directory in order.
 func sortRefs(refs []ref) {
-	slices.SortStableFunc(refs, func(a, b ref) int {
+	stable.Sort(refs, func(a, b ref) int {
 		if a.class != b.class {
 			return int(a.class - b.class)
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -285,7 +286,7 @@ func (r *runner) returns(result *Result) {
 			}
 		}
 	}
-	slices.SortStableFunc(result.Returns, func(a, b TopicReturn) int {
+	stable.Sort(result.Returns, func(a, b TopicReturn) int {
 		return cmp.Or(cmp.Compare(a.Change, b.Change), cmp.Compare(b.Freed, a.Freed), cmp.Compare(a.Topic, b.Topic))
 	})
 }

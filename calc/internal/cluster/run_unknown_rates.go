@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	output "github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/infer"
@@ -189,7 +190,7 @@ func (u UnknownRates) OpenText(clause string, units format.Units) string {
 		return t.size.Bytes
 	}
 	open := slices.Clone(u.Open)
-	slices.SortStableFunc(open, func(a, b *Topic) int { return cmp.Compare(bytes(b), bytes(a)) })
+	stable.Sort(open, func(a, b *Topic) int { return cmp.Compare(bytes(b), bytes(a)) })
 	t, prefix := open[0], ""
 	if len(u.d.Topics) > 1 && !IsDiskUsage(t) {
 		prefix = calc.Printable(t.Name) + ":"
@@ -407,7 +408,7 @@ func InferredTable(d *Description, units format.Units) (t output.Table) {
 	if len(all) == 0 {
 		return t
 	}
-	slices.SortStableFunc(all, func(a, b *measured.Size) int { return cmp.Compare(b.AllReplicas(), a.AllReplicas()) })
+	stable.Sort(all, func(a, b *measured.Size) int { return cmp.Compare(b.AllReplicas(), a.AllReplicas()) })
 	t = output.Table{Title: "Measured size with all replicas, and the throughput that it implies", Indented: true, Remarks: true,
 		Rows: [][]string{{"Topic", "size", "throughput"}}, More: seeJSON(len(all) - maxRows)} //text:yes
 	for _, s := range all[:min(len(all), maxRows)] {

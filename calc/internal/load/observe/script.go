@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/quote"
 	"github.com/partsize/partsize/calc/internal/parse/collected"
@@ -246,7 +247,7 @@ func (f *Files) chooseScripts(all []*script) {
 		}
 	}
 	// The best file of each broker comes first, and replaces the others.
-	slices.SortStableFunc(all, func(a, b *script) int {
+	stable.Sort(all, func(a, b *script) int {
 		return cmp.Or(cmp.Compare(b.rank(), a.rank()), collected.ByDate(b.File, a.File))
 	})
 	for _, s := range all {
@@ -262,7 +263,7 @@ func (f *Files) chooseScripts(all []*script) {
 			f.scripts = append(f.scripts, s)
 		}
 	}
-	slices.SortStableFunc(f.scripts, func(a, b *script) int {
+	stable.Sort(f.scripts, func(a, b *script) int {
 		id := func(s *script) uint32 { return uint32(*cmp.Or(s.out.id, new(int32(-1)))) } // those without an ID come last
 		return cmp.Or(cmp.Compare(id(a), id(b)), cmp.Compare(a.Host, b.Host))
 	})

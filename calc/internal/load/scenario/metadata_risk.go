@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
@@ -48,7 +49,7 @@ func (s *Scenario) MetadataRisk(wanted func() bool) *MetadataRisk {
 	}
 	s.applyServiceDefaults(c.Topics)
 	topics := slices.Clone(c.Topics)
-	slices.SortStableFunc(topics, func(a, b calc.TopicInput) int { return cmp.Compare(keptFor(b), keptFor(a)) })
+	stable.Sort(topics, func(a, b calc.TopicInput) int { return cmp.Compare(keptFor(b), keptFor(a)) })
 	check, err := calc.NewMetadataCheckWith(c.Topics, c.Own, wanted)
 	if err != nil { // there are too many topics, or the check rejects a setting that the question accepts
 		check, err = calc.NewMetadataCheckWith([]calc.TopicInput{retentionOnly(topics[0])}, c.Own, wanted)

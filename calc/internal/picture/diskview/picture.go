@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
 	"github.com/partsize/partsize/calc/report"
@@ -73,7 +74,7 @@ func fillsOf[T any](topics []T, size func(T) calc.Bytes) []string {
 	for i := range topics {
 		fills[i], order[i] = otherTopics, i
 	}
-	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(size(topics[b]), size(topics[a])) })
+	stable.Sort(order, func(a, b int) int { return cmp.Compare(size(topics[b]), size(topics[a])) })
 	for colour, i := range slices.Sorted(slices.Values(order[:min(len(order), colours)])) {
 		fills[i] = "t" + strconv.Itoa(colour)
 	}

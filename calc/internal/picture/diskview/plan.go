@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/report"
@@ -39,7 +40,7 @@ func (p *Plan) Picture(c answer.PlanCase) *Picture {
 	picture := &Picture{Sentence: p.sentence(c), Omitted: omitted, Capacity: cmp.Or(largest.Size, fullest.Peak, 1), limit: p.limitOf(largest)}
 	picture.capacityLabel = cmp.Or(largest.SizeText, p.units.Size(fullest.Peak))
 
-	slices.SortStableFunc(brokers, func(a, b []answer.PlanDisk) int {
+	stable.Sort(brokers, func(a, b []answer.PlanDisk) int {
 		return cmp.Or(len(a[0].Rack)-len(b[0].Rack), cmp.Compare(a[0].Rack, b[0].Rack))
 	})
 	severalRacks := brokers[0][0].Rack != brokers[len(brokers)-1][0].Rack
@@ -144,7 +145,7 @@ func drawnBrokers(c answer.PlanCase) (brokers [][]answer.PlanDisk, omitted strin
 		return brokers, "Each bar is the fullest disk of a broker."
 	}
 	brokers = slices.DeleteFunc(brokers, func(b []answer.PlanDisk) bool { return b[0].Lost || b[0].Broker == fullest.Broker })
-	slices.SortStableFunc(brokers, func(a, b []answer.PlanDisk) int { return byUsage(b[0], a[0]) })
+	stable.Sort(brokers, func(a, b []answer.PlanDisk) int { return byUsage(b[0], a[0]) })
 	brokers = append(brokers[:min(len(brokers), most-1)], []answer.PlanDisk{fullest})
 	slices.SortFunc(brokers, func(a, b []answer.PlanDisk) int { return cmp.Compare(a[0].Broker, b[0].Broker) })
 	return brokers, fmt.Sprintf("Only the %d fullest of %s brokers are drawn.", len(brokers), report.Number(int64(len(index))))

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -128,7 +129,7 @@ func (r *Result) causesOn(v *volume) (all []cause) {
 	if f, bytes := r.misplaced(v, parts); bytes > 0 {
 		parts = append(parts, explained{finding: f, today: bytes, bytes: bytes, peak: bytes})
 	}
-	slices.SortStableFunc(parts, func(a, b explained) int { return descending(a.bytes, b.bytes) })
+	stable.Sort(parts, func(a, b explained) int { return descending(a.bytes, b.bytes) })
 	// The parts of a row add up to one cause, whose finding is that of the largest part.
 	size := v.used() // stands in for a capacity that is unknown
 	partsOf := map[*Finding][]explained{}
@@ -168,7 +169,7 @@ func (r *Result) causesOn(v *volume) (all []cause) {
 			c.finding, c.topic = c.large[0].finding, c.large[0].topic
 		}
 	}
-	slices.SortStableFunc(all, func(a, b cause) int {
+	stable.Sort(all, func(a, b cause) int {
 		return cmp.Or(descending(min(len(a.large), 1), min(len(b.large), 1)), descending(a.bytes, b.bytes))
 	})
 	// The growth of some causes is not certain, such as that of expired segments, which the next retention check may delete. A smaller

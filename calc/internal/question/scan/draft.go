@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
@@ -318,7 +319,7 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 		}
 		return 0
 	}
-	slices.SortStableFunc(d.Bars, func(a, b brief.Bar) int { return lacksCapacity(a) - lacksCapacity(b) })
+	stable.Sort(d.Bars, func(a, b brief.Bar) int { return lacksCapacity(a) - lacksCapacity(b) })
 	d.Price = fit.Storage{Disks: capacity}.Price(price)
 	if len(d.Bars) > 0 {
 		d.BarsTitle = "Broker, log directory, and usage now"

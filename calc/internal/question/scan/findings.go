@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
@@ -52,7 +53,7 @@ func (m *model) findings() []Finding {
 	for _, v := range m.volumes {
 		all = append(all, m.spaceFindings(v)...)
 	}
-	slices.SortStableFunc(all, func(a, b Finding) int { return cmp.Or(byUrgency(a, b), descending(a.bytes, b.bytes)) })
+	stable.Sort(all, func(a, b Finding) int { return cmp.Or(byUrgency(a, b), descending(a.bytes, b.bytes)) })
 	all = slices.Insert(all, 0, slices.Concat(m.lossFindings(), m.metadataFindings())...)
 	for i := range all {
 		all[i].Commands = append([]string{}, all[i].Commands...) // [] in JSON, not null

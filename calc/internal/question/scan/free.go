@@ -10,6 +10,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 )
 
@@ -254,7 +255,7 @@ func (p *planner) options(moves []Option) []Option {
 		}
 		return 2*slices.Index(kinds, o.Kind) + 1
 	}
-	slices.SortStableFunc(all, func(a, b Option) int {
+	stable.Sort(all, func(a, b Option) int {
 		return cmp.Or(cmp.Compare(rank(&a), rank(&b)), cmp.Compare(a.lost, b.lost), cmp.Compare(len(a.Topics), len(b.Topics)))
 	})
 	options, lossy := []Option{}, 0

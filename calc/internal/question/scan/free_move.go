@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/permit"
@@ -80,7 +81,7 @@ func (p *planner) planMoves() (moves []move, freed calc.Bytes, destinations map[
 		p.notes = append(p.notes, p.whyNoneMoves())
 		return nil, 0, nil
 	}
-	slices.SortStableFunc(candidates, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
+	stable.Sort(candidates, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
 	// The ledger records the moves so far, and checks each further one against them.
 	destinations, ledger := map[*volume]usage{}, p.newLedger()
 	for tries := 0; freed < p.need && len(candidates) > 0; tries++ {
@@ -199,7 +200,7 @@ func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *per
 		}
 		return 0
 	}
-	slices.SortStableFunc(dirs, func(a, b *logDir) int {
+	stable.Sort(dirs, func(a, b *logDir) int {
 		return cmp.Or(cmp.Compare(isRemote(a), isRemote(b)), isCrowded(a)-isCrowded(b), cmp.Compare(load(a.volume), load(b.volume)))
 	})
 	for _, d := range dirs {

@@ -2,6 +2,8 @@ package scan
 
 import (
 	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/stable"
 )
 
 // This file searches for the changes that free enough space with the smallest loss.
@@ -97,7 +99,7 @@ func (p *planner) retentionChanges() (options []Option) {
 	options = append(options, p.localOptions()...)
 	// Each of the two lists becomes one option, with the fewest changes that free enough.
 	for _, changes := range [][]change{expired, rolled} {
-		slices.SortStableFunc(changes, func(a, b change) int { return descending(a.freed, b.freed) })
+		stable.Sort(changes, func(a, b change) int { return descending(a.freed, b.freed) })
 		n := 0
 		for n < len(changes) && freedBy(changes[:n]) < p.need {
 			n++

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -461,7 +462,7 @@ func (m *model) mayRunUnasked(id int32) bool {
 
 // askForLiveScan says why no segment is deleted while some replicas may be given up instead.
 func (p *planner) askForLiveScan(replicas []*replica) string {
-	slices.SortStableFunc(replicas, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
+	stable.Sort(replicas, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
 	text := fmt.Sprintf("Giving up followers may free up to %s without a loss, because other brokers have copies of %s. "+
 		"No segment is deleted until a live scan reaches those brokers: run partsize scan --bootstrap-server HOST:PORT with these files.",
 		p.units.Size(bytesOf(replicas)), replicaList(replicas))
@@ -509,7 +510,7 @@ func (p *planner) followersToDrop(plan *plan, need calc.Bytes) (dropped []*repli
 			candidates = append(candidates, r)
 		}
 	}
-	slices.SortStableFunc(candidates, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
+	stable.Sort(candidates, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
 	for need > 0 && len(candidates) > 0 && len(dropped) < maxMoves {
 		i := bestFit(candidates, need)
 		r := candidates[i]

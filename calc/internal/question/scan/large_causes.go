@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/traffic"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -61,7 +62,7 @@ func (r *Result) largeCausesOn(d *LogDir) (all []largeCause) {
 		}
 		return 2
 	}
-	slices.SortStableFunc(all, func(a, b largeCause) int { return cmp.Or(rank(a)-rank(b), descending(a.bytes, b.bytes)) })
+	stable.Sort(all, func(a, b largeCause) int { return cmp.Or(rank(a)-rank(b), descending(a.bytes, b.bytes)) })
 	return all
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 )
 
@@ -161,7 +162,7 @@ func (m *model) logDirResults() []LogDir {
 		return rank[d.Verdict]
 	}
 	soonest := func(d *LogDir) calc.Millis { return *cmp.Or(d.FullIn.Earliest, d.FullIn.Latest, &m.horizon) }
-	slices.SortStableFunc(all, func(a, b LogDir) int {
+	stable.Sort(all, func(a, b LogDir) int {
 		return cmp.Or(cmp.Compare(rankOf(&a), rankOf(&b)), cmp.Compare(soonest(&a), soonest(&b)),
 			descending(a.permille(), b.permille()), descending(valueOf(a.PeakHigh), valueOf(b.PeakHigh)), descending(valueOf(a.Used), valueOf(b.Used)))
 	})

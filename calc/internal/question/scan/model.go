@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
@@ -181,7 +182,7 @@ func newModel(in Input) (*model, error) {
 	}
 	m.findOvercommitted()
 	m.largest = slices.Clone(m.topics)
-	slices.SortStableFunc(m.largest, func(a, b *topic) int {
+	stable.Sort(m.largest, func(a, b *topic) int {
 		if a.bytes == b.bytes { // as when the input has offsets, but no sizes
 			return descending(a.estimate.Records.Mean, b.estimate.Records.Mean)
 		}

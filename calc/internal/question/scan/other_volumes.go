@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
@@ -125,7 +126,7 @@ func (m *model) volumeLevel(v observe.OtherVolume) string {
 func (m *model) otherVolumes() []observe.OtherVolume {
 	others := slices.DeleteFunc(slices.Clone(m.in.Reading.Others), m.isRoomy)
 	share := func(v observe.OtherVolume) int64 { return scaled(int64(1_000_000), v.Used, v.Size) }
-	slices.SortStableFunc(others, func(a, b observe.OtherVolume) int { return descending(share(a), share(b)) })
+	stable.Sort(others, func(a, b observe.OtherVolume) int { return descending(share(a), share(b)) })
 	return others
 }
 

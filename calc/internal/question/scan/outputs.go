@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -45,7 +46,7 @@ func (m *model) findDisputes() {
 		}
 	}
 	share := func(d dispute) int64 { return scaled(int64(1_000_000), d.Used, d.volume.total) }
-	slices.SortStableFunc(all, func(a, b dispute) int { return descending(share(a), share(b)) })
+	stable.Sort(all, func(a, b dispute) int { return descending(share(a), share(b)) })
 	for _, d := range all {
 		d.Used = min(d.Used, d.volume.total) // du -h rounds up, so the sum can exceed the capacity
 		// Two outputs of df that both show 91 % do not contradict each other.

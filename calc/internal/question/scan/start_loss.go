@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -120,7 +121,7 @@ func (m *model) outlivedDefault(b *snapshot.Broker, key string) observe.Differen
 			}
 		}
 	}
-	slices.SortStableFunc(replicas, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
+	stable.Sort(replicas, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
 	for _, r := range replicas {
 		t, oldest := r.partition.topic, r.Segments[0]
 		allowed := sum(calc.Millis(most), limit.Patience(calc.Millis(most), t.today.broker.RetentionCheckInterval))

@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/balance"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -207,7 +208,7 @@ func (r *Result) withUneven() *Result {
 		}),
 	}
 	r.Findings = append(r.Findings, f)
-	slices.SortStableFunc(r.Findings, byUrgency)
+	stable.Sort(r.Findings, byUrgency)
 	return r
 }
 

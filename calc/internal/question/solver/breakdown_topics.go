@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -284,7 +285,7 @@ func (s *solver) sumOf(a *attempt) *clusterSum {
 	for i := range w.sizes.Topics {
 		c.add(&w.sizes.Topics[i])
 	}
-	slices.SortStableFunc(c.topics, func(x, y topicSum) int { return cmp.Compare(y.product, x.product) })
+	stable.Sort(c.topics, func(x, y topicSum) int { return cmp.Compare(y.product, x.product) })
 	for _, d := range a.placement.Dirs {
 		c.additions["not_in_replicas"] += d.Other
 	}

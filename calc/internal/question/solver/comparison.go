@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -91,7 +92,7 @@ func (s *solver) addComparison(r *Solution, a *attempt) {
 			all = append(all, t)
 		}
 	}
-	slices.SortStableFunc(all, func(x, y Term) int { return cmp.Compare(magnitude(y.Bytes), magnitude(x.Bytes)) })
+	stable.Sort(all, func(x, y Term) int { return cmp.Compare(magnitude(y.Bytes), magnitude(x.Bytes)) })
 	rest := c.SimulatedBytes - c.BrokerBytes
 	for _, t := range all[:min(len(all), mostDifferences)] {
 		c.Differences = append(c.Differences, t)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -81,7 +82,7 @@ func (s *solver) losses(a *attempt) (all []topicLoss) {
 		loss.today, _ = fit.ShortenedSettings(t.Name, today, cluster.LogOf(a.topics, &a.topics.Topics[i]))
 		all = append(all, loss)
 	}
-	slices.SortStableFunc(all, func(x, y topicLoss) int { return cmp.Compare(x.share, y.share) })
+	stable.Sort(all, func(x, y topicLoss) int { return cmp.Compare(x.share, y.share) })
 	return all
 }
 

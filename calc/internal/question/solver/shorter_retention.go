@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -55,7 +56,7 @@ func (s *solver) cuttableTopics(a *attempt) (all []cuttable) {
 		}
 		all = append(all, c)
 	}
-	slices.SortStableFunc(all, func(x, y cuttable) int { return cmp.Compare(y.bytes, x.bytes) })
+	stable.Sort(all, func(x, y cuttable) int { return cmp.Compare(y.bytes, x.bytes) })
 	return all
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 )
@@ -102,7 +103,7 @@ func (r *Solution) topicTable() (t layout.Table) {
 		return t
 	}
 	topics := slices.Clone(r.Topics)
-	slices.SortStableFunc(topics, func(x, y TopicResult) int { return cmp.Compare(y.Bytes, x.Bytes) })
+	stable.Sort(topics, func(x, y TopicResult) int { return cmp.Compare(y.Bytes, x.Bytes) })
 	t = layout.Table{Title: "Largest topics, with all replicas", Indented: true, Remarks: true, Rows: [][]string{{"Topic", "size", ""}}} //text:yes
 	for _, topic := range topics[:min(len(topics), maxTopicRows)] {
 		row := []string{topic.Name, r.Size(topic.Bytes), ""}

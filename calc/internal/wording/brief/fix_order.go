@@ -2,10 +2,11 @@ package brief
 
 import (
 	"cmp"
-	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/stable"
 )
 
 // LosslessFirst sorts the fixes for a disk that is too full by the records that they delete.
 func LosslessFirst(fixes []Fix) {
-	slices.SortStableFunc(fixes, func(a, b Fix) int { return cmp.Compare(a.Change.Loss, b.Change.Loss) })
+	stable.Sort(fixes, func(a, b Fix) int { return cmp.Compare(a.Change.Loss, b.Change.Loss) })
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
@@ -21,7 +22,7 @@ func (b *Brief) rank() {
 	if !slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Rank == Answer }) {
 		b.Add(Entry{Rank: Answer})
 	}
-	slices.SortStableFunc(b.entries, func(x, y Entry) int { return cmp.Compare(x.Rank, y.Rank) })
+	stable.Sort(b.entries, func(x, y Entry) int { return cmp.Compare(x.Rank, y.Rank) })
 	if slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Refutes&ItsFigures != 0 }) {
 		b.Bars = nil
 		b.DiskBars = nil

@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -168,7 +169,7 @@ func windowTable(f *calc.MetadataFinding) (t layout.Table) {
 // byRisk returns the topics, starting with the first that is at risk.
 func byRisk(f *calc.MetadataFinding) []calc.TopicRisk {
 	topics := slices.Clone(f.Topics)
-	slices.SortStableFunc(topics, func(x, y calc.TopicRisk) int { return cmp.Compare(x.First.Lost, y.First.Lost) })
+	stable.Sort(topics, func(x, y calc.TopicRisk) int { return cmp.Compare(x.First.Lost, y.First.Lost) })
 	return topics
 }
 

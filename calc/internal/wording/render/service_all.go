@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
@@ -59,7 +60,7 @@ func groupRows(rows []provider.Row, key func(provider.Row) string) (groups [][]p
 		}
 		groups[i] = append(groups[i], row)
 	}
-	slices.SortStableFunc(groups, func(a, b []provider.Row) int { return cmp.Compare(len(b), len(a)) })
+	stable.Sort(groups, func(a, b []provider.Row) int { return cmp.Compare(len(b), len(a)) })
 	return groups
 }
 

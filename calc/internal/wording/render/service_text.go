@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
@@ -172,7 +173,7 @@ func writeReserved(l layout.Writer, a *provider.Account, r provider.Request, uni
 		return
 	}
 	topics := slices.Clone(a.Topics)
-	slices.SortStableFunc(topics, func(x, y provider.Reserved) int { return cmp.Compare(y.Total, x.Total) })
+	stable.Sort(topics, func(x, y provider.Reserved) int { return cmp.Compare(y.Total, x.Total) })
 	t := layout.Table{Title: fmt.Sprintf("Reserved storage: %s", units.Size(a.Reserved)), Indented: true, More: moreTopics(len(topics)),
 		Rows: [][]string{{"Topic", "Partitions", "Per partition", "Reserved", "Percent", "Room for more"}}}
 	if a.Known {
@@ -232,7 +233,7 @@ func writeDisk(l layout.Writer, d *provider.Disk, units format.Units) {
 // bySeverity returns the verdicts, the most severe first.
 func (c *Service) bySeverity() []provider.Verdict {
 	verdicts := slices.Clone(c.Verdicts)
-	slices.SortStableFunc(verdicts, func(x, y provider.Verdict) int { return cmp.Compare(x.Effect, y.Effect) })
+	stable.Sort(verdicts, func(x, y provider.Verdict) int { return cmp.Compare(x.Effect, y.Effect) })
 	return verdicts
 }
 
