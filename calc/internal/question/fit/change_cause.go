@@ -28,10 +28,6 @@ func (c *Cluster) isChanged(topic *cluster.Topic) bool {
 	return slices.ContainsFunc(c.fromToday().Topics(), func(t cluster.TopicChange) bool { return t.Name == topic.Name && isChanged(t) })
 }
 
-func (c *Cluster) isTouched(topic *cluster.Topic) bool {
-	return !slices.ContainsFunc(c.fromToday().Topics(), func(t cluster.TopicChange) bool { return t.Name == topic.Name && t.Was != nil && !t.IsTouched })
-}
-
 // isNew reports whether the input shows that a topic does not exist yet.
 func (c *Cluster) isNew(t *cluster.Topic) bool {
 	return slices.Contains(c.AddedTopics(), t.Name) || cluster.IsNew(c.input.Description, t)

@@ -175,11 +175,7 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	faults := c.withoutUnchanged(Faults(suspects, len(c.Cluster.Brokers), c.Units), d.Words())
 	d.Add(c.withProcessLimits(AtService(c.input.Service.Offer, faults), d.Words())...)
-	if c.Baseline != nil && !answered && !slices.ContainsFunc(unknown.Limited, c.isTouched) { // they count the same on both sides
-		d.Say(brief.Detail, limits)
-	} else {
-		d.Say(brief.Note, limits)
-	}
+	d.Say(brief.Note, limits)
 	return d
 }
 
