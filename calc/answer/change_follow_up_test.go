@@ -33,7 +33,10 @@ func TestASolvedRetentionDeletesOnlyBelowTodays(t *testing.T) {
 func TestSolvedBrokersNeedOnlyHoldDataThatExpires(t *testing.T) {
 	t.Parallel()
 	today := load("throughput=6MB/s retention=7d partitions=24 replicas=3 brokers=6 disk=2000GiB") // 85 % full
-	for changes, want := range map[string]string{"throughput=0.2x": "6", "remote.storage.enable=true local.retention.ms=1d": "6", "throughput=1.1x": "8"} {
+	for changes, want := range map[string]string{
+		"throughput=0.2x": "6", "remote.storage.enable=true local.retention.ms=1d": "6", "throughput=1.1x": "8",
+		"throughput=0.2x disk=1100GiB": "12", // today's brokers cannot hold it
+	} {
 		a := ask(t, today.With(nil, pairs(changes)...), answer.Size{For: sizing.Brokers, Baseline: today})
 		assert.Equal(t, want, a.Plan().Solved[0].Value, changes)
 	}
