@@ -126,6 +126,8 @@ type Bar struct {
 	Note   string     `json:"note"`       // such as "full in 22 h"
 	Aside  bool       `json:"aside"`      // it is shown for comparison, and does not decide the status
 	Status string     `json:"status"`
+	// Caption, unless it is "", is what a screen shows in place of Label.
+	Caption string `json:"-"`
 }
 
 // Fix is a change that has been simulated.
@@ -213,7 +215,7 @@ func (a *Answer) Brief() Brief {
 		}
 	}
 	for _, bar := range b.BarsForPrograms() {
-		out.Bars = append(out.Bars, Bar{bar.Label, bar.Used, bar.Peak, bar.Size, bar.Note, bar.Aside, bar.Status})
+		out.Bars = append(out.Bars, Bar{bar.Label, bar.Used, bar.Peak, bar.Size, bar.Note, bar.Aside, bar.Status, bar.Caption})
 	}
 	for _, fix := range b.Fixes {
 		out.Fixes = append(out.Fixes, Fix{fix.Settings, fix.Effect, fix.Change.Deletes(), fix.Change.Restart, advice.Caution(fix.Change), fix.Unset})

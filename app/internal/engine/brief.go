@@ -82,13 +82,14 @@ func gauges(a *answer.Answer, bars []answer.Bar) (all []view.Gauge) {
 	}
 	for _, b := range bars {
 		peak := max(b.Used, b.Peak)
-		g := chart.Gauge{Label: b.Label, Parts: []calc.Bytes{peak}, Light: true, Capacity: b.Size, Limit: a.UsageLimit(b.Size), Scale: scale}
+		label := cmp.Or(b.Caption, b.Label)
+		g := chart.Gauge{Label: label, Parts: []calc.Bytes{peak}, Light: true, Capacity: b.Size, Limit: a.UsageLimit(b.Size), Scale: scale}
 		if b.Aside && a.Instance != nil { // a service has its own limit
 			g.Limit = 0
 		} else if peak > g.Limit {
 			g.Parts = []calc.Bytes{g.Limit, peak - g.Limit}
 		}
-		all = append(all, view.Gauge{Label: calc.Printable(b.Label), Note: b.Note, Level: levels[b.Status], Chart: chart.Bar(g),
+		all = append(all, view.Gauge{Label: calc.Printable(label), Note: b.Note, Level: levels[b.Status], Chart: chart.Bar(g),
 			Amount: b.Percent(), Share: sizeText(a.Units(), peak)})
 	}
 	return all

@@ -135,6 +135,9 @@ func (f FromToday) AddTo(d *brief.Draft, sides *Sides) {
 	if way.AboveFrom != calc.Never {
 		d.Change.AboveFrom = way.AboveFrom
 	}
+	if !f.Settles && way.Highest.Failure == usage.NoFailure {
+		d.Change.BeforeFull = brief.AlsoAbove{Limit: d.Limit, At: way.AboveFrom}
+	}
 	if sides == nil && f.Settles && way.Overshoots() && f.hasDates() {
 		d.Say(brief.Note, fmt.Sprintf("The size settles after about %s.", format.About(way.SettlesAt())))
 	}
@@ -228,6 +231,7 @@ func (f FromToday) bars(sides Sides) []brief.Bar {
 	bars := []brief.Bar{before, after}
 	// A baseline that still fills up, or whose throughput grows, peaks far above today's level.
 	if f.Delta.Unknown == nil && today.Peak > 0 && !way.Today.SwingsTo(before.Peak) {
+		before.Caption = "Without it"
 		bars = []brief.Bar{aside("Today", today, 0), before, after}
 	}
 	reached := way.SettlesAt()
@@ -241,6 +245,8 @@ func (f FromToday) bars(sides Sides) []brief.Bar {
 		bars = append(bars, aside("Highest", way.Highest, way.HighestAt()))
 	case max(after.Peak-before.Peak, before.Peak-after.Peak) < before.Peak/100: // a time beside equal bars would be that of no change
 		reached = 0
+	case way.IsJudged && way.HighestAt() < reached && usage.Differ(way.HighestAt(), reached): // some small topic settles long after the peak
+		reached = way.HighestAt()
 	}
 	for i := range bars {
 		if bar := &bars[i]; !bar.Aside && bar.Note == "" && f.Settles && f.Delta.Unknown == nil {

@@ -27,5 +27,5 @@ func (a AboveLimit) Phrase(w Words) Phrase {
 	if a.At == 0 || a.At == calc.Never {
 		return w.Say("above the %s limit: %s", a.Limit, reaches)
 	}
-	return w.Say("above the %s limit in %s: %s", a.Limit, format.RoundedDown(a.At), reaches)
+	return w.Say("above the %s limit in %s: %s", a.Limit, format.Date(a.At), reaches)
 }

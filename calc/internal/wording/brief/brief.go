@@ -70,6 +70,7 @@ func (l Limit) String() string {
 // Bar is the usage of one disk, or of the fullest disk in one case.
 type Bar struct {
 	Label      string
+	Caption    string     // if not "", screens show it in place of Label, which programs rely on
 	Used, Peak calc.Bytes // Used is the measured usage, or 0
 	Size       calc.Bytes // 0 if unknown
 	Note       string     // such as "full in 22 h"

@@ -14,6 +14,8 @@ import (
 type Change struct {
 	After     Amount      // the level that the change is judged by
 	AboveFrom calc.Millis // when a disk exceeds the limit; 0 if it does so at once, or if the time is not known
+	// BeforeFull is when a disk that keeps growing passes the limit. It is empty for one that settles.
+	BeforeFull AlsoAbove
 	// HasDates is false if the times rest on an assumed retention.
 	HasDates bool
 	// NamesDisks reports that the replicas were measured where they are, or that a disk is added, so that its name means something.
@@ -38,6 +40,9 @@ func (h *headline) sayAsChange(c Change) {
 	case FillsUp:
 		f.Verdict, fact = c.full(h.Words, known)
 		f.Also = slices.DeleteFunc(slices.Clone(f.Also), is[MoreFillUp])
+		if c.HasDates {
+			f.Only = append(c.BeforeFull.Beside(known.At), f.Only...)
+		}
 	case Usage:
 		if known.Basis != Peak && known.Basis != Settles {
 			return
@@ -61,6 +66,25 @@ func (h *headline) sayAsChange(c Change) {
 		growing.Fact = f.Fact
 		f.Fact = growing
 	}
+}
+
+// AlsoAbove continues the date of a full disk with that of the limit, by which a growing cluster needs more room.
+type AlsoAbove struct {
+	Limit Limit
+	At    calc.Millis
+}
+
+// Phrase returns words such as "and above the 80 % limit after 50 d".
+func (a AlsoAbove) Phrase(w Words) Phrase {
+	return w.Say("and above the %s limit after %s", a.Limit, format.Date(a.At))
+}
+
+// Beside returns the part as [Finding.Only] of a disk that is full at some time, or nil unless its own date lies between today and then.
+func (a AlsoAbove) Beside(full calc.Millis) []Part {
+	if a.At <= 0 || a.At >= full {
+		return nil
+	}
+	return []Part{a}
 }
 
 func is[T Part](p Part) bool {
@@ -103,7 +127,7 @@ func (c Change) level(w Words, f Fit, u Usage, followsAlert bool) (verdict, fact
 	case lost:
 		verdict = w.Say("above the %s limit after %s:", f.Limit, Lost(f.Lost))
 	case c.AboveFrom > 0 && c.HasDates:
-		verdict = w.Say("above the %s limit after %s:", f.Limit, format.RoundedDown(c.AboveFrom))
+		verdict = w.Say("above the %s limit after %s:", f.Limit, format.Date(c.AboveFrom))
 	default:
 		verdict = w.Say("above the %s limit:", f.Limit)
 	}

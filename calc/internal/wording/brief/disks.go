@@ -187,7 +187,7 @@ func (f FullAt) Phrase(w Words) Phrase {
 	case f.At == 0:
 		return w.Say("full from the start")
 	}
-	return w.Say("full after %s", f.At)
+	return w.Say("full after %s", format.Date(f.At))
 }
 
 // FillsUp is a disk that gets full.
@@ -221,7 +221,7 @@ func (o Outgrown) Phrase(w Words) Phrase {
 // Text formats one of its times: in months, unless it is soon or that would make both equal.
 func (o Outgrown) Text(t calc.Millis) string {
 	if o.At < 3*Month || o.At/Month == o.Full/Month {
-		return format.RoundedDown(t)
+		return format.Date(t)
 	}
 	return textfmt.Count(int64(t/Month), "month", "months")
 }

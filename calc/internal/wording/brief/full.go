@@ -1,6 +1,8 @@
 package brief
 
 import (
+	"cmp"
+
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -13,6 +15,9 @@ func UsedShare(used, size calc.Bytes) string {
 	}
 	return format.Share(used, size)
 }
+
+// Shown returns the name of a bar on a screen.
+func (b Bar) Shown() string { return cmp.Or(b.Caption, b.Label) }
 
 // Share returns the percentage of a bar: that of its measured usage, or else that of its peak.
 func (b Bar) Share() string {

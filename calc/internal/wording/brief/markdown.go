@@ -21,7 +21,7 @@ func (b *Brief) Markdown(m *layout.Markdown) {
 		for _, bar := range shown {
 			filled, free := glyphs(bar)
 			share, size := b.cells(bar)
-			t.Rows = append(t.Rows, []string{bar.Label, strings.TrimSpace(filled + free), share, size, bar.Note})
+			t.Rows = append(t.Rows, []string{bar.Shown(), strings.TrimSpace(filled + free), share, size, bar.Note})
 		}
 		if rest := b.Bars[len(shown):]; len(rest) > 0 {
 			t.More = moreBars(shown, rest)
