@@ -15,6 +15,7 @@ type Permits struct {
 	realCluster *realCluster
 	ledger      *permit.Ledger
 	sizes       map[replicaID]calc.Bytes
+	freed       calc.Bytes // see [Rollout.Freed]
 }
 
 type replicaID struct {
@@ -28,7 +29,7 @@ func PermitsOf(r *Result) *Permits { return newPermits(r.layout.runner) }
 func newPermits(run *runner) *Permits {
 	p := &Permits{run: run, realCluster: &run.d.realCluster, sizes: map[replicaID]calc.Bytes{}}
 	c := permit.Cluster{Limit: p.realCluster.limit, Version: p.realCluster.version, Repairs: true}
-	for _, b := range run.d.Brokers {
+	for _, b := range run.d.withRemovedBrokers() {
 		c.Brokers = append(c.Brokers, p.brokerOf(b))
 	}
 	p.ledger = permit.New(c)
@@ -69,7 +70,7 @@ func (p *Permits) brokerOf(spec placement.BrokerSpec) permit.Broker {
 			Path: dir.Path, Size: dir.Size, Used: p.run.d.other.In(spec.ID, dir.Path, dir.Size),
 			Cordoned: slices.Contains(spec.Cordoned, dir.Path), Unseen: p.realCluster.partial,
 		}
-		for _, actual := range p.realCluster.brokers[spec.ID] {
+		for _, actual := range slices.Concat(p.realCluster.brokers[spec.ID], p.run.d.dirsBeforeChange(spec.ID)) {
 			if actual.Path == dir.Path {
 				d.Size = permit.RealSize(d.Size, actual.Size)
 			}
@@ -79,13 +80,43 @@ func (p *Permits) brokerOf(spec placement.BrokerSpec) permit.Broker {
 	return b
 }
 
-// measure adds the replicas that the log directories hold today.
+// dirsBeforeChange returns the log directories of a broker in the baseline of a comparison, or nil.
+func (d *Description) dirsBeforeChange(id int32) []placement.DirSpec {
+	if d.change == nil {
+		return nil
+	}
+	for _, b := range d.change.baseline.d.Brokers {
+		if b.ID == id {
+			return b.Dirs
+		}
+	}
+	return nil
+}
+
+// deletingTopics returns those whose records a comparison keeps for less time, or fewer of them.
+func (p *Permits) deletingTopics() map[string]bool {
+	d, deleting := p.run.d, map[string]bool{}
+	if d.change == nil {
+		return nil
+	}
+	for _, c := range d.change.baseline.continuations(d) {
+		deleting[c.now.Name] = !c.isSame && keepsLonger(LogOf(d, c.now), LogOf(d.change.baseline.d, c.past.Topic))
+	}
+	return deleting
+}
+
+// measure adds the replicas that the log directories hold today, without the records that a comparison deletes first.
 func (p *Permits) measure() {
+	deleting := p.deletingTopics()
 	for _, s := range p.realCluster.sizes {
 		if s.Broker == nil {
 			continue
 		}
 		partition := placement.Partition{Topic: s.Topic, Number: s.Partition}
+		if kept := p.sizeOf(partition); deleting[s.Topic] && kept < s.Bytes && !s.Future && p.realCluster.assigns(partition, *s.Broker) {
+			p.freed += s.Bytes - kept
+			s.Bytes = kept
+		}
 		p.sizes[replicaID{partition, *s.Broker}] = s.Bytes
 		d := p.ledger.Dir(permit.Place{Broker: *s.Broker, Path: s.Dir})
 		if d == nil {

@@ -11,10 +11,14 @@ import (
 	"github.com/partsize/partsize/calc/placement"
 )
 
-// Rollout is the difference between a real cluster and the balanced placement of a result.
+// Rollout is the difference between a real cluster and the planned placement of a result.
 type Rollout struct {
 	Proof     Proof
-	Recounted []string // the topics of [CountsDiffer]
+	Recounted []string // topics whose counts the files disagree on; see [CountsDiffer]
+	Lowered   []string // topics that get fewer replicas; likewise
+	Unlisted  []string // existing topics whose replica lists or sizes the files lack, although they have those of others
+	// DrainsBesideDown reports that a running broker is removed while another is down. Moves is then nil.
+	DrainsBesideDown bool
 	// LacksRacks reports that replicas would have to be assigned to brokers whose racks are unknown. Moves then has only moves
 	// within brokers, and nothing may be created.
 	LacksRacks bool
@@ -23,9 +27,20 @@ type Rollout struct {
 	// ListedTopics is the number of topics that the levels count, if no volume is measured. Otherwise it is 0.
 	ListedTopics int
 
-	Brokers   []placement.BrokerSpec // that run
+	Balances     bool // placement=balanced
+	RaisesFactor bool // a move adds replicas
+	// Stranded are the partitions that are left out, although they must leave a removed broker or gain replicas.
+	Stranded []placement.Partition
+	// Extended has the brokers of all partitions of the topics that get more, if Kafka must not choose them. The added ones have
+	// today's replication factor, as Kafka requires.
+	Extended map[string][][]int32
+	// Freed is what the changed configs delete. The room for the copies and the levels count on that.
+	Freed calc.Bytes
+
+	Brokers   []placement.BrokerSpec // that run, and are not removed
+	Removed   []int32                // see [RemovedBrokers]
 	Down      []int32
-	Created   map[string][][]int32 // the brokers of each partition of the new topics
+	Created   map[string][][]int32 // the brokers of each partition of the new topics, unless Kafka chooses them
 	Unsized   []string             // those of them that count as empty, because their throughput is unknown
 	Moves     []Move
 	LeftOut   map[permit.Obstacle][]placement.Partition
@@ -57,10 +72,10 @@ type Proof int
 // The results.
 const (
 	BrokersUnnamed   Proof = iota // no file has their IDs and paths
-	BrokersDiffer                 // the settings change their number, their log directories or their racks
+	BrokersDiffer                 // the settings add brokers, or change their log directories or their racks
 	CordonUnnamed                 // a config cordons all log directories, and does not name its broker
 	ReplicasUnlisted              // the files lack the replica lists or the sizes of the existing topics
-	CountsDiffer                  // the settings change the partitions or the replication factor of existing topics
+	CountsDiffer                  // existing topics get counts that no planned move gives them
 	TooFewBrokers                 // a new topic needs a broker that cannot receive replicas
 	Proven
 )
@@ -75,26 +90,32 @@ type Move struct {
 // Level is the usage of a log directory. Size is 0 if it is unknown.
 type Level struct{ Used, Size calc.Bytes }
 
-// RolloutOf returns the rollout of a result, or nil if it has Kafka's placement.
+// Empties reports whether brokers are removed, and the moves leave no replica on them.
+func (o *Rollout) Empties() bool {
+	return o.Removed != nil && o.Proof == Proven && o.Stranded == nil && o.Unlisted == nil && !o.Partial && !o.LacksRacks && !o.DrainsBesideDown
+}
+
+// RolloutOf returns the rollout of a result, or nil unless its description [Reassigns].
 func RolloutOf(r *Result) *Rollout {
 	run := r.layout.runner
-	if !run.d.balanced {
+	if !Reassigns(run.d) {
 		return nil
 	}
 	w := run.sizes()
-	planned := w.Topics[:len(run.unbalanced)]
-	w.Topics = run.unbalanced
+	planned := w.Topics[:len(run.unplanned)]
+	w.Topics = run.unplanned
 	replan := func(change func(*usage.Today)) *rollout {
-		c := run.cluster
-		c.Today = new(*c.Today)
-		change(c.Today)
-		return newRollout(run, w, balancedTopics(usage.Evaluate(w, usage.NewPlacement(c, w.Topics))))
+		return newRollout(run, w, plannedTopics(w, run.cluster.WithToday(change)))
 	}
 	o := newRollout(run, w, planned).withOtherReceivers(replan)
-	if v := &run.d.realCluster; o.Proof != Proven || v.oneRack || v.knowsRacksOf(run.d.Brokers) || !o.CrossesBrokers && len(o.Created) == 0 {
+	if o.DrainsBesideDown {
+		o.Moves = nil
+	}
+	needsBrokers := len(o.Created)+len(o.Extended) > 0 || o.mustCopy || o.Balances && o.Proof != Proven
+	if v := &run.d.realCluster; v.oneRack || v.knowsRacksOf(run.d.withRemovedBrokers()) || !o.CrossesBrokers && !needsBrokers {
 		return &o.Rollout
 	}
-	if len(o.Created) > 0 {
+	if needsBrokers {
 		o.LacksRacks, o.Moves = true, nil
 		return &o.Rollout
 	}
@@ -112,6 +133,7 @@ type rollout struct {
 	*Permits
 	dirCounts map[int32]int
 	sized     bool    // the size of some log directory is known
+	mustCopy  bool    // some partition must leave a removed broker, or gain replicas
 	exposing  []int32 // the brokers behind [permit.Exposes]
 }
 
@@ -139,21 +161,25 @@ func newRollout(run *runner, today *usage.Workload, planned []usage.Topic) *roll
 	o := &rollout{Permits: newPermits(run), sized: run.cluster.Disk() > 0, dirCounts: map[int32]int{}}
 	o.Created, o.LeftOut = map[string][][]int32{}, map[permit.Obstacle][]placement.Partition{}
 	o.Partial, o.Limit, o.ListedTopics = o.realCluster.partial, o.realCluster.limit, o.realCluster.listedTopics
-	for _, b := range run.d.Brokers {
+	o.Balances, o.Removed, o.Freed, o.Extended = run.d.balanced, RemovedBrokers(run.d), o.freed, map[string][][]int32{}
+	for _, b := range run.d.withRemovedBrokers() {
 		if o.isDown(b) {
 			o.Down = append(o.Down, b.ID)
-		} else {
+		} else if !o.isRemoved(b.ID) {
 			o.Brokers = append(o.Brokers, b)
 			o.dirCounts[b.ID] = len(b.Dirs)
 		}
 	}
+	o.DrainsBesideDown = o.Down != nil && slices.ContainsFunc(o.Removed, func(id int32) bool { return !slices.Contains(o.Down, id) })
 	o.Proof = o.proveBrokers()
+	today = run.d.reassignment.undo(today)
 	var existing []int // they come last, because a log directory that a new topic names cannot be cordoned
 	for i, t := range today.Topics {
 		own := run.topics[run.byName[t.Name]]
 		if t.Assignment == nil && o.realCluster.topics[t.Name] == nil && (own.Present == nil || own.sizeTyped) {
 			o.create(own, planned[i])
-		} else if o.proveReplicas(t) {
+		} else if !own.isStray() && o.proveReplicas(t) {
+			o.extend(t, planned[i])
 			existing = append(existing, i)
 		}
 	}
@@ -174,6 +200,8 @@ func newRollout(run *runner, today *usage.Workload, planned []usage.Topic) *roll
 	o.Peak, o.Full = o.forecast(&exported)
 	return o
 }
+
+func (o *rollout) isRemoved(id int32) bool { return slices.Contains(o.Removed, id) }
 
 func (o *rollout) isClosed(id int32) bool {
 	return slices.Contains(o.Down, id) || o.realCluster.today != nil && slices.Contains(o.realCluster.today.Closed, id)
@@ -197,7 +225,7 @@ func (o *rollout) proveBrokers() Proof {
 		}
 	}
 	for id := range o.realCluster.brokers {
-		if o.dirCounts[id] == 0 && !o.isClosed(id) {
+		if o.dirCounts[id] == 0 && !o.isClosed(id) && !o.isRemoved(id) {
 			return BrokersDiffer
 		}
 	}
@@ -212,6 +240,15 @@ func (o *rollout) proveBrokers() Proof {
 
 // proveReplicas checks an existing topic against the files. It reports whether its replicas have a place to start from.
 func (o *rollout) proveReplicas(t usage.Topic) bool {
+	own := o.run.topics[o.run.byName[t.Name]]
+	if factor, changes := o.run.d.reassignment.factors[t.Name]; changes && own.Replication < factor {
+		o.Proof = min(o.Proof, CountsDiffer)
+		o.Lowered = append(o.Lowered, t.Name)
+		return false
+	}
+	if v := o.realCluster; v.today != nil && o.run.d.reassignment.affects(t.Name) && (!v.lists(t.Name) || own.Present == nil) && v.hasLists() {
+		o.Unlisted = append(o.Unlisted, t.Name)
+	}
 	switch {
 	case o.realCluster.today == nil:
 		o.Proof = min(o.Proof, ReplicasUnlisted)
@@ -237,23 +274,58 @@ func (o *rollout) proveReplicas(t usage.Topic) bool {
 
 // create adds a new topic. Only a reassignment can choose its log directories.
 func (o *rollout) create(own *Topic, t usage.Topic) {
+	if t.Assignment == nil {
+		return
+	}
 	o.Created[t.Name] = t.Assignment
 	if own.Present == nil && slices.Contains(NamesOf(o.run.unknownRates.Open), t.Name) {
 		o.Unsized = append(o.Unsized, t.Name)
 	}
-	for n, ids := range t.Assignment {
+	o.addNew(t, 0, t.Replication)
+}
+
+// extend adds the partitions that the planner has added to an existing topic.
+//
+// Kafka: ReplicationControlManager.createPartitions gives them as many replicas as the existing ones have.
+func (o *rollout) extend(today, planned usage.Topic) {
+	first := len(today.Assignment)
+	if first == 0 || len(planned.Assignment) <= first {
+		return
+	}
+	factor := min(len(today.Assignment[0]), len(planned.Assignment[first]))
+	added := convert(planned.Assignment[first:], func(ids []int32) []int32 { return ids[:factor] })
+	o.Extended[today.Name] = slices.Concat(today.Assignment, added)
+	o.addNew(planned, first, factor)
+}
+
+// addNew adds the moves that the partitions from first on need after they have been created with some replication factor.
+func (o *rollout) addNew(t usage.Topic, first, factor int) {
+	for n := first; n < len(t.Assignment); n++ {
+		ids := t.Assignment[n]
 		if slices.ContainsFunc(ids, func(id int32) bool { return !o.ledger.Receives(id) }) {
 			o.Proof = min(o.Proof, TooFewBrokers)
 		}
 		m := permit.Move{Partition: placement.Partition{Topic: t.Name, Number: int32(n)}}
 		for k, id := range ids {
-			m.To = append(m.To, permit.Replica{Place: permit.Place{Broker: id, Path: t.Dirs[n][k]}})
+			m.To = append(m.To, permit.Replica{Place: permit.Place{Broker: id, Path: moveIn(t, n).Dirs[k]}})
 		}
-		if row := o.rowOf(m); slices.Max(row.Dirs) != "" {
+		if row := o.rowOf(m); slices.Max(row.Dirs) != "" || len(ids) > factor {
+			o.RaisesFactor = o.RaisesFactor || len(ids) > factor
 			o.ledger.Add(m)
 			o.Moves = append(o.Moves, row)
 		}
 	}
+}
+
+// moveIn returns the place of an assigned partition.
+func moveIn(t usage.Topic, n int) Move {
+	m := Move{Partition: placement.Partition{Topic: t.Name, Number: int32(n)}, Brokers: t.Assignment[n]}
+	if t.Dirs != nil {
+		m.Dirs = t.Dirs[n]
+	} else {
+		m.Dirs = make([]string, len(m.Brokers))
+	}
+	return m
 }
 
 // reassign adds the moves of some existing topics, and changes them in planned to how the moves leave them.
@@ -266,15 +338,18 @@ func (o *rollout) reassign(existing []int, today, planned []usage.Topic) {
 	var first, last []change
 	for _, i := range existing {
 		t := &planned[i]
-		t.Assignment, t.Dirs = slices.Clone(t.Assignment), slices.Clone(t.Dirs)
+		dirs := make([][]string, len(t.Assignment))
+		for n := range dirs {
+			dirs[n] = moveIn(*t, n).Dirs
+		}
+		t.Assignment, t.Dirs = slices.Clone(t.Assignment), dirs
 		for n, ids := range today[i].Assignment {
-			p := placement.Partition{Topic: t.Name, Number: int32(n)}
-			from := Move{p, ids, make([]string, len(ids))}
-			if today[i].Dirs != nil {
-				from.Dirs = today[i].Dirs[n]
-			}
 			o.Replicas += len(ids)
-			c := change{from, t, o.moveOf(from, Move{p, t.Assignment[n], t.Dirs[n]})}
+			from := moveIn(today[i], n)
+			if !o.Balances && slices.Equal(ids, t.Assignment[n]) {
+				continue
+			}
+			c := change{from, t, o.moveOf(from, moveIn(*t, n))}
 			if o.ledger.Crowds(c.Move) { // it must not rule out the cordon that the others need
 				last = append(last, c)
 			} else {
@@ -293,8 +368,10 @@ func (o *rollout) reassign(existing []int, today, planned []usage.Topic) {
 
 // addIfPermitted adds the move of an existing partition, or notes why it is left out.
 func (o *rollout) addIfPermitted(m permit.Move) bool {
+	isNeeded := len(m.To) > len(m.From) || slices.ContainsFunc(m.From, func(r permit.Replica) bool { return o.isRemoved(r.Broker) })
+	o.mustCopy = o.mustCopy || isNeeded
 	switch obstacle := o.check(m); {
-	case o.realCluster.lagging[m.Partition]:
+	case o.realCluster.lagging[m.Partition] && !isNeeded:
 		o.Lagging = append(o.Lagging, m.Partition)
 	case obstacle == permit.None:
 		o.add(m)
@@ -304,6 +381,9 @@ func (o *rollout) addIfPermitted(m permit.Move) bool {
 		fallthrough
 	default:
 		o.LeftOut[obstacle] = append(o.LeftOut[obstacle], m.Partition)
+	}
+	if isNeeded {
+		o.Stranded = append(o.Stranded, m.Partition)
 	}
 	return false
 }
@@ -321,6 +401,7 @@ func (o *rollout) add(m permit.Move) {
 		o.CrossesBrokers = o.CrossesBrokers || !slices.ContainsFunc(m.From, func(old permit.Replica) bool { return old.Broker == r.Broker })
 	}
 	o.ledger.Add(m)
+	o.RaisesFactor = o.RaisesFactor || len(m.To) > len(m.From)
 	o.Reorders = o.Reorders || m.From[0].Broker != m.To[0].Broker
 	o.Moves = append(o.Moves, o.rowOf(m))
 }
@@ -339,11 +420,11 @@ func (o *rollout) rowOf(m permit.Move) Move {
 
 // countRacks finds the existing partitions that end in too few racks. A reassignment in progress is not judged.
 func (o *rollout) countRacks(today, exported []usage.Topic) {
-	if !o.realCluster.knowsRacksOf(o.run.d.Brokers) {
+	if !o.realCluster.knowsRacksOf(o.run.d.withRemovedBrokers()) {
 		return
 	}
 	rackOf, open := map[int32]string{}, map[string]bool{}
-	for _, b := range o.run.d.Brokers {
+	for _, b := range o.run.d.withRemovedBrokers() {
 		rackOf[b.ID] = b.Rack
 	}
 	for _, b := range o.Brokers {
@@ -363,13 +444,16 @@ func (o *rollout) countRacks(today, exported []usage.Topic) {
 			if obstacle := o.realCluster.obstacleOf(p); !o.realCluster.lists(t.Name) || obstacle == permit.Reassigning {
 				continue
 			}
+			if !o.Balances && slices.Equal(ids, exported[i].Assignment[n]) {
+				continue
+			}
 			before, after := racks(ids), racks(exported[i].Assignment[n])
-			if after < max(before, min(len(ids), len(open))) {
+			if after < max(before, min(len(exported[i].Assignment[n]), len(open))) {
 				o.FewRacks = append(o.FewRacks, p)
 				o.LosesRacks = o.LosesRacks || after < before
 				o.ClosedRack = o.ClosedRack || lacksClosedRack(exported[i].Assignment[n])
 			}
-			if after > before {
+			if after > before && o.Balances {
 				o.Spread++
 			}
 		}
@@ -395,8 +479,8 @@ func (o *rollout) addLevels() {
 
 // forecast returns the fullest log directory for topics that stay where they are, and when the first is full.
 func (o *rollout) forecast(w *usage.Workload) (Level, calc.Millis) {
-	c := o.run.cluster
-	c.Balanced, c.Seeds = false, 1
+	c := o.run.cluster.Planned()
+	c.Brokers, c.Balanced, c.Seeds = o.run.d.withRemovedBrokers(), false, 1
 	e := usage.Evaluate(w, usage.NewPlacement(c, w.Topics))
 	fullest, _ := e.Fullest(usage.LogDir, usage.NoFailure) // the run has placed these topics
 	full, _ := e.FullAt()
@@ -406,10 +490,10 @@ func (o *rollout) forecast(w *usage.Workload) (Level, calc.Millis) {
 // IsLevel reports whether a result has the balanced placement, and every replica is there already.
 func IsLevel(r *Result) bool {
 	run := r.layout.runner
-	if !run.d.balanced || run.d.realCluster.today == nil || run.d.realCluster.down() != nil {
+	if !run.d.balanced || run.d.realCluster.today == nil || run.d.realCluster.down() != nil || run.d.reassignment.Kept != nil {
 		return false
 	}
-	for _, t := range run.unbalanced {
+	for _, t := range run.unplanned {
 		planned := run.topics[run.byName[t.Name]]
 		if t.Dirs == nil || !slices.EqualFunc(t.Assignment, planned.Assignment, slices.Equal) || !slices.EqualFunc(t.Dirs, planned.Dirs, slices.Equal) {
 			return false

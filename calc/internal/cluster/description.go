@@ -50,6 +50,7 @@ type Description struct {
 	other           usage.OtherData         // of a running cluster
 	order           usage.Order             // in which the topics are created; nil: as they are listed
 	realCluster     realCluster             // what the files prove about the real cluster
+	reassignment    reassignment            // what the settings change about its replicas
 	pinned          bool                    // the seed was specified, so it selects one placement
 	balanced        bool                    // placement=balanced
 	hasPlacement    bool                    // placement is set, to either value

@@ -159,6 +159,7 @@ func Merge(in Input, o Options) *Merged {
 	l.applyRealRacks()
 	l.addRoom()
 	l.editCounts()
+	l.reassignReplicas()
 	if o.Complete != nil && len(l.Brokers) > 0 && !l.incomplete {
 		for _, p := range o.Complete(l.Description) {
 			l.problems.put(p)

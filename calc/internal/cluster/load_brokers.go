@@ -450,28 +450,6 @@ func VolumeDirs(volumes int) []placement.DirSpec {
 	return dirs
 }
 
-// resize changes the number of brokers. New brokers are empty. Of a measured topic, only the replicas of the removed brokers move. Other topics
-// that lose a broker are placed anew.
-func (l *loader) resize(count int) {
-	d := l.Description
-	removed := map[int32]bool{}
-	for _, b := range d.Brokers[min(count, len(d.Brokers)):] {
-		removed[b.ID] = true
-	}
-	d.replaceReplicas(removed)
-	d.Brokers = BrokersOf(d).Resized(count).Brokers
-	var moved []string
-	for i := range d.Topics {
-		t := &d.Topics[i]
-		if slices.ContainsFunc(slices.Concat(t.Assignment...), func(id int32) bool { return removed[id] }) {
-			t.Replication, t.Assignment, t.Dirs, moved = t.mostReplicas(), nil, nil, append(moved, t.Name)
-		}
-	}
-	if moved != nil {
-		l.warn(inventory.Place{}, "with brokers=%d, the replicas of %s are placed as for new topics", count, TopicList(moved))
-	}
-}
-
 // assumeDisk lists a disk size that is the default of a chart.
 func (l *loader) assumeDisk() {
 	d := l.Description

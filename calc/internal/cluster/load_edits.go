@@ -93,7 +93,7 @@ func (l *loader) keepTodaysCounts() {
 		if t.unset.replication {
 			today.Replication = typed.Replication // the question has left out a default
 		}
-		if today == typed || typed.Partitions < today.Partitions || t.Skew.Kind == Weights {
+		if today == typed || typed.Partitions < today.Partitions || t.Skew.Kind == Weights && typed.Partitions > today.Partitions {
 			continue
 		}
 		l.typedCounts[t.Name] = typed
@@ -154,7 +154,7 @@ func (l *loader) editCounts() {
 		case count > len(l.Brokers):
 			reject("replication.factor", count, fmt.Sprintf("exceeds the number of brokers, %d", len(l.Brokers)), "lower it, or add brokers")
 		default:
-			t.setReplication(count, l.Brokers)
+			l.setReplication(t, count)
 			if planned.Replication > 0 {
 				l.assume(t.Name+":replication.factor", strconv.Itoa(count), "A reassignment adds or removes replicas, and moves no others.")
 			}
@@ -201,24 +201,6 @@ func (t *Topic) assignAdded(count int, brokers []placement.BrokerSpec) {
 		t.Assignment = append(t.Assignment, ids)
 		if t.Dirs != nil {
 			t.Dirs = append(t.Dirs, make([]string, replicas))
-		}
-	}
-}
-
-// setReplication drops the last replicas of each partition, or adds some on the brokers in turn.
-func (t *Topic) setReplication(count int, brokers []placement.BrokerSpec) {
-	t.Replication, t.unset.replication = count, false
-	next := 0
-	for n, ids := range t.Assignment {
-		ids = slices.Clone(ids[:min(count, len(ids))])
-		for ; len(ids) < count; next++ {
-			if id := brokers[next%len(brokers)].ID; !slices.Contains(ids, id) {
-				ids = append(ids, id)
-			}
-		}
-		t.Assignment[n] = ids
-		if t.Dirs != nil {
-			t.Dirs[n] = append(slices.Clip(t.Dirs[n]), make([]string, count)...)[:count]
 		}
 	}
 }

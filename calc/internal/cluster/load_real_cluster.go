@@ -60,7 +60,7 @@ func (l *loader) addRealCluster(settings []calc.Pair) {
 	}
 	l.addRealBrokers()
 	if len(l.Inventory.LogDirs) > 0 && !l.incomplete {
-		l.realCluster.today = &usage.Today{Uncounted: usage.OtherData{}}
+		l.realCluster.today = &usage.Today{Uncounted: usage.OtherData{}, Limit: l.realCluster.limit}
 		l.addAbsentBrokers()
 		l.addObstacles()
 	}
@@ -222,6 +222,11 @@ func (v *realCluster) hasLists() bool {
 func (v *realCluster) lists(topic string) bool {
 	t := v.topics[topic]
 	return t != nil && t.Partitions != nil && len(t.Replicas) > 0 && int64(len(t.Replicas)) == t.Partitions.N
+}
+
+// assigns reports whether Kafka has listed a broker among the replicas of a partition.
+func (v *realCluster) assigns(p placement.Partition, broker int32) bool {
+	return v.lists(p.Topic) && slices.Contains(v.topics[p.Topic].Replicas[p.Number], broker)
 }
 
 // recounts reports whether a table or a manifest gives a listed topic another partition count than Kafka's tools have shown.

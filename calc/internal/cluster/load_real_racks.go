@@ -16,7 +16,7 @@ func (l *loader) applyRealRacks() {
 		return
 	}
 	if l.realCluster.today != nil {
-		l.realCluster.today.RackLimit = l.realCluster.limit
+		l.realCluster.today.KnowsRacks = true
 	}
 	for i := range l.Brokers {
 		b := &l.Brokers[i]

@@ -1,49 +1,47 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/model/reassign"
+	"github.com/partsize/partsize/calc/internal/base/stable"
+	"github.com/partsize/partsize/calc/placement"
 )
 
-// replaceReplicas moves the measured replicas off some brokers, as after their loss. A replica stays if no other broker can take it, or has a
-// copy of it.
-func (d *Description) replaceReplicas(removed map[int32]bool) {
-	if len(removed) == 0 {
+// RemovedBrokers returns the IDs of the brokers that the settings remove, in ascending order. It is nil unless the input shows where
+// some replicas are.
+func RemovedBrokers(d *Description) (ids []int32) {
+	for _, b := range d.reassignment.removed {
+		ids = append(ids, b.ID)
+	}
+	slices.Sort(ids)
+	return ids
+}
+
+// withRemovedBrokers returns the brokers during a reassignment.
+func (d *Description) withRemovedBrokers() []placement.BrokerSpec {
+	return slices.Concat(d.Brokers, d.reassignment.removed)
+}
+
+// resize changes the number of brokers. New brokers are empty. Brokers that are down are removed first, and then those with the
+// highest IDs.
+func (l *loader) resize(count int) {
+	isAssigned := func(t Topic) bool {
+		return t.Assignment != nil || l.filed[t.Name].Assignment != nil || l.realCluster.lists(t.Name)
+	}
+	if count > len(l.Brokers) || !slices.ContainsFunc(l.Topics, isAssigned) {
+		l.Brokers = BrokersOf(l.Description).Resized(count).Brokers
 		return
 	}
-	var racks reassign.Racks
-	var lost []int32
-	for i, b := range d.Brokers {
-		if racks.Add(b.ID, b.Rack); removed[b.ID] {
-			lost = append(lost, int32(i))
+	down := func(b placement.BrokerSpec) int {
+		if b.Fenced || l.realCluster.isDown(b.ID) {
+			return 1
 		}
+		return 0
 	}
-	type partition struct {
-		*Topic
-		number int
-	}
-	var partitions []partition
-	index, planner := d.brokerIndex(), reassign.NewPlanner(&racks)
-	isUnknown := func(id int32) bool { _, known := index[id]; return !known }
-	for i := range d.Topics {
-		t := &d.Topics[i]
-		if t.Present == nil || t.Assignment == nil || slices.ContainsFunc(slices.Concat(t.Assignment...), isUnknown) {
-			continue
-		}
-		if t.Assignment = convert(t.Assignment, slices.Clone); t.Dirs != nil {
-			t.Dirs = convert(t.Dirs, slices.Clone)
-		}
-		for n, ids := range t.Assignment {
-			partitions = append(partitions, partition{t, n})
-			planner.Add(t.Name, convert(ids, func(id int32) int32 { return int32(index[id]) }))
-		}
-	}
-	for _, move := range planner.Replace(lost) {
-		p := partitions[move.Partition]
-		replica := slices.IndexFunc(p.Assignment[p.number], func(id int32) bool { return removed[id] })
-		if p.Assignment[p.number][replica] = d.Brokers[move.To].ID; p.Dirs != nil {
-			p.Dirs[p.number][replica] = ""
-		}
-	}
+	order := slices.Clone(l.Brokers)
+	stable.Sort(order, func(a, b placement.BrokerSpec) int { return cmp.Or(down(a)-down(b), cmp.Compare(a.ID, b.ID)) })
+	l.reassignment.removed, l.reassignment.RemovesBrokers = order[count:], true
+	removed := RemovedBrokers(l.Description)
+	l.Brokers = slices.DeleteFunc(slices.Clone(l.Brokers), func(b placement.BrokerSpec) bool { return slices.Contains(removed, b.ID) })
 }

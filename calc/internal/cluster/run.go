@@ -27,7 +27,7 @@ type runner struct {
 	grouped      bool            // throughputs and initial sizes are rounded by [usage.Group]
 	cluster      usage.Cluster   // before the internal topics are added
 	noBrokers    bool            // only the topics are simulated
-	unbalanced   []usage.Topic   // the initial topics before placement=balanced has placed them; nil without it
+	unplanned    []usage.Topic   // the initial topics before the planner has placed them; nil unless [Reassigns]
 	unstaggered  []usage.Profile // of the classes, before [runner.stagger]
 	unknownRates UnknownRates
 	highest      measured.PerDay // see [runner.highestThroughput]
@@ -111,6 +111,7 @@ func (r *runner) run() (*Result, error) {
 	if r.simulateAll(); r.stopped {
 		return nil, ErrStopped
 	}
+	r.reassign()
 	if r.followTransition(); r.stopped {
 		return nil, ErrStopped
 	}

@@ -16,6 +16,9 @@ import (
 func BrokersOf(d *Description) usage.Cluster {
 	c := usage.Cluster{Version: cmp.Or(d.Version, defaultVersion()), Brokers: d.Brokers, Seed: d.Seed, Balanced: d.balanced, Internal: d.addsInternal(), Other: d.other, Order: d.order}
 	c.Today, c.Divisible = d.realCluster.today, d.divided
+	if d.reassignment.Kept != nil {
+		c = c.WithToday(func(t *usage.Today) { t.Reassignment = d.reassignment.Reassignment })
+	}
 	if d.selectsPlacement() {
 		c.Seeds = 1
 	}
@@ -40,28 +43,45 @@ func Balance(d *Description, balanced bool) { d.balanced = balanced }
 // HasRacks reports whether the racks were specified, even as one.
 func HasRacks(d *Description) bool { return d.racked }
 
+// reassign places the added replicas and those of removed brokers, unless [runner.balance] does. Every level of a change then has
+// the same plan.
+func (r *runner) reassign() {
+	if Reassigns(r.d) && !r.d.balanced {
+		r.plan()
+		r.cluster = r.cluster.Planned()
+	}
+}
+
 // balance reassigns the initial topics for placement=balanced.
 func (r *runner) balance() {
-	if !r.d.balanced {
-		return
+	if r.d.balanced {
+		r.plan()
 	}
+}
+
+// plan gives the initial topics the places that the planner chooses.
+func (r *runner) plan() {
 	w := r.sizes()
 	initial := slices.DeleteFunc(slices.Clone(r.topics), func(t *Topic) bool { return t.internal() || t.born > 0 })
 	if w.Topics = w.Topics[:len(initial)]; len(initial) == 0 {
 		return
 	}
-	balanced := balancedTopics(usage.Evaluate(w, usage.NewPlacement(r.cluster, w.Topics)))
-	if balanced == nil {
+	planned := plannedTopics(w, r.cluster)
+	if planned == nil {
 		return // validation has already reported the error
 	}
-	r.unbalanced = w.Topics
-	for i, t := range balanced {
+	r.unplanned = w.Topics
+	for i, t := range planned {
 		initial[i].Assignment, initial[i].Dirs = t.Assignment, t.Dirs
 	}
 }
 
-// balancedTopics returns the topics of an evaluation in the balanced placement, or nil if they cannot be placed.
-func balancedTopics(e *usage.Evaluation) []usage.Topic {
+// plannedTopics returns the topics of a workload after the reassignment, or nil if they cannot be placed.
+func plannedTopics(w *usage.Workload, c usage.Cluster) []usage.Topic {
+	if !c.Balanced {
+		return usage.Reassigned(w, c)
+	}
+	e := usage.Evaluate(w, usage.NewPlacement(c, w.Topics))
 	brokers, dirs, err := e.BalancedAssignment()
 	if err != nil {
 		return nil
@@ -112,7 +132,9 @@ func fullness(peak, size calc.Bytes, sized bool) int64 {
 // EvaluationOf returns the simulated topics of a result on its initial brokers, for the same placements.
 func EvaluationOf(r *Result) *usage.Evaluation {
 	w, c := r.layout.runner.sizes(), r.layout.runner.cluster
-	copy(w.Topics, r.layout.unbalanced)
+	if c.Balanced {
+		copy(w.Topics, r.layout.unplanned)
+	}
 	w.Profiles = r.layout.unstaggered // a fix may try them on more brokers
 	return usage.Evaluate(w, usage.NewPlacement(c, w.Topics))
 }

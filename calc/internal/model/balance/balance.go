@@ -1,5 +1,5 @@
 // Package balance plans where replicas go so that the disks are equally full at their future peaks. One algorithm serves new
-// topics, added brokers or disks, and lost brokers:
+// topics, added replicas, added brokers or disks, and lost or removed brokers:
 //
 //  1. Each new or lost replica goes to the emptiest disk that may have it, the largest first.
 //  2. Partitions that are in too few racks get the others, as far as the disks stay within their limits.
@@ -24,6 +24,8 @@ type Cluster struct {
 	Topics  [][]Partition // their order decides between equal choices
 	// WithinBrokers keeps existing replicas on their brokers.
 	WithinBrokers bool
+	// OnlyMissing moves no existing replica unless it is lost.
+	OnlyMissing bool
 }
 
 // Broker is a broker with at least one disk.
@@ -39,6 +41,7 @@ type Disk struct {
 	Other  units.Bytes // data that cannot move
 	Room   units.Bytes // the limit for the sum of [Partition.Early]
 	Limit  units.Bytes // the most that it may hold at its peak after a move that adds a rack; with 0, it receives none
+	Usable units.Bytes // its usage limit; 0 if that is unknown
 	Closed bool        // it receives nothing
 	// Crowded is for a disk that is too full today. If its broker has an open disk that is not, it gets no existing replica, and a
 	// lost one only if [Partition.Now] exceeds Free on all those others.
@@ -46,17 +49,20 @@ type Disk struct {
 	Free    units.Bytes
 }
 
-// New stands for the disk of a replica that does not exist yet.
-const New = -1
+// These stand for the disk of a replica that does not exist yet. It always gets one.
+const (
+	New  = -1 // in a new partition
+	Copy = -2 // in an existing partition, whose preferred leader then stays if it can
+)
 
 // Partition has no more replicas than there are brokers.
 type Partition struct {
-	Disks []int32     // index in Cluster.Disks or [New] for each replica, the preferred leader first
+	Disks []int32     // index in Cluster.Disks, [New] or [Copy] for each replica, the preferred leader first
 	Peak  units.Bytes // of one replica
 	Early units.Bytes // its peak in the time during which no disk may fill up
 	Now   units.Bytes // what a copy of it has today
 	Rate  units.ByteRate
-	Stays bool // its replicas exist, and must not move
+	Stays bool // its existing replicas must not move
 }
 
 // Plan returns the disks of each partition of each topic, the preferred leader first.

@@ -18,6 +18,7 @@ type election struct {
 }
 
 // lead chooses the leader of each partition whose brokers change. The others keep theirs, so they need no reassignment.
+// So does one with a [Copy], unless its leader moves.
 func (p *planner) lead() {
 	n := len(p.brokers)
 	e := election{traffic: make([]units.ByteRate, n), led: make([]int, n), chosen: make([][]*partition, n), visited: make([]bool, n)}
@@ -25,7 +26,7 @@ func (p *planner) lead() {
 	for i := range p.topics {
 		t, changes := &p.topics[i], false
 		for k := range t.partitions {
-			if own := &t.partitions[k]; own.changesBrokers() {
+			if own := &t.partitions[k]; own.needsLeader() {
 				changes = true
 			} else if len(own.replicas) > 0 {
 				e.addTraffic(own.brokerOf(0), own.Rate)
@@ -42,8 +43,12 @@ func (p *planner) lead() {
 	}
 }
 
-func (p *partition) changesBrokers() bool {
-	return slices.ContainsFunc(p.replicas, func(r replica) bool { return r.home == nil || r.home.broker != r.disk.broker })
+func (p *partition) needsLeader() bool {
+	deciding := p.replicas
+	if p.copies {
+		deciding = deciding[:1]
+	}
+	return slices.ContainsFunc(deciding, func(r replica) bool { return r.home == nil || r.home.broker != r.disk.broker })
 }
 
 func (p *partition) brokerOf(replica int) int { return p.replicas[replica].disk.broker.index }
@@ -55,7 +60,7 @@ func (e *election) addTraffic(broker int, rate units.ByteRate) {
 func (e *election) hold(t *topic) {
 	var open []*partition
 	for i := range t.partitions {
-		if p := &t.partitions[i]; p.changesBrokers() {
+		if p := &t.partitions[i]; p.needsLeader() {
 			open = append(open, p)
 		} else if len(p.replicas) > 0 {
 			e.led[p.brokerOf(0)]++

@@ -16,7 +16,7 @@ const (
 	// A move must gain one part in gainParts of the average replica.
 	gainParts = 20
 	// A topic stays spread over the brokers, because its throughput may change, unless that costs one part in spreadParts of
-	// the fullest disk.
+	// the fullest disk. With a [Copy], or above the usage limit, it may cost only one in copyParts.
 	spreadParts = 5
 	// maxRounds limits how often each disk is tried again after the others have changed.
 	maxRounds = 6
@@ -43,7 +43,7 @@ func (p *planner) level() {
 	}
 	l.leastGain = replicas / units.Bytes(max(len(p.replicas), 1)) / gainParts
 	for i := range p.replicas {
-		if r := &p.replicas[i]; !r.stays && r.Peak > l.leastGain && (!p.repairs || r.disk != r.home) {
+		if r := &p.replicas[i]; (!r.stays || r.home == nil) && r.Peak > l.leastGain && (!p.repairs || r.disk != r.home) {
 			r.disk.movable = append(r.disk.movable, item{r.Peak, int32(i)})
 		}
 	}
@@ -69,6 +69,10 @@ func (p *planner) level() {
 func (l *leveller) gather() {
 	fullest := func() int64 { return l.ranking[len(l.ranking)-1].fill }
 	goal := fullest() - fullest()/spreadParts
+	hasCopy := slices.ContainsFunc(l.replicas, func(r replica) bool { return r.copies })
+	if d := l.ranking[len(l.ranking)-1]; hasCopy || d.usable > 0 && d.load > d.usable {
+		goal = fullest() - fullest()/copyParts
+	}
 	if l.average >= goal {
 		return
 	}
@@ -173,7 +177,7 @@ func (l *leveller) allows(r *replica, to *disk) bool {
 	from := r.disk
 	wasForced := from.room < 0 && (r.home == nil || r.isLost())
 	switch {
-	case r.home != nil && r.home != to && to.gave > 0, r.Early > to.room && !wasForced, r.avoids(to):
+	case r.isCopiedTo(to) && to.gave > 0, r.Early > to.room && !wasForced, r.avoids(to):
 		return false
 	case from.broker == to.broker:
 		return true

@@ -14,7 +14,7 @@ type planner struct {
 	disks    []disk
 	topics   []topic
 	replicas []replica
-	repairs  bool // some replica is lost
+	repairs  bool // some replica is lost, or see [Cluster.OnlyMissing]
 	within   bool // see [Cluster.WithinBrokers]
 
 	// These count only the disks that can receive replicas.
@@ -52,7 +52,7 @@ type disk struct {
 
 	free           units.Bytes // see [Disk.Free]
 	load, room     units.Bytes
-	limit          units.Bytes
+	limit, usable  units.Bytes
 	given          units.Bytes // the peaks of the replicas that it gave
 	fill           int64       // see [disk.fillWith]
 	replicas       int
@@ -73,6 +73,7 @@ type partition struct {
 	topic    *topic
 	replicas []replica
 	stays    bool
+	copies   bool // it has a [Copy]
 	roams    bool // it is not spread equally over all racks
 	leader   int  // index in replicas
 }
@@ -83,7 +84,7 @@ type replica struct {
 }
 
 func newPlanner(c Cluster) *planner {
-	p := &planner{topics: make([]topic, len(c.Topics)), within: c.WithinBrokers}
+	p := &planner{topics: make([]topic, len(c.Topics)), within: c.WithinBrokers, repairs: c.OnlyMissing}
 	p.addDisks(c)
 	count := 0
 	for _, partitions := range c.Topics {
@@ -113,7 +114,7 @@ func (p *planner) addDisks(c Cluster) {
 		d := disk{
 			index: int32(i), position: b.disks, broker: b, weight: max(1, intmath.MulDiv(given.Weight, fullWeight, largest)),
 			open: !given.Closed && !b.down, load: given.Other, room: given.Room, limit: given.Limit,
-			crowded: given.Crowded, free: given.Free,
+			crowded: given.Crowded, free: given.Free, usable: given.Usable,
 		}
 		d.fill = d.fillWith(0)
 		b.disks++
@@ -141,12 +142,13 @@ func (p *planner) addTopic(t *topic, partitions []Partition) {
 		own, start := &t.partitions[n], len(p.replicas)
 		for _, index := range partitions[n].Disks {
 			r := replica{partition: own}
-			if index != New {
+			if index >= 0 {
 				r.home = &p.disks[index]
 			}
 			p.replicas = append(p.replicas, r)
 		}
 		*own = partition{Partition: &partitions[n], topic: t, replicas: p.replicas[start:]}
+		own.copies = slices.Contains(own.Disks, Copy)
 		own.stays = own.Stays || p.isBeyondRepair(own)
 	}
 	t.replicas = p.replicas[first:]
@@ -200,13 +202,18 @@ func (r *replica) book(sign int) {
 		r.home.gave += sign
 		r.home.given += units.Bytes(sign) * r.Peak
 		d.received += sign
+	}
+	if r.isCopiedTo(d) {
 		d.free -= units.Bytes(sign) * r.Now
 	}
 }
 
+// isCopiedTo reports whether a disk would receive existing records with the replica.
+func (r *replica) isCopiedTo(d *disk) bool { return r.home != d && (r.home != nil || r.copies) }
+
 // avoids reports whether a replica must not be copied to a disk, because that is crowded and its broker has a better one.
 func (r *replica) avoids(d *disk) bool {
-	if !d.crowded || r.home == nil || r.home == d {
+	if !d.crowded || !r.isCopiedTo(d) {
 		return false
 	}
 	mustMove := r.disk == nil

@@ -88,9 +88,9 @@ func isOn(broker int32, replicas []Replica) bool {
 // Check returns what forbids a move beside those that were added. The partition's [Facts] must permit it too.
 func (l *Ledger) Check(m Move) Obstacle {
 	switch {
-	case slices.ContainsFunc(m.To, l.isLost), len(m.To) != len(m.From), repeatsBroker(m.To):
+	case slices.ContainsFunc(m.To, l.isLost), len(m.To) < len(m.From), repeatsBroker(m.To):
 		return NoBroker
-	case l.sharedRacks(m.To) > l.sharedRacks(m.From) && !(l.Repairs && slices.ContainsFunc(m.From, l.isLost)):
+	case l.losesRack(m) && !(l.Repairs && slices.ContainsFunc(m.From, l.isLost)):
 		return LosesRack
 	}
 	for _, r := range m.Copies() {
@@ -148,6 +148,24 @@ func repeatsBroker(replicas []Replica) bool {
 		}
 	}
 	return false
+}
+
+// losesRack reports whether a move leaves a partition less spread over the racks. An added replica may have to share one.
+func (l *Ledger) losesRack(m Move) bool {
+	if len(m.To) > len(m.From) {
+		return l.countRacks(m.To) < l.countRacks(m.From)
+	}
+	return l.sharedRacks(m.To) > l.sharedRacks(m.From)
+}
+
+// countRacks returns the number of replicas that are not known to share a rack with an earlier one.
+func (l *Ledger) countRacks(replicas []Replica) (racks int) {
+	for i := range replicas {
+		if l.sharedRacks(replicas[:i+1]) == l.sharedRacks(replicas[:i]) {
+			racks++
+		}
+	}
+	return racks
 }
 
 // sharedRacks returns the number of pairs of replicas that are known to be in one rack.

@@ -27,22 +27,20 @@ func (e *Evaluation) BalancedAssignment() (brokers [][]int32, dirs [][]string, e
 // unknown stay there.
 func (e *Evaluation) balance(kafka *layout) *layout {
 	isAssigned := func(t Topic) bool { return t.Assignment != nil }
-	b := balancing{Evaluation: e, kafka: kafka}
+	b := e.newBalancing(kafka)
 	if slices.ContainsFunc(e.Topics, isAssigned) {
 		b.today = *cmp.Or(e.Today, &Today{})
 		b.safeIntervals = e.intervalsBeforeFull(kafka)
 	}
-	if e.overflows {
-		b.shift = 24
-	}
 	c, order := b.disks(), b.canonicalOrder()
 	c.Topics = b.partitionsIn(order)
+	c.OnlyMissing = b.today.RemovesBrokers && b.today.Down != nil // as in any repair
 	dirsOf := slices.Clone(kafka.dirsOf)
 	for i, planned := range balance.Plan(c) {
 		copy(dirsOf[e.firstPartition[order[i]]:], planned)
 	}
 	l := e.newLayout(kafka.seed, dirsOf)
-	isOptional := !slices.ContainsFunc(e.Topics, func(t Topic) bool { return !isAssigned(t) })
+	isOptional := !slices.ContainsFunc(e.Topics, func(t Topic) bool { return len(t.Assignment) < len(t.Profiles) })
 	for i, broker := range c.Brokers {
 		if broker.Down { // it cannot replace another lost broker either
 			l.repairs.once.Do(func() { l.repairs.prepare(e.Placement, l) })
@@ -53,6 +51,10 @@ func (e *Evaluation) balance(kafka *layout) *layout {
 	if isOptional && e.scaledPeak(l) > e.scaledPeak(kafka) && !b.addsRacks(l) { // the planner adds up peaks, which need not coincide
 		l = e.newLayout(kafka.seed, kafka.dirsOf) // other evaluations share kafka and its repairs
 	}
+	if len(e.Dirs) > len(e.Brokers) {
+		loads := e.loadsOf(l)
+		l.repairs.storeBySize = func(moves []move) [][]int32 { return e.storeBySize(loads, moves) }
+	}
 	if e.repairsBySize() {
 		l.improveRepair = func(lost []int32, byCount []move) []move { return b.improveRepair(l, lost, byCount) }
 	}
@@ -62,10 +64,24 @@ func (e *Evaluation) balance(kafka *layout) *layout {
 // balancing prepares the input of the planner.
 type balancing struct {
 	*Evaluation
-	kafka         *layout
+	kafka         *layout // nil if the replicas start where their topics have them
 	today         Today
 	safeIntervals int // in which no log directory may fill up
 	shift         int // bits by which sizes are reduced, so that their sum fits
+
+	brokerIndex map[int32]int // by ID
+	unlocated   []int         // by broker, the replicas so far whose log directory is unknown
+}
+
+func (e *Evaluation) newBalancing(kafka *layout) *balancing {
+	b := &balancing{Evaluation: e, kafka: kafka, brokerIndex: make(map[int32]int, len(e.Brokers)), unlocated: make([]int, len(e.Brokers))}
+	for i, broker := range e.Brokers {
+		b.brokerIndex[broker.ID] = i
+	}
+	if e.overflows {
+		b.shift = 24
+	}
+	return b
 }
 
 // disks returns the cluster without its topics.
@@ -88,6 +104,7 @@ func (b *balancing) disks() balance.Cluster {
 			Closed: slices.Contains(broker.Cordoned, dir.Path) || slices.Contains(b.today.Closed, broker.ID),
 		}
 		d.Crowded, d.Free = b.today.Crowded[id], b.today.Free[id]>>b.shift
+		d.Usable = units.Bytes(intmath.MulDiv(int64(dir.Size), b.today.Limit, 100*100)) >> b.shift
 		if dir.Size > 0 && b.safeIntervals > 0 {
 			d.Room = max(dir.Size-1-other, 0) >> b.shift
 		}
@@ -137,8 +154,8 @@ func (b *balancing) partitionsIn(order []int) (topics [][]balance.Partition) {
 			if high := b.Profiles[profile].High; len(high) > 0 {
 				p.Now = high[0] >> b.shift
 			}
-			if t.Assignment != nil {
-				p.Disks = b.kafka.dirsOf[b.firstPartition[i]+n]
+			if n < len(t.Assignment) {
+				p.Disks = b.disksToday(i, n)
 				p.Stays = staying[placement.Partition{Topic: t.Name, Number: int32(n)}]
 			}
 			partitions[n] = p

@@ -11,7 +11,7 @@ import (
 // unknown size may hold what the fullest holds without them.
 func (b *balancing) rackLimits() []units.Bytes {
 	limits := make([]units.Bytes, len(b.Dirs))
-	if b.today.RackLimit == 0 {
+	if !b.today.KnowsRacks {
 		return limits
 	}
 	var fullest units.Bytes
@@ -20,7 +20,7 @@ func (b *balancing) rackLimits() []units.Bytes {
 	}
 	for i, dir := range b.Dirs {
 		if limits[i] = fullest; dir.Size > 0 {
-			limits[i] = units.Bytes(intmath.MulDiv(int64(dir.Size), b.today.RackLimit, 100*100))
+			limits[i] = units.Bytes(intmath.MulDiv(int64(dir.Size), b.today.Limit, 100*100))
 		}
 	}
 	return limits
@@ -39,5 +39,5 @@ func (b *balancing) addsRacks(l *layout) bool {
 		}
 		return n
 	}
-	return b.today.RackLimit > 0 && count(l) > count(b.kafka)
+	return b.today.KnowsRacks && count(l) > count(b.kafka)
 }

@@ -62,7 +62,7 @@ func (c *contest) loseEach(failure Failure, i, n int) {
 // number of logs, but counts those of its internal topics too; see [repair.store].
 func (e *Evaluation) SplitsUnevenly(dir Fullest, failure Failure) bool {
 	dirs := e.FewestDirs()
-	if dirs < 2 || dir.Received < 2 || e.internal == 0 {
+	if dirs < 2 || dir.Received < 2 || e.internal == 0 || e.Balanced && failure != GeneratedPlan {
 		return false
 	}
 	broker, err := e.Fullest(Broker, failure)

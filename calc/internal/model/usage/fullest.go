@@ -44,6 +44,7 @@ func Evaluate(w *Workload, p *Placement) *Evaluation {
 			e.profileOf = append(e.profileOf, int32(profile))
 		}
 	}
+	e.reassign()
 	return e
 }
 

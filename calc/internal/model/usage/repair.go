@@ -26,6 +26,9 @@ type repairPlanner struct {
 	once    sync.Once
 	planner *reassign.Planner
 	created []int32 // the partitions in order of creation
+
+	// storeBySize is nil if the brokers choose the log directories of the replaced replicas.
+	storeBySize func([]move) [][]int32
 }
 
 // move is a new replica, and the index of the broker that receives it.
@@ -79,7 +82,15 @@ func (r *repair) replace(lost []int32) []move {
 
 // deliveries returns what each log directory or broker receives when only the replicas of lost brokers move.
 func (r *repair) deliveries(id reassignment, lost []int32) []delivery {
-	return r.placed.deliveries(id, func() [][]int32 { return r.byUnit(id.scope, r.store(r.replace(lost))) })
+	return r.placed.deliveries(id, func() [][]int32 { return r.byUnit(id.scope, r.storeReplaced(r.replace(lost))) })
+}
+
+// storeReplaced is [repair.store] for the replicas of lost brokers.
+func (r *repair) storeReplaced(moves []move) [][]int32 {
+	if bySize := r.placed.repairs.storeBySize; bySize != nil {
+		return bySize(moves)
+	}
+	return r.store(moves)
 }
 
 // store returns the partitions that each log directory receives, without the internal topics. A broker takes the log

@@ -1,6 +1,7 @@
 package usage
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -26,6 +27,7 @@ func (b *balancing) improveRepair(l *layout, lost []int32, byCount []move) []mov
 	}
 	after := balancing{Evaluation: b.Evaluation, kafka: l, today: b.today, shift: b.shift}
 	after.today.WithinBrokers, after.today.Staying, after.today.Crowded = false, nil, nil
+	after.today.Reassignment = Reassignment{} // it has ended
 	c, order := after.disks(), after.canonicalOrder()
 	c.Topics = after.partitionsIn(order)
 	for _, broker := range lost {
@@ -52,9 +54,38 @@ func (b *balancing) improveRepair(l *layout, lost []int32, byCount []move) []mov
 	return byCount
 }
 
+// storeBySize is [repair.store] for a reassignment that names the log directories. Each replica gets the emptiest one of its broker,
+// the largest replica first. loads is the result of [Evaluation.loadsOf].
+func (e *Evaluation) storeBySize(loads []units.Bytes, moves []move) [][]int32 {
+	moves = slices.DeleteFunc(slices.Clone(moves), func(m move) bool { return int(m.partition) >= e.partitions })
+	received, loads := make([][]int32, len(e.Dirs)), slices.Clone(loads)
+	slices.SortStableFunc(moves, func(a, b move) int { return cmp.Compare(e.peakOf(b.partition), e.peakOf(a.partition)) })
+	candidates := e.candidates()
+	for _, m := range moves {
+		with := func(dir int) units.Bytes { return intmath.Add(loads[dir], e.peakOf(m.partition)) }
+		dir := slices.MinFunc(candidates[m.to], func(a, b int) int {
+			return cmp.Compare(e.scale(a, with(a), e.disk), e.scale(b, with(b), e.disk))
+		})
+		loads[dir], received[dir] = with(dir), append(received[dir], m.partition)
+	}
+	for _, partitions := range received {
+		slices.Sort(partitions)
+	}
+	return received
+}
+
+// loadsOf returns the summed peaks and the other data in each log directory.
+func (e *Evaluation) loadsOf(l *layout) []units.Bytes {
+	loads := make([]units.Bytes, len(e.Dirs))
+	for dir, partitions := range l.partitionsOf {
+		loads[dir] = intmath.Add(e.bound(partitions), e.Dirs[dir].Other)
+	}
+	return loads
+}
+
 // fullestAfter returns the summed peaks in the fullest log directory after some moves, scaled like [Fullest.Scaled].
 func (e *Evaluation) fullestAfter(l *layout, moves []move) (most units.Bytes) {
-	for dir, received := range e.newRepair(l).store(moves) {
+	for dir, received := range e.newRepair(l).storeReplaced(moves) {
 		sum := intmath.Add(intmath.Add(e.bound(l.partitionsOf[dir]), e.bound(received)), e.Dirs[dir].Other)
 		most = max(most, e.scale(dir, sum, e.disk))
 	}

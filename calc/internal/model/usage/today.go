@@ -5,8 +5,10 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// Today is the state of a running cluster that limits a reassignment. It does not affect Kafka's own placement.
+// Today is the state of a running cluster that limits a reassignment. It does not affect where Kafka places new replicas.
 type Today struct {
+	Reassignment
+
 	Down      []int32               // IDs of the brokers whose replicas are lost
 	Closed    []int32               // IDs of running brokers that cannot receive replicas
 	Staying   []placement.Partition // partitions that must not move
@@ -14,9 +16,10 @@ type Today struct {
 	// Crowded has the log directories that are above the usage limit. Free has the bytes that each one of known size can receive.
 	Crowded map[DirID]bool
 	Free    map[DirID]units.Bytes
-	// RackLimit is the usage up to which balancing restores the spread over the racks, in hundredths of a percent. It is 0 if
-	// the racks are only assumed.
-	RackLimit int64
+	// Limit is max.disk.usage, in hundredths of a percent.
+	Limit int64
+	// KnowsRacks makes balancing restore the spread over the racks, up to Limit.
+	KnowsRacks bool
 	// WithinBrokers allows only moves between the log directories of a broker.
 	WithinBrokers bool
 }
