@@ -11,11 +11,11 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/solver"
 )
 
-// needsToday reports whether a question replaces the disks on which disk.growth was observed. It is then a change of them.
+// needsToday reports whether a question replaces the disks or the settings with which disk.growth was observed. It is then a change of them.
 func (q Size) needsToday(s *Scenario) bool {
-	isHardware := q.For == solver.Disk || q.For == solver.Brokers
+	replaces := q.For == solver.Retention || q.For == solver.Throughput || q.For == solver.SizeLimit || s.in.Given(string(q.For)) != nil
 	isMeasured := s.in.HasMeasuredSizes() || s.in.DiskUsed() != ""
-	return isHardware && isMeasured && s.in.Goals.Growth > 0 && s.in.Given(string(q.For)) != nil && !s.in.IsCompared() && s.in.Document == nil && s.link == nil
+	return replaces && isMeasured && s.in.Goals.Growth > 0 && !s.in.IsCompared() && s.in.Document == nil && s.link == nil
 }
 
 // solveChange answers a [Size] with a Baseline, as it does for a plan with both sides.

@@ -26,7 +26,7 @@ func (l *loader) scaleThroughputs() {
 		if !isOwn {
 			factor = l.Edits.Factors[""]
 		}
-		t.isBusier = factor.Num > factor.Den
+		t.factor = factor
 		if factor.Num == factor.Den || t.isNew || t.isStray() || !l.isWritten(t) {
 			continue
 		}

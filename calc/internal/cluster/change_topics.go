@@ -106,7 +106,7 @@ func (u *UnknownRates) holdSteady() {
 	hasLoad := u.Others && !u.d.hasTrialRates
 	var open []*Topic
 	for _, t := range u.Open {
-		if hasLoad && KeepsSizeIfSteady(u.d, t) && t.size.Low == 0 && !t.isBusier {
+		if hasLoad && KeepsSizeIfSteady(u.d, t) && t.size.Low == 0 && !t.factor.raises() {
 			u.Small = append(u.Small, t)
 		} else {
 			open = append(open, t)

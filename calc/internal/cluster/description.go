@@ -147,7 +147,7 @@ type Topic struct {
 	stored       []usage.Stored      // after a change, today's data of each partition; it takes the place of Present
 	isSteady     bool                // stored is the steady state of its own settings
 	keepsLocal   bool                // see [usage.StandIn.KeepsLocalRetention]
-	isBusier     bool                // a comparison multiplies its throughput by more than 1, even if that is unknown
+	factor       Factor              // by which a comparison multiplies its throughput, even if that is unknown
 	rescaled     bool                // a comparison has derived its throughput from today's
 	isNew        bool                // the user's settings add it to existing topics
 	observed     *estimate.Topic     // what a snapshot shows; nil without one

@@ -56,16 +56,16 @@ func (d Disks) with(estimate func() *usage.Evaluation, settings ...string) *Retr
 	return d.Again(d.typed("", pairsOf(settings)))
 }
 
-// worstOf returns the worst case of a retry, which may be nil. found is false if it has no disks.
+// worstOf returns the worst case of a retry, which may be nil, with disk.growth. found is false if it has no disks.
 func (d Disks) worstOf(r *Retry) (worst usage.Case, found bool) {
 	switch {
 	case r == nil:
 		return worst, false
 	case r.Placed == nil:
-		return r.Worst, r.Worst.Size > 0
+		return d.growth.raise(r.Worst, r.Description), r.Worst.Size > 0
 	}
 	r.Placed.Alive = d.Alive
-	worst, err := r.Placed.Worst(usage.LogDir, d.Goals.OfDisks().Survive)
+	worst, err := r.Placed.WorstWith(d.growth.with(r.Description, r.Placed.Cluster), d.Goals.OfDisks().Survive)
 	return worst, err == nil && r.Placed.Disk() > 0
 }
 

@@ -52,18 +52,19 @@ func OfCluster(s *scenario.Scenario, input *scenario.Cluster, r *cluster.Result)
 	for i, used := range cluster.MeasuredByDir(r) {
 		c.fullNow = c.fullNow || measured.IsFull(used, r.Dirs[i].Size)
 	}
-	if !cluster.StaysAsPlaced(r) {
+	if cluster.StaysAsPlaced(r) {
+		c.placed = cluster.EvaluationOf(r)
+	} else {
 		c.Goals.Survive = ""
-		return c
 	}
-	c.placed = cluster.EvaluationOf(r)
-	if s.Goals.OfDisks().Survive != usage.NoFailure {
+	if c.Goals.OfDisks().Survive != usage.NoFailure {
 		if worst, err := c.placed.Worst(usage.LogDir, s.Goals.OfDisks().Survive); err == nil && worst.Failure != usage.NoFailure {
 			c.Worst = worst
 		} else {
 			c.Worst.Moved = worst.Moved
 		}
 	}
+	c.growth = c.observeGrowth()
 	return c
 }
 
@@ -74,7 +75,7 @@ func (c *Cluster) Fails() bool {
 
 // ExceedsLimit reports whether the replicas, as they are placed, take a disk above the maximum usage.
 func (c *Cluster) ExceedsLimit() bool {
-	return c.placed != nil && c.limit().Status(c.Worst.Peak, c.Worst.Size) != brief.OK
+	return c.placed != nil && (c.limit().Status(c.Worst.Peak, c.Worst.Size) != brief.OK || c.growth.exceedsLimit())
 }
 
 // Draft returns the verdict, its cause and the fixes.
@@ -128,8 +129,8 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	var fixes diskFixes
 	held, keyless := cluster.Keyless(c.input.Description, cluster.WorkloadOf(r))
-	needsFix := unknown.Open == nil && !answered && (c.Fails() || c.limit().Status(c.Worst.Peak, c.Worst.Size) != brief.OK)
-	if needsFix && c.Baseline != nil && c.fromToday().WaitingIsEnough() { // that is worth neither a purchase nor a deletion
+	needsFix := unknown.Open == nil && !answered && (c.Fails() || c.growth.exceedsLimit() || c.limit().Status(c.Worst.Peak, c.Worst.Size) != brief.OK)
+	if needsFix && c.Baseline != nil && c.fromToday().WaitingIsEnough() && c.settlesWithRoom() { // that is worth neither a purchase nor a deletion
 		needsFix = false
 		if !c.AnswerOnly {
 			fixes.ofChange, _ = c.changeSearch().fixes()
@@ -144,14 +145,14 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	c.addEndless(&d, &own, &fixes)
 	c.addRelief(&d)
-	c.addObservedGrowth(&d)
 	isExportable := c.Baseline == nil || !isResized(c.Baseline.Cluster, c.Cluster)
 	if c.Cluster.Balanced && isExportable && !c.Fails() && !isLevel && cluster.NamesBrokers(c.input.Description) {
 		own.Next = append(own.Next, c.exportStep())
 	}
 	if held == nil && keyless == nil { // unique keys are only a bound, which is worth neither a purchase nor a deletion
-		own.Fixes = fixes.inOrder()
+		own.Fixes = c.growth.dated(fixes.inOrder())
 	}
+	c.addObservedGrowth(&d, own.Fixes != nil)
 	d.Add(own)
 	c.addNewReplicas(&d)
 	if c.AnswerOnly {

@@ -31,6 +31,8 @@ type Disks struct {
 	// SameBrokers leaves out the fix with more brokers.
 	SameBrokers bool
 
+	growth *observedGrowth // every fix leaves room for it
+
 	remote  Storage // without the disks
 	limited bool    // the topics count at their size limits, so nothing is predicted
 	jbod    bool    // some broker has several log directories, also after steps

@@ -35,7 +35,7 @@ func (d Disks) Hardware(e *usage.Evaluation) []brief.Fix {
 
 // hardware is [Disks.Hardware] with the disk of a whole broker.
 func (d Disks) hardware(e *usage.Evaluation) []brief.Fix {
-	worst, err := e.Worst(usage.LogDir, d.Goals.OfDisks().Survive)
+	worst, err := e.WorstWith(d.growth.with(nil, e.Cluster), d.Goals.OfDisks().Survive)
 	if err != nil {
 		return nil
 	}
@@ -153,7 +153,9 @@ func (d Disks) moreBalancedBrokers(e *usage.Evaluation) []brief.Fix {
 		return nil
 	}
 	racks := max(len(e.Racks()), 1)
-	least := max(e.EvenBrokers(d.limit().Of(e.Disk())), len(e.Brokers)+1)
+	room, growth := d.limit().Of(e.Disk()), d.growth.with(nil, e.Cluster)
+	forGrowth := min(intmath.MulDiv(int64(growth.After(growth.Time)), int64(e.DirCount()), int64(max(room, 1))), usage.MaxDirs)
+	least := max(e.EvenBrokers(room)+int(forGrowth), len(e.Brokers)+1)
 	least = (least + racks - 1) / racks * racks
 	for count := least; count <= min(least+racks, usage.ReasonableBrokers(len(e.Brokers))); count += racks {
 		settings := []string{"brokers=" + strconv.Itoa(count), balancedSetting}

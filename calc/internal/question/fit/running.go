@@ -1,14 +1,10 @@
 package fit
 
 import (
-	"fmt"
 	"slices"
-
-	"github.com/partsize/partsize/calc/internal/base/intmath"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -33,135 +29,6 @@ func (c *Cluster) addRelief(d *brief.Draft) {
 	if drop.To.IsBelow(drop.From) && drop.Shows(d.Words()) {
 		d.Add(brief.Entry{Rank: brief.Risk, Holds: brief.Finding{Fact: drop}})
 	}
-}
-
-// observedFill returns when disk.growth fills the first of the measured disks, or Never. decides reports that this is before the simulation fills
-// one, and within the time to plan for.
-func (c *Cluster) observedFill() (at calc.Millis, decides bool) {
-	at = calc.Never
-	delta := cluster.DeltaOf(c.input.Description)
-	if c.Goals.Growth == 0 || delta == nil && cluster.Sizes(c.input.Description) == nil {
-		return at, false
-	}
-	simulated := calc.Never
-	var explained calc.Bytes
-	if delta != nil {
-		explained = delta.RiseWithoutChange()
-	}
-	for i, used := range cluster.MeasuredByDir(c.result) {
-		dir := &c.result.Dirs[i]
-		if dir.Size == 0 {
-			continue
-		}
-		simulated = min(simulated, dir.Crosses[len(cluster.Levels)-1])
-		if delta == nil {
-			at = min(at, timeToGrow(dir.Size-used, c.Goals.Growth))
-		} else {
-			at = min(at, c.fillAfterChange(dir, explained))
-		}
-	}
-	return at, at < simulated && at <= GrowthTime(c.input.Description, c.result.Horizon)
-}
-
-// GrowthTime returns the time for which disk.growth must fit.
-func GrowthTime(d *cluster.Description, simulated calc.Millis) calc.Millis {
-	if cluster.HorizonChosen(d) {
-		return simulated
-	}
-	return max(simulated, cluster.PlannedTime)
-}
-
-// GrowthPerDir returns what disk.growth adds daily to each log directory after a change. The new ones share what today's gain, unless they
-// stay empty.
-func GrowthPerDir(daily calc.Bytes, d *cluster.Description, disks usage.Cluster) calc.Bytes {
-	today := max(cluster.DeltaOf(d).Start.Dirs, 1)
-	isAssigned := func(t cluster.Topic) bool { return t.Assignment != nil }
-	if disks.DirCount() > today && !disks.Balanced && slices.ContainsFunc(d.Topics, isAssigned) {
-		return daily
-	}
-	return calc.Bytes(intmath.MulDivUp(int64(daily), int64(today), int64(max(disks.DirCount(), 1))))
-}
-
-// diskForGrowth returns the disk that holds a change, and disk.growth for the time to plan for.
-func (c *Cluster) diskForGrowth() []brief.Fix {
-	if c.AnswerOnly || c.placed == nil || c.result.Growing != nil {
-		return nil
-	}
-	until := GrowthTime(c.input.Description, c.result.Horizon)
-	peak := intmath.Add(c.Worst.Peak, measured.PerDay(GrowthPerDir(c.Goals.Growth, c.input.Description, c.Cluster)).In(until))
-	fixes := c.largerDisk(c.placed, usage.Case{Fullest: usage.Fullest{Peak: peak}})
-	for i, fix := range fixes {
-		fix.Settings = written(c.typed("", pairsOf(fix.Settings)))
-		fix.Effect = fmt.Sprintf("stays below %s at that growth", c.limit())
-		fixes[i] = fix.OnlyUntil(until)
-	}
-	return fixes
-}
-
-func timeToGrow(free, daily calc.Bytes) calc.Millis {
-	return calc.Millis(intmath.MulDiv(int64(max(free, 0)), int64(calc.Day), int64(max(daily, 1))))
-}
-
-// fillAfterChange returns when a log directory is full if disk.growth comes on top of a change.
-// explained is the part of that growth which the simulation has already.
-func (c *Cluster) fillAfterChange(dir *cluster.Dir, explained calc.Bytes) calc.Millis {
-	daily := GrowthPerDir(c.Goals.Growth, c.input.Description, c.Cluster)
-	at := calc.Never
-	for i, level := range dir.High {
-		start := calc.Millis(i) * c.result.Span
-		at = max(timeToGrow(intmath.Add(dir.Size-level, explained), daily), start)
-		if at < start+c.result.Span {
-			break
-		}
-	}
-	return at
-}
-
-// FillsAsObserved reports whether disk.growth fills a disk that the simulation does not fill as soon.
-func (c *Cluster) FillsAsObserved() bool {
-	_, decides := c.observedFill()
-	return decides
-}
-
-// AddGrowthToSolution says when disk.growth fills the disks of a solved change, or that the solution includes it.
-func (c *Cluster) AddGrowthToSolution(d *brief.Draft, isIncluded bool) {
-	at, decides := c.observedFill()
-	d.UsesGrowth = at != calc.Never
-	if decides {
-		full := brief.FillsUp{Disk: c.Fullest(), FullAt: brief.FullAt{At: at}}
-		d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Fails, Clause: d.Words().Say("at the observed growth, %s", full)})
-	} else if d.UsesGrowth && isIncluded {
-		until := GrowthTime(c.input.Description, c.result.Horizon)
-		d.Add(brief.Entry{Rank: brief.Risk, Clause: d.Words().Say("that includes %s of the observed growth", until)})
-	}
-}
-
-// addObservedGrowth says when disk.growth fills a disk.
-func (c *Cluster) addObservedGrowth(d *brief.Draft) {
-	at, decides := c.observedFill()
-	d.UsesGrowth = at != calc.Never
-	if !d.UsesGrowth {
-		return
-	}
-	full := brief.FillsUp{Disk: c.Fullest(), FullAt: brief.FullAt{At: at}}
-	fact := d.Words().Say("at the observed growth, %s", full)
-	if !decides {
-		d.Add(brief.Entry{Rank: brief.Risk, Says: fact})
-		return
-	}
-	// The simulation does not explain that growth, so its peaks and fixes do not hold.
-	verdict := brief.Finding{Verdict: brief.Fit{Status: brief.Fails}, Fact: fact}
-	if c.IsCompared() { // its levels still show what the change itself does
-		cause := d.Words().Say("the levels leave out the growth of %s per day", c.Goals.Growth)
-		d.Add(brief.Entry{
-			Rank: brief.Failure, Status: brief.Fails, Headline: brief.Finding{Fact: fact}, Causes: []brief.Part{cause},
-			Fixes: c.diskForGrowth(), Refutes: brief.ItsCause | brief.ItsFixes,
-		})
-		return
-	}
-	_, today := cluster.FullestToday(c.result)
-	bar := brief.Bar{Label: c.Fullest().Label(), Used: today.Used, Peak: today.Size, Size: today.Size, Note: full.FullAt.Phrase(d.Words()).String()}
-	d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Fails, Headline: verdict, Bars: []brief.Bar{bar}, Refutes: brief.ItsCause | brief.ItsFixes | brief.ItsFigures})
 }
 
 func levelOf(l cluster.Level) brief.Level { return brief.Level{Bytes: l.Used, Size: l.Size} }

@@ -76,7 +76,7 @@ func (s *Search) timeLimits(room calc.Bytes) (limits []calc.Pair) {
 		return outcome.TimeFor(retained(room), scenario.MeanBytes(calc.Day), calc.Day)
 	}
 	longest, shortest := onAverage(room), onAverage(room/4*3)
-	busiest, over := shortest, longest
+	busiest, over := calc.Millis(0), longest
 	for over-busiest > calc.Minute {
 		if middle := busiest + (over-busiest)/2; scenario.MostBytes(middle) > retained(room) {
 			over = middle
@@ -84,14 +84,25 @@ func (s *Search) timeLimits(room calc.Bytes) (limits []calc.Pair) {
 			busiest = middle
 		}
 	}
-	return slices.Compact([]calc.Pair{s.timeLimit(longest), s.timeLimit(busiest), s.timeLimit(shortest)})
+	times := []calc.Millis{longest, busiest, shortest}
+	if hopeful := busiest + busiest/40; hopeful >= wholeDaysFrom { // the margins of this estimate must not cost a whole day
+		times = append(times, hopeful)
+	}
+	slices.Sort(times)
+	for _, ms := range slices.Backward(times) {
+		limits = append(limits, s.timeLimit(ms))
+	}
+	return slices.Compact(limits)
 }
+
+// wholeDaysFrom is the shortest retention time that a fix rounds to days.
+const wholeDaysFrom = 4 * calc.Day
 
 // timeLimit returns the retention time, in whole hours or days, with which a replica keeps the writes of at most some time.
 func (s *Search) timeLimit(ms calc.Millis) calc.Pair {
 	ms -= limit.Window(s.Log, s.Simulated.Scenario.Broker().RetentionCheckInterval)
 	unit := calc.Hour
-	if ms >= 4*calc.Day {
+	if ms >= wholeDaysFrom {
 		unit = calc.Day
 	}
 	ms -= ms % unit

@@ -6,32 +6,59 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
-	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
-// judgeFromToday gives an attempt the workload that a comparison is judged by. If that is the settled one, the disk must still hold
-// today's data, and atLeast is the usage that the attempt counts as for that reason.
-func (s *solver) judgeFromToday(a *attempt) (atLeast calc.Bytes, err error) {
+// judgeFromToday gives an attempt the workload that a comparison is judged by. A disk to buy must also hold today's data.
+func (s *solver) judgeFromToday(a *attempt) error {
 	settled := a.workload.afterToday
 	if settled == nil {
-		return 0, nil
+		return nil
 	}
-	e := s.evaluate(a)
-	_, way, err := e.Transition(cluster.DeltaOf(a.topics).Start, usage.Goals{Survive: failures[s.survive]})
+	_, way, err := s.evaluate(a).Transition(cluster.DeltaOf(a.topics).Start, usage.Goals{Survive: failures[s.survive]})
 	if err != nil {
-		return 0, placementProblem(err)
+		return placementProblem(err)
 	}
-	if way.IsJudged {
-		a.overshoots = way.Overshoots()
-		return 0, nil
+	if way.IsJudged || s.target == Disk && way.Highest.Scaled > way.Settled.Scaled {
+		a.overshoots, a.way = way.Overshoots(), way
+	} else {
+		a.workload, a.evaluation = settled, nil
 	}
-	a.workload, a.evaluation = settled, nil
-	highest := e.WithMargin(way.Highest.Fullest)
-	return brief.Limit(s.maxUsage()).Of(highest+highest/100) + 1, nil
+	return nil
+}
+
+// addFromToday names the time of disk.growth that an attempt includes, and a much smaller disk that is enough without today's records.
+func (s *solver) addFromToday(d *brief.Draft, a *attempt) {
+	growth := s.diskGrowth(a)
+	if growth.Daily > 0 {
+		d.UsesGrowth = true
+		switch included := brief.IncludesGrowth(growth.Time); {
+		case !a.fits: // the cause has the figures
+		case s.unknownRates.Open != nil: // the headline has none
+			d.Add(brief.Entry{Rank: brief.Risk, Says: included})
+		default:
+			d.Add(brief.Entry{Rank: brief.Risk, Clause: included})
+		}
+	}
+	if s.target != Disk || a.way == nil || !a.overshoots || !a.fits || a.workload.growing() || !s.service.PerBroker() {
+		return
+	}
+	e := usage.Evaluate(a.workload.sizes.Settled(), a.placement)
+	worst, err := e.WorstWith(growth, failures[s.survive])
+	later := *a
+	later.disk = s.smallestDisk(a, e.WithMargin(worst.Fullest))
+	s.buyDisk(&later)
+	if err != nil || later.disk > a.disk-a.disk/5 {
+		return
+	}
+	topics := cluster.DeltaOf(a.topics).Topics()
+	enough := brief.EnoughLater{Disk: s.diskText(later.disk), Uploaded: slices.ContainsFunc(topics, cluster.TopicChange.StartsTiering)}
+	if !slices.ContainsFunc(topics, cluster.TopicChange.HasAssumedPace) {
+		enough.After = a.way.SettlesAt()
+	}
+	d.Add(brief.Entry{Rank: brief.Risk, Says: enough})
 }
 
 // holdsTodaysData reports whether the hardware for a change has something to hold, even if all producers stop.
@@ -59,12 +86,23 @@ func (s *solver) factorSetting(t *cluster.Topic, prefix string) (setting calc.Pa
 	return calc.Pair{Key: prefix + "topic.produce", Value: notation.FactorText(permille, 1000)}, true
 }
 
-// observedGrowth returns what disk.growth adds to a broker of a change in the time to plan for. Only hardware is solved with it, because no
-// setting is known to stop that growth.
-func (s *solver) observedGrowth(a *attempt) calc.Bytes {
-	if s.scenario == nil || s.scenario.Goals.Growth == 0 || cluster.DeltaOf(a.topics) == nil || !s.buysHardware() {
-		return 0
+// diskGrowth returns disk.growth with the topics and the brokers of an attempt.
+func (s *solver) diskGrowth(a *attempt) usage.DiskGrowth {
+	delta := cluster.DeltaOf(a.topics)
+	if s.scenario == nil || s.scenario.Goals.Growth == 0 || delta == nil {
+		return usage.DiskGrowth{}
 	}
-	perDir := measured.PerDay(fit.GrowthPerDir(s.scenario.Goals.Growth, a.topics, a.placement.Cluster))
-	return calc.Bytes(intmath.Mul(int64(perDir.In(fit.GrowthTime(a.topics, a.workload.Horizon))), int64(a.placement.FewestDirs())))
+	growth := cluster.DiskGrowth(s.scenario.Goals.Growth, delta.Start.Dirs, a.topics, a.placement.Cluster)
+	growth.Time = cluster.GrowthTime(s.topics) // a probe may have a horizon of its own
+	return growth
+}
+
+// roomForGrowth returns what disk.growth adds to the limiting case of an attempt, for a whole broker.
+func (s *solver) roomForGrowth(a *attempt, e *usage.Evaluation) (calc.Bytes, error) {
+	growth := s.diskGrowth(a)
+	if growth.Daily == 0 {
+		return 0, nil
+	}
+	grown, err := e.WorstWith(growth, failures[s.survive])
+	return max(grown.Scaled-a.limiting.Scaled, 0), placementProblem(err)
 }

@@ -31,6 +31,25 @@ func (o OldRecordsStay) Phrase(w Words) Phrase {
 	return w.Say("today's records stay until they expire, so the usage is highest after about %s", format.About(o.HighestAt))
 }
 
+// EnoughLater is the disk of a broker that is enough once today's records have left it.
+type EnoughLater struct {
+	Disk     string
+	After    calc.Millis // 0 if it is not known
+	Uploaded bool        // as in [OldRecordsStay]
+}
+
+// Phrase returns the sentence.
+func (e EnoughLater) Phrase(w Words) Phrase {
+	enough := w.Say("%s per broker is enough once today's records have expired", e.Disk)
+	if e.Uploaded {
+		enough = w.Say("%s per broker is enough once today's records are uploaded", e.Disk)
+	}
+	if e.After == 0 {
+		return enough
+	}
+	return w.Say("%s, after about %s", enough, format.About(e.After))
+}
+
 // AboveFor is the time that a disk spends above the maximum usage, before it falls without any action.
 type AboveFor struct {
 	Limit   Limit

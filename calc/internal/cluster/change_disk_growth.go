@@ -1,0 +1,97 @@
+package cluster
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// This file scales disk.growth with a change. Its source is unknown, so it rises with today's topics, and nothing is known to lower it.
+
+// GrowthTime returns the time for which disk.growth must fit.
+func GrowthTime(d *Description) calc.Millis {
+	if HorizonChosen(d) {
+		return d.Horizon
+	}
+	return PlannedTime
+}
+
+// DiskGrowth returns what a daily growth, which was observed on some log directories, becomes for a description on some disks.
+func DiskGrowth(daily calc.Bytes, observedOn int, d *Description, disks usage.Cluster) usage.DiskGrowth {
+	g := usage.DiskGrowth{Daily: daily, Time: GrowthTime(d), Shares: map[usage.Retentions]int64{{}: usage.WholeGrowth}}
+	if delta := d.change; delta != nil {
+		g.Explained, g.ExplainedIn = delta.RiseWithoutChange(), delta.baseline.horizon
+		g.Shares = delta.baseline.growthShares(d)
+	}
+	isAssigned := func(t Topic) bool { return t.Assignment != nil }
+	if disks.DirCount() > observedOn && !disks.Balanced && slices.ContainsFunc(d.Topics, isAssigned) { // the new disks stay empty
+		return g
+	}
+	for r, share := range g.Shares {
+		g.Shares[r] = intmath.MulDivUp(share, int64(max(observedOn, 1)), int64(max(disks.DirCount(), 1)))
+	}
+	return g
+}
+
+// growthShares returns [usage.DiskGrowth.Shares] on today's disks.
+func (b *Baseline) growthShares(d *Description) map[usage.Retentions]int64 {
+	shares := map[usage.Retentions]int64{}
+	var all int64
+	for _, c := range b.continuations(d) {
+		data := intmath.Mul(int64(c.past.oneCopy()), int64(c.past.Replication)*int64(max(c.now.Count, 1)))
+		all = intmath.Add(all, data)
+		throughput := Factor{d.dailyBytes(c.now), b.d.dailyBytes(c.past.Topic)}
+		if throughput.Den == 0 {
+			throughput = c.now.factor
+		}
+		replicas := Factor{int64(c.now.Replication), int64(c.past.Replication)}
+		r := c.longerRetention(LogOf(b.d, c.past.Topic), LogOf(d, c.now))
+		shares[r] = intmath.Add(shares[r], replicas.raise(throughput.raise(data)))
+	}
+	if all == 0 {
+		return map[usage.Retentions]int64{{}: usage.WholeGrowth}
+	}
+	for r, data := range shares {
+		shares[r] = intmath.MulDiv(data, usage.WholeGrowth, all)
+	}
+	return shares
+}
+
+func (f Factor) raises() bool { return f.Num > f.Den && f.Den > 0 }
+
+// raise multiplies by the factor if that is above 1.
+func (f Factor) raise(n int64) int64 {
+	if !f.raises() {
+		return n
+	}
+	return intmath.MulDiv(n, f.Num, f.Den)
+}
+
+// oneCopy returns today's data without its replicas, or else what the topic is going to store.
+func (t *baselineTopic) oneCopy() calc.Bytes {
+	return cmp.Or(total(t.Present), total(convert(t.levels, func(l level) calc.Bytes { return l.used })), total(t.peaks))
+}
+
+// longerRetention returns for how long the brokers keep a topic's records under two configs, if the second keeps them longer.
+func (c continuation) longerRetention(old, now calc.LogConfig) usage.Retentions {
+	today, _ := old.LocalRetention()
+	if !limit.Expires(old) || limit.IsForever(today) || today <= 0 {
+		return usage.Retentions{}
+	}
+	changed, _ := now.LocalRetention()
+	if !limit.Expires(now) {
+		changed = calc.Never
+	}
+	if size, isLimited := limit.OfReplica(now); isLimited {
+		room := intmath.Mul(int64(size), int64(c.now.Partitions))
+		changed = min(changed, calc.Millis(intmath.MulDiv(int64(today), room, int64(max(c.past.oneCopy(), 1)))))
+	}
+	if changed <= today || now.Compact && !now.Delete {
+		return usage.Retentions{}
+	}
+	return usage.Retentions{Today: today, Changed: changed}
+}

@@ -1,0 +1,113 @@
+package usage
+
+import (
+	"slices"
+	"sort"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file adds disk.growth to simulated disks. Nobody knows which topic it belongs to, so no log has it.
+
+// DiskGrowth is what disk.growth adds to each log directory. The zero value adds nothing.
+type DiskGrowth struct {
+	Daily units.Bytes  // as it was observed
+	Time  units.Millis // for which the disks must hold it
+	// Explained is the part of it that the simulated logs gain by themselves, within ExplainedIn.
+	Explained   units.Bytes
+	ExplainedIn units.Millis
+	// Shares divide it by the retention time of today's data, in units of [WholeGrowth]. They include all other factors of a change.
+	Shares map[Retentions]int64
+}
+
+// WholeGrowth is the sum of [DiskGrowth.Shares] if nothing changes.
+const WholeGrowth = 1_000_000
+
+// Retentions is a retention time, and the longer one after a change. Both are 0 for data that is kept no longer than today.
+type Retentions struct{ Today, Changed units.Millis }
+
+// scaled multiplies some growth by the factors of the change at a time. A longer retention counts as far as the records have reached it.
+func (g DiskGrowth) scaled(b units.Bytes, t units.Millis) units.Bytes {
+	var factor int64
+	for r, share := range g.Shares {
+		if r.Today > 0 {
+			share = intmath.MulDiv(share, int64(min(r.Changed, intmath.Add(r.Today, t))), int64(r.Today))
+		}
+		factor = intmath.Add(factor, share)
+	}
+	return units.Bytes(min(intmath.MulDiv(int64(b), factor, WholeGrowth), maxSum))
+}
+
+// PerDay returns the growth with the change.
+func (g DiskGrowth) PerDay() units.Bytes { return g.scaled(g.Daily, g.Time) }
+
+// AtTodaysRetention returns the growth if no retention is longer than today.
+func (g DiskGrowth) AtTodaysRetention() DiskGrowth {
+	var all int64
+	for _, share := range g.Shares {
+		all = intmath.Add(all, share)
+	}
+	g.Shares = map[Retentions]int64{{}: all}
+	return g
+}
+
+// After returns what has come on top of the simulated logs at a time.
+func (g DiskGrowth) After(t units.Millis) units.Bytes {
+	observed := intmath.MulDiv(int64(g.Daily), int64(t), int64(units.Day))
+	explained := intmath.MulDiv(int64(g.Explained), int64(min(t, g.ExplainedIn)), int64(max(g.ExplainedIn, 1)))
+	return g.scaled(units.Bytes(max(observed-explained, 0)), t)
+}
+
+// lastingLevel returns the level that a series keeps after its end.
+func lastingLevel(series []units.Bytes) units.Bytes { return slices.Max(series[3*len(series)/4:]) }
+
+// Reaches returns when a disk with some simulated usage reaches a mark, or Never if that takes over a century.
+func (g DiskGrowth) Reaches(mark units.Bytes, series []units.Bytes, span units.Millis) units.Millis {
+	const century = 10 * LongestFill
+	from, to, level := units.Millis(len(series))*span, century, lastingLevel(series)
+	reached := func(level units.Bytes, t units.Millis) bool { return g.After(t) >= mark-level }
+	for i, b := range series {
+		if start := units.Millis(i) * span; reached(b, start+span) {
+			from, to, level = start, start+span, b
+			break
+		}
+	}
+	if !reached(level, to) {
+		return units.Never
+	}
+	minutes := sort.Search(int((to-from)/units.Minute), func(n int) bool { return reached(level, from+units.Millis(n)*units.Minute) })
+	return from + units.Millis(minutes)*units.Minute
+}
+
+// Above returns by how much the growth raises the peak of a disk. A peak that passes early meets only a part of it.
+func (g DiskGrowth) Above(disk Fullest, span units.Millis) units.Bytes {
+	if g.Daily == 0 || disk.Series == nil {
+		return g.After(g.Time)
+	}
+	own := int64(max(len(disk.Partitions), 1))
+	after := func(t units.Millis) units.Bytes { // the replicas of a lost broker bring their growth along
+		return units.Bytes(intmath.MulDiv(int64(g.After(min(t, g.Time))), own+int64(disk.Received), own))
+	}
+	peak := intmath.Add(lastingLevel(disk.Series), after(g.Time))
+	for i, b := range disk.Series {
+		peak = max(peak, intmath.Add(b, after(units.Millis(i+1)*span)))
+	}
+	return min(peak-disk.Peak, maxSum)
+}
+
+// WorstWith is [Evaluation.Worst] for log directories that also grow. A smaller one may then be the fullest.
+func (e *Evaluation) WorstWith(g DiskGrowth, survive Failure) (Case, error) {
+	worst, err := e.Worst(LogDir, survive)
+	if err != nil || g.Daily == 0 {
+		return worst, err
+	}
+	added := g.Above(worst.Fullest, e.Span)
+	grown := e.Under(e.Balanced)
+	grown.isSettled = false
+	grown.Dirs = slices.Clone(e.Dirs)
+	for i := range grown.Dirs {
+		grown.Dirs[i].Other = intmath.Add(grown.Dirs[i].Other, added)
+	}
+	return grown.Worst(LogDir, survive)
+}

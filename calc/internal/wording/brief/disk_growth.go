@@ -1,0 +1,63 @@
+package brief
+
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+)
+
+// This file has the parts about disk.growth outside a scan.
+
+// ObservedGrowth is when disk.growth takes a disk above the limit, and when it fills it.
+type ObservedGrowth struct {
+	Disk    Fullest
+	Above   AlsoAbove
+	Full    calc.Millis // Never if that is too far away to matter
+	IsTight bool        // only the limit is passed within the time to plan for
+}
+
+// Phrase leads with the date that decides.
+func (o ObservedGrowth) Phrase(w Words) Phrase {
+	full, above := FullAt{At: o.Full}, o.Above.Beside(o.Full)
+	var fact Part = Finding{Fact: FillsUp{Disk: o.Disk, FullAt: full}, Only: above}
+	switch {
+	case o.IsTight && above != nil:
+		fact = w.Say("%s is above the %s limit after %s", o.Disk, o.Above.Limit, format.Date(o.Above.At))
+		if o.Full != calc.Never {
+			fact = w.Say("%s, and %s", fact, full)
+		}
+	case o.Full == calc.Never:
+		fact = w.Say("no disk is full within 100 years")
+	}
+	return w.Say("at the observed growth, %s", fact)
+}
+
+// GrownAfterLoss is a growth that leaves too little room for the failure that the disks must survive.
+type GrownAfterLoss struct {
+	Lost Lost
+	Amount
+	Within calc.Millis
+}
+
+// Phrase returns the sentence.
+func (g GrownAfterLoss) Phrase(w Words) Phrase {
+	return w.Say("with %s of the observed growth, a disk needs %s after %s", g.Within, format.Share(g.Bytes, g.Size), g.Lost)
+}
+
+// GrowthLeftOut is the daily growth of a disk before and after a change. No bar has it.
+type GrowthLeftOut struct{ Observed, Changed calc.Bytes }
+
+// Phrase returns the sentence.
+func (g GrowthLeftOut) Phrase(w Words) Phrase {
+	if w.Units.Size(g.Observed) == w.Units.Size(g.Changed) {
+		return w.Say("the levels leave out the growth of %s per day", g.Observed)
+	}
+	return w.Say("the levels leave out the growth, which changes from %s to %s per day", g.Observed, g.Changed)
+}
+
+// IncludesGrowth is the time for which a solved value leaves room.
+type IncludesGrowth calc.Millis
+
+// Phrase returns the clause.
+func (t IncludesGrowth) Phrase(w Words) Phrase {
+	return w.Say("that includes %s of the observed growth", calc.Millis(t))
+}
