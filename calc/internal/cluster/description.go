@@ -132,7 +132,7 @@ type Topic struct {
 	Produce      calc.Rate // of all its partitions together
 	Skew         Skew
 	Settings     []calc.Pair
-	Assignment   [][]int32    // of each partition; nil: the controller places them
+	Assignment   [][]int32    // of each partition but the added ones; nil: the controller places them
 	Dirs         [][]string   // with Assignment; "" where that is not known
 	Present      []calc.Bytes // bytes that each partition has at the start; nil: none
 	Place        Place

@@ -62,7 +62,7 @@ func (d *Description) AppendJSON(b []byte) []byte {
 	b = append(b, bytes.TrimSuffix(marshal(head), []byte("}"))...)
 	b = appendList(b, "brokers", groupBrokers(d.Brokers))
 	created := BrokersOf(d).CreationOrder(d.Seed, len(d.Topics), func(i int) string { return d.Topics[i].Name })
-	b = appendList(b, "topics", convert(created, func(i int) topicJSON { return encodeTopic(d.Topics[i]) }))
+	b = appendList(b, "topics", convert(created, func(i int) topicJSON { return encodeTopic(d.withAddedAssigned(d.Topics[i])) }))
 	b = appendList(b, "steps", convert(d.Changes, encodeStep))
 	return append(b, "}\n"...)
 }
@@ -124,6 +124,18 @@ func encodeDirs(dirs []placement.DirSpec) dirsJSON {
 		out.Size = dirs[0].Size.Text()
 	}
 	return out
+}
+
+// withAddedAssigned returns a topic with one of Kafka's placements for its added partitions. The format lists all partitions or none.
+func (d *Description) withAddedAssigned(t Topic) Topic {
+	if added := t.drawnAdded(t.Assignment); added > 0 && t.Assignment != nil {
+		brokers := convert(d.Brokers, func(b placement.BrokerSpec) placement.Candidate {
+			return placement.Candidate{ID: b.ID, Rack: b.Rack, Racked: b.Racked, Fenced: b.Fenced}
+		})
+		rows, _ := placement.Place(brokers, added, t.Replication, placement.NewRandom(d.Seed)) // a run reports the error
+		t.Assignment = slices.Concat(t.Assignment, rows)
+	}
+	return t
 }
 
 func encodeTopic(t Topic) topicJSON {

@@ -165,7 +165,7 @@ func Unassign(t *Topic) bool {
 	return assigned
 }
 
-// Existing returns the topics whose replicas are assigned to brokers of the description, by name.
+// Existing returns the topics whose replicas are assigned to brokers of the description, or that get more partitions, by name.
 func Existing(d *Description) map[string]usage.Topic {
 	index, existing := d.brokerIndex(), map[string]usage.Topic{}
 	unknown := func(id int32) bool {
@@ -174,7 +174,9 @@ func Existing(d *Description) map[string]usage.Topic {
 	}
 	for t := range d.each {
 		if t.Assignment != nil && !slices.ContainsFunc(t.Assignment, func(ids []int32) bool { return slices.ContainsFunc(ids, unknown) }) {
-			existing[t.Name] = usage.Topic{Name: t.Name, Replication: t.mostReplicas(), Assignment: t.Assignment, Dirs: t.Dirs}
+			existing[t.Name] = usage.Topic{Name: t.Name, Replication: t.mostReplicas(), Assignment: t.Assignment, Dirs: t.Dirs, Initial: t.initialPartitions()}
+		} else if t.added > 0 {
+			existing[t.Name] = usage.Topic{Name: t.Name, Initial: t.initialPartitions()}
 		}
 	}
 	return existing

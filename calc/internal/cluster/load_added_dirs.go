@@ -137,18 +137,6 @@ func (r *runner) addedLater(t *Topic) int {
 	return t.added
 }
 
-func withoutLast(spec placement.TopicSpec, partitions int) placement.TopicSpec {
-	n := len(spec.Partitions) - partitions
-	spec.Partitions = slices.Clip(spec.Partitions[:n])
-	if spec.Assignment != nil {
-		spec.Assignment = spec.Assignment[:n]
-	}
-	if spec.Dirs != nil {
-		spec.Dirs = spec.Dirs[:n]
-	}
-	return spec
-}
-
 // createAdded creates the partitions of [runner.addedLater], and reports whether it could.
 func (p *layout) createAdded() bool {
 	before := slices.Clone(p.cluster.Dirs())

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -142,7 +141,7 @@ func (l *loader) editCounts() {
 			if planned.Partitions == 0 && t.observed == nil && t.Skew.Kind == Weights {
 				t.Skew = Skew{} // sizes do not show whether a key is hot, so the answer tests that case with [KeepingHot]
 			}
-			t.addPartitions(count, l.Brokers)
+			t.addPartitions(count)
 			if planned.Partitions > 0 {
 				l.assume(t.Name+":partitions", strconv.Itoa(count), "The new partitions start empty, and the existing records stay where they are.")
 			}
@@ -163,10 +162,7 @@ func (l *loader) editCounts() {
 }
 
 // addPartitions raises the partition count of an existing topic. The new partitions are empty, and all partitions then share its throughput.
-func (t *Topic) addPartitions(count int, brokers []placement.BrokerSpec) {
-	if t.Assignment != nil {
-		t.assignAdded(count, brokers)
-	}
+func (t *Topic) addPartitions(count int) {
 	if t.size != nil && t.Present != nil {
 		t.Present = slices.Concat(t.Present, make([]calc.Bytes, count-len(t.Present)))
 		t.age = t.size.DataAge()
@@ -176,31 +172,4 @@ func (t *Topic) addPartitions(count int, brokers []placement.BrokerSpec) {
 	}
 	t.added, t.Partitions = count-t.Partitions, count
 	t.shareSeries()
-}
-
-// assignAdded places new partitions in stripes over all brokers, as the controller does. It starts at a random broker. Here, the last
-// stripe is incomplete where it hurts most: at the broker that has the most of the topic's records.
-func (t *Topic) assignAdded(count int, brokers []placement.BrokerSpec) {
-	stored := map[int32]calc.Bytes{}
-	for n, ids := range t.Assignment {
-		for _, id := range ids {
-			stored[id]++
-			if n < len(t.Present) {
-				stored[id] += t.Present[n]
-			}
-		}
-	}
-	order := convert(brokers, func(b placement.BrokerSpec) int32 { return b.ID })
-	stable.Sort(order, func(a, b int32) int { return cmp.Compare(stored[b], stored[a]) })
-	replicas := min(t.Replication, len(order))
-	for added := range count - t.Partitions {
-		ids := make([]int32, replicas)
-		for k := range ids {
-			ids[k] = order[(added+len(order)-k)%len(order)]
-		}
-		t.Assignment = append(t.Assignment, ids)
-		if t.Dirs != nil {
-			t.Dirs = append(t.Dirs, make([]string, replicas))
-		}
-	}
 }

@@ -253,7 +253,7 @@ func AsMeasured(d *Description) *usage.Workload {
 		if t.isStray() || t.partial || t.Partitions < 1 {
 			continue
 		}
-		topic := usage.Topic{Name: t.Name, Replication: t.mostReplicas(), Profiles: make([]int, t.Partitions), Assignment: t.Assignment, Dirs: t.Dirs}
+		topic := usage.Topic{Name: t.Name, Replication: t.mostReplicas(), Profiles: make([]int, t.Partitions), Assignment: t.Assignment, Dirs: t.Dirs, Initial: t.initialPartitions()}
 		for n, size := range t.Present[:min(len(t.Present), t.Partitions)] {
 			topic.Profiles[n], w.Profiles = len(w.Profiles), append(w.Profiles, usage.Profile{Peak: size})
 		}

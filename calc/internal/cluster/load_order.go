@@ -66,13 +66,36 @@ func (r *runner) mixesTopics() bool {
 // from 1, and 0 stands for the initial topics.
 func (r *runner) create(c *placement.Cluster, first, last int) error {
 	var specs []placement.TopicSpec
+	var added []placement.AddPartitions
 	for i, spec := range r.specs {
 		if t := r.topics[i]; first <= t.born && t.born <= last && !t.partial {
-			specs = append(specs, withoutLast(spec, r.addedLater(t)))
+			initial, request := usage.SplitAdded(spec, cmp.Or(r.addedLater(t), t.drawnAdded(spec.Assignment)))
+			if specs = append(specs, initial); r.addedLater(t) == 0 {
+				added = append(added, request)
+			}
 		}
 	}
 	r.tick(len(specs))
-	return usage.CreateTopics(c, r.d.Seed, specs)
+	if err := usage.CreateTopics(c, r.d.Seed, specs); err != nil {
+		return err
+	}
+	return usage.AddPartitions(c, added)
+}
+
+// initialPartitions returns [usage.Topic.Initial].
+func (t *Topic) initialPartitions() int {
+	if t.added == 0 {
+		return 0
+	}
+	return max(t.Partitions-t.added, 0)
+}
+
+// drawnAdded returns the number of added partitions that an assignment, which may be nil, leaves to the controller.
+func (t *Topic) drawnAdded(assignment [][]int32) int {
+	if t.added == 0 { // an assignment that is too short is then a mistake
+		return 0
+	}
+	return usage.AddedTo(t.Partitions, t.initialPartitions(), assignment)
 }
 
 // lastCreatedWith returns the index of the last of the consecutive changes that create topics at the time of change i.

@@ -38,7 +38,7 @@ func (r *Result) Drawn() bool {
 		return true
 	}
 	for _, t := range p.topics {
-		if p.addedLater(t) > 0 || t.Assignment == nil && (len(t.classes) == 0 || t.classes[0] != internalClass) {
+		if p.addedLater(t) > 0 || t.drawnAdded(t.Assignment) > 0 || t.Assignment == nil && (len(t.classes) == 0 || t.classes[0] != internalClass) {
 			return true
 		}
 	}

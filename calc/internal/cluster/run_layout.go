@@ -63,7 +63,7 @@ func (r *runner) specs(yield func(int, placement.TopicSpec) bool) {
 			}
 			loads = none[:max(t.Partitions, 0)]
 		}
-		spec := placement.TopicSpec{Name: t.Name, Partitions: loads, ReplicationFactor: t.Replication, Assignment: t.Assignment, Dirs: t.Dirs}
+		spec := placement.TopicSpec{Name: t.Name, Partitions: loads, ReplicationFactor: t.mostReplicas(), Assignment: t.Assignment, Dirs: t.Dirs}
 		if t.divisible && t.Assignment == nil {
 			spec.Assignment, spec.Dirs = r.cluster.DivisiblePlaces(t.Name, len(loads), t.Replication)
 		}
@@ -80,7 +80,12 @@ func (r *runner) place(c *placement.Cluster, born int) {
 		if t.born != born || t.partial {
 			continue
 		}
-		if err := c.Apply(placement.CreateTopic{Topic: spec}); err != nil {
+		initial, added := usage.SplitAdded(spec, t.drawnAdded(spec.Assignment))
+		err := c.Apply(placement.CreateTopic{Topic: initial})
+		if err == nil {
+			err = usage.AddPartitions(c, []placement.AddPartitions{added})
+		}
+		if err != nil {
 			r.reportUnplaced(c, t, err)
 			t.partial = true
 			// Place it anywhere, so that later steps for it can still be validated.

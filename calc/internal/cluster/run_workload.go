@@ -107,7 +107,7 @@ func (r *runner) sizes() *usage.Workload {
 		if t.internal() {
 			continue
 		}
-		topic := usage.Topic{Name: t.Name, Replication: t.mostReplicas(), Profiles: t.classes, Assignment: t.Assignment, Dirs: t.Dirs}
+		topic := usage.Topic{Name: t.Name, Replication: t.mostReplicas(), Profiles: t.classes, Assignment: t.Assignment, Dirs: t.Dirs, Initial: t.initialPartitions()}
 		for _, i := range t.classes {
 			topic.Rate = intmath.Add(topic.Rate, r.classes[i].load.Rate)
 			topic.Remote = intmath.Add(topic.Remote, r.classes[i].remote)

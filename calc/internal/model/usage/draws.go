@@ -167,7 +167,7 @@ func (e *Evaluation) drawUntil(failure Failure, limit units.Bytes) (exceeds bool
 	r := &e.rankings[failure]
 	scorer := sync.OnceValue(func() func(int) (units.Bytes, error) { return e.scorer(failure) })
 	for i := len(r.scores); i < e.drawsFor(failure); i++ {
-		if i == e.compared && len(e.Topics) == 1 && slices.Min(r.scores) == slices.Max(r.scores) {
+		if i == e.compared && len(e.Topics) == 1 && e.Topics[0].Added() == 0 && slices.Min(r.scores) == slices.Max(r.scores) {
 			break // Kafka spreads the equal partitions of one topic in the same way every time
 		}
 		score, err := scorer()(i)

@@ -10,7 +10,7 @@ import (
 // compared. After a failure, the first remaining replica of a partition is its leader.
 func (p *Placement) MostLed(failure Failure, amount func(partition int32) int64) (partitions []int32, err error) {
 	draws, most := 1, int64(0)
-	if len(p.Brokers) > 1 && slices.ContainsFunc(p.topics[:len(p.topics)-p.internal], func(t Topic) bool { return t.Assignment == nil }) {
+	if len(p.Brokers) > 1 && slices.ContainsFunc(p.topics[:len(p.topics)-p.internal], Topic.IsDrawn) {
 		draws = p.compared
 	}
 	for i := range draws {

@@ -234,7 +234,7 @@ func NewPlacement(c Cluster, topics []Topic) *Placement {
 		t := &topics[i]
 		p.partitions += len(t.Profiles)
 		replicas += len(t.Profiles) * t.Replication
-		p.Random = p.Random || t.Assignment == nil && len(p.Dirs) > t.Replication
+		p.Random = p.Random || t.IsDrawn() && len(p.Dirs) > t.Replication
 		if t.Dirs == nil && !slices.Contains(InternalTopics, t.Name) {
 			unlocated++
 		}
@@ -319,11 +319,11 @@ func (p *Placement) place(seed int64) (*layout, error) {
 		n := offset + int(partition.Number)
 		dirsOf[n] = append(dirsOf[n], int32(dir))
 	}
-	var created []placement.TopicSpec
-	for _, i := range p.topicOrder(seed) {
-		created = append(created, specs[i])
+	created, added := make([]placement.TopicSpec, len(specs)), make([]placement.AddPartitions, len(specs))
+	for k, i := range p.topicOrder(seed) {
+		created[k], added[k] = SplitAdded(specs[i], p.topics[i].Added())
 	}
-	if err := p.create(seed, created, put); err != nil {
+	if err := p.create(seed, created, added, put); err != nil {
 		return nil, err
 	}
 	return p.newLayout(seed, dirsOf), nil
@@ -338,8 +338,8 @@ func (p *Placement) topicOrder(seed int64) (order []int) {
 	return append(order, p.CreationOrder(seed, own, func(i int) string { return p.topics[i].Name })...)
 }
 
-// create creates topics and passes each replica's log directory to put.
-func (p *Placement) create(seed int64, specs []placement.TopicSpec, put func(dir int, p placement.Partition)) error {
+// create creates topics, adds partitions to them, and passes each replica's log directory to put.
+func (p *Placement) create(seed int64, specs []placement.TopicSpec, added []placement.AddPartitions, put func(dir int, p placement.Partition)) error {
 	newCluster := placement.NewCounted
 	isPinned := func(t placement.TopicSpec) bool { return t.Dirs != nil && t.Name != p.Divisible.Topic }
 	if p.PinsDivisible() || slices.ContainsFunc(specs, isPinned) {
@@ -348,6 +348,9 @@ func (p *Placement) create(seed int64, specs []placement.TopicSpec, put func(dir
 	c, err := newCluster(p.Version, placement.FewestLogs, ControllerSeed(seed), p.Brokers)
 	if err == nil {
 		err = CreateTopics(c, seed, specs)
+	}
+	if err == nil {
+		err = AddPartitions(c, added)
 	}
 	if err != nil {
 		return err

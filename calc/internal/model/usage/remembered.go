@@ -17,10 +17,10 @@ type shape [sha256.Size]byte
 
 func (p *Placement) newShape() shape {
 	type topic struct {
-		Name                    string
-		Partitions, Replication int
-		Assignment              [][]int32
-		Dirs                    [][]string
+		Name                           string
+		Partitions, Added, Replication int
+		Assignment                     [][]int32
+		Dirs                           [][]string
 	}
 	input := struct {
 		Version  string
@@ -30,7 +30,7 @@ func (p *Placement) newShape() shape {
 		Topics   []topic
 	}{Version: p.Version.String(), Brokers: p.WithDisk(0).Brokers, Order: p.Order, Internal: p.internal}
 	for _, t := range p.topics {
-		input.Topics = append(input.Topics, topic{t.Name, len(t.Profiles), t.Replication, t.Assignment, t.Dirs})
+		input.Topics = append(input.Topics, topic{t.Name, len(t.Profiles), t.Added(), t.Replication, t.Assignment, t.Dirs})
 	}
 	text, _ := json.Marshal(input) // it is plain data
 	return sha256.Sum256(text)

@@ -1,6 +1,7 @@
 package usage
 
 import (
+	"cmp"
 	"slices"
 	"sync/atomic"
 
@@ -16,7 +17,7 @@ type Site struct {
 	Goals
 	// Racked reports whether the racks were specified, even as one.
 	Racked bool
-	// Existing has the replica assignment of the topics that have one, by name.
+	// Existing has the topics with a replica assignment or with [Topic.Initial], by name.
 	Existing map[string]Topic
 	// Name is that of the calculation's own topic, if it has only one.
 	Name string
@@ -60,10 +61,11 @@ func (s *Site) With(brokers int, disk units.Bytes) Cluster {
 	return c
 }
 
-// Assign gives a topic its existing assignment, unless its partitions, replicas or brokers no longer match it.
+// Assign gives a topic its existing assignment, unless it has fewer partitions or brokers, or other replicas.
 func (s *Site) Assign(t *Topic, c *Cluster) {
-	old, exists := s.Existing[t.Name]
-	if exists && len(old.Assignment) == len(t.Profiles) && old.Replication == t.Replication && len(c.Brokers) >= len(s.Brokers) {
+	old := s.Existing[cmp.Or(t.Name, unnamed)]
+	t.Initial = old.Initial
+	if old.Assignment != nil && len(old.Assignment) <= len(t.Profiles) && old.Replication == t.Replication && len(c.Brokers) >= len(s.Brokers) {
 		if t.Assignment = old.Assignment; len(c.Brokers[0].Dirs) == len(s.Brokers[0].Dirs) {
 			t.Dirs = old.Dirs
 		}

@@ -68,7 +68,7 @@ type controller struct {
 	placer       *striped.Placer // it knows a broker by the rank of its ID
 	byRank       []uint16        // the brokers' indexes
 	order        []int           // of creation, which is then the same for every seed
-	firstReplica []int           // by topic
+	firstReplica []int           // by topic, and then the number of replicas
 	first        sketch          // it has the replicas that are assigned
 }
 
@@ -92,6 +92,7 @@ func (p *Placement) newController() *controller {
 			replicas += t.Replicas(partition)
 		}
 	}
+	c.firstReplica = append(c.firstReplica, replicas)
 	return c
 }
 
@@ -99,15 +100,11 @@ func (p *Placement) newController() *controller {
 func (c *controller) sketch(seed int64) sketch {
 	s, random := slices.Clone(c.first), placement.NewRandom(ControllerSeed(seed))
 	room := make([]int32, len(c.Brokers))
-	for _, i := range c.order {
-		t, next := &c.topics[i], c.firstReplica[i]
-		if t.Assignment != nil {
-			continue
-		}
+	stripe := func(t *Topic, partitions, next int) bool {
 		c.placer.Start(random)
-		for range t.Profiles {
+		for range partitions {
 			if !c.placer.Next(room[:t.Replication]) {
-				return nil
+				return false
 			}
 			if next >= len(s) { // an internal topic only uses random numbers
 				continue
@@ -116,6 +113,17 @@ func (c *controller) sketch(seed int64) sketch {
 				s[next] = c.byRank[rank]
 				next++
 			}
+		}
+		return true
+	}
+	for _, i := range c.order {
+		if t := &c.topics[i]; t.Assignment == nil && !stripe(t, len(t.Profiles)-t.Added(), c.firstReplica[i]) {
+			return nil
+		}
+	}
+	for _, i := range c.order {
+		if t := &c.topics[i]; t.Added() > 0 && !stripe(t, t.Added(), c.firstReplica[i+1]-t.Added()*t.Replication) {
+			return nil
 		}
 	}
 	return s

@@ -317,7 +317,11 @@ func place(s, before *state, profiles []int) (topics []usage.Topic) {
 		topics = append(topics, usage.Topic{Name: s.Name, Replication: most, Profiles: profiles[:n], Assignment: brokers, Dirs: dirs})
 	}
 	if n < len(profiles) {
-		topics = append(topics, usage.Topic{Name: s.Name, Replication: s.Replication, Profiles: profiles[n:]})
+		drawn := usage.Topic{Name: s.Name, Replication: s.Replication, Profiles: profiles[n:]}
+		if n == 0 && before != nil && s.Replication == before.Replication {
+			drawn.Initial = before.Partitions
+		}
+		topics = append(topics, drawn)
 	}
 	return topics
 }

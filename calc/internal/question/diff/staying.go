@@ -85,7 +85,7 @@ func (l *layout) stay(part usage.Cluster, topics []usage.Topic, existing map[str
 		}
 		added := t
 		if t.Assignment == nil {
-			added.Profiles = t.Profiles[n:]
+			added.Profiles, added.Initial = t.Profiles[n:], 0
 			t.Profiles = t.Profiles[:n]
 		}
 		staying = append(staying, t)

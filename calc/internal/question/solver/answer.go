@@ -55,7 +55,7 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	// A balanced placement is not random, and nor is one in which every replica is assigned already.
 	if s.template.Balanced {
 		r.Placement, r.Seeds = "balanced", 1
-	} else if !slices.ContainsFunc(w.sizes.Topics, func(t usage.Topic) bool { return t.Assignment == nil }) {
+	} else if !slices.ContainsFunc(w.sizes.Topics, usage.Topic.IsDrawn) {
 		r.Seeds = 1
 	}
 	if s.target == Retention {
