@@ -100,9 +100,11 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 		fit.CompleteQuestion(d, s, o.Description)
 	}
 	o.Gaps = append(o.Gaps, fit.Qualify(d, s, o.Description, !solved && disk.Size > 0)...)
-	if r, isSized := a.Detail.(*solver.Result); isSized {
+	r, isSized := a.Detail.(*solver.Result)
+	if isSized {
 		solver.AddStoredData(d, r, s, o.Description)
 	}
+	fit.AddUsedSpace(d, s, o.Description, isSized && r.SolvedFor == solver.Brokers)
 	addLostReplicas(d, survive, o.Description)
 	if a.Status != Fails {
 		j.doubtReplication(d, q, o.Description, disk)

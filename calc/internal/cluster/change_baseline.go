@@ -182,7 +182,8 @@ func (b *Baseline) StartOn(w *usage.Workload, c usage.Cluster, survive usage.Fai
 	if err != nil {
 		return usage.Start{}, err
 	}
-	return usage.Start{Used: worst.Peak, Size: worst.Size, Capacity: c.Capacity(), Dirs: c.DirCount(), Swing: e.SumOn(worst.Fullest, swings)}, nil
+	swing, err := e.SwingOf(worst, swings, survive)
+	return usage.Start{Used: worst.Peak, Size: worst.Size, Capacity: c.Capacity(), Dirs: c.DirCount(), Swing: swing}, err
 }
 
 // of returns a topic as it is in the baseline, or nil if it is new.

@@ -51,6 +51,7 @@ func (b *Baseline) HandOver(d *Description) {
 		}
 	}
 	d.shareUploadQuota()
+	b.limitMovesToAddedDirs(d)
 	b.diagnose(d, topics)
 	d.change.AssumedToday = b.assumedToday(d, topics)
 }

@@ -68,6 +68,7 @@ type Description struct {
 	steadyToday     bool // see [IsSteadyToday]
 
 	divided    usage.Divisible // see [IsDivisible]
+	used       *usage.Used     // may be nil
 	keepsLocal bool            // see [KeepLocalRetention]
 	usageTopic string          // see [DiskUsage.Topic]
 	change     *Delta          // nil unless it is the new side of a comparison

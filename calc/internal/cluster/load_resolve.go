@@ -67,6 +67,7 @@ func (l *loader) resolve(files []File) {
 	if !l.AsEntered && !l.incomplete && l.Horizon == 0 {
 		l.chooseHorizon(l.FollowsGrowth && !isDescribed)
 	}
+	l.addUsed()
 	l.sizeAddedDirs()
 	l.scheduleAddedDir()
 	l.scheduleLater()

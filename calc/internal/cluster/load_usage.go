@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -18,6 +19,10 @@ type DiskUsage struct {
 	Topic     string // "" if none does
 	Brokers   int    // of today
 	IsCounted bool   // the user has typed today's number of partitions
+	// IsOneTopic reports that its partitions are real ones; see [HasRealPartitions].
+	IsOneTopic bool
+	// Described has the other topics of today. It is nil without disk.used.
+	Described *usage.Used
 }
 
 // IsDiskUsage reports whether a topic stands for the data of disk.used. No screen, fix or export may describe it as a topic.
@@ -110,25 +115,80 @@ func BesideDiskUsage(d *Description, name string) *Description {
 	return &others
 }
 
-// StoredToday returns the space that all replicas of a description's topics use today. It is 0 if the description is invalid.
-func StoredToday(d *Description) (stored calc.Bytes) {
+// StoredToday returns the space that the topics of a description use today. It has none if the description is invalid.
+func StoredToday(d *Description) *usage.Used {
+	used := &usage.Used{Disks: BrokersOf(d), Topics: map[string]usage.Held{}}
 	if len(d.Topics) == 0 {
-		return 0
+		return used
 	}
 	unplaced := *d
 	unplaced.Brokers, unplaced.Changes = nil, nil
-	b, err := NewBaseline(&unplaced, usage.Goals{}, usage.Goals{}, nil)
-	if err != nil {
-		return 0 // every question reports it
+	if b, err := NewBaseline(&unplaced, usage.Goals{}, usage.Goals{}, nil); err == nil { // every question reports the error
+		used.Topics = b.held()
 	}
-	for _, t := range b.topics {
-		oneCopy := total(t.Present)
-		if t.Present == nil && !Unknown(d, t.Topic) {
-			oneCopy = total(convert(t.levels, func(l level) calc.Bytes { return l.used }))
+	return used
+}
+
+// held returns the topics that are known to store something.
+func (b *Baseline) held() map[string]usage.Held {
+	all := map[string]usage.Held{}
+	for t := range b.d.each {
+		past := b.of(t)
+		if past == nil {
+			continue
 		}
-		stored = intmath.Add(stored, calc.Bytes(intmath.Mul(int64(oneCopy), int64(t.Replication))))
+		sizes := b.d.onDisk(t, t.Present)
+		if t.Present == nil && !Unknown(b.d, t) {
+			sizes = convert(past.levels, func(l level) calc.Bytes { return l.used })
+		}
+		if total(sizes) > 0 {
+			all[t.Name] = usage.Held{Replication: t.Replication, Partitions: sizes}
+		}
 	}
-	return stored
+	return all
+}
+
+// onDisk returns the sizes of a topic's partitions with its overhead.
+func (d *Description) onDisk(t *Topic, sizes []calc.Bytes) []calc.Bytes {
+	settings := d.settingsOf(t)
+	return convert(sizes, usage.OverheadOf(func(key string) (string, bool) { return lastValue(settings, key) }).On)
+}
+
+// HasRealPartitions reports whether the settings decide the size of each partition of a topic. If that is the data of disk.used, a disk cannot
+// hold a fraction of one.
+func HasRealPartitions(d *Description, t *Topic) bool {
+	_, sizeLimit := LogOf(d, t).LocalRetention()
+	return t.size == nil && t.HasThroughput() || t.Skew.Kind != Even || sizeLimit >= 0
+}
+
+// addUsed completes [DiskUsage.Described] with the remaining data. Steps that move replicas refer to Kafka's own placement.
+func (l *loader) addUsed() {
+	if l.DiskUsage.Described == nil || l.incomplete || MovesReplicas(l.Description) {
+		return
+	}
+	l.used = new(*l.DiskUsage.Described)
+	t := DiskUsageOf(l.Description)
+	if t == nil || len(t.Present) == 0 || len(t.size.Sizes) == 0 {
+		return
+	}
+	rest := usage.Held{Replication: int(t.size.Replicas), Partitions: l.onDisk(t, t.size.Sizes)}
+	if t.divisible || l.DiskUsage.IsCounted && !l.DiskUsage.IsOneTopic && !HasRealPartitions(l.Description, t) {
+		l.used.Rest = usage.Rest{Name: t.Name, Replication: rest.Replication, OneCopy: rest.OneCopy()}
+		return
+	}
+	l.used.Topics = maps.Clone(l.used.Topics)
+	l.used.Topics[t.Name] = rest
+}
+
+// limitMovesToAddedDirs keeps the reassignment to added log directories from making one fuller than the fullest is today. A random
+// placement may do so, but these moves name their log directories.
+func (b *Baseline) limitMovesToAddedDirs(d *Description) {
+	now := BrokersOf(d)
+	if d.used == nil && len(now.Brokers) == len(b.Brokers.Brokers) && now.DirCount() > b.Brokers.DirCount() && b.start.Size > 0 {
+		if held := b.held(); now.MixesTopics(len(held)) {
+			d.used = &usage.Used{Disks: b.Brokers, Topics: held, Ceiling: min(b.start.Used, b.start.Size)}
+		}
+	}
 }
 
 // IsSteadyToday reports whether the user has confirmed that today's usage is steady.

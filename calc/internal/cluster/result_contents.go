@@ -57,11 +57,13 @@ func (r *layout) contents(dir int, d *Dir) usage.Contents {
 			fullest, most = refs, sum
 		}
 	}
-	c := usage.Contents{DirID: usage.DirID{Broker: d.Broker, Path: d.Path}, Size: d.Size, Peak: peak, Other: peak - most, Lost: d.Offline, Series: d.High}
+	topUp := r.rest.topUps.In(dir).Of(r.rest.high.At(at))
+	c := usage.Contents{DirID: usage.DirID{Broker: d.Broker, Path: d.Path}, Size: d.Size, Peak: peak, Other: peak - most - topUp, Lost: d.Offline, Series: d.High}
 	slices.SortFunc(fullest, func(a, b ref) int { return cmp.Compare(a.topic, b.topic) })
 	for _, ref := range fullest {
 		c.Add(int(ref.topic), r.classes[ref.class].high.At(at), false)
 	}
+	c.AddTopUp(r.rest.topic, topUp)
 	return c
 }
 

@@ -10,5 +10,8 @@ func MeasuredByTopic(r *Result, dir int) map[string]calc.Bytes {
 			present[t.Name] += t.Present[ref.number]
 		}
 	}
+	if topUp := r.layout.rest.presentIn(dir); topUp != 0 {
+		present[r.layout.topics[r.layout.rest.topic].Name] += topUp
+	}
 	return present
 }

@@ -121,7 +121,7 @@ func (r *Result) fullestText() string {
 func MeasuredByDir(r *Result) []calc.Bytes {
 	present := make([]calc.Bytes, len(r.Dirs))
 	for i := range r.Dirs {
-		present[i] = r.layout.otherIn(&r.Dirs[i].Directory)
+		present[i] = r.layout.otherIn(&r.Dirs[i].Directory) + r.layout.rest.presentIn(i)
 		for _, ref := range r.layout.during(0).of(i) {
 			if sizes := r.layout.topics[ref.topic].Present; int(ref.number) < len(sizes) {
 				present[i] = intmath.Add(present[i], sizes[ref.number])

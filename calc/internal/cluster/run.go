@@ -30,11 +30,12 @@ type runner struct {
 	unplanned    []usage.Topic   // the initial topics before the planner has placed them; nil unless [Reassigns]
 	unstaggered  []usage.Profile // of the classes, before [runner.stagger]
 	unknownRates UnknownRates
-	highest      measured.PerDay // see [runner.highestThroughput]
-	extendedTo   calc.Millis     // see [runner.laterHorizon]
-	large        bool            // see [largeVaryingWork]
-	huge         bool            // more replicas than are placed
-	lacksClass   bool            // the steps of some topic are invalid, so its partitions have no class
+	highest      measured.PerDay  // see [runner.highestThroughput]
+	extendedTo   calc.Millis      // see [runner.laterHorizon]
+	large        bool             // see [largeVaryingWork]
+	huge         bool             // more replicas than are placed
+	lacksClass   bool             // the steps of some topic are invalid, so its partitions have no class
+	byUsage      *usage.Placement // of the initial topics; nil unless today's usage restricts it
 	transition   *usage.Transition
 	problems     Problems
 
@@ -121,6 +122,7 @@ func (r *runner) run() (*Result, error) {
 		r.highest = r.highestThroughput(&user, usage.NoFailure)
 	}
 	r.balance()
+	r.followUsage()
 	return r.answer()
 }
 

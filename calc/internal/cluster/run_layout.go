@@ -36,6 +36,7 @@ type layout struct {
 
 	addedDirs []placement.AddDir // so far
 	created   map[int]int        // see [layout.noteCreated]
+	rest      remainder
 }
 
 // moves reports whether replicas are placed after the start, or in log directories that are not the brokers' choice.
@@ -45,7 +46,7 @@ func (r *runner) moves() bool {
 
 // newCluster returns the brokers without any topics.
 func (r *runner) newCluster(policy placement.Policy) (*placement.Cluster, error) {
-	if r.moves() || r.cluster.PinsDivisible() {
+	if r.moves() || r.cluster.PinsDivisible() || r.byUsage != nil && r.cluster.DirCount() > len(r.d.Brokers) {
 		return placement.NewCluster(r.version, policy, usage.ControllerSeed(r.d.Seed), r.d.Brokers)
 	}
 	return placement.NewCounted(r.version, policy, usage.ControllerSeed(r.d.Seed), r.d.Brokers)
@@ -54,6 +55,7 @@ func (r *runner) newCluster(policy placement.Policy) (*placement.Cluster, error)
 // specs yields the topics for placement, in order of creation. Loads are zero until the partitions are simulated.
 func (r *runner) specs(yield func(int, placement.TopicSpec) bool) {
 	var none []placement.Load
+	assigned := r.assignedByUsage()
 	for _, i := range r.creationOrder() {
 		t := r.topics[i]
 		loads := t.loads
@@ -64,7 +66,9 @@ func (r *runner) specs(yield func(int, placement.TopicSpec) bool) {
 			loads = none[:max(t.Partitions, 0)]
 		}
 		spec := placement.TopicSpec{Name: t.Name, Partitions: loads, ReplicationFactor: t.mostReplicas(), Assignment: t.Assignment, Dirs: t.Dirs}
-		if t.divisible && t.Assignment == nil {
+		if own, isAssigned := assigned[t.Name]; isAssigned {
+			spec.Assignment, spec.Dirs = own.Assignment, own.Dirs
+		} else if t.divisible && t.Assignment == nil {
 			spec.Assignment, spec.Dirs = r.cluster.DivisiblePlaces(t.Name, len(loads), t.Replication)
 		}
 		if !yield(i, spec) {
@@ -121,7 +125,7 @@ func (r *runner) layOut(policy placement.Policy, result *Result) (*layout, bool)
 	if err != nil || r.create(c, 0, 0) != nil || r.stopped {
 		return nil, false // validation has already reported this error
 	}
-	p.cluster = c
+	p.cluster, p.rest = c, r.remainderOn(c)
 	start := slices.Clone(c.Dirs())
 	p.note(0)
 	result.Replicas = len(p.snapshot[0].refs)

@@ -42,6 +42,7 @@ func (r *layout) sum(result *Result) {
 			broker.clear()
 			for _, i := range dirs {
 				r.sumReplicas(dir, p.of(i), first, &result.Dirs[i].Directory)
+				r.rest.addTo(dir, i, first)
 				result.Dirs[i].slice(first, last).merge(dir, shared)
 				broker.add(dir)
 			}
@@ -217,7 +218,7 @@ func (r *runner) counted(policy placement.Policy, seed int64, span calc.Millis) 
 	if r.tick(len(r.topics)); err != nil || again.create(placed, 0, 0) != nil {
 		return draw{Choice: c} // validation has already reported this error
 	}
-	dirs := placed.Dirs()
+	dirs, rest := placed.Dirs(), r.remainderOn(placed)
 	held := make([][]int32, len(dirs)) // the class of each replica in a directory
 	var topic *Topic
 	for replica := range placed.Replicas {
@@ -243,6 +244,7 @@ func (r *runner) counted(policy placement.Policy, seed int64, span calc.Millis) 
 			i = k
 		}
 		sum.Finish()
+		rest.addTo(course, dir, 0)
 		d := &dirs[dir]
 		if _, d.Load.Bytes = course.Peak(); d.Size > 0 {
 			c.full(usage.FirstAt(course.High, d.Size, span))

@@ -17,16 +17,17 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// This file reads how full the disks are today. That is the total of the topics that the input describes, and of a remainder, which is
+// This file reads how full the fullest disk is today. A remainder tops every disk up to that, beside the topics that the input describes. It is
 // simulated as one more topic; see [cluster.IsDiskUsage].
 
-// UsedKey is the setting for the share of each disk that is in use today.
+// UsedKey is the setting for the share of the fullest disk that is in use today.
 const UsedKey = "disk.used"
 
 // diskUsage is what [UsedKey] has become. It is read once, so the data stays the same if a change has other disks.
 type diskUsage struct {
 	cluster.DiskUsage
 	typed calc.Pair
+	share int64     // its value, of [Whole]
 	size  calc.Pair // the setting with the size of the remainder
 	// isPending reports that the input is a side of a plan, and does not have that setting yet.
 	isPending bool
@@ -89,7 +90,8 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 
 	s.used = diskUsage{typed: typed, mayBeNew: mayBeNew(typed, others)}
 	total := calc.Bytes(intmath.MulDiv(int64(brokers.Capacity()), share, Whole))
-	stored := cluster.StoredToday(others)
+	s.used.Described, s.used.share = cluster.StoredToday(others), share
+	stored := s.used.Described.Total()
 	// A typed share is rounded to a percent, and a typed throughput is rarely within 5 %.
 	if stored > total+total/20+brokers.Capacity()/200 {
 		units := format.Choose(s.written).For(brokers.Disk(), format.Decimal)
@@ -98,12 +100,26 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 	}
 	if rest := total - stored; rest > total/1000 { // less is only a rounding error
 		isCounted := hasKey(slices.Concat(s.Settings, s.forAll), "partitions", "num.partitions", name+":partitions")
-		s.used.DiskUsage = cluster.DiskUsage{Topic: name, Brokers: len(brokers.Brokers), IsCounted: isCounted}
+		s.used.Topic, s.used.Brokers, s.used.IsCounted = name, len(brokers.Brokers), isCounted
+		i := slices.IndexFunc(d.Topics, func(t cluster.Topic) bool { return t.Name == name })
+		s.used.IsOneTopic = isCounted && i >= 0 && cluster.HasRealPartitions(d, &d.Topics[i])
+		if s.used.IsOneTopic && stored == 0 {
+			rest = inWholeReplicas(rest, &d.Topics[i], brokers)
+		}
 		rest -= usage.OverheadOf(link.Input(s.Settings).Given).In(rest) // the simulation adds it again
 		s.addRemainder(rest.ShortText(), len(others.Topics) == 0 && s.Document == nil)
 	}
 	return nil
 }
+
+// inWholeReplicas returns the size of a topic whose fullest log directory has an even share of some data. The others may have a replica less.
+func inWholeReplicas(data calc.Bytes, t *cluster.Topic, on usage.Cluster) calc.Bytes {
+	replicas, dirs := int64(max(t.Partitions*t.Replication, 1)), int64(on.DirCount())
+	return calc.Bytes(intmath.MulDiv(int64(data), replicas, (replicas+dirs-1)/dirs*dirs))
+}
+
+// UsedShare returns the value of [UsedKey] as a part of [Whole], or 0.
+func (in *Input) UsedShare() int64 { return in.used.share }
 
 // filesHavePlacement reports whether the files say which broker has which replicas, or describe the whole cluster.
 func (s *Scenario) filesHavePlacement() bool {

@@ -18,12 +18,12 @@ func (e *Evaluation) WorstAssignment() (brokers [][]int32, dirs [][]string, err 
 }
 
 // assignment returns the broker IDs and log directories of each partition in a layout.
-func (e *Evaluation) assignment(l *layout) (brokers [][]int32, dirs [][]string) {
-	brokers, dirs = make([][]int32, e.partitions), make([][]string, e.partitions)
-	for partition, indexes := range l.dirsOf[:e.partitions] {
+func (p *Placement) assignment(l *layout) (brokers [][]int32, dirs [][]string) {
+	brokers, dirs = make([][]int32, p.partitions), make([][]string, p.partitions)
+	for partition, indexes := range l.dirsOf[:p.partitions] {
 		for _, i := range indexes {
-			brokers[partition] = append(brokers[partition], e.Brokers[e.Dirs[i].Broker].ID)
-			dirs[partition] = append(dirs[partition], e.Dirs[i].Path)
+			brokers[partition] = append(brokers[partition], p.Brokers[p.Dirs[i].Broker].ID)
+			dirs[partition] = append(dirs[partition], p.Dirs[i].Path)
 		}
 	}
 	return brokers, dirs

@@ -48,12 +48,12 @@ func (e *Evaluation) Contents(c Case) []Contents {
 	received := repair.store(repair.replace(lost))
 	all := make([]Contents, len(e.Dirs))
 	for i, dir := range e.Dirs {
-		broker, own := e.Brokers[dir.Broker], l.partitionsOf[i]
+		broker, own, topUp := e.Brokers[dir.Broker], l.partitionsOf[i], l.topUps.In(i)
 		if c.Returned() && dir.Broker == c.Lost {
-			own = c.refilled.partitionsOf[i]
+			own, topUp = c.refilled.partitionsOf[i], c.refilled.topUps.In(i)
 		}
 		partitions := slices.Concat(own, received[i])
-		series := Raise(e.Sum(nil, partitions), dir.Other)
+		series := Raise(e.toppedUp(e.Sum(nil, partitions), topUp), dir.Other)
 		all[i] = Contents{
 			DirID: DirID{broker.ID, dir.Path}, Rack: broker.Rack, Size: dir.Size, Peak: slices.Max(series), Other: dir.Other,
 			Series: series, Lost: slices.Contains(lost, int32(dir.Broker)),
@@ -61,6 +61,9 @@ func (e *Evaluation) Contents(c Case) []Contents {
 		at := slices.Index(series, all[i].Peak)
 		for k, partition := range partitions {
 			all[i].Add(e.topicOf(partition), e.Profiles[e.profileOf[partition]].at(at), k >= len(own))
+		}
+		if topUp != 0 {
+			all[i].AddTopUp(e.occupied.Rest.Index, topUp.Of(e.Profiles[e.restProfile()].at(at)))
 		}
 	}
 	return all

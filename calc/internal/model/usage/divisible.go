@@ -29,11 +29,15 @@ func (c Cluster) placesDivisible() bool {
 	if c.Divisible.Topic == "" || slices.ContainsFunc(c.Brokers, isSpecial) {
 		return false
 	}
-	racks := c.Racks()
-	if slices.ContainsFunc(racks, func(rack []int32) bool { return len(rack) != len(racks[0]) }) {
+	if c.hasUnequalRacks() {
 		return len(c.Brokers) == c.Divisible.Brokers
 	}
 	return c.DirCount() > len(c.Brokers)
+}
+
+func (c Cluster) hasUnequalRacks() bool {
+	racks := c.Racks()
+	return slices.ContainsFunc(racks, func(rack []int32) bool { return len(rack) != len(racks[0]) })
 }
 
 // DivisiblePlaces returns the brokers and the log directories of a topic if it is [Cluster.Divisible] and needs them, and otherwise nil.

@@ -214,8 +214,8 @@ func (e *Evaluation) scorer(failure Failure) func(i int) (units.Bytes, error) {
 // [Fullest.Scaled].
 func (e *Evaluation) score(l *layout, failure Failure) (most units.Bytes) {
 	sums := make([]units.Bytes, len(e.Dirs))
-	for dir, partitions := range l.partitionsOf {
-		sums[dir] = intmath.Add(e.bound(partitions), e.Dirs[dir].Other)
+	for dir := range l.partitionsOf {
+		sums[dir] = intmath.Add(e.boundIn(l, dir), e.Dirs[dir].Other)
 		most = max(most, e.scale(dir, sums[dir], e.disk))
 	}
 	repair := e.newRepair(l)

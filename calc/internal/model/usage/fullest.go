@@ -149,6 +149,7 @@ type Fullest struct {
 	IsSettled bool
 
 	refilled *layout // see [Fullest.Returned]
+	topUp    TopUp
 }
 
 // Fullest returns the fullest log directory or broker in normal operation, or after the worst failure of one kind.
@@ -233,7 +234,7 @@ func (e *Evaluation) newContest(scope Scope, l *layout, best *Fullest) *contest 
 	c := &contest{Evaluation: e, scope: scope, placed: l, best: best, partitionsOf: e.byUnit(scope, l.partitionsOf)}
 	c.sums = make([][]units.Bytes, len(c.partitionsOf))
 	for unit, partitions := range c.partitionsOf {
-		c.bounds = append(c.bounds, intmath.Add(e.bound(partitions), c.other(unit)))
+		c.bounds = append(c.bounds, intmath.Add(e.bound(partitions), intmath.Add(c.other(unit), e.topUpPeak(c.topUp(unit)))))
 	}
 	return c
 }
@@ -262,6 +263,8 @@ func (c *contest) other(unit int) (sum units.Bytes) {
 	return sum
 }
 
+func (c *contest) topUp(unit int) TopUp { return c.topUpOf(c.placed, c.scope, unit) }
+
 func (c *contest) brokerOf(unit int) int {
 	if c.scope == Broker {
 		return unit
@@ -282,7 +285,7 @@ func (c *contest) challenge(unit int, received []int32) bool {
 	extra := c.bound(received)
 	mayWin := func() bool { return c.scaled(unit, intmath.Add(c.bounds[unit], extra)) > c.best.Scaled }
 	if c.sums[unit] == nil && mayWin() {
-		c.sums[unit] = Raise(c.Sum(nil, c.partitionsOf[unit]), c.other(unit))
+		c.sums[unit] = Raise(c.toppedUp(c.Sum(nil, c.partitionsOf[unit]), c.topUp(unit)), c.other(unit))
 		c.bounds[unit] = slices.Max(c.sums[unit])
 	}
 	if !mayWin() {
@@ -299,7 +302,7 @@ func (c *contest) challenge(unit int, received []int32) bool {
 	*c.best = Fullest{
 		Broker: c.Brokers[c.brokerOf(unit)].ID, Seed: c.placed.seed, Peak: peak, Scaled: c.scaled(unit, peak), Series: series,
 		Before: c.sums[unit], Partitions: c.partitionsOf[unit], Other: c.other(unit),
-		Received: len(received), Moved: c.best.Moved,
+		Received: len(received), Moved: c.best.Moved, topUp: c.topUp(unit),
 	}
 	if c.scope == LogDir {
 		c.best.Path, c.best.Size = c.Dirs[unit].Path, c.Dirs[unit].Size
@@ -316,12 +319,12 @@ func (e *Evaluation) FirstAt(mark units.Bytes) (units.Millis, error) {
 		return first, err
 	}
 	for _, l := range layouts {
-		for dir, partitions := range l.partitionsOf {
+		for dir := range l.partitionsOf {
 			reached := func(b units.Bytes) bool { return e.scale(dir, intmath.Add(b, e.Dirs[dir].Other), e.disk) >= mark }
-			if !reached(earlier.bound(partitions)) {
+			if !reached(earlier.boundIn(l, dir)) {
 				continue
 			}
-			switch k := slices.IndexFunc(earlier.Sum(nil, partitions), reached); {
+			switch k := slices.IndexFunc(earlier.sumIn(l, dir), reached); {
 			case k == 0:
 				return 0, nil
 			case k > 0:

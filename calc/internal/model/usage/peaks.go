@@ -33,8 +33,8 @@ func (e *Evaluation) Peaks() ([]units.Bytes, error) {
 // worstPeak returns the highest peak of the replicas in a log directory.
 func (e *Evaluation) worstPeak(dir int, layouts []*layout) (peak units.Bytes) {
 	for _, l := range layouts {
-		if partitions := l.partitionsOf[dir]; e.bound(partitions) > peak {
-			peak = max(peak, slices.Max(e.Sum(nil, partitions)))
+		if e.boundIn(l, dir) > peak {
+			peak = max(peak, slices.Max(e.sumIn(l, dir)))
 		}
 	}
 	return peak

@@ -24,6 +24,7 @@ type Cluster struct {
 	Today    *Today // nil unless the files show a running cluster
 
 	Divisible Divisible
+	Used      *Used // may be nil
 }
 
 // DefaultLogDir is the log directory of a broker for which the input names none.
@@ -201,6 +202,9 @@ type Placement struct {
 
 	firstPartition []int          // by topic, and then the number of partitions
 	candidates     func() [][]int // see [Placement.candidateDirs]
+
+	occupied *occupancy // may be nil
+	possible func() (possiblePlaces, error)
 }
 
 // layout is the placement for one seed.
@@ -209,6 +213,7 @@ type layout struct {
 	dirsOf       [][]int32 // by partition
 	partitionsOf [][]int32 // by log directory, ascending, without the internal topics
 	internalIn   []int     // by log directory, the number of replicas of internal topics
+	topUps       TopUps
 
 	// improveRepair may be nil. It returns better moves than those by count, or the same.
 	improveRepair func(lost []int32, byCount []move) []move
@@ -254,6 +259,9 @@ func NewPlacement(c Cluster, topics []Topic) *Placement {
 	for i, t := range p.topics {
 		p.firstPartition[i+1] = p.firstPartition[i] + len(t.Profiles)
 		p.replicas += len(t.Profiles) * t.Replication
+	}
+	if p.occupied = p.newOccupancy(topics); p.occupied != nil {
+		p.possible = sync.OnceValues(p.findPossiblePlaces)
 	}
 	p.shape = sync.OnceValue(p.newShape)
 	p.candidates = sync.OnceValue(p.candidateDirs)
@@ -325,6 +333,9 @@ func (p *Placement) place(seed int64) (*layout, error) {
 	}
 	if err := p.create(seed, created, added, put); err != nil {
 		return nil, err
+	}
+	if p.occupied != nil {
+		return p.occupiedLayout(seed, dirsOf)
 	}
 	return p.newLayout(seed, dirsOf), nil
 }

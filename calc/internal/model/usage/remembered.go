@@ -23,12 +23,15 @@ func (p *Placement) newShape() shape {
 		Dirs                           [][]string
 	}
 	input := struct {
-		Version  string
-		Brokers  []placement.BrokerSpec
-		Order    Order
-		Internal int
-		Topics   []topic
+		Version    string
+		Brokers    []placement.BrokerSpec
+		Order      Order
+		Internal   int
+		Topics     []topic
+		Occupied   *occupancy
+		Alternates bool // see [Placement.placeHeld]
 	}{Version: p.Version.String(), Brokers: p.WithDisk(0).Brokers, Order: p.Order, Internal: p.internal}
+	input.Occupied, input.Alternates = p.occupied, p.occupied != nil && p.mixes
 	for _, t := range p.topics {
 		input.Topics = append(input.Topics, topic{t.Name, len(t.Profiles), t.Added(), t.Replication, t.Assignment, t.Dirs})
 	}

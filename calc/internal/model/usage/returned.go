@@ -28,12 +28,12 @@ func (p *Placement) refilled(l *layout, variant int) (*layout, error) {
 	defer l.mutex.Unlock()
 	for len(l.refills) <= variant {
 		empty := *p
-		empty.topics = p.assignedAs(l)
+		empty.topics, empty.occupied = p.assignedAs(l), nil
 		refill, err := empty.place(ReturnedSeed(l.seed + int64(len(l.refills))))
 		if err != nil {
 			return nil, err
 		}
-		refill.seed = l.seed
+		refill.seed, refill.topUps = l.seed, p.refilledTopUps(l, refill)
 		l.refills = append(l.refills, refill)
 	}
 	return l.refills[variant], nil

@@ -127,7 +127,11 @@ func (e *Evaluation) part(scope Scope, own ...int) (part Part, err error) {
 	others := slices.DeleteFunc(slices.Clone(part.Partitions), func(p int32) bool {
 		return first <= int(p) && int(p) < first+len(own)*len(e.Topics[own[0]].Profiles)
 	})
-	part.Replicas, part.Others = int64(len(part.Partitions)-len(others)), e.Sum(nil, others)[slices.Index(part.Series, part.Peak)]+part.Other
+	sum := e.Sum(nil, others)
+	if part.topUp != 0 && !slices.Contains(own, e.occupied.Rest.Index) {
+		sum = e.toppedUp(sum, part.topUp)
+	}
+	part.Replicas, part.Others = int64(len(part.Partitions)-len(others)), sum[slices.Index(part.Series, part.Peak)]+part.Other
 	return part, nil
 }
 

@@ -126,6 +126,9 @@ func (c *controller) sketch(seed int64) sketch {
 			return nil
 		}
 	}
+	if c.placeHeld(s, seed) != nil {
+		return nil
+	}
 	return s
 }
 
@@ -142,13 +145,19 @@ func (e *Evaluation) sketchScorer() func(i int) (units.Bytes, error) {
 	sketchOf, sums := e.sketcher(), make([]units.Bytes, len(e.Dirs))
 	return func(i int) (most units.Bytes, err error) {
 		s, err := sketchOf(i)
+		if err != nil {
+			return 0, err
+		}
 		clear(sums)
+		for dir, topUp := range e.topUps(s) {
+			sums[dir] = e.topUpPeak(topUp)
+		}
 		for replica, dir := range s {
 			sums[dir] += peaks[replica]
 		}
 		for dir, sum := range sums {
 			most = max(most, e.scale(dir, intmath.Add(sum, e.Dirs[dir].Other), e.disk))
 		}
-		return most, err
+		return most, nil
 	}
 }

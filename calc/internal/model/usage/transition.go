@@ -105,9 +105,9 @@ func (e *Evaluation) timeAbove(t *Transition, goals Goals) (from, until units.Mi
 	include(t.Highest.Series, limitOf(t.Highest.Size))
 	layouts, err := e.chosenLayouts()
 	for _, l := range layouts { // a disk with a lower peak may be there sooner, or for longer
-		for i, partitions := range l.partitionsOf {
-			if dir := e.Dirs[i]; dir.Size > 0 && intmath.Add(e.bound(partitions), dir.Other) > limitOf(dir.Size) {
-				include(e.Sum(nil, partitions), limitOf(dir.Size)-dir.Other)
+		for i := range l.partitionsOf {
+			if dir := e.Dirs[i]; dir.Size > 0 && intmath.Add(e.boundIn(l, i), dir.Other) > limitOf(dir.Size) {
+				include(e.sumIn(l, i), limitOf(dir.Size)-dir.Other)
 			}
 		}
 	}

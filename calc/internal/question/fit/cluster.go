@@ -105,9 +105,6 @@ func (c *Cluster) Draft() brief.Draft {
 			d.When = d.Words().Join(", ", d.Words().Say("if all topics are new"), d.When)
 		}
 	}
-	if fulls, _, _ := cluster.Fulls(r.Draws); r.Full() && 0 < fulls && fulls < len(r.Draws) {
-		d.Question += "; " + fmt.Sprintf("a disk fills up in %d of %d placements", fulls, len(r.Draws))
-	}
 	if c.limit().Status(c.Worst.Peak, c.Worst.Size) != brief.OK { // otherwise the headline names the failure
 		c.addSamePeak(&d)
 	} else if c.placed != nil && c.Worst.Failure == usage.NoFailure {
@@ -143,6 +140,7 @@ func (c *Cluster) Draft() brief.Draft {
 		c.advise(&own, &fixes, largest, share)
 		c.addCreation(&d, &own, &fixes)
 	}
+	c.addOdds(&own)
 	c.addEndless(&d, &own, &fixes)
 	c.addRelief(&d)
 	isExportable := c.Baseline == nil || !isResized(c.Baseline.Cluster, c.Cluster)

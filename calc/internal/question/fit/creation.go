@@ -55,3 +55,10 @@ func askForPlacement(d *brief.Draft) {
 		}
 	}
 }
+
+// addOdds says if only some placements fill a disk. That belongs to the cause, which every view shows beside the headline.
+func (c *Cluster) addOdds(own *brief.Entry) {
+	if fulls, _, _ := cluster.Fulls(c.result.Draws); c.result.Full() && 0 < fulls && fulls < len(c.result.Draws) {
+		own.Causes = append(own.Causes, brief.Text(fmt.Sprintf("A disk fills up in %d of %d random placements.", fulls, len(c.result.Draws))))
+	}
+}

@@ -1,14 +1,17 @@
 package fit
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -66,4 +69,27 @@ func ThroughputGapOf(topics []*cluster.Topic, several bool) gap.Gap {
 	g := ThroughputGap(nil, false)
 	g.Missing, g.OfToday = "the throughput of the existing data", true
 	return g
+}
+
+// AddUsedSpace says what the figures make of disk.used, if that is not simply today's fullest disk. resizes reports that the question chooses
+// the number of brokers.
+func AddUsedSpace(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, resizes bool) {
+	brokers := cluster.BrokersOf(all)
+	if s.UsedShare() == 0 || brokers.Used == nil {
+		return
+	}
+	if len(brokers.Used.Topics) > 0 {
+		fullest, err := brokers.Used.Fullest()
+		typed := calc.Bytes(intmath.MulDiv(int64(fullest.Size), s.UsedShare(), scenario.Whole))
+		if err == nil && fullest.Size > 0 && fullest.Peak > typed+fullest.Size/100 {
+			d.Say(brief.Doubt, fmt.Sprintf("disk.used is %s, but the topics fill %s of a disk even if they are balanced. The higher figure counts.",
+				format.Share(typed, fullest.Size), format.Share(fullest.Peak, fullest.Size)))
+		}
+	}
+	switch {
+	case brokers.Balanced:
+		d.Say(brief.Note, "This assumes equally full disks. If they differ today, set disk.used to their average.")
+	case resizes || !brokers.Used.IsOn(brokers) || cluster.ChangesReplication(all):
+		d.Say(brief.Note, "The figure after the reassignment assumes equally full disks.")
+	}
 }

@@ -198,6 +198,9 @@ func typedValue(typed []calc.Pair, key string) (string, bool) {
 func (s *solver) takeBrokers(typed []calc.Pair) {
 	d := s.topics
 	s.template = cluster.BrokersOf(d)
+	if s.target == SizeLimit { // every replica can reach it, whatever it holds today
+		s.template.Used = nil
+	}
 	s.template.Seeds = s.question.Seeds
 	s.choosesPlacement = cluster.ChoosesPlacement(d)
 	if len(d.Brokers) == 0 { // the template needs at least one broker to copy
