@@ -3,6 +3,7 @@ package engine
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,34 +21,59 @@ func (j *job) pastedVolumes() *view.PastedVolumes {
 		return nil
 	}
 	scan := &scanned{ScanResult: a.Detail.(*answer.ScanResult)}
-	hosts := map[string]bool{}
-	var volumes []answer.ScanLogDir
+	hosts := map[string][]answer.ScanLogDir{}
 	for _, d := range scan.LogDirs {
 		if d.Capacity != nil && *d.Capacity > 0 && d.VolumeUsed != nil {
-			volumes = append(volumes, d)
-			hosts[hostOf(d)] = true
+			hosts[hostOf(d)] = append(hosts[hostOf(d)], d)
 		}
 	}
-	// Beside a larger volume, the root file system is the operating system's.
-	dataVolumes := slices.DeleteFunc(slices.Clone(volumes), func(d answer.ScanLogDir) bool {
-		return d.Path == "/" && slices.ContainsFunc(volumes, func(other answer.ScanLogDir) bool {
-			return hostOf(other) == hostOf(d) && *other.Capacity > *d.Capacity
-		})
-	})
-	if len(dataVolumes) == 0 {
+	if len(hosts) == 0 {
 		return nil
 	}
+	var disks []answer.ScanLogDir
+	var counts []int
+	var leftOut []string
+	for _, host := range slices.Sorted(maps.Keys(hosts)) {
+		own, others := dataVolumes(hosts[host])
+		disks, counts, leftOut = append(disks, own...), append(counts, len(own)), append(leftOut, others...)
+	}
 	share := func(d answer.ScanLogDir) float64 { return float64(*d.VolumeUsed) / float64(*d.Capacity) }
-	fullest := slices.MaxFunc(dataVolumes, func(a, b answer.ScanLogDir) int { return cmp.Compare(share(a), share(b)) })
+	fullest := slices.MaxFunc(disks, func(a, b answer.ScanLogDir) int { return cmp.Compare(share(a), share(b)) })
 	size, usage := scan.diskSize(*fullest.Capacity), answer.Percent(*fullest.VolumeUsed, *fullest.Capacity)
 	v := &view.PastedVolumes{
 		Fields: view.Pairs{{Key: "disk", Value: sizeSetting(size)}, {Key: view.UsedKey, Value: sizeSetting(usage)}},
 		Note:   fmt.Sprintf("All disks are assumed to be like %s, which uses %s of %s.", view.Clip(fullest.Name), usage, size),
 	}
+	if count := slices.Min(counts); count > 1 { // one row may be a sample of a broker's disks
+		v.Fields = v.Fields.With(view.LogDirs, strconv.Itoa(count))
+		v.Note += " " + fmt.Sprintf("Each broker is assumed to have %d of them.", count)
+	}
+	if slices.Sort(leftOut); leftOut != nil {
+		v.Note += " " + fmt.Sprintf("Not counted: %s. To use other volumes, paste only their rows below the header.", strings.Join(slices.Compact(leftOut), ", "))
+	}
 	if len(hosts) > 1 { // a single host is more likely a sample than the cluster
 		v.Hosts = strconv.Itoa(len(hosts))
 	}
 	return v
+}
+
+// dataVolumes returns the largest volume of a host with those of about its size, and the paths of the others. The root file system
+// counts only alone, because a further disk that Kafka does not use would promise space.
+func dataVolumes(all []answer.ScanLogDir) (data []answer.ScanLogDir, others []string) {
+	largest := *slices.MaxFunc(all, func(a, b answer.ScanLogDir) int { return cmp.Compare(*a.Capacity, *b.Capacity) }).Capacity
+	isLarge := func(d answer.ScanLogDir) bool { return *d.Capacity >= largest-largest/4 }
+	isData := func(d answer.ScanLogDir) bool { return isLarge(d) && d.Path != "/" }
+	if !slices.ContainsFunc(all, isData) {
+		isData = isLarge
+	}
+	for _, d := range all {
+		if isData(d) {
+			data = append(data, d)
+		} else {
+			others = append(others, view.Clip(d.Path))
+		}
+	}
+	return data, others
 }
 
 // hostOf returns a text that is equal for the log directories of one broker or host.
