@@ -67,8 +67,6 @@ func (r *reply) stateOf(plan *commandplan.Plan) link.State {
 	return plan.TopicLink(r.Input.Topic).With(link.At, r.Options.Get(link.At))
 }
 
-const summarizeTopics = "describe today's topics with disk.used=PERCENT instead"
-
 // addLink gives a card its link and its fields, or tells the author why it has none.
 func (r *reply) addLink(b *builder) error {
 	b.Linked, b.Fragment = false, ""
@@ -83,8 +81,6 @@ func (r *reply) addLink(b *builder) error {
 	case err != nil && list == "":
 		b.Warnings = append(b.Warnings, fmt.Sprintf("the picture has no link, because %v", err))
 		return nil
-	case err != nil && r.plan.FromFiles > 0:
-		return fmt.Errorf("fields needs a link, but %w; %s", err, summarizeTopics)
 	case err != nil:
 		return fmt.Errorf("fields needs a link, but %w; remove fields, or offer some values with vary=KEY:A,B instead", err)
 	case r.plan.FromFiles > 0:

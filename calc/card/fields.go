@@ -103,9 +103,8 @@ func (b *builder) inputsOf(state link.State) planfile.Document {
 func (b *builder) edited(state link.State, edits link.Pairs) (link.State, error) {
 	var entered []fields.Field
 	var errs []error
-	form := fields.Form{Plan: b.inputsOf(state)}
 	for _, edit := range edits {
-		f, err := form.Read(edit)
+		f, err := fields.Read(edit)
 		if problem, ok := errors.AsType[*calc.FieldError](err); ok {
 			err = errors.New(report.ProblemText(problem))
 		}
@@ -151,6 +150,9 @@ func (b *builder) sufficientValue(f fields.Field) string {
 		return ""
 	}
 	steps := fields.Steps(f)
+	if checked, _ := b.answer.Detail.(*calc.MetadataFinding); checked != nil { // the command's advice has a margin
+		steps = []string{checked.Least.Advised.Text()}
+	}
 	i := firstThat(len(steps), func(i int) bool { return !lacksRoom(b.verdictWith(f.Name, steps[i])) })
 	if i == len(steps) {
 		return ""

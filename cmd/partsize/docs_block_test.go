@@ -96,7 +96,7 @@ func TestBlockKeepsThePeriodOfAGrowth(t *testing.T) {
 		drawn, want := drawBlockText(t, text+"40%/year").Cards[0], drawBlockText(t, text+"90%/year").Cards[0]
 		assert.Contains(t, drawn.Inputs, "growth 40%/year")
 		state, _ := link.Parse(drawn.Fragment)
-		for _, typed := range []string{"90%", "90%/year"} {
+		for _, typed := range []string{"90%/year", " 90%/year "} {
 			edited, err := card.New(card.Source{State: state.With(fieldsKey, "growth"), View: drawn.View, Changes: link.Pairs{{Key: "growth", Value: typed}}})
 			require.NoError(t, err)
 			assert.Equal(t, want.Text(), edited.Text())

@@ -45,7 +45,6 @@ const rawTime, rawSize = 10_000, 100_000
 
 var (
 	plainNumber    = regexp.MustCompile(`^(\d[\d,]*\.?\d*|\.\d+)$`)
-	printedDisk    = regexp.MustCompile(`^\d{1,3}(,\d{3})+[ \x{a0}]?Gi?B$`) //text:no
 	numberWithUnit = regexp.MustCompile(`^[\d.,]+[\x{a0}\x{202f}]?(\D+)$`)
 )
 
@@ -78,13 +77,9 @@ func (s *Store) Typed(field, key, text string, shown ...string) string {
 // EndTyping makes the next call of [Store.Typed] start from what its field shows.
 func (s *Store) EndTyping() { s.typing = typing{} }
 
-// Completed returns a plain number with a unit, or with the usual one of its setting if unit is "". A disk size as the answers
-// print it, such as 1,500 GiB, loses its commas. Any other text stays as it is.
+// Completed returns a plain number with a unit, or with the usual one of its setting if unit is "". Any other text stays as it is.
 func Completed(key, text, unit string) string {
 	key, kind := quantityOf(key)
-	if key == "disk" && printedDisk.MatchString(strings.TrimSpace(text)) {
-		return strings.ReplaceAll(text, ",", "")
-	}
 	if percentage := strings.TrimSpace(text) + "%"; key == view.FactorKey && view.IsFactor(percentage) { // it has a sign
 		return percentage
 	}

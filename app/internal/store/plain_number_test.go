@@ -53,7 +53,6 @@ func TestPlainNumberKeepsTheUnitThatTheFieldShowed(t *testing.T) {
 		{"linger.ms", "5", "20", "20"},
 
 		// A disk as the answers print it
-		{"disk", "5TB", "1,500\u00a0GiB", "1500\u00a0GiB"},
 		{"disk", "5TB", "1,500 TB", "1,500 TB"},
 
 		// No quantity

@@ -2,7 +2,6 @@ package fields
 
 import (
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -15,36 +14,26 @@ import (
 )
 
 // Read returns the field of a reader's edit, with its value in plain notation. An empty one is an error, because a default must not take its place.
-// A growth keeps its period, or gets that of the form.
-func (form Form) Read(edit calc.Pair) (Field, error) {
+func Read(edit calc.Pair) (Field, error) {
 	f := Named(edit.Key)
-	f.Value = strings.TrimSpace(edit.Value)
-	if f.Value == "" {
+	typed := strings.TrimSpace(edit.Value)
+	if typed == "" {
 		return f, errors.New("enter a value in each field")
 	}
-	if isFactor(f.Key, f.Value) || !notation.IsKey(f.Key) {
-		return f, nil // the question checks it
+	// A usual name refuses what is ambiguous. The key refuses its other meanings, such as a size for the retention time.
+	for _, name := range []string{f.Name, f.Key} {
+		value, problem := scenario.ReadChange(calc.Pair{Key: name, Value: typed})
+		if problem != nil {
+			problem.Key = f.Name
+			return f, problem
+		}
+		f.Value = value
 	}
-	if f.Key == growth && periodOf(f.Value) == "" && strings.ContainsAny(f.Value, "0123456789") {
-		f.Value += periodOf(form.valueOf(f))
-	}
-	r, problem := notation.Read(f.Key, f.Value)
-	if problem != nil {
-		problem.Key = f.Name
-		return f, problem
-	}
-	if f.Key != growth {
-		f.Value = r.Value
+	if f.Key == growth { // the caption keeps its period
+		f.Value = typed
 	}
 	return f, nil
 }
-
-// periodOf returns what follows the amount of a growth, such as "/year", or "".
-func periodOf(text string) string {
-	return text[len(amountOfGrowth.FindString(text)):]
-}
-
-var amountOfGrowth = regexp.MustCompile(`^\D*[\d.,]*(?: ?[%x])?`) //text:no
 
 func isFactor(key, value string) bool {
 	_, _, is := notation.ThroughputFactor(key, value)

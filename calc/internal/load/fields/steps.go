@@ -28,8 +28,6 @@ func Steps(f Field) (values []string) {
 	case "retention.ms", "local.retention.ms":
 		hours := hoursOf(f.Value)
 		return append(written(descending(wholeNumbers(0, hours/24)), "d"), written(descending(wholeNumbers(0, min(hours, 24*one))), "h")...)
-	case MetadataRetention:
-		return written(wholeNumbers(hoursOf(f.Value)/24, mostDays*one), "d")
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
 )
 
 // Sizing is the question of a link's Sizing view.
@@ -26,10 +27,24 @@ func ReadSizing(settings, options link.Pairs) Sizing {
 
 	main, _ := calc.NewScenario(state.Settings)
 	_, isLimited := limit.OfReplica(main.Log())
-	q.Example = d.Baseline == nil && len(d.Topics) == 1 && !hasVolume(settings) && !isLimited && (d.Question == "disk" || d.Question == "brokers")
+	q.Example = d.Baseline == nil && len(d.Topics) == 1 && !hasVolume(settings) && !isLimited && !reservesStorage(options) &&
+		(d.Question == "disk" || d.Question == "brokers")
 	if q.Example {
 		q.Settings = append(q.Settings, calc.Pair{Key: d.Topics[0].Label() + ":produce", Value: main.Input().Get("produce")})
 		q.Assumed = slices.DeleteFunc(slices.Clone(main.Assumed()), func(a calc.Assumption) bool { return a.Key != "produce" })
 	}
 	return q
+}
+
+// reservesStorage reports whether the service of a link counts the settings of a topic, and not its data.
+func reservesStorage(options link.Pairs) bool {
+	service, err := provider.ServiceOf(options.Get(link.Service))
+	if err != nil {
+		return false
+	}
+	instance := provider.Request{Service: service}
+	for _, p := range options.Only(link.Plan) {
+		_ = instance.Set(p.Key, p.Value) // the question reports an invalid one
+	}
+	return instance.Limits().Scope == provider.ReservedStorage
 }
