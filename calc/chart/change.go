@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/report"
 )
 
@@ -28,6 +29,7 @@ type changeChart struct {
 }
 
 const (
+	withoutIt = "Without it"
 	changeTop = 22.0
 	// From the width besideFrom on, the names of the curves are right of the plot.
 	besideFrom, besideWidth = 600.0, 132.0
@@ -35,6 +37,9 @@ const (
 
 func (o Outlook) changeChart(units format.Units) Chart {
 	c := o.drawChange(units)
+	if !c.IsStill {
+		c.writeReadings()
+	}
 	chart := c.chart(c.bottom+timeAxisHeight, strings.Join(c.summary, ". ")+".")
 	chart.Wide = true // it has no labels to its left
 	return chart
@@ -65,6 +70,7 @@ func (o Outlook) drawChange(units format.Units) *changeChart {
 	c.dot("a-index", today, 4.5)
 	c.place("strong", fmt.Sprintf("Today %s", c.todayText()), spot{point{6, today.y}, "start", below}, spot{point{6, today.y}, "start", above})
 	c.markPeak()
+	c.markRenewal()
 	c.nameCurves()
 	return c
 }
@@ -102,8 +108,16 @@ func (c *changeChart) y(b calc.Bytes) float64 {
 	return c.bottom - (c.bottom-changeTop)*float64(b)/float64(c.high)
 }
 
-// curveOf returns a series from today's level, or nil if it is empty. It follows the peaks, because only they can fill a disk.
+// curveOf returns the line of a series, or nil if it is empty.
 func (c *changeChart) curveOf(series []calc.Bytes) curve {
+	if len(series) == 0 {
+		return nil
+	}
+	return c.peaksOf(series).straightened()
+}
+
+// peaksOf follows the peaks of a series from today's level, because only they can fill a disk.
+func (c *changeChart) peaksOf(series []calc.Bytes) curve {
 	const mostPoints = 96
 	if len(series) == 0 {
 		return nil
@@ -124,7 +138,7 @@ func (c *changeChart) curveOf(series []calc.Bytes) curve {
 	if isSteady := math.Abs(points.at(last.x*3/4)-last.y) < 2; isSteady || done == c.intervals {
 		points = append(points, point{c.right, last.y})
 	}
-	return points.straightened()
+	return points
 }
 
 // drawCurves fills the data that is there in any case, and in the accent what the change adds.
@@ -166,7 +180,7 @@ func (c *changeChart) drawLimits(o Outlook) {
 		c.level("l-size.l-limit", limit)
 	}
 	if hasLimit && 0 < c.AboveAt && c.AboveAt < min(c.FullAt, c.end()) {
-		text := fmt.Sprintf("Above %s after %s", share, c.Above)
+		text := fmt.Sprintf("Above %s after %s", share, cmp.Or(distantDate(c.AboveAt, c.FullAt), c.Above))
 		if c.Undated {
 			text = fmt.Sprintf("Above %s from here", share)
 		}
@@ -176,8 +190,16 @@ func (c *changeChart) drawLimits(o Outlook) {
 		text := c.Full
 		if c.Undated && c.FullAt > 0 {
 			text = "Full from here"
+		} else if date := distantDate(c.FullAt, c.AboveAt); date != "" {
+			text = fmt.Sprintf("Full after %s", date)
 		}
 		flags = append(flags, flag{point{c.x(c.FullAt), c.y(c.Size)}, "at-size", text})
+	}
+	// If the new disks fill up too, their dates need the room.
+	hasOldSize := c.FullAt == calc.Never && 0 < c.Today.Size && c.Today.Size <= c.high && usage.Differ(c.Today.Size, c.Size)
+	if hasOldSize {
+		c.level("today-curve", c.y(c.Today.Size))
+		flags = append(flags, c.fullWithoutChange()...)
 	}
 	c.drawFlags(flags)
 	for _, f := range flags {
@@ -187,14 +209,62 @@ func (c *changeChart) drawLimits(o Outlook) {
 	if hasLimit {
 		c.place("", fmt.Sprintf("%s limit", share), c.alongLevel(limit)...)
 	}
+	if hasOldSize {
+		c.place("today-text", fmt.Sprintf("Today's disks: %s", format.Disk(c.units, c.Today.Size)), c.alongLevel(c.y(c.Today.Size))...)
+	}
 }
 
-func (c *changeChart) levelText(b calc.Bytes) string {
-	if c.Size == 0 {
-		return c.units.Text(b)
+// distantDate returns a time in months, unless another mark of the chart is in the same one. It is "" for a time that is soon.
+func distantDate(at, other calc.Millis) string {
+	if at < 3*brief.Month {
+		return ""
 	}
-	return format.Share(b, c.Size)
+	return brief.Outgrown{At: at, Full: other}.Text(at)
 }
+
+// fullWithoutChange marks when today's disks would be full, if they ever are.
+func (c *changeChart) fullWithoutChange() []flag {
+	at := usage.FirstAt(c.shown(c.Unchanged), c.Today.Size, c.Span)
+	if at == 0 || at == calc.Never || c.Undated {
+		return nil
+	}
+	text := fmt.Sprintf("Without it: full after %s", brief.Outgrown{At: at, Full: calc.Never}.Text(at))
+	return []flag{{point{c.x(at), c.y(c.Today.Size)}, "at-size", text}}
+}
+
+// shareOf returns the usage of a disk, and names its size unless that is the one after the change.
+func (c *changeChart) shareOf(used, size calc.Bytes) string {
+	switch size {
+	case 0:
+		return c.units.Text(used)
+	case c.Size:
+		return format.Share(used, size)
+	}
+	return fmt.Sprintf("%s of %s", format.Share(used, size), format.Disk(c.units, size))
+}
+
+// hasOther reports whether the usage without the change has a curve of its own.
+func (c *changeChart) hasOther() bool { return c.unchanged != nil && !c.ChangesNothing }
+
+// markRenewal labels the level that the change itself leads to. Months of growth would squeeze it into the edge of the chart.
+func (c *changeChart) markRenewal() {
+	at := c.RenewedAt
+	if c.SettlesAt != calc.Never || !c.hasOther() || c.Undated || c.Today.Size != c.Size || at <= 0 || at > min(c.end()/3, c.FullAt) {
+		return
+	}
+	i := int(at/c.Span) + 1 // the interval of that time may start before a deletion
+	level := c.levelText(c.Changed[i])
+	if level == c.levelText(c.Unchanged[min(i, len(c.Unchanged)-1)]) {
+		return
+	}
+	mark, text := point{c.x(at), c.y(c.Changed[i])}, fmt.Sprintf("%s after %s", level, format.Duration(at))
+	c.dot("cursor-dot", mark, 5)
+	start := point{max(mark.x-6, 6), mark.y}
+	c.place("strong.try-text", text, spot{start, "start", below}, spot{start, "start", above})
+	c.summary = append(c.summary, text)
+}
+
+func (c *changeChart) levelText(b calc.Bytes) string { return c.shareOf(b, c.Size) }
 
 func (c *changeChart) todayText() string {
 	if c.Today.Size != c.Size { // a share of another disk would not match the axis
@@ -235,7 +305,6 @@ func (c *changeChart) outcome() (level, words string) {
 
 // nameCurves labels the ends of the curves, in place of a legend.
 func (c *changeChart) nameCurves() {
-	const without = "Without it"
 	name, class := "With the change", "try-text"
 	if c.ChangesNothing {
 		name, class = "Without a change", "today-text"
@@ -244,7 +313,10 @@ func (c *changeChart) nameCurves() {
 	if words != "" {
 		c.summary = append(c.summary, fmt.Sprintf("%s, it %s", name, words))
 	}
-	hasOther := c.unchanged != nil && !c.ChangesNothing
+	hasOther, without := c.hasOther(), withoutIt
+	if shown := c.shown(c.Unchanged); hasOther && c.Today.Size == c.Size { // a share of another disk would not match the axis
+		without += ": " + c.levelText(slices.Max(shown[len(shown)*3/4:]))
+	}
 	end := c.changed.at(c.right)
 	isHigher := !hasOther || end <= c.unchanged.at(c.right)
 	if c.right == c.width {
@@ -256,9 +328,7 @@ func (c *changeChart) nameCurves() {
 		}
 		c.place("strong."+class, name, c.alongCurve(c.changed, isHigher)...)
 		if hasOther {
-			// The level tells it from a limit nearby.
-			shown := c.shown(c.Unchanged)
-			c.place("today-text", without+": "+c.levelText(slices.Max(shown[len(shown)*3/4:])), c.alongCurve(c.unchanged, !isHigher)...)
+			c.place("today-text", without, c.alongCurve(c.unchanged, !isHigher)...)
 		}
 		return
 	}

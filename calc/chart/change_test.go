@@ -34,6 +34,12 @@ func TestLabelsOfAChangeStayInsideAndApart(t *testing.T) {
 		from, to, hours := 1+random.IntN(98), 1+random.IntN(300), 1+random.IntN(140)
 		for _, size := range []point{{320, 212}, {640, 190}, {700, 396}} {
 			o := rampOf(from, to, hours)
+			switch c := usage.CourseOf(o.Change); hours % 3 {
+			case 1:
+				c.SettlesAt, c.RenewedAt = calc.Never, 8*calc.Hour
+			case 2:
+				c.Today.Size = c.Today.Used + c.Today.Used/4
+			}
 			o.Width, o.Height = size.x, size.y
 			labels := o.drawChange(format.Binary).labelled
 			for i, b := range labels {

@@ -82,15 +82,15 @@ func (o Outlook) levels(units format.Units) []level {
 	limit := level{bytes: o.Limit, at: times.At, line: "limit", dot: "past-many", labelOffset: 20,
 		name: fmt.Sprintf("%s limit: %s", format.Share(o.Limit, o.Size), format.OnDisk(units, o.Limit, o.Size)), reached: "Above the limit from the start"}
 	full := level{bytes: o.Size, at: times.Full, line: "l-total", dot: "over-flat", labelOffset: -10,
-		name: fmt.Sprintf("Disk: %s", o.SizeText), reached: "Full from the start"}
+		name: fmt.Sprintf("Full: %s", o.SizeText), reached: "Full from the start"}
 	if o.Size-o.Limit > slices.Max(o.Usage)/8 { // there is room between the lines
 		limit.labelOffset = full.labelOffset
 	}
 	if times.At > 0 {
-		limit.reached = fmt.Sprintf("Limit in %s", times.Text(times.At))
+		limit.reached = fmt.Sprintf("Above %s after %s", format.Share(o.Limit, o.Size), times.Text(times.At))
 	}
 	if times.Full > 0 {
-		full.reached = fmt.Sprintf("Full in %s", times.Text(times.Full))
+		full.reached = fmt.Sprintf("Full after %s", times.Text(times.Full))
 	}
 	return []level{limit, full}
 }

@@ -54,7 +54,7 @@ func Sizing(r *sizing.Result) Chart {
 		if r.SolvedFor == sizing.Disk && r.Fits && r.StorageBytes == nil {
 			size = r.Headline // which is rounded up
 		}
-		c.label(fmt.Sprintf("Disk: %s", size), 100, 0, top+y(disk)-5, "end")
+		c.label(fmt.Sprintf("Full: %s", size), 100, 0, top+y(disk)-5, "end")
 	}
 	if r.LimitBytes > 0 && r.LimitBytes != disk {
 		c.horizontal("limit", top+y(r.LimitBytes))

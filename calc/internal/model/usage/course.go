@@ -25,6 +25,10 @@ type Course struct {
 	// AboveAt is Never unless the usage exceeds its maximum. Above is then that time as the headline prints it.
 	AboveAt units.Millis
 	Above   string
+	// RenewedAt is when new records have replaced today's in all changed topics that have a retention time, or 0.
+	RenewedAt units.Millis
+	// IsStill reports that the chart is an image, whose curve nobody can point at.
+	IsStill bool
 	// Undated reports that the times rest on an assumed retention, so none may be printed.
 	Undated bool
 	// ChangesNothing reports that both sides have the same settings.

@@ -1,0 +1,84 @@
+package chart
+
+import (
+	"encoding/json"
+	"fmt"
+	"math"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+)
+
+// This file lists the figures along the curves of a change, which the page shows under the pointer.
+
+// reading is one moment of a chart. The page's readout decodes it from the attribute data-readings.
+type reading struct {
+	X                    float64 // in percent of the chart's width
+	Y, WithoutY          float64 // in pixels
+	Time, Level, Without string  // only Level is never empty
+}
+
+// axisMonth is a month of the time axis, whose twelfth ends the year.
+const axisMonth = 365 * calc.Day / 12
+
+func (c *changeChart) writeReadings() {
+	list, _ := json.Marshal(c.readings()) // all numbers are finite
+	c.element("g", "data-readings", string(list))
+}
+
+func (c *changeChart) readings() (all []reading) {
+	changed, unchanged, step := c.levelsOf(c.Changed), c.levelsOf(c.Unchanged), readingStep(c.end())
+	for at := calc.Millis(0); at <= c.end(); at += step {
+		x, used, size := c.x(at), c.Today.Used, c.Today.Size
+		r := reading{X: math.Round(1000*x/c.width) / 10, Y: math.Round(c.changed.at(x)), Time: c.readingTime(at, step)}
+		if at > 0 {
+			used, size = changed(at), c.Size
+		}
+		if r.Level = format.OnDisk(c.units, used, size); size > 0 {
+			r.Level = c.shareOf(used, size) + ", " + r.Level
+		}
+		if at > 0 && c.hasOther() && x <= c.unchanged[len(c.unchanged)-1].x {
+			r.WithoutY, r.Without = math.Round(c.unchanged.at(x)), withoutIt+": "+c.shareOf(unchanged(at), c.Today.Size)
+		}
+		all = append(all, r)
+	}
+	return all
+}
+
+// levelsOf returns the usage along the peaks of a series. It has one scale, so the figures are the same at every width.
+func (c *changeChart) levelsOf(series []calc.Bytes) func(calc.Millis) calc.Bytes {
+	const size = 400
+	scale := &changeChart{Course: c.Course, high: c.high, intervals: c.intervals}
+	scale.right, scale.bottom = size, size+changeTop
+	peaks := scale.peaksOf(series)
+	return func(at calc.Millis) calc.Bytes {
+		return calc.Bytes(math.Round((scale.bottom - peaks.at(scale.x(at))) / size * float64(c.high)))
+	}
+}
+
+// readingStep returns a round time that divides an axis into few enough parts for a finger.
+func readingStep(end calc.Millis) calc.Millis {
+	const most, year = 26, 12 * axisMonth
+	for _, step := range []calc.Millis{
+		calc.Minute, 5 * calc.Minute, 15 * calc.Minute, calc.Hour, 3 * calc.Hour, 6 * calc.Hour, 12 * calc.Hour,
+		calc.Day, 2 * calc.Day, 7 * calc.Day, axisMonth, 3 * axisMonth,
+	} {
+		if end/step <= most {
+			return step
+		}
+	}
+	return year * (end/year/most + 1)
+}
+
+func (c *changeChart) readingTime(at, step calc.Millis) string {
+	switch {
+	case at == 0:
+		return "Today"
+	case c.Undated:
+		return ""
+	case step >= axisMonth:
+		return fmt.Sprintf("After %s", textfmt.Count(int64(at/axisMonth), "month", "months"))
+	}
+	return fmt.Sprintf("After %s", format.Duration(at))
+}
