@@ -70,7 +70,7 @@ var settings = []Setting{
 		Doc: "Percentages of the throughput for equal parts of a day. Use 24 values for hours, or 4 values for 6 hours each.", Source: "model"},
 	{Key: "produce.weekly", Label: "Weekly pattern", Group: Traffic, Kind: KindWeights, Default: "100", Own: true, Followed: true,
 		Doc: "Percentages of the throughput for each of the seven days of a week.", Source: "model"},
-	{Key: "produce.growth", Label: "Monthly growth", Group: Traffic, Kind: KindPercent, Default: "0%", Min: -9999, Max: 100_000, Own: true, Followed: true,
+	{Key: "produce.growth", Label: "Growth per month", Group: Traffic, Kind: KindPercent, Default: "0%", Min: -9999, Max: 100_000, Own: true, Followed: true,
 		Doc: "Compound growth of the throughput per 30 days.", Source: "model"},
 	{Key: "produce.start", Label: "Producers start at", Group: Traffic, Kind: KindDuration, Default: "0", Max: century, Own: true, Followed: true,
 		Doc: "Time of the first record.", Source: "model"},

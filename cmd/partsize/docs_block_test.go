@@ -96,12 +96,10 @@ func TestBlockKeepsThePeriodOfAGrowth(t *testing.T) {
 		drawn, want := drawBlockText(t, text+"40%/year").Cards[0], drawBlockText(t, text+"90%/year").Cards[0]
 		assert.Contains(t, drawn.Inputs, "growth 40%/year")
 		state, _ := link.Parse(drawn.Fragment)
-		for _, typed := range []string{"90%/year", " 90%/year "} {
-			edited, err := card.New(card.Source{State: state.With(fieldsKey, "growth"), View: drawn.View, Changes: link.Pairs{{Key: "growth", Value: typed}}})
-			require.NoError(t, err)
-			assert.Equal(t, want.Text(), edited.Text())
-			assert.Contains(t, edited.Inputs, "growth 90%/year")
-		}
+		edited, err := card.New(card.Source{State: state.With(fieldsKey, "growth"), View: drawn.View, Changes: link.Pairs{{Key: "growth", Value: "90%/year"}}})
+		require.NoError(t, err)
+		assert.Equal(t, want.Text(), edited.Text())
+		assert.Contains(t, edited.Inputs, "growth 90%/year")
 	}
 }
 

@@ -29,13 +29,13 @@ func openExample(t *testing.T, name string) *page {
 func TestEachExampleShowsItsCause(t *testing.T) {
 	t.Parallel()
 	for name, want := range map[string][3]string{ // the peak, the sentence and the row
-		"Quiet topic":  {"678 MiB", "it is still being written", "past retention"},
-		"Size limit":   {"5.71 GiB", "the log would be only", "above the limit"},
-		"Compacted":    {"2.00 GiB", "the dirty ratio is only", "cleaning starts"},
-		"KAFKA-15682":  {"2.99 GiB", "has lost its metadata", "at risk"},
-		"IBM":          {"940 MiB", "its newest record is only", "reserved, but not used"},
-		"ApsaraMQ":     {"4.31 GiB", "at 04:00", "full and expired"},
-		"700 segments": {"712 GiB", "its newest record is only", "folded"},
+		"Quiet topic":    {"678 MiB", "it is still being written", "past retention"},
+		"Retention size": {"5.71 GiB", "the log would be only", "above the limit"},
+		"Compacted":      {"2.00 GiB", "the dirty ratio is only", "cleaning starts"},
+		"KAFKA-15682":    {"2.99 GiB", "has lost its metadata", "at risk"},
+		"IBM":            {"940 MiB", "its newest record is only", "reserved, but not used"},
+		"ApsaraMQ":       {"4.31 GiB", "at 04:00", "full and expired"},
+		"700 segments":   {"712 GiB", "its newest record is only", "folded"},
 	} {
 		p := openExample(t, name)
 		frame := get(p, view.FramePanel)

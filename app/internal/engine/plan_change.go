@@ -30,6 +30,9 @@ var courseHeights = []float64{212, 320, 396}
 // addCourse adds the deciding case of a change over time, and today's throughputs.
 func (j *job) addCourse(v *view.Plan, p *planned, c answer.PlanCase) {
 	v.Course = &view.Course{Label: courseLabels[c.Kind]}
+	if j.Plan.Grows() || j.Plan.Cluster.Get("horizon") != "" {
+		v.Course.Period = plannedTime(c)
+	}
 	drawing := outlookOf(p, c)
 	for i, width := range view.CourseWidths {
 		drawing.Width, drawing.Height = width, courseHeights[i]
@@ -167,8 +170,8 @@ func (j *job) factorProblem(row int, key string) string {
 	return ""
 }
 
-// changeFixLabel names one setting of a fix in the words of the form, or returns "".
-func (j *job) changeFixLabel(setting, value string) (label, figure string) {
+// fixInWords names one setting of a fix in the words of the form, or returns "".
+func (j *job) fixInWords(setting, value string) (label, figure string) {
 	topic, key := splitKey(setting)
 	name := view.Clip(topic)
 	if topic == "" && len(view.TopicsOf(j.Plan)) == 1 && !j.hasUsage() {
@@ -177,7 +180,10 @@ func (j *job) changeFixLabel(setting, value string) (label, figure string) {
 		name = "all topics"
 	}
 	switch time, err := calc.ParseMillis(value); {
-	case value == "" || !view.IsChange(j.Plan):
+	case value == "":
+	case key == "storage" || key == "disk" && view.InstanceOf(j.Plan.Cluster).Limits().Scope == view.InstanceStorage:
+		figure = withSpacedUnit(value)
+		label = fmt.Sprintf("Storage of %s", figure)
 	case key == "disk":
 		figure = withSpacedUnit(j.eachDisk(value))
 		label = fmt.Sprintf("Disks of %s", figure)

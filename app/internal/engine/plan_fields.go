@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -131,11 +132,19 @@ func (j *job) forAllTopics(p view.Pair) view.Pairs {
 func (j *job) eachDisk(perBroker string) string {
 	dirs := j.Plan.DisksPerBroker()
 	size, err := calc.ParseBytes(perBroker)
-	isPerVolume := j.Plan.Cluster.Get("volumes") != ""
-	if err != nil || dirs <= 1 || isPerVolume {
+	if dirs < 1 || j.Plan.Cluster.Get("volumes") != "" {
+		dirs = 1
+	}
+	each := (size-1)/calc.Bytes(dirs) + 1
+	// A scan has shown the disks in TiB. A service sells whole GiB.
+	keepsTiB := strings.HasSuffix(j.Plan.Today.Get("disk"), "TiB") && j.Plan.Cluster.Get(link.Service) == ""
+	switch {
+	case err == nil && keepsTiB && each >= calc.TiB && strings.HasSuffix(perBroker, "GiB"):
+		return strconv.FormatFloat(math.Ceil(100*float64(each)/float64(calc.TiB))/100, 'f', -1, 64) + "TiB" //text:no
+	case err != nil || dirs == 1:
 		return perBroker
 	}
-	return roundUp((size-1)/calc.Bytes(dirs)+1, strings.Contains(perBroker, "i"))
+	return roundUp(each, strings.Contains(perBroker, "i"))
 }
 
 // roundUp returns a size as input text: whole GiB or MiB, or three decimal digits.
@@ -206,7 +215,7 @@ func (j *job) planFixes(a *answer.Answer) (actions []view.Action) {
 		for _, setting := range slices.Concat(fix.Settings, fix.Unset) {
 			key, value, _ := strings.Cut(setting, "=")
 			if figure == "" {
-				_, figure = j.changeFixLabel(key, value)
+				_, figure = j.fixInWords(key, value)
 			}
 			for _, p := range j.perTopic(view.Pairs{{Key: key, Value: value}}) {
 				settings = append(settings, j.settingsOfRow(p)...)
@@ -242,7 +251,7 @@ func (j *job) fixLabels(settings []string) string {
 		label := j.fixLabel(key, value)
 		if _, change, _ := strings.Cut(setting, ":"); topics[change] > mostNamed && value != "" {
 			_, key = splitKey(key)
-			label = fmt.Sprintf("Set %s of %s topics to %s", key, view.Number(topics[change]), value)
+			label = j.fixLabel(fmt.Sprintf("%s topics", view.Number(topics[change]))+":"+key, value)
 		}
 		labels = append(labels, label)
 	}
@@ -250,18 +259,16 @@ func (j *job) fixLabels(settings []string) string {
 }
 
 func (j *job) fixLabel(key, value string) string {
-	if label, _ := j.changeFixLabel(key, value); label != "" {
+	if label, _ := j.fixInWords(key, value); label != "" {
 		return label
 	}
 	switch topic, setting, ofOne := strings.Cut(key, ":"); {
 	case key == "placement" && value == "balanced":
 		return "Balance the replicas"
 	case key == "horizon":
-		return fmt.Sprintf("Plan for %s", value)
+		return fmt.Sprintf("Forecast for %s", value)
 	case value == "":
 		return fmt.Sprintf("Remove %s", key)
-	case key == "disk" && j.eachDisk(value) != value:
-		return fmt.Sprintf("Set each disk to %s", j.eachDisk(value))
 	case ofOne:
 		return fmt.Sprintf("Set %s of %s to %s", setting, view.Clip(topic), value)
 	}

@@ -16,7 +16,7 @@ import (
 // missingToday returns the empty fields of a typed cluster without which no change to it has an answer.
 func (j *job) missingToday() (fields []string) {
 	today := j.Plan.Baseline
-	if today == nil {
+	if today == nil || j.Plan.View() != link.ClusterView && view.InstanceOf(j.Plan.Cluster).Limits().Scope != view.BrokerStorage && !j.hasUsage() {
 		return nil
 	}
 	hasTopics := view.TopicsOf(today) != nil || view.HasVolume(today.Cluster)

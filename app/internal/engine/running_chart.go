@@ -353,7 +353,7 @@ func (s *scanned) noticeTime(d *answer.ScanLogDir) string {
 func (s *scanned) drawCapacity(p *forecastPlot, d *answer.ScanLogDir) {
 	y := p.y(float64(*d.Capacity))
 	p.line("capacity", 0, y, 100, y)
-	p.text("halo alarm", "start", 0, 0, y-7, fmt.Sprintf("Capacity %s", s.diskSize(*d.Capacity))) //text:yes
+	p.text("halo alarm", "start", 0, 0, y-7, fmt.Sprintf("Full: %s", s.diskSize(*d.Capacity))) //text:yes
 	if full := d.FullIn; d.Verdict != "unknown" && full.Earliest != nil && *full.Earliest <= p.to {
 		from, to := p.x(*full.Earliest), p.x(min(*cmp.Or(full.Latest, &p.to), p.to))
 		p.line("capacity reached", from, y, max(to, from+0.5), y) //text:no

@@ -18,7 +18,7 @@ var examples = slices.Concat(PlanExamples, partitionExamples)
 
 var partitionExamples = []Example{
 	{Name: "Quiet topic", link: "produce=1KiB/s&retention.ms=1d"},
-	{Name: "Size limit", link: "produce=2MiB/s&retention.bytes=4GiB"},
+	{Name: "Retention size", link: "produce=2MiB/s&retention.bytes=4GiB"},
 	{Name: "Compacted", link: "cleanup.policy=compact&record.key=16&record.keys=600000&produce=20KiB/s&segment.bytes=256MiB"},
 	{Name: "Tiered", view: link.TieredView, link: tieredTopic + view.MetadataRetention + "=60d"},
 	{Name: "KAFKA-15682", view: link.TieredView, link: tieredTopic + "restart.all=26d&" + view.MetadataRetention + "=7d"},

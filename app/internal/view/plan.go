@@ -209,6 +209,8 @@ type Case struct {
 type Course struct {
 	Label   string
 	Charts  []Chart // for each of [CourseWidths]
+	Period  string  `json:",omitempty"` // of the forecast, if it was entered or the throughput grows
+	Scanned *Chart  `json:",omitempty"` // the forecast of a scan, in place of Charts
 	Undated string  `json:",omitempty"` // the field for today's retention, if that would date the curve
 }
 

@@ -213,7 +213,7 @@ func TestRetentionWithoutAThroughputIsASizeLimit(t *testing.T) {
 	p.click(solveFor("retention"))
 	p.typeOver(field("topic.produce"), kb.Delete)
 	p.waitText("#sentence .title", "retention.bytes")
-	p.waitText(".row-note", "Size limit")
+	p.waitText(".row-note", "Retention size")
 }
 
 func TestTopicsAreAddedAndRemoved(t *testing.T) {

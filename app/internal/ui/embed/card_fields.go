@@ -102,7 +102,7 @@ func labelAmong(f view.CardField, all []view.CardField) string {
 }
 
 var chosenLabels = map[string]string{
-	store.PerTopic: "Write throughput", "disk": "Disk size", view.UsedKey: "Disk usage today", view.MetadataRetention: "Metadata retention",
+	store.PerTopic: "Write throughput", "disk": "Disk size", view.UsedKey: "Fullest disk usage", view.MetadataRetention: "Metadata retention",
 	link.MaxUsage: "Usage limit", link.Racks: "Racks", "volumes": "Disks per broker",
 }
 

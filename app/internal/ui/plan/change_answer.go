@@ -60,7 +60,10 @@ func (v *View) showsCourse() bool {
 
 // drawCourse draws a chart for each width, of which the style sheet shows one.
 func drawCourse(c *view.Course) ui.Node {
-	return ui.El("div.course", ui.Each(c.Charts, func(chart view.Chart) ui.Node { return ui.El("figure", ui.Chart(chart)) }))
+	if c.Scanned != nil {
+		return ui.El("div.outlook", ui.El("figure", ui.Chart(*c.Scanned)), ui.Legend(c.Scanned.Legend))
+	}
+	return ui.El("div.course", ui.Each(c.Charts, readableChart))
 }
 
 // emptyCourse keeps the place of the chart, so that the fields do not move when the answer arrives.

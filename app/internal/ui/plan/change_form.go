@@ -40,7 +40,34 @@ func (v *View) clusterPair(key, fallback string) pair {
 	return v.pair(view.ClusterRow, key, labels[key], fallback)
 }
 
+// instancePairs returns the storage of a service without disks per broker, and any hardware that has a value nevertheless.
+func (v *View) instancePairs() (pairs []pair) {
+	switch v.service.Scope {
+	case view.ReservedStorage:
+		pairs = []pair{v.pair(view.ClusterRow, "storage", "Instance storage", notSet)}
+	case view.InstanceStorage:
+		pairs = []pair{v.pair(view.ClusterRow, "disk", "Instance disk", notSet)}
+	}
+	for _, key := range []string{"brokers", "disk", view.UsedKey} {
+		if v.isInUse(key) && !slices.Contains(keysOf(pairs), key) {
+			pairs = append(pairs, v.clusterPair(key, ""))
+		}
+	}
+	return pairs
+}
+
+// isInUse reports whether a setting of the cluster has a value, or had one since the form was opened.
+func (v *View) isInUse(key string) bool {
+	return slices.Contains(v.change.Keys(view.ClusterRow), key) || slices.Contains(v.table.otherKeys[view.ClusterRow], key)
+}
+
+// hasBrokers reports whether the user chooses the brokers and their disks.
+func (v *View) hasBrokers() bool { return v.scope() == view.BrokerStorage }
+
 func (v *View) clusterPairs() []pair {
+	if !v.hasBrokers() {
+		return v.instancePairs()
+	}
 	disk := v.clusterPair("disk", "")
 	if dirs := v.plan.DisksPerBroker(); dirs > 1 {
 		disk.Hint = view.Count(dirs, "%s disk per broker", "%s disks per broker")
@@ -59,6 +86,9 @@ func (v *View) clusterPairs() []pair {
 	}
 	if cases := v.answer.Cases; len(cases) > 0 && v.problems == nil && (v.isChanged || v.answer.Solved != nil) {
 		usage.Try.Text = cases[0].Figure
+		if period := v.course().Period; period != "" {
+			usage.Hint = fmt.Sprintf("within %s", period)
+		}
 	}
 	return []pair{v.clusterPair("brokers", ""), disk, usage}
 }
@@ -67,7 +97,7 @@ func (v *View) clusterPairs() []pair {
 func (v *View) course() *view.Course { return cmp.Or(v.answer.Course, &view.Course{}) }
 
 // firstScreenKeys are the settings of the cluster that stand above its fold.
-var firstScreenKeys = slices.Concat([]string{"brokers", "disk", view.UsedKey, view.FactorKey}, view.AllTopicsKeys)
+var firstScreenKeys = slices.Concat([]string{"brokers", "disk", view.UsedKey, view.FactorKey, growthKey}, view.AllTopicsKeys)
 
 // foldedPairs returns the other settings of the cluster, and those for all topics.
 func (v *View) foldedPairs() []pair {
@@ -75,10 +105,12 @@ func (v *View) foldedPairs() []pair {
 	pairs := []pair{
 		v.clusterPair(view.LogDirs, "1"), v.clusterPair(link.Racks, cmp.Or(ui.If(v.service.Zoned, automatic), none)),
 		v.clusterPair(view.PlacementKey, view.KafkaPlaces).withChoices(placements),
-		setting("produce.growth", "Growth per month"), setting("segment.bytes", "Segment size"), setting("segment.ms", "Roll time"),
 	}
+	pairs = slices.DeleteFunc(pairs, func(p pair) bool { return !v.hasBrokers() && !v.isInUse(p.Key) })
+	pairs = append(pairs, setting("segment.bytes", "Segment size"), setting("segment.ms", "Segment roll time"))
+	above := slices.Concat(firstScreenKeys, keysOf(v.clusterPairs()))
 	for _, o := range v.service.Options {
-		if !slices.Contains([]string{"volumes", "brokers", "disk", link.Plan}, o.Key) {
+		if o.Key != "volumes" && o.Key != link.Plan && !slices.Contains(above, o.Key) {
 			p := v.pair(view.ClusterRow, o.Key, o.Label, o.Placeholder)
 			if len(o.Choices) > 0 {
 				p = p.withChoices(o.Choices)
@@ -86,7 +118,7 @@ func (v *View) foldedPairs() []pair {
 			pairs = append(pairs, p)
 		}
 	}
-	shown := slices.Concat(firstScreenKeys, keysOf(pairs))
+	shown := slices.Concat(above, keysOf(pairs))
 	for _, key := range []string{link.Service, link.Plan} {
 		if !v.change.Entry(view.ClusterRow, key).IsChanged() {
 			shown = append(shown, key)
@@ -97,8 +129,8 @@ func (v *View) foldedPairs() []pair {
 
 // goalFields returns the fields that apply to both sides of a change.
 func (v *View) goalFields() []field {
-	fields := slices.Concat(v.serviceFields(view.ServicesWithDisks(v.page.Text(link.Service))),
-		[]field{v.maxUsage(), v.survive(), v.horizon(), v.price()})
+	ofDisks := slices.DeleteFunc([]field{v.maxUsage(), v.survive()}, func(f field) bool { return !v.hasBrokers() && f.Text == "" })
+	fields := slices.Concat(v.serviceFields(view.ServicesWithDisks(v.page.Text(link.Service))), ofDisks, []field{v.horizon(), v.price()})
 	for _, key := range []string{link.ClusterSeed, link.ClusterFiles, link.ClusterMaps} {
 		if v.page.Text(key) != "" {
 			fields = append(fields, v.option(key, key, ""))
@@ -129,8 +161,10 @@ func (v *View) changeSettings() ui.Node {
 		}))
 }
 
-func (v *View) foldedFacts(pairs []pair, goals []field) []string {
-	facts := []string{view.Count(v.plan.DisksPerBroker(), "%s disk per broker", "%s disks per broker")}
+func (v *View) foldedFacts(pairs []pair, goals []field) (facts []string) {
+	if v.hasBrokers() {
+		facts = []string{view.Count(v.plan.DisksPerBroker(), "%s disk per broker", "%s disks per broker")}
+	}
 	for _, p := range pairs {
 		switch {
 		case p.Key == link.Racks && p.Today.value() == none:

@@ -32,7 +32,7 @@ func (v *View) changeTopics() ui.Node {
 	topics, removed, all := view.TopicsOf(v.plan), v.removedRows(), v.allTopicsPairs()
 	adders := v.adders("Paste rows or files")
 	if len(topics)+len(removed) == 0 {
-		return ui.El("section.sides#topics", drawHead(ui.El("h2", "All topics"), 1), drawPairs(all), adders).On("paste", v.onPaste)
+		return ui.El("section.sides#topics", drawHead(ui.El("h2", "All topics"), 1), drawPairs(slices.Insert(all, 1, v.growthPair())), adders).On("paste", v.onPaste)
 	}
 	var rows []int
 	if topics != nil {
@@ -73,6 +73,7 @@ type changedRow struct {
 	Name            field
 	Facts, Changes  string // on the button that opens it, and what that hides
 	Rate, Retention pair
+	Growth          pair // only of all topics
 	Details         []pair
 	Menu            []view.Choice // see [settingChoices]; nil unless all details are shown
 	Rejection       string
@@ -81,7 +82,7 @@ type changedRow struct {
 }
 
 func (v *View) allTopicsRow(pairs []pair) changedRow {
-	d := changedRow{Index: view.ClusterRow, Facts: "Replicas", Rate: pairs[0], Retention: pairs[1]}
+	d := changedRow{Index: view.ClusterRow, Facts: "Replicas", Rate: pairs[0], Retention: pairs[1], Growth: v.growthPair()}
 	d.Name.Placeholder = "All topics"
 	if d.Rate.Entry.Try != "" && d.Rate.Try.Note == "" {
 		d.Rate.Try.Note = v.exceptions()
@@ -249,6 +250,7 @@ func drawChangedRow(d changedRow) ui.Node {
 		ui.El("div.line.topic", ui.El("div", title, open), d.Rate.Today.cell(), d.Rate.Try.cell(), ui.El("i"), d.Retention.Today.cell(), d.Retention.Try.cell()),
 		ui.El("p.folded-changes", d.Changes, d.Rate.restoreButton(), d.Retention.restoreButton()),
 		drawProblems([]field{d.Name, d.Rate.Today, d.Rate.Try, d.Retention.Today, d.Retention.Try}),
+		ui.When(d.Index == view.ClusterRow, ui.Memo(d.Growth, drawPair)),
 		ui.When(isOpen, ui.El("div.opened", drawPairs(d.Details), ui.When(d.Menu != nil, drawSettingMenu(d.Index, d.Menu)), actions)),
 		ui.When(d.Rejection != "", ui.El("p.err", ui.Verdict(view.Error, d.Rejection))))
 }

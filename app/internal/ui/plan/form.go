@@ -62,7 +62,7 @@ func (v *View) clusterFields() []field {
 	for i := range fields {
 		fields[i].Code = ""
 	}
-	return fields
+	return append(fields, v.growthField())
 }
 
 func (v *View) serviceFields(services []view.Choice) []field {
@@ -116,7 +116,7 @@ func (v *View) survive() field {
 }
 
 func (v *View) horizon() field {
-	return v.option("horizon", "Time to plan", cmp.Or(ui.If(v.grows, "1y"), "auto"))
+	return v.option("horizon", "Forecast for", cmp.Or(ui.If(v.grows, "1y"), "auto"))
 }
 
 func (v *View) price() field { return v.option(link.DiskPrice, "Price, GiB-month", none) }
@@ -144,16 +144,9 @@ func (v *View) otherFields() (fields []field) {
 		fields = append(fields, f)
 	}
 	setting := func(key, label string) field { return v.option(key, label, v.defaults(key)) }
-	growth := v.option("produce.growth", "Growth per month", "0%")
-	growth.Hint = "or enter 30% per year"
-	changesLoad := func(s link.Step) bool { return s.Kind == "create" || s.Kind == "traffic" }
-	if slices.ContainsFunc(link.ParseSteps(v.page.Text(link.ClusterSteps)), changesLoad) { // the engine cannot combine them
-		growth.Hint = "not with these changes"
-		growth = growth.enabledIf(false)
-	}
 	fields = append(fields,
-		growth, v.horizon(), v.price(), setting("remote.price", "Remote price"),
-		setting("segment.bytes", "Segment size"), setting("segment.ms", "Roll time"), setting("skew", "Partition skew"))
+		v.horizon(), v.price(), setting("remote.price", "Remote price"),
+		setting("segment.bytes", "Segment size"), setting("segment.ms", "Segment roll time"), setting("skew", "Partition skew"))
 	if v.scope() == view.BrokerStorage {
 		fields = append(fields, v.option("placement", "Placement", cmp.Or(ui.If(v.plan.Question == view.Fit, view.KafkaPlaces), automatic)).withChoices(placements))
 	}
@@ -175,7 +168,7 @@ func (v *View) otherSettings() ui.Node {
 		entered = append(entered, view.Count(steps, "%s scheduled change", "%s scheduled changes"))
 	}
 	p.OpenWhen(ui.OtherSettingsID, opens)
-	hint := cmp.Or(ui.If(p.IsOpen(ui.OtherSettingsID), "For the cluster, and for all topics"), strings.Join(entered, ", "), "Growth, time to plan, price, segments")
+	hint := cmp.Or(ui.If(p.IsOpen(ui.OtherSettingsID), "For the cluster, and for all topics"), strings.Join(entered, ", "), "Forecast period, price, segments")
 	return p.Fold(ui.OtherSettingsID, "All other settings", hint, func() any {
 		return []any{drawEntries(fields), ui.When(v.scope() == view.BrokerStorage || p.Text(link.ClusterSteps) != "", v.steps()), drawEntries([]field{overrides}),
 			ui.El("p.cap", "A topic's own value takes precedence.", " ", ui.AllKeysLink())}

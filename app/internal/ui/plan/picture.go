@@ -22,7 +22,7 @@ func (v *View) picture() any {
 	case v.showsCourse():
 		return ui.El("section.plan-picture#picture", v.dimmed("The fullest disk over time"), v.tabs(view.CourseCase),
 			ui.When(drawn.Placement != nil, ui.El("p#case-why", ui.El("span#placed", drawn.Placement))), ui.Memo(a.Course, drawCourse))
-	case len(a.Cases) == 0 && v.change != nil:
+	case len(a.Cases) == 0 && v.change != nil && v.hasBrokers():
 		return v.emptyCourse()
 	case len(a.Cases) == 0:
 		return nil

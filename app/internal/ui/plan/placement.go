@@ -20,6 +20,28 @@ func (v *View) drawn() *view.Drawn {
 	return &view.Drawn{Cases: v.answer.Cases, Placement: v.answer.Placement, Breakdown: v.answer.Breakdown}
 }
 
+// selectsBalanced reports which side of the switch is pressed.
+func (v *View) selectsBalanced() bool {
+	if v.answer.Unbalanced != nil {
+		return !v.showsUnbalanced
+	}
+	chosen := v.page.Text(view.PlacementKey)
+	return chosen == view.Balanced || chosen == "" && v.answer.LeadsBalanced
+}
+
+// keptPlacement returns the field that keeps the switch as it is for another question. Without it, each leads with its own placement.
+func (v *View) keptPlacement(question string) view.Pairs {
+	switch {
+	case v.placements == nil || question == v.plan.Question || v.page.Text(view.PlacementKey) != "":
+		return nil
+	case v.selectsBalanced():
+		return view.Pairs{{Key: view.PlacementKey, Value: view.Balanced}}
+	case question == view.Fit: // it never balances by itself
+		return nil
+	}
+	return view.Pairs{{Key: view.PlacementKey, Value: view.KafkaPlaces}}
+}
+
 // placementSwitch draws the answer for each placement. It stays while a large plan waits for them, so that it keeps the focus.
 func (v *View) placementSwitch() any {
 	isPending := v.answer.LacksFixes && v.answer.Placements == nil
@@ -29,11 +51,10 @@ func (v *View) placementSwitch() any {
 	if v.placements == nil {
 		return nil
 	}
-	chosen := v.page.Text(view.PlacementKey)
-	isBalanced := chosen == view.Balanced || chosen == "" && v.answer.LeadsBalanced
+	isBalanced := v.selectsBalanced()
 	act, kafka := view.ActSet, ui.If(v.plan.Question != view.Fit, view.KafkaPlaces) // only a solution can lead with another placement
 	if v.answer.Unbalanced != nil {
-		act, isBalanced = actPicture, !v.showsUnbalanced
+		act = actPicture
 	}
 	button := func(p view.Placement) ui.Node {
 		return ui.El("button", ui.Attrs{"type", "button", "aria-pressed", ui.Bool(p.Balanced == isBalanced)},

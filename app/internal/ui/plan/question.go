@@ -24,7 +24,7 @@ var questionLabels = map[string]string{
 	"throughput": "Throughput", view.Fit: "Does it fit?",
 }
 
-var retentionKinds = []view.Choice{{Value: "retention", Label: "Time"}, {Value: "retention.bytes", Label: "Size limit"}}
+var retentionKinds = []view.Choice{{Value: "retention", Label: "Time"}, {Value: "retention.bytes", Label: "Size"}}
 
 // questions draws the choice of what to solve for.
 func (v *View) questions() ui.Node {
@@ -101,7 +101,7 @@ func (v *View) premises() (fields view.Pairs) {
 func (v *View) handleQuestion(e ui.Event) bool {
 	switch p := v.page; {
 	case e.Act == actQuestion:
-		p.SolveFor(e.Value)
+		p.SolveFor(e.Value, v.keptPlacement(e.Value)...)
 	case e.Act == ui.ActInput && e.Key == topicField:
 		row, _ := strconv.Atoi(e.Value)
 		p.ChooseTopic(row)

@@ -24,12 +24,12 @@ const (
 
 var labels = map[string]string{
 	view.NameKey: "Name", store.PerTopic: "Write throughput", store.PerPartition: "Write throughput per partition",
-	"retention.ms": "Retention time", "retention.bytes": "Size limit", "partitions": "Partitions", "replication.factor": "Replication factor",
+	"retention.ms": "Retention time", "retention.bytes": "Retention size", "partitions": "Partitions", "replication.factor": "Replication factor",
 	store.Messages: "Messages", "record.value": "Message size", "compression.ratio": "Compression",
 	peak: "Daily peak", peakHours: "Hours per day", policy: "Cleanup", keyCount: "Keys in the topic", tiering: "Tiered storage", localRetention: "Local retention",
 	store.TopicSize: "Measured size", store.PartitionSize: "Measured size", view.MeasuredRetention: "At retention",
 	"brokers": "Brokers", link.Racks: "Racks or zones", view.LogDirs: "Disks per broker", "disk": "Size of each disk",
-	view.UsedKey: "Disk usage", view.PlacementKey: "Placement", link.Service: "Service",
+	view.UsedKey: "Fullest disk usage", growthKey: "Growth per month", view.PlacementKey: "Placement", link.Service: "Service",
 }
 
 var hints = map[string]string{
@@ -39,7 +39,7 @@ var hints = map[string]string{
 
 // shortLabels are above the fields on a phone, which has no room for headings.
 var shortLabels = map[string]string{
-	store.PerTopic: "Throughput", store.PerPartition: "Per partition", "retention.ms": "Retention", "replication.factor": "Replication", "retention.bytes": "Size limit",
+	store.PerTopic: "Throughput", store.PerPartition: "Per partition", "retention.ms": "Retention", "replication.factor": "Replication", "retention.bytes": "Retention size",
 }
 
 const off, on, unknown = "off", "on", "unknown" //text:yes

@@ -33,7 +33,7 @@ func (s *state) logDirs(isPlain bool) any {
 		ui.El("div.row.split", ui.Attrs{"class", ui.If(isPlain, "vh")},
 			ui.El("h2#h-dirs", "Log directories"), ui.El("p.cap", caption)),
 		ui.El("ul.vols", ui.Each(s.Dirs, func(d view.RunningLogDir) ui.Node {
-			return ui.Memo(bar{d, s.editable(d.Capacity, fmt.Sprintf("Capacity of %s", d.Name)), d.Name == s.Selected}, drawBar)
+			return ui.Memo(bar{d, s.editable(d.Capacity, fmt.Sprintf("Disk size of %s", d.Name)), d.Name == s.Selected}, drawBar)
 		})),
 		ui.When(s.MoreDirs > 0, ui.El("p", ui.Button(".bare#more-dirs", view.Action{
 			Label: view.Count(s.MoreDirs, "%s more log directory", "%s more log directories"), Act: actMoreDirs}))),

@@ -8,7 +8,8 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 )
 
-// This file asks for what the files do not show: for one input below the picture, and for the rest under Assumptions.
+// This file asks for what the files do not show: for the disk size below the headline, for one input below the picture, and for
+// the rest under Assumptions.
 
 // inputs are the what-ifs that complete the files.
 var inputs = []view.Field{
@@ -90,11 +91,16 @@ func (s *state) request() any {
 	return ui.El("div.asked#request", ui.El("section.card.request", ui.El("h2", r.Question), field))
 }
 
+// askForDisk draws the field for a missing disk size, without which the headline has no verdict. An assumed size is in the legend.
+func (s *state) askForDisk() any {
+	isMissing := s.needs(view.EachDisk) || s.asked().Key == view.EachDisk && s.AssumedDisk == ""
+	return ui.When(isMissing && s.page.Running.Settings.Get(view.EachDisk) == "", ui.Ask(inputs[0]))
+}
+
 // askedField draws the field of [state.asked], or returns nil. A value that has been typed has its own field, even an invalid one.
 func (s *state) askedField() any {
 	asked := s.asked()
-	isInLegend := asked.Key == view.EachDisk && s.AssumedDisk != ""
-	if asked.Key == "" || isInLegend || s.page.Running.Settings.Get(asked.Key) != "" {
+	if asked.Key == "" || asked.Key == view.EachDisk || s.page.Running.Settings.Get(asked.Key) != "" {
 		return nil
 	}
 	return ui.Ask(asked)
@@ -169,7 +175,7 @@ func (s *state) assumptions() any {
 	p, gaps := s.page, s.gaps()
 	var fields []ui.Node
 	for _, f := range inputs {
-		if s.asked().Key != f.Key && s.needs(f.Key) && !s.hasField(f.Key) {
+		if s.asked().Key != f.Key && f.Key != view.EachDisk && s.needs(f.Key) && !s.hasField(f.Key) {
 			fields = append(fields, ui.Ask(f))
 		}
 	}

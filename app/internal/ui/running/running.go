@@ -148,7 +148,7 @@ func (v *View) answer(s *state) ui.Layout {
 	picture, topics := v.picture(s), v.topics(s) // the notices leave out what their fields say
 	return ui.Layout{Result: &s.Result, Top: []any{
 		example,
-		ui.El("section.answer", ui.Attrs{"class", ui.If(s.stale, "old"), "aria-label", "Result"}, ui.Headline("#sentence", &lead), s.largeCauses(), s.wayOut(), s.planLink()),
+		ui.El("section.answer", ui.Attrs{"class", ui.If(s.stale, "old"), "aria-label", "Result"}, ui.Headline("#sentence", &lead), s.askForDisk(), s.largeCauses(), s.wayOut(), s.planLink()),
 		s.effect(), ui.El("div.answer", ui.Attrs{"class", ui.If(s.stale || s.remedy.Stale && s.mayHaveRemedy(), "old")}, v.notices(s), s.advice()),
 		picture, ui.El("div.folds", s.freeSpace(), topics, s.findings(), s.assumptions()),
 		ui.El("p.also.small", s.servicesButton()),
@@ -230,6 +230,10 @@ func (v *View) startPlan(p *ui.Page, placement string) {
 		}
 		if v.noPlan = started.Errors; v.noPlan == nil {
 			started.Document.Cluster = started.Document.Cluster.With(view.PlacementKey, placement)
+			// A healthy cluster does not keep the period, because a longer retention may take months to fill a disk.
+			if s := v.last; s != nil && s.Level == view.Error && s.Chart.Height > 0 && started.Document.Cluster.Get("horizon") == "" {
+				started.Document.Cluster = started.Document.Cluster.With("horizon", s.Horizon.Text())
+			}
 			p.PlanRunning(started.Document)
 			p.AfterRender(browser.ScrollToTop)
 		}

@@ -34,7 +34,7 @@ func (v *visitor) click(label string) *visitor {
 
 // usage returns the row of the disk usage under Try.
 func (v *visitor) usage() string {
-	return strings.TrimPrefix(v.text("f-disk-used"), "Disk usage to try: ")
+	return strings.TrimPrefix(v.text("f-disk-used"), "Fullest disk usage to try: ")
 }
 
 func sixBrokers(t *testing.T) *visitor {

@@ -49,6 +49,7 @@ type OnMoreBrokers struct {
 	Effect     string
 	Unbalanced int  // the brokers that Kafka's own placement needs instead, or 0
 	IsToday    bool // the fix keeps the brokers that a change would remove
+	IsNew      bool // the cluster has no topics yet
 }
 
 // Phrase returns the effect with its conditions.
@@ -58,6 +59,9 @@ func (m OnMoreBrokers) Phrase(w Words) Phrase {
 	}
 	if m.IsToday {
 		return w.Say("%s; these are today's brokers", m.Effect)
+	}
+	if m.IsNew {
+		return w.Say("%s", m.Effect)
 	}
 	return w.Say("%s; existing topics need a reassignment", m.Effect)
 }

@@ -1,0 +1,39 @@
+package plan
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file has the growth of the throughput of all topics, for both kinds of plan.
+
+const growthKey, growthHint = "produce.growth", "or 30% per year"
+
+// growthFallback returns what applies to some topics while the field is empty.
+func growthFallback(topics []view.Row) string {
+	if slices.ContainsFunc(topics, func(r view.Row) bool { return r.Settings.Get(growthKey) != "" }) {
+		return "by topic"
+	}
+	return "0%"
+}
+
+// allowsGrowth reports false beside a scheduled change of the load, with which the engine cannot combine it.
+func (v *View) allowsGrowth() bool {
+	return !slices.ContainsFunc(link.ParseSteps(v.page.Text(link.ClusterSteps)), func(s link.Step) bool { return s.Kind == "create" || s.Kind == "traffic" })
+}
+
+func (v *View) growthField() field {
+	f := v.field(view.ClusterRow, growthKey, labels[growthKey], growthFallback(v.plan.Topics))
+	if f.Hint = growthHint; !v.allowsGrowth() {
+		f.Hint = "not with these changes"
+	}
+	return f.enabledIf(v.allowsGrowth())
+}
+
+func (v *View) growthPair() pair {
+	p := v.clusterPair(growthKey, growthFallback(v.plan.Topics))
+	p.Today, p.Try = p.Today.enabledIf(v.allowsGrowth()), p.Try.enabledIf(v.allowsGrowth())
+	return p
+}
