@@ -16,6 +16,7 @@ type partitionLogs struct {
 	hottest  *Timeline
 	profiles []usage.Profile // of each [class]; nil if the simulation was canceled
 	peak     Peak            // of all partitions together
+	remote   []Bytes         // the peak of each class in remote storage
 }
 
 // logsKey has all that [partitionLogs] depend on.
@@ -88,6 +89,7 @@ func (s *Scenario) simulateLogs(progress func(at Millis) bool) *partitionLogs {
 	}
 	for i, class := range classes {
 		logs.peak = plusPeak(logs.peak, peaks[i], class.partitions)
+		logs.remote = append(logs.remote, peaks[i].Remote.Bytes)
 	}
 	logs.profiles = profiles
 	return logs

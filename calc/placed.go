@@ -89,6 +89,7 @@ func (s *Scenario) measure(logs *partitionLogs, alive func() bool) (m measuremen
 	}
 	// Later questions read the unplaced workload and the measured size from the report.
 	m.report.Own = own
+	m.report.Remote, m.report.LargestRemote = s.remoteSizes(logs.remote)
 	m.report.Measured = s.site().Measured
 	return m
 }

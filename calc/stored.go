@@ -31,17 +31,19 @@ func (s *Scenario) storedSettlesBy() Millis {
 	return s.changed(s.largestStored()).SettlesBy()
 }
 
+// classStart identifies the partitions with the same throughput and the same data.
+type classStart struct {
+	class int
+	usage.Stored
+}
+
 // fromStored returns the profiles of partitions that start with some data. simulated has the profile of each class, and indexes has the class
 // of each partition, which it replaces with the index in the result.
 func (s *Scenario) fromStored(stored []usage.Stored, simulated []usage.Profile, indexes []int, alive func() bool) (profiles []usage.Profile) {
-	type start struct {
-		class int
-		usage.Stored
-	}
 	_, classes := s.classes()
-	known := map[start]int{}
+	known := map[classStart]int{}
 	for n, class := range indexes {
-		key := start{class: class}
+		key := classStart{class: class}
 		if n < len(stored) {
 			key.Stored = stored[n]
 		}
@@ -88,4 +90,34 @@ func (s *Scenario) transitionOfTopic(own *usage.Workload) *usage.Transition {
 	alone := &usage.Workload{Axis: own.Axis, Profiles: own.Profiles, Topics: []usage.Topic{{Replication: 1, Profiles: own.Topics[0].Profiles}}}
 	_, t, _ := usage.Evaluate(alone, usage.NewPlacement(usage.DefaultSite().Cluster, alone.Topics)).Transition(today, usage.Goals{}) // t is nil after an error
 	return t
+}
+
+// remoteSizes returns the topic and its largest partition in remote storage, with today's data. simulated has the peak of each class.
+func (s *Scenario) remoteSizes(simulated []Bytes) (all usage.RemoteSize, largest Bytes) {
+	if s.remote == nil {
+		return all, 0
+	}
+	site := s.site()
+	indexes, classes := s.classes()
+	known := map[classStart]usage.RemoteSize{}
+	for n, class := range indexes {
+		key := classStart{class: class}
+		if n < len(site.Stored) {
+			key.Stored = site.Stored[n]
+		}
+		size, exists := known[key]
+		if !exists {
+			log := usage.RemoteLog{TieredScenario: s, Today: key.Stored, Simulated: simulated[class]}
+			if scale := classes[class].scale; scale.num != scale.den {
+				log.TieredScenario = s.scaled(scale)
+			}
+			if site.Stored == nil && site.Measured != nil && s.input.HasThroughput() {
+				log.Today.Retained = usage.MeasuredRetained(log, site.Measured)
+			}
+			size = log.Size(s.horizon, !s.HorizonGiven())
+			known[key] = size
+		}
+		all, largest = all.Plus(size), max(largest, size.Bytes)
+	}
+	return all, largest
 }

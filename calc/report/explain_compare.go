@@ -80,7 +80,7 @@ func comparedFigures() []comparedFigure {
 		}},
 		{"remote", "Remote storage per partition", ofBytes, func(a *calc.Answer) (int64, bool) {
 			_, tiered := a.Scenario.Remote()
-			return int64(a.Timeline.Peak().Remote.Bytes), tiered
+			return int64(max(a.Timeline.Peak().Remote.Bytes, outcome.Placed(a).LargestRemote)), tiered
 		}},
 		{idOldestRecord, "Maximum record age", ofMillis, func(a *calc.Answer) (int64, bool) {
 			age := a.Timeline.Ages().Readable

@@ -20,6 +20,7 @@ type Baseline struct {
 	topics  map[string]*baselineTopic
 	start   usage.Start
 	horizon calc.Millis
+	planned calc.Millis // the horizon of the question, or 0
 	goals   usage.Goals // of the changed cluster
 }
 
@@ -40,16 +41,15 @@ type level struct{ used, swing calc.Bytes }
 // NewBaseline returns what the topics of a description store. today and changed are the goals before and after the change. progress and the
 // error are as in [Run].
 func NewBaseline(d *Description, today, changed usage.Goals, progress func(done, all int) bool) (*Baseline, error) {
-	r := newRunner(d, progress)
-	r.noBrokers = true
-	if err := r.check(); err != nil {
+	r, err := runnerOfPast(d, progress)
+	if err != nil {
 		return nil, err
 	}
 	r.all = len(r.classes)
 	if r.simulateAll(); r.stopped {
 		return nil, ErrStopped
 	}
-	b := &Baseline{Brokers: r.cluster, d: r.d, topics: map[string]*baselineTopic{}, horizon: r.horizon, goals: changed}
+	b := &Baseline{Brokers: r.cluster, d: r.d, topics: map[string]*baselineTopic{}, horizon: r.horizon, planned: d.Horizon, goals: changed}
 	steady := r.steadyStates()
 	if r.stopped {
 		return nil, ErrStopped

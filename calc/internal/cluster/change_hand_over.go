@@ -103,9 +103,13 @@ func (c continuation) handOver(d *Description) {
 // respread divides some data evenly among another number of partitions.
 func respread(stored []usage.Stored, partitions int) []usage.Stored {
 	var all usage.Stored
+	var retained usage.Retained
 	for _, s := range stored {
+		retained = usage.Retained{Bytes: intmath.Add(retained.Bytes, s.Retained.Bytes), Age: max(retained.Age, s.Retained.Age), IsTiered: retained.IsTiered || s.Retained.IsTiered}
 		all = usage.Stored{Bytes: intmath.Add(all.Bytes, s.Bytes), Age: max(all.Age, s.Age), Segment: max(all.Segment, s.Segment), Past: cmp.Or(all.Past, s.Past)}
 	}
 	all.Bytes /= calc.Bytes(partitions)
+	retained.Bytes /= calc.Bytes(partitions)
+	all.Retained = retained
 	return slices.Repeat([]usage.Stored{all}, partitions)
 }

@@ -1,11 +1,14 @@
 package cluster
 
 import (
+	"fmt"
 	"slices"
+	"strconv"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/upload"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/sim"
 )
 
 // This file says how fast today's data is uploaded if a change turns tiering on.
@@ -24,22 +27,29 @@ func (d *Description) uploadAssumption() (a calc.Assumption, ok bool) {
 	const key = "remote.upload.rate"
 	for i := range d.Topics {
 		t := &d.Topics[i]
-		if !d.awaitsUpload(t) || hasKey(d.settingsOf(t), key) {
+		if !d.awaitsUpload(t) {
 			continue
 		}
-		value := d.TopicInput(t).Get(key)
-		rate, _ := calc.ParseRate(value) // it is the default
-		if share := int64(t.stored[0].QuotaShare); share == 0 || share > rate.PerSecond() {
-			why := "Each partition uploads today's data at this rate, all at the same time. A broker's network or disk may allow less."
-			return calc.Assumption{Key: key, Value: value, Why: why}, true
+		in := d.TopicInput(t)
+		rate, _ := calc.ParseRate(in.Get(key)) // the simulation reports invalid values
+		quota, _ := calc.ParseBytes(in.Get(upload.QuotaKey))
+		limit := upload.LimitOf(sim.RemoteConfig{Upload: rate, CopyQuota: quota}, t.stored[0].Segment)
+		share := int64(t.stored[0].QuotaShare)
+		switch isByRate := share == 0 || share > rate.PerSecond() || limit == upload.ByCopiers; {
+		case isByRate && !in.IsSet(key):
+			why := fmt.Sprintf("Each broker uploads today's data of up to %d partitions at a time, each at this rate. Its network or disk may allow less.", upload.Copiers)
+			return calc.Assumption{Key: key, Value: in.Get(key), Why: why}, true
+		case !isByRate && limit == upload.ByWindow:
+			why := fmt.Sprintf("Each broker uploads one segment every %d seconds, which exceeds its upload quota. Kafka counts an upload only for that long.", upload.WindowSeconds)
+			return calc.Assumption{Key: "remote.log.manager.copy.quota.window.num", Value: strconv.Itoa(upload.WindowSeconds), Why: why}, true
 		}
 	}
 	return a, false
 }
 
-// shareUploadQuota divides the quota of the broker with the most leaders among the partitions that have today's data to upload.
+// shareUploadQuota divides the quota and the copiers of the broker with the most leaders among the partitions that have today's data to upload.
 func (d *Description) shareUploadQuota() {
-	if !HasUploadQuota(d) || len(d.Brokers) == 0 || !slices.ContainsFunc(d.Topics, func(t Topic) bool { return d.awaitsUpload(&t) }) {
+	if len(d.Brokers) == 0 || !slices.ContainsFunc(d.Topics, func(t Topic) bool { return d.awaitsUpload(&t) }) {
 		return
 	}
 	r := d.topicsRunner()
@@ -62,13 +72,16 @@ func (d *Description) shareUploadQuota() {
 			c := &r.classes[i]
 			log := c.scenario.Log()
 			remote, _ := c.scenario.Remote()
-			queue.AddWrites(log, remote.CopyQuota, rates[i])
+			queue.AddWrites(log, remote, rates[i])
 			if c.stored.AwaitsUpload(log) {
-				queue.AddBacklog(remote.CopyQuota, c.stored.Bytes, t.stored[0].Segment)
+				queue.AddBacklog(remote, c.stored.Bytes, t.stored[0].Segment)
 			}
 		}
 	}
 	queue = queue.OnBusiestOf(int64(len(d.Brokers)))
+	if !HasUploadQuota(d) && !queue.WaitsForCopiers() {
+		return
+	}
 	for i := range d.Topics {
 		t := &d.Topics[i]
 		if !d.awaitsUpload(t) || len(classes[t.Name]) < len(t.stored) {

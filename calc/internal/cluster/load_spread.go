@@ -158,10 +158,12 @@ func (d *Description) automaticCount(t *Topic, dirs int) int {
 	case d.survives:
 		count *= max(1, min((replicasToShare+replicas-1)/replicas, int(segments)/(segmentsPerPartition*dirs)))
 	}
+	least := d.withinSegmentLimit(log, daily, count)
 	if log.TieredCopy() {
-		if least := d.uploaders(t, daily); least > count {
-			return (least + dirs - 1) / dirs * dirs
-		}
+		least = max(least, d.uploaders(t, daily))
+	}
+	if least > count {
+		return (least + dirs - 1) / dirs * dirs
 	}
 	return count
 }
@@ -228,4 +230,25 @@ func CountAssumptions(d *Description) []calc.Assumption {
 		return d.assumed[i : i+1 : i+1]
 	}
 	return nil
+}
+
+// withinSegmentLimit returns the number of partitions with which a topic can be simulated for its whole retention time, if some count is too low.
+func (d *Description) withinSegmentLimit(log calc.LogConfig, daily int64, count int) int {
+	kept := log.RetentionMs
+	if kept < 0 || kept > usage.LongestFill {
+		kept = 0
+		if HorizonChosen(d) {
+			kept = d.Horizon
+		}
+	}
+	if log.Compact || log.RetentionBytes >= 0 { // a size limit is per partition, so more partitions would store more
+		return count
+	}
+	written := intmath.MulDivUp(daily, int64(kept+kept/10), int64(calc.Day)) // the horizon has that margin
+	segments := written / max(int64(log.SegmentBytes), 1)
+	if segments/int64(count) < calc.MaxSegments/20*19 { // batches do not fill a segment to the byte
+		return count
+	}
+	const quickSegments = calc.MaxSegments / 4
+	return int(min(segments/quickSegments+1, MaxDirs))
 }

@@ -240,4 +240,5 @@ func (r *runner) simulateAll() {
 	})
 	r.dropDeleted()
 	r.boundKeyless()
+	r.measureRemote()
 }

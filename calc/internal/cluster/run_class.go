@@ -32,6 +32,8 @@ type class struct {
 	simulated
 	settled    *simulated  // see [usage.Profile.Settled]
 	steadyFrom calc.Millis // see [usage.Profile.SteadyFrom]
+
+	remoteSize usage.RemoteSize // with today's data
 }
 
 // resolved is what the settings of a class say without a simulation.

@@ -37,6 +37,8 @@ type Profile struct {
 	Rate     calc.ByteRate // initial write throughput
 	Settles  calc.Millis   // when the log has been through a cycle of retention; Never
 	Growing  bool          // there is no steady state at the horizon
+
+	remoteSize usage.RemoteSize
 }
 
 // Simulate simulates the topics of a description, with its [Traffic] and [Set] changes. It ignores
@@ -87,7 +89,7 @@ func (r *runner) workload() *Workload {
 		Horizon: r.horizon, Span: r.span(), Preallocated: r.preallocated(), Assumed: r.topicAssumptions(), Warnings: r.warnings(),
 		Topics: convert(topics, func(t *Topic) WorkloadTopic { return WorkloadTopic{t.Name, t.Replication, t.classes} }),
 		Profiles: convert(r.classes, func(c class) Profile {
-			return Profile{c.scenario, nil, c.load.Bytes, c.atPeak, c.remote, c.load.Rate, c.settles, c.growing}
+			return Profile{c.scenario, nil, c.load.Bytes, c.atPeak, c.remoteSize.Bytes, c.load.Rate, c.settles, c.growing, c.remoteSize}
 		}),
 	}
 	return w
@@ -110,7 +112,7 @@ func (r *runner) sizes() *usage.Workload {
 		topic := usage.Topic{Name: t.Name, Replication: t.mostReplicas(), Profiles: t.classes, Assignment: t.Assignment, Dirs: t.Dirs, Initial: t.initialPartitions()}
 		for _, i := range t.classes {
 			topic.Rate = intmath.Add(topic.Rate, r.classes[i].load.Rate)
-			topic.Remote = intmath.Add(topic.Remote, r.classes[i].remote)
+			topic.Remote = topic.Remote.Plus(r.classes[i].remoteSize)
 		}
 		if !t.Produce.Zero() && !t.Produce.Records() { // the rates of the partitions are rounded
 			topic.Rate = calc.ByteRate(t.Produce.PerSecond())

@@ -87,6 +87,9 @@ func Compared(before, after *Scenario, oneTopic bool, progress func(done, all in
 	if after.comparison != nil { // it is asked again, and the counts of its baseline may differ
 		after = after.Edited(func(in *Input) { in.comparison = nil })
 	}
+	if before.comparison != nil {
+		before = before.Edited(func(in *Input) { in.comparison = nil })
+	}
 	if facts := after.factsOfToday(before.Goals.Growth > 0); len(facts) > 0 {
 		before = before.Supposing(facts)
 		after = after.Edited(func(in *Input) {
@@ -114,7 +117,11 @@ func Compared(before, after *Scenario, oneTopic bool, progress func(done, all in
 		shared := func(r *cluster.Rules) { r.Like = like }
 		before, after = before.WithRules(shared), after.WithRules(shared)
 	}
-	return before, after.startingFrom(before, progress) // a measured size is explained with the shared assumptions too
+	after = after.startingFrom(before, progress) // a measured size is explained with the shared assumptions too
+	if old.Horizon > 0 && after.comparison.baselines.of(oneTopic).OutlastsHorizon() {
+		before = before.Edited(func(in *Input) { in.comparison = after.comparison })
+	}
+	return before, after
 }
 
 // factsOfToday returns the changes that can only describe the baseline: [TodayKey], a growth that it lacks, and the ages of the oldest

@@ -24,6 +24,13 @@ func Placed(a *calc.Answer) *usage.Report {
 	return &usage.Report{}
 }
 
+// Remote returns the answer's topic in remote storage.
+func Remote(a *calc.Answer) usage.RemoteSize {
+	size := Placed(a).Remote
+	size.Bytes = max(size.Bytes, a.AllPartitions.Remote.Bytes, a.Timeline.Peak().Remote.Bytes) // a program may have built the answer
+	return size
+}
+
 // MaxBytes is the size at which sums and products saturate.
 const MaxBytes calc.Bytes = math.MaxInt64
 

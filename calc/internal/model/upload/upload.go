@@ -16,8 +16,8 @@ import (
 // QuotaKey is the broker config of the quota.
 const QuotaKey = "remote.log.manager.copy.max.bytes.per.second"
 
-// windowSeconds is the default of remote.log.manager.copy.quota.window.num, times that of the window's size.
-const windowSeconds = 11
+// WindowSeconds is the default of remote.log.manager.copy.quota.window.num, times that of the window's size.
+const WindowSeconds = 11
 
 // whole is the [Load.Share] of uploads that use up the quota.
 const whole = 1 << 40
@@ -38,7 +38,7 @@ func Of(log sim.LogConfig, quota units.Bytes, rate units.ByteRate) Load {
 }
 
 // allowed returns the bytes per second that a quota lets through in segments of some size.
-func allowed(quota, segment units.Bytes) int64 { return int64(max(quota, segment/windowSeconds, 1)) }
+func allowed(quota, segment units.Bytes) int64 { return int64(max(quota, segment/WindowSeconds, 1)) }
 
 // Plus returns the load of both.
 func (l Load) Plus(other Load) Load {

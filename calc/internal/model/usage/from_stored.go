@@ -39,7 +39,7 @@ func (c Changed) drain() (rate units.ByteRate, ok bool) {
 	if !c.AwaitsUpload(c.Plan.Log) || c.Plan.Remote == nil {
 		return 0, false
 	}
-	return c.uploadRate(c.Plan) - c.Rate, true
+	return c.uploadRate(c.Plan.Remote) - c.Rate, true
 }
 
 // FallsBehind reports whether the change turns tiering on, and the uploads never catch up with the writes.

@@ -40,12 +40,18 @@ func PastOf(today sim.Plan) *Past {
 func (p *Past) Measured(size units.Bytes, age units.Millis) Stored {
 	log := p.plan.Log
 	local, _ := log.LocalRetention()
+	retained := p.retained(size, age)
 	if log.TieredCopy() && local >= 0 && age > local { // the oldest record may be only in remote storage
 		age = min(age, max(local, p.timeToWrite(size)))
 	}
 	s := StoredBy(log, size, age)
-	s.Past = p
+	s.Past, s.Retained = p, retained
 	return s
+}
+
+func (p *Past) retained(local units.Bytes, age units.Millis) Retained {
+	daily, _ := p.traffic.Pattern()
+	return RetainedBy(p.plan.Log, local, age, daily)
 }
 
 // Rate returns the average throughput.
@@ -95,7 +101,7 @@ func (p *Past) After(time units.Millis) Stored {
 	}
 	size := Stored{Past: p, written: time}.log().Usage().Log
 	s := StoredBy(p.plan.Log, size, min(time, p.timeToWrite(size)))
-	s.Past, s.written = p, time
+	s.Past, s.written, s.Retained = p, time, p.retained(size, s.Age)
 	return s
 }
 
@@ -156,7 +162,7 @@ func (s Stored) Continue(plan sim.Plan) sim.Plan {
 	default:
 		past = s.log()
 	}
-	if s.AwaitsUpload(plan.Log) && plan.Remote != nil && s.uploadRate(plan) == s.QuotaShare {
+	if s.AwaitsUpload(plan.Log) && plan.Remote != nil && s.uploadRate(plan.Remote) == s.QuotaShare {
 		shared := *plan.Remote
 		// The latency passes while the partition waits for the quota.
 		shared.Upload, shared.UploadLatency = units.RateOf(units.Bytes(s.QuotaShare), units.Second), 0
@@ -183,9 +189,9 @@ func (s Stored) AwaitsUpload(log sim.LogConfig) bool {
 	return s.Bytes > 0 && today != nil && log.TieredCopy() && !today.TieredCopy()
 }
 
-// uploadRate returns how fast a plan with remote storage uploads the data.
-func (s Stored) uploadRate(plan sim.Plan) units.ByteRate {
-	own := units.ByteRate(max(plan.Remote.Upload.PerSecond(), 1))
+// uploadRate returns how fast the data is uploaded.
+func (s Stored) uploadRate(remote *sim.RemoteConfig) units.ByteRate {
+	own := units.ByteRate(max(remote.Upload.PerSecond(), 1))
 	if s.QuotaShare > 0 {
 		return min(own, s.QuotaShare)
 	}

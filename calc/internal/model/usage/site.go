@@ -88,6 +88,9 @@ type Report struct {
 	Balanced    bool
 	Staggered   bool           // the replicas do not reach their peaks together; see [Workload.Staggered]
 	Measured    *measured.Size // of the topic; may be nil
+	// Remote is the whole topic in remote storage, and LargestRemote its largest partition.
+	Remote        RemoteSize
+	LargestRemote units.Bytes
 	// Transition is nil outside a comparison. The other figures are for the level that it is judged by.
 	Transition *Transition
 

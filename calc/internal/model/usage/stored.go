@@ -12,10 +12,12 @@ type Stored struct {
 	Age   units.Millis // of its oldest record
 	// Segment is the size of its segments, which no later setting changes.
 	Segment units.Bytes
+	// Retained also has the records that are only in remote storage.
+	Retained Retained
 	// Past has written it. It is nil outside a comparison, where the plan itself stands for it, with Config unless that is nil.
 	Past   *Past
 	Config *sim.LogConfig
-	// QuotaShare is its part of the broker's upload quota, if the change turns tiering on. It is 0 without a quota.
+	// QuotaShare is its part of what the broker can upload, if the change turns tiering on. It is 0 if the partitions do not wait for each other.
 	QuotaShare units.ByteRate
 
 	written units.Millis // for how long Past is simulated; 0 for a measured size
@@ -23,7 +25,7 @@ type Stored struct {
 
 // StoredBy returns some data in the segments of the config that has written it.
 func StoredBy(log sim.LogConfig, size units.Bytes, age units.Millis) Stored {
-	s := Stored{Bytes: size, Age: age}
+	s := Stored{Bytes: size, Age: age, Retained: Retained{size, age, log.TieredCopy()}}
 	s.Segment = min(log.SegmentBytes, s.since(log.MaxSegmentMs()).Bytes)
 	return s
 }
@@ -31,6 +33,7 @@ func StoredBy(log sim.LogConfig, size units.Bytes, age units.Millis) Stored {
 // Grouped returns the data with its amounts rounded by [Group].
 func (s Stored) Grouped() Stored {
 	s.Bytes, s.QuotaShare = units.Bytes(Group(int64(s.Bytes))), units.ByteRate(Group(int64(s.QuotaShare)))
+	s.Retained.Bytes = units.Bytes(Group(int64(s.Retained.Bytes)))
 	s.Segment = 0 // a simulation rolls its own segments
 	return s
 }

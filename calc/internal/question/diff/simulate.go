@@ -46,7 +46,7 @@ func (r *Result) simulate(before, after *side, topics []Topic, progress func(don
 	settled := all.Settled()
 	for i, s := range states {
 		if t := all.Topics[i]; !s.grows {
-			s.simulation = simulation{profiles: t.Profiles, peak: sizeOf(all, t.Profiles, s.Replication), remote: t.Remote}
+			s.simulation = simulation{profiles: t.Profiles, peak: sizeOf(all, t.Profiles, s.Replication), remote: t.Remote.Bytes}
 			if s.was != nil && s.was.Partitions < s.Partitions { // the old partitions shrink while the added ones fill
 				alone := usage.Workload{Axis: all.Axis, Profiles: settled.Profiles, Topics: all.Topics[i : i+1]}
 				s.peak = min(s.peak, slices.Max(alone.Total()))
@@ -75,13 +75,19 @@ func (r *Result) handOver(before, after *side, topics []Topic, progress func(don
 		r.baseline = new(cluster.Baseline) // there are no such topics, or their simulation reports the error
 	}
 	r.baseline.Brokers = cluster.BrokersOf(before.Description)
-	changed := after.describing(now)
-	changed.Brokers = after.Brokers
-	r.baseline.HandOver(changed)
-	for i, s := range now {
-		s.Topic = changed.Topics[i]
+	startFromToday := func(on *side, states []*state) *cluster.Delta {
+		d := on.describing(states)
+		d.Brokers = on.Brokers
+		r.baseline.HandOver(d)
+		for i, s := range states {
+			s.Topic = d.Topics[i]
+		}
+		return cluster.DeltaOf(d)
 	}
-	r.delta = cluster.DeltaOf(changed)
+	if r.baseline.OutlastsHorizon() {
+		startFromToday(before, old)
+	}
+	r.delta = startFromToday(after, now)
 }
 
 // describing returns the description of some topics of a side, without brokers and steps.
@@ -152,7 +158,7 @@ func (s *state) receivesData() bool { return !s.Produce.Zero() || s.input.IsSet(
 func (s *state) addTo(sum *fit.Storage, figure calc.Bytes) {
 	sum.Disks = intmath.Add(sum.Disks, figure)
 	if s != nil && s.remote > 0 {
-		sum.Remote = intmath.Add(sum.Remote, s.remote)
+		sum.Remote.Bytes = intmath.Add(sum.Remote.Bytes, s.remote)
 		sum.Settings = s.input
 	}
 }

@@ -66,8 +66,8 @@ func (r *Result) Draft(s *scenario.Scenario, again fit.Again) brief.Draft {
 		own.Fixes = r.fixes(disks)
 	}
 	d.Price = disks.Price()
-	if price := s.Goals.Price; price > 0 && (r.Increase() != 0 || r.comparableBefore.Remote+r.comparableAfter.Remote > 0) {
-		d.Price = changes.DataCost{Before: r.comparableBefore.Total(price), After: r.comparableAfter.Total(price)}
+	if price := s.Goals.Price; price > 0 && (r.Increase() != 0 || r.comparableBefore.Remote.Bytes+r.comparableAfter.Remote.Bytes > 0) {
+		d.Price = changes.DataCost{Before: r.comparableBefore.Total(price, s.Offer()), After: r.comparableAfter.Total(price, s.Offer())}
 		d.Unused = slices.DeleteFunc(d.Unused, func(key string) bool { return key == "disk.price" })
 	}
 	own.Holds = own.Headline

@@ -65,8 +65,8 @@ func Compare(before, after *Topic) brief.Draft {
 	after.changeFrom(before).addTo(&d)
 	addSharedEdition(&d, after.Scenario)
 	if cost, priced := d.Price.(brief.Cost); priced && after.Worst.Size == 0 && before.input.HasThroughput() {
-		old, _ := before.storage().Price(cmp.Or(before.Goals.Price, after.Goals.Price)).(brief.Cost)
-		cost.Before = old.Cents
+		old, _ := before.storage().Price(cmp.Or(before.Goals.Price, after.Goals.Price), before.service()).(brief.Cost)
+		cost.Before, cost.WithoutRemote = old.Cents, cost.WithoutRemote || old.WithoutRemote
 		d.Price = cost
 	}
 	after.fromToday(before).AddTo(&d, compareBars(&d, before, after))
@@ -151,7 +151,7 @@ func changedFigures(w brief.Words, before, after *calc.Answer, hasVerdict bool) 
 	rollsChange := old.SegmentBytes != now.SegmentBytes || old.SegmentMs != now.SegmentMs
 	showsAge := usage.Differ(effect.Life(before), effect.Life(after)) && (old.RetentionMs == now.RetentionMs || usage.Differ(effect.Life(after), now.RetentionMs))
 	figures := func(a *calc.Answer) (shown explain.Simulated) {
-		shown.Remote = a.AllPartitions.Remote.Bytes
+		shown.Remote = outcome.Remote(a)
 		if showsAge {
 			shown.Age = effect.Life(a)
 		}

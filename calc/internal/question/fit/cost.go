@@ -9,25 +9,36 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
 )
 
 // Storage is what a cluster pays for.
 type Storage struct {
-	Disks, Remote calc.Bytes
-	Settings      calc.Input // of a tiered topic, for remote.price
+	Disks    calc.Bytes
+	Remote   usage.RemoteSize
+	Settings calc.Input // of a tiered topic, for remote.price
 }
 
 // Cents returns the monthly cost of the disks and of remote storage. diskPrice is as in [scenario.Goals].
 func (s Storage) Cents(diskPrice int64) (disks, remote int64) {
 	remotePrice, _ := units.ParseScaled(s.Settings.Get("remote.price"), 1e9, false) // the settings are valid
-	return format.Cents(s.Disks, 1, diskPrice), format.Cents(s.Remote, 1, remotePrice)
+	return format.Cents(s.Disks, 1, diskPrice), format.Cents(s.Remote.Bytes, 1, remotePrice)
 }
 
-// Total returns the sum of [Storage.Cents].
-func (s Storage) Total(diskPrice int64) int64 {
+// LacksRemotePrice reports whether a screen must leave out the cost of remote storage. The default price is that of a plain object store, and a
+// managed service charges a multiple of it. service may be nil.
+func (s Storage) LacksRemotePrice(service *provider.Service) bool {
+	return s.Remote.Bytes > 0 && service != nil && cluster.IsManaged(service.ID) && !s.Settings.IsSet("remote.price")
+}
+
+// Total returns the sum of [Storage.Cents] for a screen.
+func (s Storage) Total(diskPrice int64, service *provider.Service) brief.Cost {
 	disks, remote := s.Cents(diskPrice)
-	return disks + remote
+	if s.LacksRemotePrice(service) {
+		return brief.Cost{Cents: disks, WithoutRemote: true}
+	}
+	return brief.Cost{Cents: disks + remote}
 }
 
 // StorageOf returns some disks together with the remote storage of a workload.
@@ -36,28 +47,36 @@ func StorageOf(disks calc.Bytes, w *cluster.Workload) Storage {
 	for _, t := range w.Topics {
 		for _, i := range t.Profiles {
 			p := &w.Profiles[i]
-			if s.Remote == 0 && p.Remote > 0 {
+			if s.Remote.Bytes == 0 && p.Remote > 0 {
 				s.Settings = p.Scenario.Input()
 			}
-			s.Remote = intmath.Add(s.Remote, p.Remote)
+			s.Remote = s.Remote.Plus(cluster.RemoteSizeOf(p))
 		}
 	}
 	return s
 }
 
 // Price returns the monthly cost, or nil without disks or their price.
-func (s Storage) Price(diskPrice int64) brief.Part {
+func (s Storage) Price(diskPrice int64, service *provider.Service) brief.Part {
 	if s.Disks == 0 || diskPrice == 0 {
 		return nil
 	}
-	return brief.Cost{Cents: s.Total(diskPrice)}
+	return s.Total(diskPrice, service)
 }
 
 // Price returns the monthly cost of all disks and of remote storage, or nil without a price or a size.
 func (d Disks) Price() brief.Part {
 	storage := d.remote
 	storage.Disks = d.Cluster.Capacity()
-	return storage.Price(d.Goals.Price)
+	return storage.Price(d.Goals.Price, d.service())
+}
+
+// service returns the service whose prices apply, or nil. A simulation without a question has no files that could name one.
+func (d Disks) service() *provider.Service {
+	if d.Scenario == nil || d.Inventory == nil {
+		return nil
+	}
+	return d.Offer()
 }
 
 // priceAfterSteps is [Disks.Price] for the log directories that are online at the end.
@@ -68,7 +87,7 @@ func (c *Cluster) priceAfterSteps() brief.Part {
 			storage.Disks = intmath.Add(storage.Disks, dir.Size)
 		}
 	}
-	return storage.Price(c.Goals.Price)
+	return storage.Price(c.Goals.Price, c.service())
 }
 
 // storage returns what a topic alone stores.
@@ -77,14 +96,14 @@ func (t *Topic) storage() Storage {
 		return Storage{}
 	}
 	in := t.answer.Scenario.Input()
-	return Storage{usage.OverheadOf(in.Given).On(outcome.TopicPeak(t.answer)), t.answer.AllPartitions.Remote.Bytes, in}
+	return Storage{usage.OverheadOf(in.Given).On(outcome.TopicPeak(t.answer)), outcome.Remote(t.answer), in}
 }
 
 // remoteOfAll returns the remote storage of a topic and of the others on its disks.
 func (t *Topic) remoteOfAll() Storage {
 	all := Storage{Remote: t.storage().Remote, Settings: t.answer.Scenario.Input()}
 	for _, other := range t.placed.Evaluation.Topics {
-		all.Remote = intmath.Add(all.Remote, other.Remote)
+		all.Remote = all.Remote.Plus(other.Remote)
 	}
 	return all
 }

@@ -1,7 +1,6 @@
 package fit
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -22,7 +21,6 @@ import (
 // figures returns the figures that the headline, the findings and the bar do not have.
 func (t *Topic) figures(answer *why.Answer) layout.Table {
 	a, size := t.answer, t.Units.Size
-	peak := a.Timeline.Peak()
 	replica := outcome.ReplicaPeak(a)
 	log := a.Scenario.Log()
 	table := layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"One partition", size(replica), "at its peak"}}}
@@ -45,8 +43,8 @@ func (t *Topic) figures(answer *why.Answer) layout.Table {
 	if a.Scenario.Partitions()*a.Scenario.ReplicationFactor() > 1 && !isSaid && !isBounded {
 		table.Rows = append(table.Rows, []string{"Whole topic", size(outcome.TopicPeak(a)), "with all replicas"})
 	}
-	if peak.Remote.Bytes > 0 {
-		table.Rows = append(table.Rows, []string{"Remote storage", size(cmp.Or(a.AllPartitions.Remote.Bytes, peak.Remote.Bytes)), "for the whole topic"})
+	if remote := outcome.Remote(a); remote.Bytes > 0 {
+		table.Rows = append(table.Rows, []string{explain.RemoteLabel(remote), size(remote.Bytes), "for the whole topic"})
 	}
 	if !answer.StatesAge() && !a.Scenario.Input().IsSet("steps") {
 		if roll, known := t.roll(); known && !t.asksForRoll(answer) {

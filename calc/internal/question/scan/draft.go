@@ -320,7 +320,7 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 		return 0
 	}
 	stable.Sort(d.Bars, func(a, b brief.Bar) int { return lacksCapacity(a) - lacksCapacity(b) })
-	d.Price = fit.Storage{Disks: capacity}.Price(price)
+	d.Price = fit.Storage{Disks: capacity}.Price(price, nil)
 	if len(d.Bars) > 0 {
 		d.BarsTitle = "Broker, log directory, and usage now"
 	}

@@ -1,18 +1,15 @@
 package solver
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -288,7 +285,7 @@ func (s *solver) addAssumptions(r *Solution, a *attempt) {
 	case a.topics.Horizon == 0 && hasGrowth(w):
 		r.Assumed = append(r.Assumed, calc.Assumption{Key: "horizon", Value: w.Horizon.Text(),
 			Why: "The answer covers the growth of the throughput until then. Set horizon to the time that you plan for."})
-	case a.topics.Horizon == 0 && remoteGrows(w):
+	case a.topics.Horizon == 0 && remoteSize(w).Until > 0:
 		r.Assumed = append(r.Assumed, calc.Assumption{Key: "horizon", Value: w.Horizon.Text(),
 			Why: "Remote storage is still growing at the end of the simulation. Set horizon to see a later time."})
 	case w.growing():
@@ -361,30 +358,4 @@ func chartOf(a *attempt) Chart {
 		chart.Bytes = append(chart.Bytes, usage)
 	}
 	return chart
-}
-
-// addCost adds the monthly cost of the disks and of remote storage.
-func (s *solver) addCost(r *Solution, a *attempt) {
-	storage := fit.StorageOf(a.placement.Capacity(), a.workload.Workload)
-	if r.StorageBytes != nil { // the storage of a whole instance
-		storage.Disks = *r.StorageBytes
-	} else if s.target == Disk { // the placement has no disk sizes, because they are solved for
-		storage.Disks = a.placement.WithDisk(a.disk).Capacity()
-	} else if s.finalDirs != nil { // steps add or remove disks
-		storage.Disks = s.disksOf(a).capacity
-	}
-	if s.price == 0 || storage.Disks == 0 { // no disk.price, or no disk size
-		return
-	}
-	disks, remote := storage.Cents(s.price)
-	number := func(cents int64) json.Number { return json.Number(textfmt.Fixed(cents, 2)) }
-	sentence := fmt.Sprintf("The disks cost %s per month.", format.Money(disks))
-	if storage.Remote > 0 {
-		sentence += " " + fmt.Sprintf("Remote storage adds %s.", format.Money(remote))
-		if in := storage.Settings; !in.IsSet("remote.price") {
-			r.Assumed = append(r.Assumed, calc.Assumption{Key: "remote.price", Value: in.Get("remote.price"), Why: "No price per GiB-month was specified for remote storage."})
-		}
-	}
-	r.Cost = &Cost{number(disks), number(remote), number(disks + remote), sentence}
-	r.cents = disks + remote
 }

@@ -192,11 +192,15 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		own.Next = append(own.Next, brief.Step{Type: "--topic NAME", For: "solve one topic, and keep the others as they are"})
 	}
 
+	if r.cost.WithoutRemote { // only the JSON uses the default
+		own.Covers = append(own.Covers, "remote.price")
+	}
+
 	// What the headline says beside the value.
 	if r.Cost != nil && r.showsBoth() { // the cost is that of only one of the two figures
-		d.Say(brief.Note, fmt.Sprintf("With %s, the storage costs %s per month in total.", s.figure(a), format.Money(r.cents)))
+		d.Say(brief.Note, fmt.Sprintf("With %s, the storage costs %s.", s.figure(a), r.cost.InTotal()))
 	} else if r.Cost != nil {
-		own.Headline.Fact = brief.Priced{Fact: own.Headline.Fact, Cents: r.cents}
+		own.Headline.Fact = brief.Priced{Fact: own.Headline.Fact, Cost: r.cost.Cost}
 	}
 	// Growing topics fit only until the horizon. If the user has not chosen it, the disks may have to last longer, so it is asked for.
 	if growing && cluster.HorizonAssumed(a.topics) {

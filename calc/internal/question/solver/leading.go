@@ -48,7 +48,7 @@ func (s *solver) sketch(a *attempt) (*Solution, error) {
 	o.question.AnswerOnly = true
 	r := &Solution{Result: newResult(nil), LogDirs: s.template.FewestDirs(), BrokerWrites: a.workload.sizes.Writes(a.brokers)}
 	r.ClusterBytes = slices.Max(s.evaluate(a).Total())
-	r.RemoteBytes = fit.StorageOf(0, a.workload.Workload).Remote
+	r.RemoteBytes = fit.StorageOf(0, a.workload.Workload).Remote.Bytes
 	return r, o.addCases(r, a)
 }
 

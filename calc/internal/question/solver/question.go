@@ -30,9 +30,11 @@ type solver struct {
 
 	internalMayOverlap bool // no retention fits beside the bound of the internal topics, so only max.disk.usage limits the disk
 
-	topics        *cluster.Description // without brokers, and without the steps that change them
-	template      usage.Cluster        // the brokers of the input; at least one
-	service       scenario.Service
+	topics   *cluster.Description // without brokers, and without the steps that change them
+	template usage.Cluster        // the brokers of the input; at least one
+	service  scenario.Service
+	billedBy *provider.Service // also one whose limits do not apply; may be nil
+
 	varied        []int  // the topics whose retention is solved for
 	running       []bool // by topic: it may exist already
 	unknownRates  cluster.UnknownRates
@@ -98,7 +100,7 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 	s.topics = c.Description
 	s.warnings = c.Warnings
 	s.usage = c.MaxUsage
-	s.price = c.Price
+	s.price, s.billedBy = c.Price, c.Service.Offer
 	s.survive = Kind(c.Survive)
 	s.unused = c.Unused
 	s.typed = c.Typed

@@ -92,7 +92,7 @@ type Solution struct {
 	// Paused are the topics that must keep their retention until a move between log directories has ended.
 	Paused []string `json:"-"`
 
-	cents   int64             // of Cost
+	cost    shownCost         // Cost, as a screen has it
 	order   string            // a sentence on what to order from the service
 	request *provider.Request // that order
 	offered []provider.Fix    // for its violations

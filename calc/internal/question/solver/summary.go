@@ -91,7 +91,9 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	}
 	s.warnOfRacks(r, a)
 	switch {
-	case remoteGrows(a.workload):
+	case remoteSize(a.workload).Expires:
+		r.Notes = append(r.Notes, fmt.Sprintf("Remote storage has %s after %s, and has not settled.", s.size(r.RemoteBytes), format.Duration(r.Horizon)))
+	case remoteSize(a.workload).Until > 0:
 		r.Notes = append(r.Notes, fmt.Sprintf("Remote storage reaches %s after %s and is still growing.", s.size(r.RemoteBytes), format.Duration(r.Horizon)))
 	case r.RemoteBytes > 0:
 		r.Notes = append(r.Notes, fmt.Sprintf("Remote storage peaks at %s. Kafka stores one copy there.", s.size(r.RemoteBytes)))
@@ -151,16 +153,6 @@ func (s *solver) warnOfRacks(r *Solution, a *attempt) {
 		r.racks = fmt.Sprintf("the answer is for brokers without racks; in 3 racks or zones each broker would need a disk of %s, so set racks if you use broker.rack", needed)
 		r.Warnings = append(r.Warnings, r.racks)
 	}
-}
-
-// remoteGrows reports whether remote storage has not reached a steady state at the horizon.
-func remoteGrows(w *workload) bool {
-	return slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return growsRemotely(&p, w.Horizon) })
-}
-
-func growsRemotely(p *cluster.Profile, horizon calc.Millis) bool {
-	needed, _ := p.Scenario.SteadyHorizon()
-	return p.Remote > 0 && needed > horizon
 }
 
 // summarizeRetention sets the solved retention time as the value of the headline, and adds the notes on how to apply it.

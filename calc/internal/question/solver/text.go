@@ -49,7 +49,7 @@ func (r *Solution) WriteDetails(l layout.Writer) {
 	l.Table(r.inferred)
 	l.Heading("Notes")
 	if r.Cost != nil {
-		l.List("", []string{r.Cost.Sentence})
+		l.List("", []string{cmp.Or(r.cost.sentence, r.Cost.Sentence)})
 	}
 	l.List("", r.placementNote())
 	if r.detailNotes != nil { // they replace the notes where the details show another figure; see [solver.addWrites]

@@ -55,7 +55,7 @@ func simulatedChange(before, after *Topic) *Finding {
 		return nil
 	}
 	size := explain.SizeChange{Figure: explain.TopicPeak, From: old.Topic, To: now.Topic}
-	remote := explain.SizeChange{Figure: explain.RemotePeak, From: before.Simulated.AllPartitions.Remote.Bytes, To: after.Simulated.AllPartitions.Remote.Bytes}
+	remote := explain.SizeChange{Figure: explain.RemotePeak, From: outcome.Remote(before.Simulated).Bytes, To: outcome.Remote(after.Simulated).Bytes}
 	switch {
 	case old.Broker > 0 && now.Broker > 0 && differ(before.Worst.Peak, after.Worst.Peak, 100):
 		size = DiskChange(before.Disks, after.Disks)

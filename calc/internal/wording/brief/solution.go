@@ -86,15 +86,15 @@ func (s Solved) Phrase(w Words) (p Phrase) {
 	return p
 }
 
-// Priced is a solution with its monthly cost, in cents.
+// Priced is a solution with its monthly cost.
 type Priced struct {
-	Fact  Part
-	Cents int64
+	Fact Part
+	Cost Cost
 }
 
 // Phrase returns words such as "each broker needs 8.14 TB (3,638.00 per month in total)".
 func (p Priced) Phrase(w Words) Phrase {
-	return w.Say("%s (%s per month in total)", p.Fact, format.Money(p.Cents))
+	return w.Say("%s (%s)", p.Fact, p.Cost.InTotal())
 }
 
 // StorageToOrder is the solution for a service that reserves storage. The size to order is often much larger.

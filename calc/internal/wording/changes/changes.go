@@ -327,11 +327,12 @@ type AlsoBefore struct{}
 func (AlsoBefore) Phrase(w brief.Words) brief.Phrase { return w.Say("also without this change") }
 
 // DataCost is the monthly cost of the data on both sides, in cents.
-type DataCost struct{ Before, After int64 }
+type DataCost struct{ Before, After brief.Cost }
 
 // Phrase returns words such as "the data costs 10.00 → 20.00 per month".
 func (c DataCost) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("the data costs %s → %s per month", format.Money(c.Before), format.Money(c.After))
+	c.After.WithoutRemote = c.After.WithoutRemote || c.Before.WithoutRemote
+	return w.Say("the data costs %s → %s", format.Money(c.Before.Cents), c.After.Monthly())
 }
 
 // Share returns a usage as a percentage.

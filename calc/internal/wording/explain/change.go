@@ -239,9 +239,10 @@ var TryOnMeasured = CompareWith("KEY=VALUE", "to try a fix on the measured topic
 
 // Simulated are the figures of a topic with a throughput. A figure that does not apply is 0.
 type Simulated struct {
-	Replica, Topic, Remote, Record calc.Bytes
-	Age                            calc.Millis
-	Segments                       int64
+	Replica, Topic, Record calc.Bytes
+	Remote                 usage.RemoteSize
+	Age                    calc.Millis
+	Segments               int64
 }
 
 // SimulatedTable is [BoundsTable] for simulated figures. The headline has the percentage.
@@ -255,7 +256,7 @@ func SimulatedTable(w brief.Words, before, after Simulated) (rows [][]string) {
 	if before.Topic != before.Replica || after.Topic != after.Replica {
 		add("Total for all replicas", before.Topic, after.Topic)
 	}
-	add("Remote storage", before.Remote, after.Remote)
+	rows = append(rows, remoteRows(w, before.Remote, after.Remote)...)
 	if before.Age > 0 && after.Age > 0 {
 		add("Maximum record age", about(before.Age), about(after.Age))
 	}

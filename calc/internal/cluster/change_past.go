@@ -1,0 +1,45 @@
+package cluster
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// This file keeps a horizon from limiting the past of a cluster.
+
+// runnerOfPast returns a checked runner that reaches today's steady state, even if the user's horizon is shorter than a retention time.
+func runnerOfPast(d *Description, progress func(done, all int) bool) (*runner, error) {
+	checked := func(d *Description) (*runner, error) {
+		r := newRunner(d, progress)
+		r.noBrokers = true
+		return r, r.check()
+	}
+	r, err := checked(d)
+	settlesLater := func(c class) bool { return c.settles > d.Horizon && c.timeToSteadyState(d.Horizon) != calc.Never }
+	if err != nil || !HorizonChosen(d) || !slices.ContainsFunc(r.classes, settlesLater) {
+		return r, err
+	}
+	open := *d
+	open.Horizon = 0
+	if whole, err := checked(&open); err == nil && whole.horizon > r.horizon { // otherwise the past has too many events
+		return whole, nil
+	}
+	return r, nil
+}
+
+// OutlastsHorizon reports whether some of today's data is too old for a simulation from an empty log to write it again. The side without the
+// change must then start from that data too. b may be nil.
+func (b *Baseline) OutlastsHorizon() bool {
+	if b == nil || b.planned == 0 {
+		return false
+	}
+	isOlder := func(s usage.Stored) bool { return b.horizon > b.planned || s.Retained.Age > b.planned }
+	for _, t := range b.topics {
+		if t.Present == nil && slices.ContainsFunc(t.stored, isOlder) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,104 @@
+package solver
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
+)
+
+// This file prices a solution, and writes its line about remote storage.
+
+// shownCost is the cost on a screen. That in the JSON always includes remote storage.
+type shownCost struct {
+	brief.Cost
+	sentence string
+}
+
+// addCost adds the monthly cost of the disks and of remote storage.
+func (s *solver) addCost(r *Solution, a *attempt) {
+	storage := fit.StorageOf(a.placement.Capacity(), a.workload.Workload)
+	if r.StorageBytes != nil { // the storage of a whole instance
+		storage.Disks = *r.StorageBytes
+	} else if s.target == Disk { // the placement has no disk sizes, because they are solved for
+		storage.Disks = a.placement.WithDisk(a.disk).Capacity()
+	} else if s.finalDirs != nil { // steps add or remove disks
+		storage.Disks = s.disksOf(a).capacity
+	}
+	if s.price == 0 || storage.Disks == 0 { // no disk.price, or no disk size
+		return
+	}
+	disks, remote := storage.Cents(s.price)
+	number := func(cents int64) json.Number { return json.Number(textfmt.Fixed(cents, 2)) }
+	sentence := fmt.Sprintf("The disks cost %s per month.", format.Money(disks))
+	if storage.Remote.Bytes > 0 {
+		sentence += " " + fmt.Sprintf("Remote storage adds %s.", format.Money(remote))
+		if in := storage.Settings; !in.IsSet("remote.price") {
+			r.Assumed = append(r.Assumed, calc.Assumption{Key: "remote.price", Value: in.Get("remote.price"), Why: "No price per GiB-month was specified for remote storage."})
+		}
+	}
+	r.Cost = &Cost{number(disks), number(remote), number(disks + remote), sentence}
+	r.cost = shownCost{storage.Total(s.price, s.billedBy), sentence}
+	if r.cost.WithoutRemote {
+		r.cost.sentence = fmt.Sprintf("The disks cost %s. Set remote.price to include it.", r.cost.Monthly())
+	}
+}
+
+func remoteSize(w *workload) usage.RemoteSize { return fit.StorageOf(0, w.Workload).Remote }
+
+// remoteLine returns the size in remote storage, with its cost.
+func (s *solver) remoteLine(w *workload) Line {
+	storage := fit.StorageOf(0, w.Workload)
+	note := "one copy" //text:yes
+	if storage.Remote.Until > 0 && !storage.Remote.Expires {
+		note = s.remoteGrowth(w)
+	}
+	_, cents := storage.Cents(0)
+	cost, price := format.Money(cents), storage.Settings.Get("remote.price")
+	if !storage.Settings.IsSet("remote.price") { // the default is in dollars, and is only a guess; the user's own may be in any currency
+		cost, price = roughDollars(cents), "$"+price
+	}
+	if !storage.LacksRemotePrice(s.billedBy) {
+		note = fmt.Sprintf("%s; %s per month at %s per GiB", note, cost, price)
+	}
+	return Line{"remote", "", explain.RemoteLabel(storage.Remote), note, s.size(storage.Remote.Bytes), storage.Remote.Bytes}
+}
+
+// remoteGrowth says that remote storage still grows at the horizon. It has a figure only for a constant throughput.
+func (s *solver) remoteGrowth(w *workload) string {
+	var daily calc.Bytes
+	for _, t := range w.Topics {
+		for _, i := range t.Profiles {
+			p := &w.Profiles[i]
+			if cluster.RemoteSizeOf(p).Until == 0 {
+				continue
+			}
+			if in := p.Scenario.Input(); in.IsSet("steps") || slices.ContainsFunc(cluster.CurveKeys, in.IsSet) {
+				return "still growing"
+			}
+			daily = intmath.Add(daily, p.Scenario.MostBytes(calc.Day))
+		}
+	}
+	return fmt.Sprintf("grows by %s per day", s.size(daily))
+}
+
+// roughDollars rounds a cost to two digits, and to whole dollars.
+func roughDollars(cents int64) string {
+	if cents < 100 {
+		return "less than $1"
+	}
+	step := int64(100)
+	for cents/step >= 100 {
+		step *= 10
+	}
+	return fmt.Sprintf("about $%s", textfmt.Digits(intmath.Add(cents, step/2)/step*(step/100), ","))
+}
