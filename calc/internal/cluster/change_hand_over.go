@@ -93,6 +93,7 @@ func (c continuation) handOver(d *Description) {
 		log := StandIn(d, t).Apply(LogOf(d, t))
 		kept = convert(stored, func(s usage.Stored) usage.Stored { return s.Kept(log) })
 	}
+	t.beforeDeletion = convert(stored, func(s usage.Stored) calc.Bytes { return s.Bytes })
 	t.Present = slices.Concat(convert(kept, func(s usage.Stored) calc.Bytes { return s.Bytes }), make([]calc.Bytes, t.Partitions-len(kept)))
 	t.age = slices.MaxFunc(kept, func(a, b usage.Stored) int { return cmp.Compare(a.Age, b.Age) }).Age
 	if isDated := t.age > 0 || isForecast; isDated && !keepsTooMuch && !Unknown(d, t) && backlogOf(d, t) == 0 {

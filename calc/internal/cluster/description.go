@@ -171,6 +171,9 @@ type Topic struct {
 	born         int                 // by which change, counted from 1; 0: it is there from the start
 	classes      []int               // of each partition
 	loads        []placement.Load
+
+	// beforeDeletion is Present with the records that a change deletes at once. It is nil unless a baseline has handed over measured data.
+	beforeDeletion []calc.Bytes
 }
 
 // Change is a scheduled change. Do is a [placement.Change], [Traffic], [Set], [Create] or

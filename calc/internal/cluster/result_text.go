@@ -119,11 +119,25 @@ func (r *Result) fullestText() string {
 
 // MeasuredByDir returns the measured bytes in each log directory at the start.
 func MeasuredByDir(r *Result) []calc.Bytes {
+	return sumByDir(r, func(t *Topic) []calc.Bytes { return t.Present })
+}
+
+// MeasuredBeforeDeletion is [MeasuredByDir] with the records that a change deletes at the first retention check.
+func MeasuredBeforeDeletion(r *Result) []calc.Bytes {
+	return sumByDir(r, func(t *Topic) []calc.Bytes {
+		if t.beforeDeletion != nil {
+			return t.beforeDeletion
+		}
+		return t.Present
+	})
+}
+
+func sumByDir(r *Result, sizesOf func(*Topic) []calc.Bytes) []calc.Bytes {
 	present := make([]calc.Bytes, len(r.Dirs))
 	for i := range r.Dirs {
 		present[i] = r.layout.otherIn(&r.Dirs[i].Directory) + r.layout.rest.presentIn(i)
 		for _, ref := range r.layout.during(0).of(i) {
-			if sizes := r.layout.topics[ref.topic].Present; int(ref.number) < len(sizes) {
+			if sizes := sizesOf(r.layout.topics[ref.topic]); int(ref.number) < len(sizes) {
 				present[i] = intmath.Add(present[i], sizes[ref.number])
 			}
 		}

@@ -346,6 +346,7 @@ func (c *Cluster) addBars(d *brief.Draft) (verdict brief.Finding) {
 		bars = append(bars, c.Bar(c.Worst, calc.Never))
 	}
 	present, fulls := cluster.MeasuredByDir(r), 0
+	used := cluster.MeasuredBeforeDeletion(r)
 	for _, i := range cluster.ByUrgency(r) {
 		dir := &r.Dirs[i]
 		_, peak := dir.Peak()
@@ -363,7 +364,7 @@ func (c *Cluster) addBars(d *brief.Draft) (verdict brief.Finding) {
 		}
 		bar := c.Bar(usage.Case{Fullest: usage.Fullest{Peak: peak, Size: dir.Size}}, at)
 		bar.Label = fmt.Sprintf("Broker %d", dir.Broker)
-		bar.Used, bar.OfDisk = present[i], true
+		bar.Used, bar.OfDisk = used[i], true
 		name := brief.LogDir{Broker: dir.Broker}
 		if several {
 			bar.Label = fmt.Sprintf("%d %s", dir.Broker, dir.Path)
