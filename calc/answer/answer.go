@@ -124,6 +124,8 @@ func (j *job) advance(done, total int64) bool {
 	return j.ctx.Err() == nil
 }
 
+func (j *job) alive() bool { return j.ctx.Err() == nil }
+
 func (j *job) percent(done int) bool { return j.step(done, 100) }
 
 func (j *job) step(done, total int) bool { return j.advance(int64(done), int64(total)) }
@@ -165,9 +167,6 @@ type Answer struct {
 	failsAtUpperEnd bool         // a disk fills up only at the upper end of the measured traffic
 	overQuota       bool         // the upload quota fills the disks, which no figure shows
 	othersGrowUntil calc.Millis  // as in [scenario.Topic]
-	shortenedTo     []calc.Pair  // the planned values of the keys in shortened, which may be from files
-	shortened       []calc.Pair  // as in [Brief]; set by draft
-	namedLosses     []calc.Pair  // those of shortened that the draft names before it becomes a comparison
 	factor          *json.Number // of a solved throughput, or nil
 	paused          []string     // topics that must not get their solved retention yet
 

@@ -189,7 +189,7 @@ func (a *Answer) Brief() Brief {
 	out := Brief{
 		Status: b.Status, Headline: b.Headline, Question: b.Question, WhatIf: append([]string{}, b.WhatIf...), Bars: []Bar{},
 		Cause: b.Cause, Findings: append([]string{}, b.AllFindings()...), Fixes: []Fix{}, Gaps: []Gap{}, Unused: append([]string{}, b.Unused...),
-		Shortened:  a.shortened,
+		Shortened:  b.Shortened,
 		WhatIfLead: b.WhatIfLead, Lead: b.Lead, Gist: cmp.Or(b.Gist, a.Summary), LargeCauses: b.LargeCauses, Folded: b.Folded,
 		Remarks: b.UnlistedFindings(), Transition: transitionOf(b.Transition),
 		IfSteady: b.IfSteady(), Undated: b.Change != nil && !b.Change.HasDates,

@@ -49,7 +49,7 @@ func compareClusters(ctx context.Context, baseline, changed *Scenario, q Cluster
 	draft := a.draft
 	a.draft = func() brief.Draft {
 		d := draft()
-		a.disks.AddBaseline(&d, a.namedLosses)
+		a.disks.AddBaseline(&d)
 		d.Unused = unusedOnBothSides(d.Unused, baseline.in, func() []string { return before.draft().Unused })
 		return d
 	}

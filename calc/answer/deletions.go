@@ -34,7 +34,7 @@ func (s *Scenario) deletions(settings []calc.Pair) []string {
 
 // addUnread adds the records that the settings of a question delete before a consumer group has read them.
 func (j *job) addUnread(d *brief.Draft, q Question, a *Answer) {
-	settings := slices.Concat(a.shortenedTo, j.in.Settings, solvedConfigs(a))
+	settings := slices.Concat(d.ShortenedTo, j.in.Settings, solvedConfigs(a))
 	selected := j.in.Selected
 	if compare, ok := q.(Compare); ok {
 		runs := a.Detail.([2]*calc.Answer)

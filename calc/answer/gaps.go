@@ -74,7 +74,10 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	a.addService(d, j, q, o)
 	addUnused(d, j, q, o)
 	a.addDefaults(d, s, o)
-	a.addShortened(d, q, o, s.AddedTopics())
+	switch q.(type) {
+	case Partition, Cluster, Service: // the losses of a Compare also depend on its simulations, and those of a Size on its solution
+		fit.CutOf(s, o.Description, o.Selected, j.alive).AddTo(d, 0, 0)
+	}
 	fit.AddExpiredInLog(d, s, o)
 	if disk.Size > 0 {
 		concerns |= gap.Usage

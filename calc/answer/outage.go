@@ -57,7 +57,7 @@ func addToleratedOutage(d *brief.Draft, j *job, q Question) {
 	if _, isMetadata := q.(Metadata); isMetadata || j.link != nil || j.in.Given(toleratedOutage) == nil {
 		return
 	}
-	if j.in.MetadataRisk(func() bool { return j.ctx.Err() == nil }) == nil {
+	if j.in.MetadataRisk(j.alive) == nil {
 		d.Unused = append(d.Unused, toleratedOutage)
 	}
 	step, start, length := j.outageStep()

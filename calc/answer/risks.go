@@ -23,7 +23,7 @@ func addMetadataRisk(d *brief.Draft, j *job, q Question) {
 	case Compare:
 		s = q.With.in
 	}
-	risk := s.MetadataRisk(func() bool { return j.ctx.Err() == nil })
+	risk := s.MetadataRisk(j.alive)
 	if risk == nil {
 		return
 	}
@@ -47,7 +47,7 @@ func addMetadataRisk(d *brief.Draft, j *job, q Question) {
 func (s *Scenario) Risks(ctx context.Context) (sentences []string) {
 	j := &job{ctx, s}
 	var w brief.Words
-	risk := s.in.MetadataRisk(func() bool { return ctx.Err() == nil })
+	risk := s.in.MetadataRisk(j.alive)
 	switch {
 	case risk == nil:
 	case risk.Orphans:
@@ -55,8 +55,9 @@ func (s *Scenario) Risks(ctx context.Context) (sentences []string) {
 	case risk.SizeLimited:
 		sentences = append(sentences, w.Sentences(fit.MetadataCauses(risk)...))
 	}
-	if cut := fit.CutOf(s.in.Omissions(scenario.Plan{OneTopic: true}), nil); cut.Shrinks && cut.Loss != nil {
-		sentences = append(sentences, w.Sentences(cut.Loss))
+	o := s.in.Omissions(scenario.Plan{OneTopic: true})
+	if cut := fit.CutOf(s.in, o.Description, o.Selected, j.alive); cut.Shrinks() && cut.Losses() != nil {
+		sentences = append(sentences, w.Sentences(cut.Causes()...))
 	}
 	for _, loss := range fit.Losses(j.suspects(), w.Units) {
 		sentences = append(sentences, w.Sentences(loss.Says))

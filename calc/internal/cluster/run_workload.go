@@ -18,7 +18,12 @@ type Workload struct {
 	Preallocated  calc.Bytes // of all replicas, assumed to use no space; see [SparseFiles]
 	Assumed       []calc.Assumption
 	Warnings      []string
+
+	maps int64 // the maximum memory maps of all replicas
 }
+
+// MapsPerBroker returns the memory maps of an average broker. The one with the most has at least as many.
+func MapsPerBroker(w *Workload, brokers int) int64 { return w.maps / int64(max(brokers, 1)) }
 
 // WorkloadTopic is a topic of a [Workload].
 type WorkloadTopic struct {
@@ -91,6 +96,11 @@ func (r *runner) workload() *Workload {
 		Profiles: convert(r.classes, func(c class) Profile {
 			return Profile{c.scenario, nil, c.load.Bytes, c.atPeak, c.remoteSize.Bytes, c.load.Rate, c.settles, c.growing, c.remoteSize}
 		}),
+	}
+	for _, t := range topics {
+		for _, class := range t.classes {
+			w.maps += r.classes[class].maps * int64(t.Replication)
+		}
 	}
 	return w
 }

@@ -28,6 +28,8 @@ const metadataTopicRetention = calc.MetadataTopicName + ":retention.ms"
 type Change struct {
 	effect.Effect
 	UnreachedLimit, UnreachedTime, SafeMetadata bool
+	// NoneIsOldEnough reports that only a shorter retention time deletes records, and that the oldest record is known to be younger.
+	NoneIsOldEnough bool
 }
 
 // changedSide is a topic on one side of a comparison.
@@ -36,6 +38,10 @@ type changedSide struct {
 	countAssumed bool
 	size         *measured.Size // may be nil
 	age          calc.Millis    // of the oldest record, or 0
+}
+
+func sideOf(d *cluster.Description, t *cluster.Topic) changedSide {
+	return changedSide{input: cluster.InputOf(d, t), countAssumed: cluster.CountAssumed(t), size: cluster.SizeOf(t)}
 }
 
 // Change returns the effect of the change, if the topic has been compared with a baseline. Otherwise it is empty.
@@ -52,7 +58,8 @@ func (t *Topic) changeFrom(before *Topic) Change {
 		return changedSide{t.answer.Scenario.Input(), slices.ContainsFunc(t.input.Assumed, cluster.IsCountAssumption), t.input.Measured, t.input.Age}
 	}
 	if t.change == nil {
-		t.change = new(changeOf(effect.OfRuns(before.answer, t.answer), side(before), side(t), t.hasSafeMetadata))
+		sinceToday := effect.Of(effect.ConfigOf(t.input.CurrentInput()), effect.ConfigOf(t.input.Input))
+		t.change = new(changeOf(effect.OfRuns(before.answer, t.answer).Or(sinceToday), side(before), side(t), t.hasSafeMetadata))
 		if link.Pairs(before.Settings).Get(metadataTopicRetention) != link.Pairs(t.Settings).Get(metadataTopicRetention) {
 			t.change.SafeMetadata = t.hasSafeMetadata()
 		}
@@ -63,6 +70,14 @@ func (t *Topic) changeFrom(before *Topic) Change {
 func changeOf(e effect.Effect, before, after changedSide, hasSafeMetadata func() bool) Change {
 	c := Change{Effect: e}
 	if before.input.IsSet("steps") || after.input.IsSet("steps") { // the effect may be that of a step
+		return c
+	}
+	// The baseline rules out a loss only if it keeps all that the topic does today.
+	keepsLess := func(change effect.Change) bool {
+		value, _ := before.input.KafkaValue(change.Key)
+		return change.Loss == effect.Retained && change.Before != value
+	}
+	if slices.ContainsFunc(e.Changes, keepsLess) {
 		return c
 	}
 	if c.LosesBy("retention.bytes") {
@@ -80,7 +95,14 @@ func changeOf(e effect.Effect, before, after changedSide, hasSafeMetadata func()
 	if c.SafeMetadata {
 		c.Effect = c.Without(effect.MetadataRetention)
 	}
+	c.NoneIsOldEnough = c.LosesBy("retention.ms") && c.Without("retention.ms").Loss != effect.Retained && c.Untiered && before.isYounger(c.Retention)
 	return c
+}
+
+// isYounger reports whether the user has stated an age of the oldest record that is below some time. A snapshot's age is that of the day
+// of its scan, and shifted timestamps expire at another time.
+func (t changedSide) isYounger(time calc.Millis) bool {
+	return t.size != nil && t.size.Settings != "" && 0 < t.size.Age && t.size.Age < time && !t.input.IsSet("timestamp.shift")
 }
 
 // hasSafeMetadata reports whether the metadata outlasts the remote segments of all tiered topics that the input shows.
@@ -183,6 +205,8 @@ func (c Change) loss() brief.Entry {
 	clause := advice.LossClause(c.Effect)
 	isOnly := func(key string) bool { return c.LosesBy(key) && c.Without(key).Loss != effect.Retained }
 	switch {
+	case c.NoneIsOldEnough:
+		return laterLoss(explain.DeletesOlder(c.Retention))
 	case isOnly("retention.ms") && c.Retention >= 0:
 		entry.Alerts = []brief.Part{explain.DeletesOlder(c.Retention)}
 	case isOnly("remote.storage.enable"):

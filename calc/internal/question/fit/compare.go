@@ -62,7 +62,8 @@ func Compare(before, after *Topic) brief.Draft {
 	case !had && !has:
 		d.Figures = layout.Table{Indented: true, Rows: explain.BoundsTable(d.Words(), before.Why().Bounds(), after.Why().Bounds())}
 	}
-	after.changeFrom(before).addTo(&d)
+	after.changeFrom(before)
+	after.Cut().AddTo(&d, 0, 0)
 	addSharedEdition(&d, after.Scenario)
 	if cost, priced := d.Price.(brief.Cost); priced && after.Worst.Size == 0 && before.input.HasThroughput() {
 		old, _ := before.storage().Price(cmp.Or(before.Goals.Price, after.Goals.Price), before.service()).(brief.Cost)

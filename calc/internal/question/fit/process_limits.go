@@ -38,17 +38,26 @@ func (c *Cluster) withProcessLimits(faults []brief.Entry, w brief.Words) []brief
 			exceeds(brief.Text("a broker can exceed vm.max_map_count"), w.Say("a broker maps up to %s index files, and fails above %s. Raise vm.max_map_count, or use larger segments",
 				textfmt.Number(maps), textfmt.Number(limits.MemoryMaps)))
 		}
-	case maps > outcome.MapLimit && isMeasurable && c.input.Service.Offer == nil && !slices.ContainsFunc(faults, IsTooManyMaps):
+	case isMeasurable && c.input.Service.Offer == nil:
 		rank := brief.Failure
 		if c.Fails() { // the count is for data that the disks cannot hold
 			rank = brief.Detail
 		}
-		faults = append(faults, brief.Entry{Rank: rank, Says: w.Say("with all topics together, a broker maps up to %s index files. Raise vm.max_map_count, which is %s by default",
-			textfmt.Number(maps), textfmt.Number(outcome.MapLimit))})
+		faults = WithDefaultMapLimit(faults, maps, rank)
 	}
 	if 0 < limits.OpenFiles && limits.OpenFiles < files {
 		exceeds(brief.Text("a broker can exceed its limit on open files"), w.Say("a broker opens up to %s files, and fails above %s. Raise ulimit -n, or use larger segments",
 			textfmt.Number(files), textfmt.Number(limits.OpenFiles)))
 	}
 	return faults
+}
+
+// WithDefaultMapLimit adds a warning if the memory maps of a broker exceed Linux's default, and no single topic's fault says so.
+func WithDefaultMapLimit(faults []brief.Entry, maps int64, rank brief.Rank) []brief.Entry {
+	if maps <= outcome.MapLimit || slices.ContainsFunc(faults, IsTooManyMaps) {
+		return faults
+	}
+	says := brief.Words{}.Say("with all topics together, a broker maps up to %s index files. Raise vm.max_map_count, which is %s by default",
+		textfmt.Number(maps), textfmt.Number(outcome.MapLimit))
+	return append(faults, brief.Entry{Rank: rank, Says: says})
 }

@@ -72,12 +72,10 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 		s.checkAgainstService(r, a)
 		s.assumeOrder(r)
 		s.addCost(r, a)
-		losses := s.losses(a)
-		for _, loss := range losses {
-			r.Shortened = append(r.Shortened, loss.today...)
-		}
+		cut := s.cutBy(a)
+		r.Shortened, _ = cut.Settings()
 		// Kafka does not apply retention to a replica that is moving between log directories, so these topics must wait.
-		r.Paused = s.pausedAmong(losses)
+		r.Paused = s.pausedAmong(s.solvedLosses(cut))
 		if r.Paused != nil {
 			r.Notes = append(r.Notes, PausedWarning(r.Paused))
 		}

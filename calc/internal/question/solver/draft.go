@@ -46,6 +46,9 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if s.target != Disk {
 		d.Ignores = 0 // only an answer that is a disk size does not need the capacity of today's disks
 	}
+	if r.Fits {
+		s.addCut(&d, r, a)
+	}
 	if r.limits != nil { // the verdict is on the given size limits, not on the solved value
 		s.addLimits(&d, r)
 		return d
@@ -152,10 +155,6 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	}
 	if endless, found := fit.EndlessOf(a.topics, a.workload.Workload); found {
 		d.Add(brief.Entry{Rank: brief.Warning, Clause: endless})
-	}
-	losses := s.losses(a)
-	if losses != nil {
-		d.Add(s.lossEntry(losses))
 	}
 	if r.Paused != nil { // topics with a moving replica, which a lower retention would not shrink, so no step sets it
 		d.Say(brief.Loss, PausedWarning(r.Paused))
@@ -332,7 +331,12 @@ func (s *solver) faults(r *Solution, a *attempt) []brief.Entry {
 	if r.noDisks {
 		return fit.Losses(suspects, s.units)
 	}
-	return fit.AtService(s.service.Offer, fit.FaultsWhile(suspects, a.brokers, s.units, s.progress.alive))
+	faults := fit.FaultsWhile(suspects, a.brokers, s.units, s.progress.alive)
+	isMeasurable := r.Fits && !s.unknownRatesOf(a).Any() && !a.workload.growing()
+	if isMeasurable && s.service.Offer == nil && cluster.ChosenLimits(a.topics.Limits).MemoryMaps == 0 {
+		faults = fit.WithDefaultMapLimit(faults, cluster.MapsPerBroker(a.workload.Workload, a.brokers), brief.Failure)
+	}
+	return fit.AtService(s.service.Offer, faults)
 }
 
 // finding returns the solved value and its conditions.
@@ -460,6 +464,8 @@ func (s *solver) addLostBroker(d *brief.Draft, own *brief.Entry, r *Solution, a 
 			without := s.sizeUp(s.smallestDisk(a, s.evaluate(a).WithMargin(r.diskCases[0].Fullest)))
 			own.Next = append(own.Next, brief.Step{Type: "survive=none", For: fmt.Sprintf("%s, without that room", without)})
 		}
+	} else if s.survive != Normal { // another disk is fuller than those that receive the lost replicas
+		own.Headline.Only = append(own.Headline.Only, brief.WithRoomFor(failures[s.survive]))
 	}
 	if s.survive != Normal || a.brokers < 2 {
 		return // the room is included already, or no broker would remain

@@ -17,11 +17,11 @@ func (s *solver) isPaused() bool {
 }
 
 // pausedAmong returns those of the topics that a solved retention shortens which must not get it yet.
-func (s *solver) pausedAmong(losses []topicLoss) (topics []string) {
+func (s *solver) pausedAmong(losses []string) (topics []string) {
 	paused := cluster.PausedTopics(s.scenario.Inventory)
-	for _, loss := range losses {
-		if slices.Contains(paused, loss.topic) {
-			topics = append(topics, loss.topic)
+	for _, topic := range losses {
+		if slices.Contains(paused, topic) {
+			topics = append(topics, topic)
 		}
 	}
 	return topics

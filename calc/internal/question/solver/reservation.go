@@ -83,9 +83,7 @@ func (s *solver) reservationDraft(r *Solution, a *attempt, misfit func() brief.D
 		return d
 	}
 	d.Add(s.faults(r, a)...)
-	if losses := s.losses(a); losses != nil {
-		d.Add(s.lossEntry(losses))
-	}
+	s.addCut(&d, r, a)
 	if s.skipsSteps { // the input has steps that move replicas, which the answer does not follow
 		d.Say(brief.Warning, cluster.SkippedSteps)
 	}

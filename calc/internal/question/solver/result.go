@@ -87,7 +87,7 @@ type Solution struct {
 	OtherPlacement *OtherPlacement `json:"other_placement"`
 	MorePartitions *MorePartitions `json:"more_partitions"` // nil unless they are enough
 
-	// Shortened has today's values of the settings that the answer lowers, as in [fit.Cut.Today].
+	// Shortened has today's values of the settings that the answer lowers, as in [fit.Cut.Settings].
 	Shortened []calc.Pair `json:"-"`
 	// Paused are the topics that must keep their retention until a move between log directories has ended.
 	Paused []string `json:"-"`

@@ -29,6 +29,8 @@ type Draft struct {
 
 	Transition *Transition // nil outside a comparison
 	Change     *Change     // likewise
+	// Shortened has today's value of each setting that deletes retained records, as TOPIC:key. ShortenedTo has their planned values.
+	Shortened, ShortenedTo []calc.Pair
 	// WasMeasured reports that the disks of a comparison were measured, although its bars show only peaks.
 	WasMeasured bool
 

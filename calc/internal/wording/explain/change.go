@@ -155,6 +155,14 @@ func (d DeletesOlder) Phrase(w brief.Words) brief.Phrase {
 	return w.Say("the change deletes records older than %s", calc.Millis(d))
 }
 
+// NoneIsOldEnough is a loss by a shorter retention time that no record has reached yet.
+type NoneIsOldEnough struct{ Loss brief.Part }
+
+// Phrase returns the warning.
+func (n NoneIsOldEnough) Phrase(w brief.Words) brief.Phrase {
+	return w.Say("no record is old enough yet, but later %s", n.Loss)
+}
+
 // Deletes introduces the records that a change deletes.
 const Deletes brief.Verdict = "the change deletes records:"
 

@@ -1,0 +1,142 @@
+package fit
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/changes"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
+)
+
+// AddTo says what is deleted, and what the disks hold until then. A draft gets one [Cut]. disk is that of one broker. It and brokers are 0
+// if they are unknown.
+func (c Cut) AddTo(d *brief.Draft, brokers int, disk calc.Bytes) {
+	d.Shortened, d.ShortenedTo = c.Settings()
+	var meanwhile brief.Part
+	if c.Shrinks() {
+		today := brief.StoredToday{Bytes: c.stored}
+		if brokers > 0 {
+			today.PerBroker = today.Bytes / calc.Bytes(brokers)
+			today.Exceeds = disk > 0 && today.PerBroker > disk
+		}
+		meanwhile = today
+	}
+	if c.isCompared {
+		c.addToComparison(d)
+	} else if causes := c.Causes(); causes != nil {
+		d.Add(brief.Entry{Rank: brief.Loss, Alerts: []brief.Part{brief.DeletesRecords{}}, Causes: append(causes, meanwhile)})
+		return
+	}
+	d.Add(brief.Entry{Rank: brief.Risk, Says: meanwhile})
+}
+
+// Causes says which records are deleted. Topics that lose the same ones share a sentence, and those beyond the third sentence are counted.
+func (c Cut) Causes() (causes []brief.Part) {
+	const named = 3
+	var clauses []string
+	topics := map[string][]string{}
+	for _, t := range c.Losses() {
+		clause := t.clause()
+		if topics[clause] == nil {
+			clauses = append(clauses, clause)
+		}
+		topics[clause] = append(topics[clause], t.Name)
+	}
+	more := 0
+	for i, clause := range clauses {
+		switch {
+		case i == 0:
+			causes = append(causes, brief.DeletesRecordsOf{Topics: cluster.InWords(c.d, topics[clause]...), Loss: clause})
+		case i < named:
+			causes = append(causes, brief.AlsoOf{Topics: cluster.InWords(c.d, topics[clause]...), Loss: clause})
+		default:
+			more += len(topics[clause])
+		}
+	}
+	if more > 0 {
+		causes = append(causes, brief.AlsoOf{Topics: textfmt.Count(more, "more topic", "more topics")})
+	}
+	return causes
+}
+
+func (t TopicCut) clause() string {
+	if t.Wanted > 0 {
+		return brief.KeptOnly{Kept: t.Kept, Wanted: t.Wanted}.Phrase(brief.Words{}).String()
+	}
+	return advice.LossClause(t.Effect)
+}
+
+// addToComparison needs fewer words than [Cut.Causes], because the question has both values of each setting.
+func (c Cut) addToComparison(d *brief.Draft) {
+	if c.deleted != nil {
+		d.Add(brief.Entry{Rank: brief.Loss, Alerts: []brief.Part{changes.Deletes{Whole: c.deleted}}})
+	}
+	losses := c.Losses()
+	simulated := slices.IndexFunc(c.Topics, func(t TopicCut) bool { return t.isSimulated })
+	if simulated >= 0 && (losses == nil || len(losses) == 1 && losses[0].isSimulated) {
+		c.Topics[simulated].addTo(d)
+		return
+	}
+	c.together().addCautions(d)
+	if deletesNow := slices.ContainsFunc(losses, func(t TopicCut) bool { return !t.NoneIsOldEnough }); deletesNow {
+		d.Add(brief.Entry{Rank: brief.Loss, Alerts: []brief.Part{c.alert(losses)}})
+	} else if losses != nil {
+		d.Add(laterLoss(c.alert(losses)))
+	}
+}
+
+// together returns the worst effect, with the cautions of all topics.
+func (c Cut) together() (all Change) {
+	for _, t := range c.Topics {
+		if all.Loss == t.Loss && all.Policy != t.Policy {
+			all.Policy = effect.AnyPolicy
+		}
+		all.Effect = all.Or(t.Effect)
+		all.AtCreation = all.AtCreation || t.AtCreation
+		all.UnreachedLimit = all.UnreachedLimit || t.UnreachedLimit
+		all.UnreachedTime = all.UnreachedTime || t.UnreachedTime
+		all.SafeMetadata = all.SafeMetadata || t.SafeMetadata
+	}
+	return all
+}
+
+// alert returns what some topics lose. It needs no names if they are all of the baseline's topics.
+func (c Cut) alert(losses []TopicCut) brief.Part {
+	var names changes.Names
+	var ages []calc.Millis // beyond which each loses records; negative unless the retention time alone decides that
+	var hasUnnamed, isCertain bool
+	for _, t := range losses {
+		age := t.Retention
+		if t.Without("retention.ms").Loss == effect.Retained {
+			age = calc.Unlimited
+		}
+		names = append(names, calc.Printable(t.Name))
+		ages = append(ages, age)
+		isCertain = isCertain || age < 0 || !cluster.RetentionAssumed(t.Topic)
+		hasUnnamed = hasUnnamed || cluster.IsDiskUsage(t.Topic) || t.Name == cluster.DefaultTopic
+	}
+	sparesSome := slices.ContainsFunc(c.Topics, func(t TopicCut) bool {
+		_, was := cluster.InBaseline(c.d, t.Topic)
+		return was != nil && t.Loss != effect.Retained
+	})
+	hasOneAge := ages[0] >= 0 && slices.Min(ages) == slices.Max(ages)
+	switch {
+	case hasOneAge && !isCertain:
+		return explain.DeletesAnyOlder(ages[0])
+	case hasOneAge && (hasUnnamed || !sparesSome):
+		return explain.DeletesOlder(ages[0])
+	case hasUnnamed:
+		return brief.DeletesRecords{}
+	}
+	return changes.Deletes{Partly: names}
+}
+
+// laterLoss returns the entry for a loss with [Change.NoneIsOldEnough], which follows the headline.
+func laterLoss(loss brief.Part) brief.Entry {
+	return brief.Entry{Rank: brief.Loss, Says: explain.NoneIsOldEnough{Loss: loss}}
+}
