@@ -142,7 +142,8 @@ func (r *resolver) checkTraffic(w *workload) {
 		r.addTo("produce.stop", bad("", fmt.Sprintf("is not after produce.start=%s", w.start.Text())).WithHint("use a later time, or never").WithNearest("never"))
 	}
 	if w.lasts > w.every && !w.burst.Zero() && r.sound("burst.for", "burst.every") { // without a burst rate, neither time is used
-		r.addTo("burst.for", badNearest("", fmt.Sprintf("is longer than burst.every=%s", w.every.Text()), w.every.Text()))
+		r.addTo("burst.for", bad("", fmt.Sprintf("is longer than burst.every=%s", w.every.Text())).
+			WithHint("set burst.every to the time from one burst to the next, such as burst.every=1y"))
 	}
 	if r.number("backlog") > 0 && r.rate("backlog.rate").Zero() {
 		r.addTo("backlog.rate", bad("", "is zero, so the backlog is never written").WithHint("specify a rate, such as 100MiB/s"))

@@ -67,7 +67,7 @@ func TestBadInput(t *testing.T) {
 		{"backlog=1GiB backlog.age=2d message.timestamp.before.max.ms=1d", "backlog.age=2d: is above message.timestamp.before.max.ms=1d"},
 		{"backlog=1GiB backlog.rate=0", "backlog.rate=0: is zero"},
 		{"produce=1MiB/s burst.rate=5/s", "burst.rate=5/s: has a different unit than produce; specify it in bytes, such as 5MiB/s"},
-		{"burst.rate=1MiB/s burst.for=2d", "burst.for=2d: is longer than burst.every=1d; use 1d"},
+		{"burst.rate=1MiB/s burst.for=2d", "burst.for=2d: is longer than burst.every=1d; set burst.every to the time from one burst to the next, such as burst.every=1y"},
 		{"produce.start=2d produce.stop=1d", "produce.stop=1d: is not after produce.start=2d"},
 		{"produce=1MiB", "produce=1MiB: has no time unit; use produce=1MiB/s per second, or produce=1MiB/d per day"},
 		{"produce=2TiB/s", "produce=2TiB/s: is above the maximum of 1 TiB/s that can be simulated"},
