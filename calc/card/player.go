@@ -84,6 +84,8 @@ type Track struct {
 	Unexplained  bool          // the settings are unknown, or do not explain the log
 	// Simulation is today's log, for further questions about it. It is nil if its offsets or its future are invented.
 	Simulation *calc.Answer
+	// Change lasts from the change of [Player.Compare] until its last old segment is gone. It has no length if that moment is not shown.
+	Change report.Window
 }
 
 // Track returns the whole simulation, or only its start if the rest repeats that.
@@ -103,6 +105,7 @@ func (p *Player) Track(whole bool) Track {
 	t := Track{From: w.From, Until: w.To, Whole: report.Window{From: source.Now, To: source.Timeline.Until()}, Note: stage.Today.Note(), FromNow: source.Stored,
 		Illustration: source.Basis == present.Illustrated, Unexplained: source.Outlook <= present.NoRetention,
 		Legend: stage.Legend(), Title: p.history.Title, History: p.history.Chart, Marks: p.history.Marks}
+	t.Change = report.Window{From: stage.ChangedAt, To: stage.EffectAt}
 	if source.Outlook == present.Continues && source.Basis < present.Scanned {
 		t.Simulation = &source.Answer
 	}
@@ -111,7 +114,7 @@ func (p *Player) Track(whole bool) Track {
 
 // Cue selects a [Frame].
 type Cue struct {
-	At     calc.Millis // negative for a moment that shows why data stays
+	At     calc.Millis // negative for a moment that shows why data stays, or what a change does
 	Events int         // to move by from there
 	Whole  bool        // see [Player.Track]
 	Widths []int       // in pixels; the row is drawn once for each, as an svg element of the class for-WIDTH
@@ -120,9 +123,9 @@ type Cue struct {
 	Yield func() bool
 }
 
-// Frame is one moment. Its strings other than Clock are markup.
+// Frame is one moment. Its strings other than Clock and Ahead are markup.
 type Frame struct {
-	At, Next calc.Millis // Next is the time of the next event
+	At, Next calc.Millis // Next is the time of the next event, or of the next step within [Track.Change]
 	Pace     calc.Millis // to play per second until then
 	Clock    string
 
@@ -130,6 +133,7 @@ type Frame struct {
 	Total, ChangedTotal report.Words
 	Row, ChangedRow     string
 	Cursor              string // to lay over the plot of the history
+	Ahead               string // what a measured log becomes at the end of [Track.Change], or ""
 }
 
 // Frame draws a moment. The frame is empty if the input describes no log.
@@ -143,12 +147,13 @@ func (p *Player) Frame(cue Cue) Frame {
 	defer stage.SetYield(nil)
 	today, changed := stage.Today, stage.Try
 	if cue.At < 0 {
-		cue.At = today.Opening()
+		cue.At = stage.Opening()
 	}
 	row := today.Row(today.Step(cue.At, cue.Events))
 	next := row.Next()
-	f := Frame{At: row.At, Next: next.At, Pace: row.Pace(), Clock: row.Clock(),
+	f := Frame{At: row.At, Clock: row.Clock(), Ahead: stage.Ahead(row),
 		Sentence: row.Sentence(), Coming: row.Coming(next), Total: row.TotalWithAge(), Cursor: p.history.Cursor(row)}
+	f.Pace, f.Next = stage.Playback(row, next)
 	var other *logview.Row
 	if changed != nil {
 		other = changed.Row(row.At)

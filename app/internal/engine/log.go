@@ -125,11 +125,11 @@ func (j *job) log() view.Log {
 	s := j.stage()
 	s.player.Zoom(j.Stage.Zoom)
 	track := s.player.Track(false)
-	v := view.Log{Window: view.Window{From: track.From, To: track.Until}, Whole: track.Whole, Note: track.Note, FromNow: track.FromNow, Traced: s.shown != nil,
+	v := view.Log{Window: view.Window{From: track.From, To: track.Until}, Whole: track.Whole, Change: track.Change, Note: track.Note, Traced: s.shown != nil,
 		Illustration: track.Illustration, Unexplained: track.Unexplained, Finding: j.scanFinding(track.Unexplained),
 		Legend: track.Legend, Title: track.Title, History: track.History, Marks: track.Marks}
 	if track.From < track.Until && s.today.Scenario.Input().HasThroughput() { // otherwise they would be invented
-		v.Today = logFigures(&s.today.Answer, s.player)
+		v.Today = logFigures(&s.today.Answer, s.player, false)
 	}
 	if s.problem != "" {
 		v.Try = &view.Trial{Problem: s.problem}
@@ -138,7 +138,9 @@ func (j *job) log() view.Log {
 		if track.Unexplained && setsALimit(view.Tried(j.Options)) { // today's settings do not tell what the log has kept
 			effect = answer.Effect{Caution: "deletes records beyond this limit", LosesData: true}
 		}
-		v.Try = &view.Trial{Figures: logFigures(s.tried, s.trial), Caution: effect.Caution, LosesData: effect.LosesData, Command: j.exportTry(view.ExportCommand)}
+		check, _ := s.player.Surroundings()
+		wasAtRisk := check != nil && check.Verdict == calc.VerdictAtRisk
+		v.Try = &view.Trial{Figures: logFigures(s.tried, s.trial, wasAtRisk), Caution: effect.Caution, LosesData: effect.LosesData, Command: j.exportTry(view.ExportCommand)}
 		if !s.player.DeletesByUsage() && !s.trial.DeletesByUsage() {
 			v.Try.Before, v.Try.After, v.Try.Comparison = comparison(report.Compare(&s.today.Answer, s.tried), "Today", "Try")
 		}
@@ -168,8 +170,9 @@ func setsALimit(changes view.Pairs) bool {
 	return slices.ContainsFunc(changes.Only("retention.ms", "retention.bytes"), func(p view.Pair) bool { return !strings.HasPrefix(p.Value, "-") })
 }
 
-// logFigures returns the results below the columns Today and Try. They follow the kind of the topic.
-func logFigures(a *calc.Answer, player *card.Player) (figures []view.Figure) {
+// logFigures returns the results below the columns Today and Try. They follow the kind of the topic. wasAtRisk reports that
+// segments may have lost their metadata before these settings.
+func logFigures(a *calc.Answer, player *card.Player, wasAtRisk bool) (figures []view.Figure) {
 	if player.DeletesByUsage() {
 		return nil
 	}
@@ -182,6 +185,9 @@ func logFigures(a *calc.Answer, player *card.Player) (figures []view.Figure) {
 	counts, peak := a.Timeline.Counts(), peakFigure(a)
 	if f := check; f != nil {
 		from, orphaned := "never", "none" //text:yes
+		if wasAtRisk {
+			from, orphaned = "as today", "old segments"
+		}
 		if f.Verdict == calc.VerdictAtRisk {
 			from = report.Span(f.From)
 		} else if !f.Covered && f.Verdict != calc.VerdictUnbounded {
@@ -238,10 +244,50 @@ func (j *job) frame() view.Frame {
 	}
 	f := s.player.Frame(cue)
 	j.check()
-	return view.Frame{At: f.At, Next: f.Next, Pace: f.Pace, Clock: f.Clock, Parts: map[string]string{
-		view.PartWhy: markup(f.Sentence), view.PartComing: markup(f.Coming), view.PartClock: html.EscapeString(f.Clock), view.PartCursor: f.Cursor,
-		view.PartToday: f.Row, view.PartTodayTotal: markup(f.Total), view.PartTry: f.ChangedRow, view.PartTryTotal: markup(f.ChangedTotal),
+	spoken, clock := clockOf(&f, s.player.Track(false))
+	return view.Frame{At: f.At, Next: f.Next, Pace: f.Pace, Clock: spoken, Parts: map[string]string{
+		view.PartWhy: markup(f.Sentence), view.PartComing: markup(f.Coming), view.PartClock: clock, view.PartCursor: f.Cursor,
+		view.PartToday: f.Row, view.PartTodayTotal: markup(f.Total), view.PartTry: f.ChangedRow, view.PartTryTotal: markup(f.ChangedTotal) + effectButton(f.Ahead),
 	}}
+}
+
+// clockOf returns the time of a frame as text and as HTML. It counts from the change if that is made in a simulated log.
+func clockOf(f *card.Frame, track card.Track) (text, clock string) {
+	since := f.At - track.Change.From
+	var long, short string
+	switch {
+	case track.FromNow:
+		return f.Clock, markup(view.Words{{Text: f.Clock, Strong: true}})
+	case track.Change.From == 0:
+		return f.Clock, inTwoLengths("Topic age %s", "%s", f.Clock)
+	case since == 0:
+		text = "At the change"
+		return text, markup(view.Words{{Text: text, Strong: true}})
+	case since < 0:
+		long, short = "%s before the change", "%s before" //text:yes
+	default:
+		long, short = "%s after the change", "%s later" //text:yes
+	}
+	distance := report.Span(max(since, -since))
+	return fmt.Sprintf(long, distance), inTwoLengths(long, short, distance)
+}
+
+// inTwoLengths returns two phrases with the same figure as HTML. The style sheet shows the one that fits.
+//
+//text:no
+func inTwoLengths(long, short, figure string) string {
+	return "<span class='long'>" + markup(view.Sprintf(long, view.Strong(figure))) + "</span><b class='short' aria-hidden='true' data-short='" +
+		html.EscapeString(fmt.Sprintf(short, figure)) + "'></b>"
+}
+
+// effectButton returns the button that moves the cursor to the effect of a change, or "" without a label.
+//
+//text:no
+func effectButton(label string) string {
+	if label == "" {
+		return ""
+	}
+	return "; <button type='button' class='bare' id='log-effect' data-act='" + view.ActShowEffect + "'>" + html.EscapeString(label) + "</button>"
 }
 
 // markup returns words as HTML.

@@ -32,9 +32,9 @@ type Stage struct {
 // Log is what the row of segment files shows at any cursor.
 type Log struct {
 	Window       Window // the range of the cursor; it is empty if the log's future is unknown
+	Change       Window // from the change that is tried to its effect
 	Whole        Window // the limits of the zoom
 	Note         string // what the picture rests on, or why there is none
-	FromNow      bool   // the clock starts with a measured log
 	Illustration bool
 	Unexplained  bool   // by its settings
 	Traced       bool   // its records and files can be looked up
@@ -109,3 +109,6 @@ func ServiceChoices(selected string, accepts func(*provider.Service) bool) []Cho
 func HasKafkasLog(s *provider.Service) bool {
 	return (&provider.Request{Service: s}).Limits().Scope != NoStorage && !s.AlwaysTiered && !s.LocalTarget
 }
+
+// ActShowEffect moves the cursor to the end of [Log.Change].
+const ActShowEffect = "log-effect"

@@ -50,7 +50,7 @@ func (v *View) figure(p *ui.Page, result store.Result[view.Log], offers any) ui.
 	}
 	note := ui.Text("p.cap#log-note", log.Note)
 	if v.player.frame.Parts[view.PartToday] == "" {
-		return ui.El("div.log#log", ui.Text("p#log-note", log.Note), ui.When(offers != nil, v.triedRow(p, nil, offers)))
+		return v.withoutLog(p, log.Note, offers)
 	}
 	var head, tried, history any
 	if offers != nil {
@@ -65,6 +65,11 @@ func (v *View) figure(p *ui.Page, result store.Result[view.Log], offers any) ui.
 		ui.El("div", v.row(view.PartToday, view.PartWhy)).On("click", v.onSegment),
 		note, tried,
 		ui.When(log.Window.From < log.Window.To, ui.El("div.time", v.transport(log), history)))
+}
+
+// withoutLog says why no log is drawn.
+func (v *View) withoutLog(p *ui.Page, note string, offers any) ui.Node {
+	return ui.El("div.log#log", ui.Text("p#log-note", note), ui.When(offers != nil, v.triedRow(p, nil, offers)))
 }
 
 func (v *View) triedRow(p *ui.Page, trial *view.Trial, offers any) any {
@@ -108,6 +113,8 @@ func (v *View) transport(log *view.Log) any {
 	play, label := playSymbol, "Play"
 	if y.playing {
 		play, label = pauseSymbol, "Pause"
+	} else if y.isAtEffect() {
+		label = "Replay"
 	}
 	slider := ui.El("input", ui.Attrs{"id", sliderID, "type", "range", "min", ui.Int(log.Window.From), "max", ui.Int(log.Window.To), "data-text", "[" + ui.Int(y.at) + "]", "VALUE", ui.Int(y.at),
 		"aria-label", "Time. Arrow keys step through events, and Space plays.", "aria-valuetext", y.frame.Clock})
@@ -117,7 +124,7 @@ func (v *View) transport(log *view.Log) any {
 			button("log-back", actStepLog, "-1", "Previous event", symbol(backSymbol)),
 			button("log-next", actStepLog, "1", "Next event", ui.El("span", "Next event"), symbol(nextSymbol)),
 			v.part("p", view.PartComing, ""),
-			ui.El("p.clock", ui.El("span", ui.If(!log.FromNow, "Topic age")), " ", v.part("b", view.PartClock, ""))),
+			ui.El("p.clock", v.part("span", view.PartClock, ""))),
 		ui.El("div.track", app.Raw("<svg aria-hidden='true'>"+log.Marks+"</svg>"), slider.On("input", v.onSlider).On("keydown", v.onSliderKey)), //text:no
 	}
 }
@@ -187,11 +194,17 @@ func (v *View) handleLog(p *ui.Page, e ui.Event) bool {
 		factor, _ := strconv.ParseFloat(e.Value, 64)
 		v.player.zoom(factor)
 		p.Announce("#log-chart [role=img]") //text:no
-	case e.Act == ui.ActInput && v.player.page != nil && (strings.HasPrefix(e.Key, store.TryPrefix) || e.Key == store.OldestRecord || slices.Contains(view.SizeKeys, e.Key)):
+	case e.Act == view.ActShowEffect:
+		v.player.showEffect()
+		p.Focus(actPlayLog) // the button disappears
+	case e.Act == ui.ActInput && v.player.page != nil && strings.HasPrefix(e.Key, store.TryPrefix):
+		v.player.followTry()
+		return false
+	case e.Act == ui.ActInput && v.player.page != nil && (e.Key == store.OldestRecord || slices.Contains(view.SizeKeys, e.Key)):
 		v.player.rewind()
 		return false
 	case e.Act == view.ActFix && p.Embed == nil:
-		v.player.rewind()
+		v.player.followTry()
 		return p.TryFix(link.Decode(e.Value))
 	case e.Act == ui.ActInput && p.Cursor == view.AutoCursor && v.player.frame != nil && !p.CursorInLink() && e.Key == link.Record:
 		p.Cursor = v.player.at // without a cursor, a link with a record means the peak

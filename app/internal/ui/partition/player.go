@@ -17,6 +17,7 @@ type player struct {
 	page          *ui.Page
 	stage         view.Stage
 	window, whole view.Window // the range of the cursor, and the limits of that
+	change        view.Window // see [view.Log]
 	traced        bool        // see [view.Log]
 	rested        view.Millis // where the cursor has last stopped
 	scenario      string      // that the zoom belongs to
@@ -76,6 +77,7 @@ func (y *player) use(p *ui.Page) store.Result[view.Log] {
 		return log
 	}
 	y.window, y.whole, y.traced, y.rested = log.Data.Window, log.Data.Whole, log.Data.Traced, frame.Data.At
+	y.change = log.Data.Change
 	if y.frame == nil || !y.moving && !frame.Stale {
 		y.frame, y.at = frame.Data, frame.Data.At
 	}
@@ -157,7 +159,7 @@ func (y *player) next(moved bool) {
 	switch {
 	case moved:
 		y.ask()
-	case y.playing && y.at >= y.window.To:
+	case y.playing && (y.at >= y.window.To || y.isAtEffect()):
 		y.playing = false
 		y.rest()
 	case y.playing && browser.ReducedMotion():
@@ -224,7 +226,9 @@ func (y *player) step(n int) {
 }
 
 func (y *player) togglePlay() {
-	if y.playing, y.glide = !y.playing, nil; y.playing && y.at >= y.window.To {
+	if y.playing, y.glide = !y.playing, nil; y.playing && y.isAtEffect() {
+		y.at = max(y.change.From, y.window.From)
+	} else if y.playing && y.at >= y.window.To {
 		y.at = y.window.From
 	}
 	if y.ticked = time.Now(); y.playing && y.at == y.frame.At {
@@ -241,7 +245,23 @@ func (y *player) zoom(factor float64) {
 	y.stage.Zoom = view.Window{From: start + w.From, To: start + w.To}
 }
 
-// rewind returns to the opening moment, which is when a change is tried.
+// isAtEffect reports whether the cursor is where the last old segment of Try is gone.
+func (y *player) isAtEffect() bool { return y.change.From < y.change.To && y.at == y.change.To }
+
+// showEffect moves the cursor there. The range without a zoom includes it.
+func (y *player) showEffect() {
+	y.stage.Zoom, y.window = view.Window{}, y.whole
+	y.jump(y.change.To)
+}
+
+// followTry prepares for another change. A cursor that the user or a link has set stays, but not one that a replay has left.
+func (y *player) followTry() {
+	if y.playing || y.isAtEffect() || y.page.Cursor == view.AutoCursor && !y.moving {
+		y.rewind()
+	}
+}
+
+// rewind returns to the opening moment.
 func (y *player) rewind() {
 	y.playing, y.moving, y.glide, y.stage.Zoom = false, false, nil, view.Window{}
 	y.page.Cursor = view.AutoCursor

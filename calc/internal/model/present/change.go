@@ -23,6 +23,17 @@ func (l *Log) Comparable(after calc.Scenario) calc.Scenario {
 	return after
 }
 
+// Lasting returns a scenario with at least some horizon, unless that has too many events.
+func Lasting(s calc.Scenario, horizon calc.Millis) calc.Scenario {
+	if s.Horizon() >= horizon {
+		return s
+	}
+	if longer, err := changed(s.Input(), calc.Pair{Key: "horizon", Value: horizon.Text()}); err == nil {
+		return longer
+	}
+	return s
+}
+
 // Changed returns the log that equals l until a time, and then follows the plan of another scenario. It also returns that
 // time. It is the start instead if the change is one that no running log can make, such as another number of keys.
 func (l *Log) Changed(after calc.Scenario, plan calc.Plan, at calc.Millis, alive func() bool) (*Log, calc.Millis) {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strconv"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
 	"github.com/partsize/partsize/calc/report"
 )
@@ -29,9 +30,26 @@ func (d *drawing) lane(n *Lane, top, height, below float64) {
 	}
 }
 
+// narrowest is the width in pixels from which a segment is drawn on its own.
+const narrowest = 5
+
+// unstacked divides the stacks whose segments have room to be told apart.
+func (d *drawing) unstacked(files []File) (shown []File) {
+	for _, f := range files {
+		if d.x(f.Near)-d.x(f.Far()) < narrowest*float64(f.Count) {
+			shown = append(shown, f)
+			continue
+		}
+		each := f.Bytes / calc.Bytes(f.Count)
+		for i := calc.Bytes(f.Count) - 1; i >= 0; i-- {
+			shown = append(shown, File{State: f.State, Base: f.Base, Count: 1, Bytes: each, Near: f.Near + i*each})
+		}
+	}
+	return shown
+}
+
 // stacked merges neighbours in one state that are too narrow to tell apart.
 func (d *drawing) stacked(files []File) (shown []File) {
-	const narrowest = 5
 	wasThin := false
 	for _, f := range files {
 		isListing := f.State == Listed || f.State == Lost

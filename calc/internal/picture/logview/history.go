@@ -20,6 +20,7 @@ type History struct {
 
 	window report.Window
 	top    calc.Bytes
+	change calc.Millis // 0 unless it is marked
 }
 
 // plotHeight is the height of the history without its time axis.
@@ -135,6 +136,9 @@ func (s *Stage) History(w report.Window) *History {
 		layers = [][]point{total, unlisted, orphaned}
 		states = []State{Uploaded, AtRisk, Orphaned}
 		events = today.remoteEvents()
+		if s.hasEffect() && s.Try.Tiered() {
+			tried, _, _ = s.Try.remoteCurves()
+		}
 	} else {
 		curve, marks := today.usageCurve(w)
 		layers = [][]point{curve}
@@ -142,12 +146,17 @@ func (s *Stage) History(w report.Window) *History {
 		events = marks
 		if s.Try != nil {
 			tried, _ = s.Try.usageCurve(w)
-			settled := slices.IndexFunc(tried, func(p point) bool { return p.at >= w.To-(w.To-w.From)/4 })
-			levels = append(levels, level{bytes: highest(s.Try, tried[max(settled, 0):]), class: "try-text"})
-			h.top = slices.MaxFunc(tried, byBytes).bytes
 			line("today-curve", "Today")
-			line("try-curve", "Try")
 		}
+	}
+	if tried != nil {
+		settled := slices.IndexFunc(tried, func(p point) bool { return p.at > max(w.To-(w.To-w.From)/4, s.EffectAt) })
+		levels = append(levels, level{bytes: highest(s.Try, tried[max(settled, 0):]), class: "try-text"})
+		h.top = slices.MaxFunc(tried, byBytes).bytes
+		line("try-curve", "Try")
+	}
+	if s.marksChange() && w.From <= s.ChangedAt && s.ChangedAt <= w.To {
+		h.change = s.ChangedAt
 	}
 	peak := highest(today, layers[0])
 	levels = append([]level{{label: "0"}, {bytes: peak}}, levels...)
@@ -297,8 +306,23 @@ func (h *History) Cursor(r *Row) string {
 	if !r.log.source.Stored { // all of its chart is later
 		c.element("rect.later", "x", x, "width", share(1-h.x(r.At)), "height", number(plotHeight+1))
 	}
+	if h.change > 0 && h.change != r.At {
+		h.markChange(&c)
+	}
 	c.element("line.cursor", "x1", x, "x2", x, "y1", "-6", "y2", number(plotHeight))
 	c.element("circle.cursor-dot", "cx", x, "cy", number(h.y(value)), "r", "4.5")
 	c.close("svg")
 	return c.String()
+}
+
+// markChange draws the moment of the change. If there is room, its name is on the side that a replay does not cross.
+func (h *History) markChange(c *canvas) {
+	c.open("svg", "x", share(h.x(h.change)), "overflow", "visible")
+	c.path("retention-line", from(0, -16).down(plotHeight))
+	if h.x(h.change) > .25 {
+		c.text("", -6, plotHeight-8, end, "*Change*")
+	} else {
+		c.text("halo", 6, plotHeight-8, start, "*Change*")
+	}
+	c.close("svg")
 }

@@ -34,6 +34,10 @@ const (
 )
 
 func open(t require.TestingT, fragment string) *Log {
+	return NewStage(topicOf(t, fragment), nil, func() bool { return true }).Today
+}
+
+func topicOf(t require.TestingT, fragment string) *Topic {
 	state, problems := link.Parse(fragment)
 	require.Empty(t, problems)
 	loaded := answer.LoadLink(state.Pairs(), state.Options, nil)
@@ -43,7 +47,7 @@ func open(t require.TestingT, fragment string) *Log {
 	require.NoError(t, err)
 	a := calc.RunWith(scenario, func(calc.Millis) bool { return true })
 	around := Survey(context.Background(), loaded, &a, state.Options.Get(link.Service))
-	return NewStage(&Topic{Simulated: &a, Surroundings: around}, nil, func() bool { return true }).Today
+	return &Topic{Simulated: &a, Surroundings: around}
 }
 
 func plain(text fmt.Stringer) string { return strings.ReplaceAll(text.String(), "\u00a0", " ") }

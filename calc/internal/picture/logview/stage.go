@@ -20,9 +20,12 @@ type Stage struct {
 	// Height limits the height of today's picture. With 0, it has its natural height.
 	Height float64
 
-	ChangedAt calc.Millis // until then, Try equals Today
-	freed     point       // Try after its first deletion
-	siblings  []*Row      // of the other cards of a figure, which share the scale
+	ChangedAt calc.Millis       // until then, Try equals Today
+	EffectAt  calc.Millis       // when Try's last old segment is gone; ChangedAt if no such moment is shown
+	opening   calc.Millis       // with Try
+	renewed   memo[bool, int64] // Try's segments at EffectAt
+	freed     point             // Try after its first deletion
+	siblings  []*Row            // of the other cards of a figure, which share the scale
 }
 
 // Picture is a drawn row.
@@ -52,6 +55,9 @@ func (s *Stage) Span(whole bool) (span calc.Millis) {
 	until := s.Today.answer.Timeline.Until()
 	if whole {
 		return until
+	}
+	if s.hasEffect() {
+		return min(max(s.Today.Span(), s.endAfter(s.EffectAt)), until)
 	}
 	for _, l := range s.logs() {
 		span = max(span, l.Span())
@@ -223,7 +229,7 @@ func (s *Stage) DrawTry(r, today *Row) Picture {
 		top = 28
 		d.windowLabel(limit, top)
 	}
-	d.lane(&r.Local, top, height, 6)
+	d.lane(&Lane{d.unstacked(r.Local.Files), r.Local.Limit}, top, height, 6)
 	d.spare(top, height)
 	return Picture{d.String(), top + height + 10}
 }

@@ -17,6 +17,42 @@ func (l *Log) danger() report.Danger {
 	return d
 }
 
+// inheritRisk replaces the windows of a log that continues today's from some time. Its own check assumes a new topic, but no change
+// restores metadata that is already deleted.
+func (l *Log) inheritRisk(today *Log, changedAt calc.Millis) {
+	if l.Metadata == nil || l.source.Plan.Remote == nil {
+		return
+	}
+	sim := calc.NewSimulation(l.source.Plan)
+	history := sim.RecordRemoteHistory()
+	l.advance(sim, func(calc.Event) bool { return false })
+
+	before, own := today.danger(), l.danger().Windows
+	l.Metadata = new(*l.Metadata)
+	l.Metadata.Windows = nil
+	for i := range history.Segments.Len() {
+		g := history.Segments.At(i)
+		lost := max(lossOf(own, g.Started), changedAt)
+		if old := windowOf(&before, g.Base); old != nil && old.Lost <= changedAt {
+			lost = old.Lost
+		}
+		if lost < g.Deleted && !g.Failed {
+			l.Metadata.Windows = append(l.Metadata.Windows,
+				calc.Window{Base: g.Base, Log: g.Log, Newest: g.Newest - l.source.Plan.Epoch, Lost: lost, Deleted: g.Deleted})
+		}
+	}
+}
+
+// lossOf returns when the metadata that is written at some time is deleted, according to the windows of a check. After the last
+// one, it has the shortest life of that one.
+func lossOf(windows []calc.Window, written calc.Millis) calc.Millis {
+	if len(windows) == 0 {
+		return calc.Never
+	}
+	w := windows[sort.Search(len(windows)-1, func(i int) bool { return windows[i].MetadataNewest >= written })]
+	return w.Lost + max(written-w.MetadataNewest, 0)
+}
+
 // windowOf returns the time in which a restart orphans a remote segment, or nil if there is no such time.
 func windowOf(d *report.Danger, base calc.Offset) *calc.Window {
 	i := sort.Search(len(d.Windows), func(i int) bool { return d.Windows[i].Base >= base })

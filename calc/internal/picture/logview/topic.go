@@ -6,10 +6,8 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/present"
-	"github.com/partsize/partsize/calc/internal/picture/svgtext"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/internal/question/why"
-	"github.com/partsize/partsize/calc/report"
 )
 
 // Topic is everything that is known about the topic whose log is drawn.
@@ -54,56 +52,6 @@ func NewStage(t, changed *Topic, alive func() bool) *Stage {
 		s.try(t, changed)
 	}
 	return s
-}
-
-// try adds the log that the change makes of today's.
-func (s *Stage) try(t, changed *Topic) {
-	today := s.Today
-	after := today.source.Comparable(changed.Simulated.Scenario)
-	plan := after.Plan()
-	if scanned := t.scanned(after); scanned != nil {
-		plan = scanned.Plan
-	}
-	// Scheduled changes and the check of the metadata count from the start, so that is now.
-	at := today.source.Now
-	isScheduled := after.Input().IsSet("steps") || t.Simulated.Scenario.Input().IsSet("steps")
-	if !isScheduled && !today.isOnlyCutAnew(after.Log()) && len(today.danger().Windows)+len(report.DangerOf(changed.Metadata).Windows) == 0 {
-		at = today.Opening()
-	}
-	tried, at := today.source.Changed(after, plan, at, today.alive)
-	if !today.alive() {
-		return
-	}
-	s.Try = newLog(tried, changed.Surroundings)
-	s.ChangedAt = at
-	s.Try.Yield, s.Try.units = today.Yield, today.units
-
-	sim := s.Try.seek(at).Clone()
-	deleted := s.Try.advance(sim, func(e calc.Event) bool { return e.Kind == calc.Delete })
-	if deleted.At == calc.Never {
-		return
-	}
-	s.freed = point{deleted.At + sim.Config().FileDeleteDelayMs, 0}
-	s.freed.bytes = s.Try.total(s.Try.seek(s.freed.at).Usage())
-	today.stops = []Event{{At: deleted.At, What: "Try deletes its first segments"}, {At: s.freed.at, What: "Try frees disk space"}}
-}
-
-// TryTotal says how much the changed log stores, and what its first deletion leaves.
-func (s *Stage) TryTotal(r *Row) report.Words {
-	total := r.Total()
-	switch expired := r.Local.Bytes(Expired); {
-	case s.ChangedAt <= r.At && r.At < s.freed.at && s.freed.bytes < r.log.total(r.Usage)/10*9:
-		fall := "; falls to *%s* in %s"
-		if r.log.Tiered() {
-			fall = "; the local log falls to *%s* in %s"
-		}
-		return append(total, svgtext.Marked(fmt.Sprintf(fall, r.log.Size(s.freed.bytes), r.in(s.freed.at)))...)
-	case expired > 0 && r.log.source.Outlook == present.Unexplained:
-		return append(total, svgtext.Marked(fmt.Sprintf("; *%s* may be deleted", r.log.Size(expired)))...)
-	case expired > 0 && r.log.source.Outlook != present.Continues:
-		return append(total, svgtext.Marked(fmt.Sprintf("; the next retention check leaves *%s*", r.log.Size(r.Usage.Log-expired)))...)
-	}
-	return total
 }
 
 // Note says what the picture rests on, unless that is only the entered throughput.
