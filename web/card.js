@@ -19,7 +19,7 @@
 
   // The sizes of a live card, as in calc/chart/card.go. Pictures of version 0.6 and earlier have these sizes too.
   const wide = { width: 688, height: 420 }, narrow = { width: 360, height: 540 };
-  const pictureHeight = 310, rowHeight = 44, compactHeight = 162;
+  const pictureHeight = 310, rowHeight = 44;
   const errorHeight = 100; // a live card without an answer is lower; see card.css
   const patience = 30000; // in milliseconds, until a failure is reported
 
@@ -46,14 +46,8 @@
     .short img{height:calc(100% - ${rowHeight}*var(--px))} .light{color-scheme:light} .dark{color-scheme:dark}
     .short .open{display:block;position:absolute;right:calc(var(--margin)*var(--px));bottom:0;
       font:12px/calc(${rowHeight}*var(--px)) system-ui,sans-serif;color:light-dark(#16191c,#eceef0)}
-    .headline{display:none;margin:8px 0 0}
     .unlinked :is(.row,.open){display:none} .short.unlinked img{height:100%} .box.short.unlinked{aspect-ratio:${wide.width}/${pictureHeight}}
-    @container (max-width:480px){
-      .box.short.unlinked{aspect-ratio:1}
-      :host([compact]) .short:not(.live){aspect-ratio:${narrow.width}/${compactHeight + rowHeight}}
-      :host([compact]) .short.unlinked{aspect-ratio:${narrow.width}/${compactHeight}}
-      :host([compact]) .box:not(.live) + .headline{display:block}
-    }
+    @container (max-width:480px){.box.short.unlinked{aspect-ratio:1}}
     @media print{:host{break-inside:avoid} .row,.short .open{display:none} .box{color-scheme:only light}}`);
 
   /**
@@ -130,7 +124,7 @@
       this.#box.classList.toggle("unlinked", !link);
       this.#box.replaceChildren(copy, row);
       this.#show("{{interact}}", "", false);
-      this.shadowRoot?.replaceChildren(this.#box, make("p", { className: "headline", ariaHidden: "true" }, this.textContent ?? ""));
+      this.shadowRoot?.replaceChildren(this.#box);
     }
 
     /**
@@ -206,7 +200,6 @@
     .headlines{display:none;margin:8px 0 0;padding:0;list-style:none}
     @media print{:host{break-inside:avoid} .figure{color-scheme:only light} .headlines{display:block}}
     @container (max-width:480px){
-      :host([compact]) img{aspect-ratio:${wide.width}/${pictureHeight}} :host([compact]) .headlines{display:block}
       img{aspect-ratio:1} .control{padding:6px 13px 12px} .values{order:1;width:100%} label{flex:1;padding:9px 2px}
     }`);
 
@@ -326,16 +319,6 @@
   };
 
   /**
-   * Reports whether the reader already sees a low picture. On a phone, it must then keep that shape, or the text below would jump.
-   * @param {HTMLImageElement} picture
-   */
-  const isInSight = (picture) => {
-    const { bottom, width, height } = picture.getBoundingClientRect();
-    if (height > 0.9 * width) return false; // the host has reserved the square
-    return performance.getEntriesByName("first-contentful-paint").length > 0 && bottom > 0 && bottom < innerHeight;
-  };
-
-  /**
    * Wraps a picture in an element if it starts a figure, or if it is a card that links to this site or to none.
    * @param {EventTarget | null} picture
    */
@@ -347,12 +330,10 @@
     const isGenerated = /\.partsize-[\w-]+\.svg$/.test(picture.src); // its height is reserved before it arrives
     if (paragraph && paragraph.querySelectorAll(valueLinks).length > 1) {
       const figure = elementFor(figureName, link?.title ?? "");
-      figure.toggleAttribute("compact", isInSight(picture));
       figure.append(...paragraph.childNodes);
       paragraph.append(figure);
     } else if (link ? (hasCardSize || isGenerated) && link.href.split("#")[0] === site.href : isGenerated) {
       const card = elementFor(name, link?.title ?? ""), content = link ?? picture;
-      card.toggleAttribute("compact", isInSight(picture));
       const headline = takeHeadline(picture);
       content.replaceWith(card);
       card.append(content, headline);

@@ -117,7 +117,7 @@ func TestShareChoosesTheFields(t *testing.T) {
 }
 
 // On a slow connection, the script arrives after the page is drawn.
-func TestLateScriptKeepsAPhonesLayout(t *testing.T) {
+func TestLateScriptGivesAPhoneTheLegibleShape(t *testing.T) {
 	detail(t)
 	run := figureCLI(t)
 	markdown := run("render --format md --site " + siteURL() + " size throughput=5MB/s retention=3d brokers=6 fields=brokers")
@@ -128,15 +128,12 @@ func TestLateScriptKeepsAPhonesLayout(t *testing.T) {
 	p := newTab(t).resize(390, 844).navigate(hostPage(t, `<style>img{max-width:100%}</style>`+strings.Repeat(figure, 5)))
 	p.until(`performance.getEntriesByName("first-contentful-paint").length && $$("img").every((picture) => picture.naturalWidth)`)
 	p.settle()
-	p.run(`window.shift = 0;
-		new PerformanceObserver((list) => list.getEntries().forEach((entry) => shift += entry.value)).observe({type: "layout-shift"});
-		document.head.append(Object.assign(document.createElement("script"), {src: ` + quote(siteURL()+"web/card.js") + `}))`)
+	p.run(`document.head.append(Object.assign(document.createElement("script"), {src: ` + quote(siteURL()+"web/card.js") + `}))`)
 	p.until(inCard(4, "img") + "?.naturalWidth")
 	p.settle()
-	assert.Less(t, eval[float64](p, "shift"), 0.1)
 	assert.Equal(t, 5, p.count(`partsize-card[fields="brokers"]`))
-	assert.True(t, p.is(inCard(0, ".headline")+".checkVisibility()"), "the low picture has no headline")
 	assert.False(t, p.is(`$(".said").checkVisibility()`), "it would contradict an edited card")
-	last := eval[[]int](p, cardSize(4))
-	assert.Greater(t, last[1], last[0], "out of sight, a card gets its full height")
+	first := eval[[]int](p, cardSize(0))
+	assert.Greater(t, first[1], first[0])
+	assert.Equal(t, first, eval[[]int](p, cardSize(4)), "in sight or not")
 }

@@ -83,9 +83,7 @@ extra_javascript:
 			assert.True(t, p.is(`document.documentElement.scrollWidth <= innerWidth`))
 			for n := range 6 {
 				size := eval[[]float64](p, cardSize(n))
-				if !p.is(inCard(n, ".headline") + ".checkVisibility()") { // otherwise, it was in sight before the script arrived
-					assert.InDelta(t, c.shape, size[0]/size[1], 0.01)
-				}
+				assert.InDelta(t, c.shape, size[0]/size[1], 0.01)
 			}
 			f := p.makeInteractive(3, "view=metadata")
 			f.wait(cardSays("restart"))
