@@ -45,7 +45,7 @@ func (b *builder) cluster() error {
 	cause := b.Summary
 	if deciding := b.drawPlan(a); b.varied {
 		b.sayUsage(deciding)
-	} else if slices.ContainsFunc(a.Detail.(*fleet.Result).Changes, addsDir) && b.disks != nil { // the cause says where new partitions go
+	} else if slices.ContainsFunc(a.Detail.(*fleet.Result).Changes, addsDir) && b.disks != nil && deciding.Disks != nil { // the cause says where new partitions go
 		b.note(cause.String())
 	}
 	return nil

@@ -12,10 +12,12 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planlink"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/picture/curveview"
 	"github.com/partsize/partsize/calc/internal/picture/diskview"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/sizing"
 )
@@ -42,6 +44,10 @@ func PlanDisks(plan *answer.Plan, units answer.Units) (cases []Disks, fills []st
 	return cases, p.Fills
 }
 
+// CountedDisks draws the number of replicas in each log directory. It replaces [PlanDisks] if the answer has no sizes to draw.
+// Otherwise its Drawing is "".
+func CountedDisks(a *answer.Answer) Disks { return disksOf(sizing.Normal, diskview.OfCounts(a)) }
+
 // ReservedDisks is like [PlanDisks] for the storage that a service reserves.
 func ReservedDisks(reservation *answer.Reservation, units answer.Units) (cases []Disks, fills []string) {
 	r := diskview.OfReservation(reservation, units)
@@ -66,7 +72,8 @@ func disksOf(kind sizing.Kind, p *diskview.Picture) Disks {
 	return Disks{Kind: kind, Sentence: p.Sentence, Drawing: p.HTML(), Legend: p.Legend}
 }
 
-// drawPlan makes the deciding case of an answer the card's drawing, and returns that case. The answer may have no disks.
+// drawPlan makes the deciding case of an answer the card's drawing, and returns that case. The answer may have no disks, or
+// no sizes.
 func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 	plan := a.Plan()
 	if plan == nil {
@@ -79,6 +86,10 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 		b.note(fmt.Sprintf("The bars leave out the growth of %s per disk.", b.given.diskGrowth))
 		b.unlisted = append(b.unlisted, scenario.GrowthKey)
 		b.omitAssumed("oldest.record", scenario.TodayKey)
+	}
+	if b.disks = diskview.OfCounts(a); b.disks != nil {
+		b.describeCounts(a.Detail.(*cluster.Result))
+		return answer.PlanCase{}
 	}
 	if deciding.Change != nil && b.isChange() && !b.varied && !grows {
 		disk := deciding.Disks[deciding.Fullest]
@@ -102,6 +113,33 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 		return a.Key == link.Survive && a.Value == "none" || a.Key == link.Racks && a.Value == "1"
 	})
 	return deciding
+}
+
+// describeCounts captions a drawing of replica counts. If the headline says where new replicas go, that needs no throughput, and so
+// nothing is unknown.
+func (b *builder) describeCounts(r *cluster.Result) {
+	const mostLabelled = 9 // more bars have no room for the names of their topics
+	placed := cluster.NewReplicasOf(r)
+	isAnswered := placed.Paths != nil && r.Policy == placement.FewestLogs && !b.isChange()
+	if isAnswered && b.Status == chart.Unknown {
+		b.Status, b.Note, b.requests = chart.NoStatus, nil, nil
+	}
+	b.note(b.disks.Sentence.String())
+	b.note(b.disks.Omitted)
+	if len(r.Dirs) > mostLabelled {
+		b.nameTopics(len(b.disks.Legend))
+	}
+	if !isAnswered {
+		return
+	}
+	b.note("Kafka picks the one with the fewest.")
+	if n := len(placed.Assumed); n > 0 {
+		b.note(fmt.Sprintf("Assumes %d partitions of internal topics.", n*usage.InternalPartitions))
+	}
+	b.assumed = slices.DeleteFunc(slices.Clone(b.assumed), func(a calc.Assumption) bool {
+		return !slices.Contains([]string{"brokers", "partitions", "replication.factor"}, a.Key)
+	})
+	b.version = 0
 }
 
 // fillsFromEmpty reports whether a disk fills up in a cluster that starts without data. Readers may take it for their running one.

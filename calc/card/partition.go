@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
@@ -109,13 +110,35 @@ func (b *builder) metadata() error {
 	if b.varied {
 		return b.drawMainTopic()
 	}
-	if curve, ok := report.CurveOf(&f); ok && f.Verdict == calc.VerdictAtRisk {
+	assumesRate := slices.ContainsFunc(a.Assumed, func(a calc.Assumption) bool { return a.Key == "produce" })
+	if curve, ok := report.CurveOf(&f); ok && f.Chosen && !assumesRate { // the question is what that restart orphans
 		b.show(chart.Orphans(&curve, f.Restart.At))
 		b.Legend = []chart.LegendItem{{Swatch: chart.Swatch("a-bad"), Label: "Orphaned if all brokers restart at that time"}}
 	} else if lives := report.LivesOf(&f); lives.OK {
 		b.show(chart.Lifetimes(&lives))
+		b.sayMetadataFix(&f)
+		if assumesRate { // neither the drawing nor the headline rests on them
+			b.assumed = slices.Clone(b.assumed)
+			b.omitAssumed("produce", "partitions", "replication.factor")
+		}
 	}
 	return nil
+}
+
+// sayMetadataFix puts the safe settings into the caption, in place of the defaults.
+func (b *builder) sayMetadataFix(f *calc.MetadataFinding) {
+	fix := b.firstFix()
+	if fix == "" {
+		return
+	}
+	text := "KAFKA-15682. Safe with %s, if the metadata has no size limit and no tiered topic keeps data longer."
+	if f.Config.Log.RetentionBytes >= 0 {
+		text = "KAFKA-15682. Safe with %s, if no tiered topic keeps data longer."
+	}
+	b.note(fmt.Sprintf(text, fix))
+	b.unlisted = append(b.unlisted, "remote.storage.enable")
+	b.assumed = slices.DeleteFunc(slices.Clone(b.assumed), func(a calc.Assumption) bool { return !strings.HasSuffix(a.Key, "retention.ms") })
+	b.version = 0
 }
 
 // otherTopics mentions the topics of a list in the caption.

@@ -55,6 +55,15 @@ func (b *builder) top(a *answer.Answer) {
 // isOpen reports whether a gap could turn the verdict or is a value of today, and the headline does not end with it as a condition.
 func isOpen(g answer.Gap) bool { return (g.Decides || g.OfToday) && !g.IfSteady }
 
+// firstFix returns the settings of the answer's first fix, or "" if they need a caution, for which a caption has no room.
+func (b *builder) firstFix() string {
+	fixes := b.answer.Brief().Fixes
+	if len(fixes) == 0 || fixes[0].DeletesRecords || len(fixes[0].Unset) > 0 {
+		return ""
+	}
+	return strings.Join(fixes[0].Settings, " ")
+}
+
 func (b *builder) warns() bool { return b.Status != chart.NoStatus && b.Status != chart.OK }
 
 // say sets the sentence. *Stars* mark its figures.

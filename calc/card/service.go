@@ -95,9 +95,18 @@ func (b *builder) showInstance(disk *provider.Disk) {
 	levels := report.DiskLevels(disk)
 	levels.Lanes = nil // the rows of events would leave no room for the plot
 	b.Charts = []chart.Chart{chart.Thresholds(&levels)}
-	b.note("The chart shows the disk usage of the whole instance.")
-	if disk.Cut {
-		b.note(fmt.Sprintf("It ends at %s, because the simulation has too many events.", report.Span(disk.Until)))
+	if len(disk.Spans) > 0 && disk.Spans[0].Used.Low <= disk.Peak.Bytes/100 {
+		b.note("The whole instance, from empty.")
+	} else {
+		b.note("The chart shows the whole instance.")
+	}
+	b.assumed = slices.Clone(b.assumed)
+	b.omitAssumed("time.zone", "cleanup.period") // the author gets them as warnings
+	if fix := b.firstFix(); fix != "" {
+		b.note(fmt.Sprintf("Fix: %s.", fix))
+	}
+	if disk.Cut && levels.Window.To == disk.Until {
+		b.note(fmt.Sprintf("The chart ends at %s, because the simulation has too many events.", report.Span(disk.Until)))
 	}
 	for _, assumed := range disk.Assumed {
 		b.Warnings = append(b.Warnings, fmt.Sprintf("not documented by the service, so assumed: %s", assumed))

@@ -145,7 +145,7 @@ func (c *Card) draw(w *writer, l *layout) {
 		y += used + gap
 	}
 	for _, chart := range charts {
-		gutter := map[string]float64{"div.plot": 56, "div.plot.meta": 70}[chart.container()]
+		gutter := map[string]float64{"div.plot": 56, "div.plot.meta": 86}[chart.container()]
 		w.viewport(l.margin+4, y, gutter, chart.Height, chart.Labels)
 		w.viewport(l.margin+4+gutter, y, inner-gutter-4, chart.Height, chart.Plot)
 		y += chart.Height + gap

@@ -65,7 +65,7 @@ func (c Chart) container() string {
 // SVG returns the chart with its legend as a self-contained image of the given width in pixels.
 func (c Chart) SVG(width float64) string {
 	const margin, legendLine = 12.0, 20.0
-	gutter := map[string]float64{"div.plot": 56, "div.plot.meta": 80}[c.container()]
+	gutter := map[string]float64{"div.plot": 56, "div.plot.meta": 86}[c.container()]
 	height := c.Height + 2*margin + legendLine*float64(len(c.Legend))
 	var w writer
 	w.open("svg.standalone", "xmlns", "http://www.w3.org/2000/svg", "width", width, "height", height, "role", "img")

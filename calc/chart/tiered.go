@@ -2,7 +2,6 @@ package chart
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
@@ -110,69 +109,6 @@ func LaneSegments(f *report.LaneFilm) Chart {
 	c.legend.fill(f.Waiting, "waiting", "Awaiting file deletion")
 	c.legend.remark(f.Every > 1, fmt.Sprintf("One in %s segments is shown.", report.Number(f.Every)))
 	return c.chart(SegmentsTop+height+segmentsBottom, "Location of each segment over time")
-}
-
-// Lifetimes draws the lifetime of a remote segment above the lifetime of its metadata.
-func Lifetimes(l *report.MetadataLives) Chart {
-	const top, rowHeight, barHeight = 38.0, 38.0, 20.0
-	const axis = top + 2*rowHeight
-	states := [...]struct{ class, label string }{
-		report.LifeStored:   {"remote", "In remote storage, with metadata"},
-		report.LifeDangling: {"dangling", "Orphaned if all brokers restart"},
-		report.LifeOpen:     {"closed", "Metadata segment active"},
-		report.LifeKept:     {"a-log", "Metadata segment closed, within retention"},
-	}
-	var c canvas
-	c.labels.text("", "Segment", "y", top+14)
-	c.labels.text("", "Metadata", "y", top+14+rowHeight)
-	for i, m := range l.Marks {
-		class, dx, anchor := markPosition(l.Marks, i)
-		c.vertical("limit", percent(m.X), 28, axis)
-		c.text("wide", m.What, "x", percent(m.X), "dx", dx, "y", 10, "text-anchor", anchor)
-		c.text(class, m.Label, "x", percent(m.X), "dx", dx, "y", 24, "text-anchor", anchor)
-	}
-	for i, bars := range [][]report.LifeBar{l.Segment, l.Records} {
-		y := top + float64(i)*rowHeight
-		for _, b := range bars {
-			c.bar(states[b.State].class, report.Bar{X: b.X, Width: b.Width, Height: barHeight}, y)
-			switch middle := b.X + b.Width/2; {
-			case b.Label == "":
-			case b.State != report.LifeDangling:
-				c.text("strong.wide", b.Label, "x", percent(middle), "y", y+14, "text-anchor", anchorAt(middle))
-			case b.X > 85: // below the bar, because text is unreadable on its pattern
-				c.text("halo.strong.wide", b.Label, "x", "100%", "y", y+rowHeight+14, "text-anchor", "end")
-			case b.X > 60:
-				c.text("halo.strong.wide", b.Label, "x", percent(b.X), "dx", 8, "y", y+rowHeight+14)
-			default:
-				c.label(b.Label, percent(b.X), 8, y+rowHeight+14, "")
-			}
-		}
-	}
-	c.timeAxis(l.Times, axis)
-	bars := slices.Concat(l.Segment, l.Records)
-	for i, state := range states {
-		c.legend.fill(slices.ContainsFunc(bars, func(b report.LifeBar) bool { return int(b.State) == i }), state.class, state.label)
-	}
-	chart := c.chart(axis+32, l.Summary)
-	chart.Wide = true
-	return chart
-}
-
-// markPosition moves the labels of two marks apart if they are close to each other.
-func markPosition(marks []report.LifeMark, i int) (class string, dx float64, anchor string) {
-	const near = 20
-	x := marks[i].X
-	if len(marks) == 2 {
-		switch distance := x - marks[1-i].X; {
-		case -near < distance && (distance < 0 || distance == 0 && i == 0):
-			return "strong", -4, "end"
-		case near/2 <= distance && distance < near && x > 80:
-			return "strong.wide", -4, "end"
-		case 0 <= distance && distance < near:
-			return "strong.wide", 4, "start"
-		}
-	}
-	return "strong", 0, anchorAt(x)
 }
 
 // Orphans draws the orphaned bytes by the time at which all brokers restart, with a cursor at restart.

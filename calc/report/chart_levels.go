@@ -21,6 +21,12 @@ type LevelPlot struct {
 	Stairs string  // path of a disk size that grows in steps
 	Lanes  []CleanLane
 	Window Window
+
+	// Deciding is the highest threshold that an instance reaches, or else its lowest. If it is set, it is the only one to draw, Full
+	// names the top of the plot, and Reached and Retention are moments to mark unless they are nil.
+	Deciding           *Level
+	Full               string
+	Reached, Retention *Tick
 }
 
 // Level is a threshold line.
@@ -167,10 +173,13 @@ func levelsOf(lines []provider.ChartLine) []Level {
 
 // DiskLevels charts a simulated instance's disk, its thresholds and its cleanups.
 func DiskLevels(d *provider.Disk) LevelPlot {
-	w := Window{0, d.Until}
-	all := make([]Swing, len(d.Spans))
-	for i, s := range d.Spans {
-		all[i] = Swing{s.From, s.To, s.Used.Low, s.Used.High}
+	event := eventOf(d)
+	w := Window{0, event.end}
+	var all []Swing
+	for _, s := range d.Spans {
+		if s.From < w.To {
+			all = append(all, Swing{s.From, s.To, s.Used.Low, s.Used.High})
+		}
 	}
 	var levels []Level
 	for _, l := range d.Lines {
@@ -181,6 +190,9 @@ func DiskLevels(d *provider.Disk) LevelPlot {
 	p.Summary = fmt.Sprintf("The instance uses between %s and %s over %s.", p.sizes().Text(p.Low), p.sizes().Text(p.High), Span(w.To))
 	if d.Size > 0 {
 		p.Summary += fmt.Sprintf(" The disk size is %s.", p.sizes().Text(d.Size))
+	}
+	if len(d.Lines) > 0 && len(all) > 0 {
+		p.showEvent(d, event, all)
 	}
 	return p
 }
@@ -208,7 +220,7 @@ func cleanLanes(d *provider.Disk, w Window) (all []CleanLane) {
 			l.Total += d.Counts[kind]
 		}
 		for _, m := range d.Marks {
-			if slices.Contains(kinds, m.Kind) {
+			if slices.Contains(kinds, m.Kind) && m.At <= w.To {
 				l.add(w.percent(m.At))
 			}
 		}
@@ -222,7 +234,7 @@ func cleanLanes(d *provider.Disk, w Window) (all []CleanLane) {
 	lane(forced, "forced", provider.Forced, provider.Purge)
 	none := CleanLane{Name: "no writes", Class: "outage", Total: d.Counts[provider.Protected]}
 	for i, m := range d.Marks {
-		if m.Kind != provider.Protected {
+		if m.Kind != provider.Protected || m.At > w.To {
 			continue
 		}
 		until := d.Until
@@ -232,7 +244,7 @@ func cleanLanes(d *provider.Disk, w Window) (all []CleanLane) {
 				break
 			}
 		}
-		none.Bars = append(none.Bars, [2]float64{w.percent(m.At), w.percent(until) - w.percent(m.At)})
+		none.Bars = append(none.Bars, [2]float64{w.percent(m.At), w.X(until) - w.percent(m.At)})
 	}
 	if none.Total > 0 {
 		all = append(all, none)

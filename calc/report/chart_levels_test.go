@@ -95,3 +95,24 @@ func TestChaseLevels(t *testing.T) {
 	assert.Contains(t, p.Summary, "The disk is full at")
 	assert.LessOrEqual(t, p.High, c.Disk)
 }
+
+func TestDiskLevelsNameTheThresholdThatDecides(t *testing.T) {
+	s, err := provider.ServiceOf("apsaramq")
+	require.NoError(t, err)
+	for options, want := range map[string]string{
+		"disk=900GB":                    "70 %: recommended maximum",
+		"disk=400GB":                    "75 %: deletes expired records",
+		"disk=100GB":                    "85 %: deletes unexpired records",
+		"disk=100GB plan=local-storage": "83 %: deletes unexpired records",
+		"disk=100GB partitions=200":     "90 %: blocks writes",
+	} {
+		r, err := provider.Parse(s, "copies=1 produce=1MB/s retention.ms=72h "+options)
+		require.NoError(t, err)
+		d, err := provider.PlayDisk(r, r.Horizon())
+		require.NoError(t, err)
+		p := DiskLevels(d)
+		assert.Equal(t, want, strings.ReplaceAll(p.Deciding.Name, "\u00a0", " "), options)
+		assert.Equal(t, d.Peak.Bytes < d.Lines[0].Bytes, p.Reached == nil, options)
+		assert.InDelta(t, 75, p.Retention.At, 20, options)
+	}
+}

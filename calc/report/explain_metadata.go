@@ -8,7 +8,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
-// MetadataLives charts the lifetime of one remote segment above the lifetime of its metadata. X values are
+// MetadataLives charts the lifetime of remote data above the lifetime of its metadata. X values are
 // percentages.
 type MetadataLives struct {
 	OK      bool
@@ -18,6 +18,7 @@ type MetadataLives struct {
 	Records []LifeBar // in __remote_log_metadata
 	Marks   []LifeMark
 	Summary string
+	Fix     []LifeBar // the metadata with the recommended settings; nil if it is safe
 }
 
 // LifeBar is one phase of a lifetime.
@@ -49,70 +50,6 @@ type LifeMark struct {
 type MetadataStep struct {
 	Words Words
 	Now   bool // the decisive step
-}
-
-// LivesOf charts the example segment of a finding.
-func LivesOf(f *calc.MetadataFinding) (l MetadataLives) {
-	v, ok := f.Lives()
-	if !ok {
-		return l
-	}
-	l.OK = true
-	end := v.Started
-	for _, at := range [...]calc.Millis{v.Deleted, v.Lost, v.MetadataNewest} {
-		if at != calc.Never {
-			end = max(end, at)
-		}
-	}
-	if end == v.Started { // neither ends within the horizon
-		end = max(f.Horizon, v.Started+calc.Second)
-	}
-	span := end - v.Started
-	w := Window{max(v.Started-span/50, 0), end + span/12}
-	l.Window, l.Times = w, timeTicks(w, 6)
-	bar := func(to *[]LifeBar, state LifeState, from, until calc.Millis, label string) {
-		until = min(until, w.To)
-		if until <= from {
-			return
-		}
-		b := LifeBar{X: w.percent(from), Width: w.percent(until) - w.percent(from), State: state, Label: label}
-		*to = append(*to, b)
-	}
-	bar(&l.Segment, LifeStored, v.Started, min(v.Lost, v.Deleted), "")
-	if v.Lost < v.Deleted {
-		label := "at risk"
-		if v.Deleted != calc.Never {
-			label = "at risk for " + Span(v.Deleted-v.Lost)
-		}
-		bar(&l.Segment, LifeDangling, v.Lost, v.Deleted, label)
-	}
-	newest := v.MetadataNewest
-	if newest == calc.Never {
-		bar(&l.Records, LifeKept, v.Started, calc.Never, "retained forever")
-	} else {
-		bar(&l.Records, LifeOpen, v.Started, newest, "")
-		bar(&l.Records, LifeKept, newest, v.Lost, "retained for "+Span(v.Lost-newest))
-	}
-	mark := func(at calc.Millis, what string) {
-		if at != calc.Never {
-			l.Marks = append(l.Marks, LifeMark{w.percent(at), Span(at), what})
-		}
-	}
-	mark(v.Lost, "metadata deleted")
-	mark(v.Deleted, "segment deleted")
-	l.Summary = "Segment " + strconv.FormatInt(int64(v.Base), 10) + " is in remote storage from " + Span(v.Started) + " " + until(v.Deleted) +
-		". Its metadata is retained " + until(v.Lost) + "."
-	if v.Lost < v.Deleted {
-		l.Summary += " A restart or reassignment between those two times orphans the segment."
-	}
-	return l
-}
-
-func until(at calc.Millis) string {
-	if at == calc.Never {
-		return "until the simulation ends"
-	}
-	return "until " + Span(at)
 }
 
 // MetadataSteps explains, in time order, when the example segment and its metadata are deleted.

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -67,7 +68,7 @@ func TestLivesThatAreSafe(t *testing.T) {
 	assert.False(t, bad || costs)
 	l := LivesOf(&f)
 	require.Len(t, l.Segment, 1)
-	assert.Less(t, l.Segment[0].X+l.Segment[0].Width, l.Records[1].X+l.Records[1].Width, "the metadata lives longer")
+	assert.Less(t, l.Segment[0].X+l.Segment[0].Width, l.Records[0].Width, "the metadata lives longer")
 	steps := MetadataSteps(&f)
 	assert.Contains(t, steps[len(steps)-1].Words.String(), "no longer needed")
 	_, ok := CurveOf(&f)
@@ -79,7 +80,7 @@ func TestLivesThatAreSafe(t *testing.T) {
 	assert.True(t, costs)
 	l = LivesOf(&f)
 	require.Len(t, l.Records, 1)
-	assert.Equal(t, "retained forever", l.Records[0].Label)
+	assert.Equal(t, "kept forever", l.Records[0].Label)
 	assert.Contains(t, MetadataLede(&f).String(), "per year")
 }
 
@@ -101,11 +102,20 @@ func TestTrapsInWords(t *testing.T) {
 	assert.False(t, traps[1].Warn, "MSK")
 }
 
-// A segment that stays beyond the play is drawn over all of it, not over the millisecond of its copy.
-func TestLivesWithoutAnEnd(t *testing.T) {
-	f := metadataFinding(t, "horizon", "1d")
-	l := LivesOf(&f)
-	require.True(t, l.OK)
-	assert.GreaterOrEqual(t, l.Window.To, calc.Day)
-	assert.Greater(t, l.Segment[0].Width, 90.0)
+func TestLivesAreTheWorstCase(t *testing.T) {
+	for settings, want := range map[string]string{
+		"90d 14d":                        "kept for 90 d. Metadata: kept for 14 d. The data is at risk for up to 76 d. Fix: Keep metadata for 92 d.",
+		"90d 14d horizon 1d":             "kept for 90 d. Metadata: kept for 14 d. The data is at risk for up to 76 d. Fix: Keep metadata for 92 d.",
+		"90d 92d":                        "kept for 90 d. Metadata: kept for 92 d.",
+		"3d 3d":                          "kept for up to 3 d 1 h. Metadata: kept for 3 d. The data is at risk for up to 1 h 01 min. Fix: Keep metadata for 5 d.",
+		"-1 3d":                          "can stay forever. Metadata: kept for 3 d. The data is at risk. Fix: Keep metadata forever.",
+		"-1 -1":                          "can stay forever. Metadata: kept forever.",
+		"3d 9d log.retention.bytes 1GiB": "kept for 3 d. Metadata: deleted by size, at any age. The data is at risk for up to 3 d. Fix: Keep all metadata for 9 d.",
+	} {
+		words := strings.Fields(settings)
+		f := metadataFinding(t, append([]string{"retention.ms", words[0], metadataRetention}, words[1:]...)...)
+		l := LivesOf(&f)
+		assert.Equal(t, "Remote data: "+want, strings.ReplaceAll(l.Summary, "\u00a0", " "), settings)
+		assert.Equal(t, f.Covered, len(l.Segment) == 1, settings)
+	}
 }

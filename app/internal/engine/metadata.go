@@ -34,7 +34,7 @@ func (j *job) metadata() (v view.Metadata) {
 	for _, step := range report.MetadataSteps(&f) {
 		v.Steps = append(v.Steps, view.Event{Text: step.Words, Current: step.Now})
 	}
-	if curve, ok := report.CurveOf(&f); ok {
+	if curve, ok := report.CurveOf(&f); ok && (!hasMain || j.input().HasThroughput()) {
 		v.Curve = chart.Orphans(&curve, f.Restart.At)
 	}
 	v.Restart, v.RestartAt, v.Horizon = report.RestartWords(&f), min(f.Restart.At, f.Horizon), f.Horizon

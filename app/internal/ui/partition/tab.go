@@ -57,7 +57,7 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 		ui.Bars(shown.Bars), p.Advice("gaps", &view.Brief{Gaps: result.Gaps}, stale), p.NoticeList(result.Notices...))
 
 	layout := ui.Layout{
-		Top:  []any{cmp.Or[any](p.WayBack(), p.ExampleLinks(store.Examples())), top, v.figure(p, log, offers(p, fixes, stale))},
+		Top:  []any{cmp.Or[any](p.WayBack(), p.ExampleLinks(store.Examples())), top, v.pictures(p, log, offers(p, fixes, stale))},
 		Form: p.TrialForm(results(p, log), apply(p, log)),
 	}
 	if answer.Data != nil && log.Data != nil {
@@ -69,6 +69,24 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 		}
 	}
 	return layout
+}
+
+// pictures draws the log. Without a throughput, a question about the metadata of a tiered topic gets the lifetimes in its place,
+// because those need none. The illustration then returns only to show a change or a chosen moment.
+func (v *View) pictures(p *ui.Page, log store.Result[view.Log], offers any) any {
+	var check store.Result[view.Metadata]
+	if log.Data != nil && log.Data.Illustration && p.IsTiered() {
+		check = tiered.Metadata(p)
+	}
+	m := check.Data
+	if m == nil || m.Lifetimes.Height == 0 || m.Brief.Level != view.Error && !p.Settings.IsSet(view.MetadataRetention) {
+		return []any{ui.When(false, nil), v.figure(p, log, offers)}
+	}
+	lifetimes := ui.El("figure.log#lifetimes", ui.Attrs{"class", ui.If(check.Stale || !p.IsValid(), "outdated-part")}, ui.Chart(m.Lifetimes))
+	if p.ValidTry() != "" || p.Cursor != view.AutoCursor || p.Settings.IsSet("steps") || p.Settings.IsSet("restart.all") {
+		return []any{lifetimes, v.figure(p, log, offers)}
+	}
+	return []any{lifetimes, v.withoutLog(p, "Enter a write throughput to see the segments and their sizes.", offers)}
 }
 
 // topBrief returns the brief of the topic. A risk to its remote segments must not hide below a disk that fits, and an entered

@@ -152,7 +152,7 @@ func metadataResult(p *ui.Page, m *view.Metadata, stale bool) ui.Node {
 	}
 	horizon := view.Window{To: m.Horizon}
 	return ui.El("div.found", ui.Attrs{"class", ui.If(stale, "old")},
-		ui.El("figure", ui.Chart(m.Lifetimes), ui.Legend(m.Lifetimes.Legend)),
+		ui.El("figure", ui.Chart(m.Lifetimes)),
 		ui.El("div.pair",
 			ui.El("div.sub", ui.Events(m.Steps), ui.El("div.card", field(view.MetadataRetention), field("remote.outage.tolerated"))),
 			ui.El("div.sub", ui.El("h3", "If all brokers restart"), ui.El("p.small#restart", m.Restart),

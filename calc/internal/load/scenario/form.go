@@ -74,10 +74,15 @@ func (f *form) sizeDisks(d *cluster.Description, text string) {
 	}
 }
 
-// topic reads a name, a partition count, a replication factor and a throughput.
+// topic reads a name, a partition count, a replication factor and an optional throughput.
 func (f *form) topic(cells []field) cluster.Topic {
-	return cluster.Topic{Name: f.required(cells[0]), Count: 1, Partitions: int(f.integer(cells[1], 1, 1_000_000)),
-		Replication: int(f.integer(cells[2], 1, 1000)), Produce: f.rate(cells[3])}
+	t := cluster.Topic{Name: f.required(cells[0]), Count: 1, Partitions: int(f.integer(cells[1], 1, 1_000_000)),
+		Replication: int(f.integer(cells[2], 1, 1000))}
+	if cells[3].text == "" {
+		return cluster.WithoutThroughput(t)
+	}
+	t.Produce = f.rate(cells[3])
+	return t
 }
 
 func (f *form) brokerSpec(id int32) placement.BrokerSpec {

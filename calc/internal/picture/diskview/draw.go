@@ -36,15 +36,25 @@ type drawing struct {
 func (p *Picture) HTML() string {
 	const leastHeight = 176
 	d := p.layOut(p.Capacity)
-	overflow := ""
+	class := ""
 	if slices.ContainsFunc(p.disks, func(one disk) bool { return one.used() > p.Capacity }) {
-		overflow = " overflowing"
+		class = " overflowing"
 	}
-	d.add("<svg class='disks rows-%d%s' aria-hidden='true'>", p.rows(), overflow)
-	d.shapes()
+	if p.counted {
+		class = " counted"
+	}
+	d.add("<svg class='disks rows-%d%s' aria-hidden='true'>", p.rows(), class)
+	if !p.counted {
+		d.shapes()
+	}
 	for _, width := range []int{260, 420, 640} {
 		d.add("<g class='disk-labels from-%d'>", width)
-		d.labels(float64(width), leastHeight)
+		sized := p.within(float64(width)).layOut(p.Capacity)
+		if p.counted { // its bars depend on the width
+			sized.shapes()
+		}
+		sized.labels(float64(width), leastHeight)
+		d.WriteString(sized.String())
 		d.add("</g>")
 	}
 	d.add("</svg>")
@@ -58,6 +68,9 @@ func (p *Picture) Drawing(all []*Picture) func(width, height float64) (svg strin
 	var top, overflow calc.Bytes
 	rows := 0
 	for _, other := range all {
+		if other.counted != p.counted {
+			continue
+		}
 		top = max(top, other.Capacity)
 		rows = max(rows, other.rows())
 		axisWidth = max(axisWidth, svgtext.Width("*"+other.capacityLabel+"*"))
@@ -65,10 +78,13 @@ func (p *Picture) Drawing(all []*Picture) func(width, height float64) (svg strin
 			overflow = max(overflow, other.disks[i].used())
 		}
 	}
+	if p.counted {
+		axisWidth = 0
+	}
 	return func(width, height float64) (string, float64) {
 		bottom := height - float64(rows*rowHeight)
 		plot := max(bottom-tagHeight, 1) * 100 / max(100, min(percent(overflow, top)+tip, highest+tip))
-		d := p.layOut(top)
+		d := p.within(width).layOut(top)
 		d.add("<svg x='%.0f' y='%.1f' width='%.0f' height='%.1f' overflow='visible'>", axisWidth, bottom-plot, width-axisWidth, plot)
 		d.shapes()
 		d.labels(width-axisWidth, plot)
@@ -127,6 +143,9 @@ func (d *drawing) shapes() {
 	for i := range d.disks {
 		d.disk(i)
 	}
+	if d.counted {
+		return
+	}
 	d.add("<text class='strong' x='-6' y='%.2f%%' dy='4' text-anchor='end'>%s</text>", d.y(d.Capacity), d.capacityLabel)
 	if d.limit == 0 {
 		return
@@ -169,6 +188,7 @@ func (d *drawing) disk(i int) {
 		used += b.bytes
 	}
 	d.box("disk-rim", 0, disk.size)
+	d.box("new-replicas", used-disk.added, used)
 	d.box("excess", disk.room, used)
 	if percent(used, d.top) > highest {
 		d.add("<svg y='%.1f%%' height='%d%%' viewBox='0 0 2 1' preserveAspectRatio='none'><path class='excess' d='M0 1L1 0 2 1z'></path></svg>", 100.2-highest-tip, tip)

@@ -76,8 +76,8 @@ func (d *drawing) tag(disk *disk, x float64) {
 	d.text("tag "+disk.level, x, y, -6, disk.tag)
 }
 
-// tags labels every disk if there is room for all. Otherwise it labels the lost ones and the emptiest, unless they are too close
-// to another label. The fullest disk always has one.
+// tags labels every disk if there is room for all. Otherwise it labels the lost ones, those with new replicas and the emptiest, unless
+// they are too close to another label. The fullest disk always has one.
 func (d *drawing) tags(disks []group, width float64) {
 	overlap := func(a, b group) bool {
 		return math.Abs(a.centre()-b.centre())*width/100 < (svgtext.Width(a.tag)+svgtext.Width(b.tag))/2+10
@@ -94,6 +94,7 @@ func (d *drawing) tags(disks []group, width float64) {
 	}
 	if crowded {
 		disks = slices.DeleteFunc(d.groups(func(a, b *disk) bool { return a.lost && b.lost }), func(g group) bool { return !g.lost })
+		disks = append(disks, slices.DeleteFunc(slices.Clone(online), func(g group) bool { return g.added == 0 })...)
 		if online != nil {
 			disks = append(disks, slices.MinFunc(online, func(a, b group) int { return cmp.Compare(percent(a.used(), a.size), percent(b.used(), b.size)) }))
 		}
@@ -110,13 +111,13 @@ func (d *drawing) tags(disks []group, width float64) {
 //
 //text:no
 func (d *drawing) blockLabels(g group, width, height float64) {
-	const lowest = 12 // pixels
+	const lowest, margin = 12, 8 // pixels
 	label := func(fill string, from, to calc.Bytes, forms ...string) {
 		if from < d.limit && d.limit < to && (d.y(from)-d.y(d.limit))*height/100 >= lowest {
 			to = d.limit // its line would cross the label
 		}
 		if (d.y(from)-d.y(to))*height/100 >= lowest {
-			d.text("block-label on-"+fill, g.centre(), (d.y(from)+d.y(to))/2, 4, svgtext.Fit(d.width*width/100-10, forms...))
+			d.text("block-label on-"+fill, g.centre(), (d.y(from)+d.y(to))/2, 4, svgtext.Fit(d.width*width/100-margin, forms...))
 		}
 	}
 	var used calc.Bytes
@@ -135,7 +136,7 @@ func (d *drawing) names(row int, heading string, groups []group, width float64, 
 		if slices.ContainsFunc(groups, func(g group) bool { return svgtext.Width(forms(g.disk)[form]) > (g.right-g.left)*width/100 }) {
 			continue
 		}
-		if form > 0 {
+		if form > 0 && !d.counted { // counts leave no room at the left
 			d.axisLabel(100, top+15, heading)
 		}
 		for _, g := range groups {

@@ -27,6 +27,8 @@ type Picture struct {
 	capacityLabel string
 	limit         calc.Bytes // of the largest disk; 0 if there is none
 	disks         []disk     // from left to right
+	counted       bool       // the heights are numbers of replicas
+	typical       []disk     // of one broker, if all have the same counts
 }
 
 // disk is one bar.
@@ -38,6 +40,7 @@ type disk struct {
 	fullest, lost bool
 	size          calc.Bytes
 	room          calc.Bytes // where the blocks stop fitting
+	added         calc.Bytes // the part at the top that is new
 	excess        string     // labels what does not fit
 	blocks        []block    // from the bottom up
 }

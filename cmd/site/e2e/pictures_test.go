@@ -1,0 +1,149 @@
+package e2e
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+const metadataRetention = "rlmm.config.remote.log.metadata.topic.retention.ms"
+
+// assertPicture checks a state on a phone and on a desktop. With PARTSIZE_SHOTS, it checks both themes, and saves each.
+func (p *tab) assertPicture(axe, name string) {
+	p.t.Helper()
+	saves := os.Getenv("PARTSIZE_SHOTS") != ""
+	for _, width := range []int64{390, 1366} {
+		for _, theme := range []string{"dark", "light"} {
+			if saves || (width == 390) == (theme == "dark") {
+				p.assertAccessible(axe, theme, width)
+			}
+			if saves {
+				p.saveScreenshot(fmt.Sprint(name, " ", width, " ", theme))
+			}
+		}
+	}
+	p.media("prefers-reduced-motion", "no-preference")
+}
+
+// assertAsFigure checks that the picture of a command has every label of a drawing on the page.
+func (p *tab) assertAsFigure(drawing, svg string) {
+	p.t.Helper()
+	labels := eval[[]string](p, `$$(`+quote(drawing+" text")+`).map((label) => label.textContent)`)
+	assert.NotEmpty(p.t, labels)
+	for _, label := range labels {
+		assert.True(p.t, strings.Contains(svg, ">"+label+"<"), "the CLI does not draw %q", label)
+	}
+}
+
+func TestTryOpensOnItsEffect(t *testing.T) {
+	detail(t)
+	run, axe := figureCLI(t), axeSource(t)
+	p := visit(t, quietLink)
+	p.typeAll("produce=50kB/s retention.ms=2d")
+	p.typeOver(tryField("segment.bytes"), "100MiB")
+	p.waitText(tryTotal, "in 83 segments")
+	p.waitText(todayTotal, "in 9 segments")
+	p.waitText(clock, "2 d after the change")
+	assert.Equal(t, 83, p.count("#log-try [data-segment]"))
+	compared := run("compare throughput=50kB/s retention=2d --with segment.bytes=100MiB --details")
+	for _, figure := range []string{"#peak", "#peak-try", "#segments-try"} {
+		assert.Contains(t, compared, strings.Fields(p.text(figure))[0])
+	}
+	p.assertPicture(axe, "effect")
+
+	p.click("#log-play[aria-label=Replay]")
+	p.until(`/in [2-6]\d segments/.test(textOf("#log-try-total")) && textOf("#log-try").includes("1.07 GB")`)
+	p.waitFor("#log-play[aria-label=Replay]")
+	p.waitText(tryTotal, "in 83 segments")
+
+	p.typeOver(tryField("retention.ms"), "1d")
+	p.waitText(clock, "At the change")
+	p.waitText(tryTotal, "in 9 segments; falls to 5.")
+	p.assertPicture(axe, "deletion")
+
+	p.set(scrubber, "273600000")
+	p.waitText(clock, "1 d after the change")
+	p.typeOver(tryField("retention.ms"), "2d")
+	p.waitText(tryTotal, "in 47 segments")
+	p.waitText(clock, "1 d after the change")
+	p.assertPicture(axe, "half way")
+
+	p.typeAll("partition.size=9GB oldest.record=2d produce=50kB/s")
+	p.waitText(tryTotal, "9.00 GB in 9 segments; 83 segments in 2 d")
+	assert.Equal(t, "now", p.text(clock))
+	p.assertPicture(axe, "measured")
+	p.click("#log-effect")
+	p.waitText(tryTotal, "in 83 segments")
+	p.waitFocus("#log-play[aria-label=Replay]")
+
+	p.follow("#v=1&produce=50kB/s&retention.ms=2d&try=segment.bytes%3D100MiB&at=76h")
+	p.waitText(clock, "1 d after the change")
+}
+
+func TestTryOfACompactedAndATieredLog(t *testing.T) {
+	detail(t)
+	axe := axeSource(t)
+	p := visit(t, quietLink)
+	for name, example := range map[string]string{"compacted": "compact", "tiered": "view=tiered"} {
+		p.click(`.examples a[href*="` + example + `"]`)
+		p.waitLink(example)
+		p.typeOver(tryField("segment.bytes"), "64MiB")
+		p.waitText(clock, "after the change")
+		p.waitFor("#log-play[aria-label=Replay]")
+		assert.NotEqual(t, p.text(todayTotal), p.text(tryTotal))
+		p.assertPicture(axe, name)
+	}
+}
+
+func TestFigureOfTheMetadata(t *testing.T) {
+	detail(t)
+	run, axe := figureCLI(t), axeSource(t)
+	p := visit(t, "#v=1&remote.storage.enable=true")
+	p.typeAll("retention.ms=90d " + metadataRetention + "=14d")
+	p.waitText("#lifetimes", "at risk for up to 76 d")
+	p.waitText("#lifetimes", "Keep metadata for 92 d")
+	p.assertAsFigure("#lifetimes", run("render check remote.storage.enable=true retention=90d __remote_log_metadata:retention=14d"))
+	assert.Zero(t, p.count(".log-row"), "its sizes would be invented")
+	p.assertPicture(axe, "lifetimes")
+
+	p.typeAll("produce=20kB/s")
+	p.waitFor("#log-today .is-risk")
+	p.click("#offers " + metadataFix)
+	p.waitText(tryTotal, "still at risk")
+	assert.Equal(t, p.text("#log-today .harm-text"), p.text("#log-try .harm-text"))
+	p.assertPicture(axe, "lost metadata")
+}
+
+func TestFigureOfAnAddedLogDirectory(t *testing.T) {
+	detail(t)
+	run, axe := figureCLI(t), axeSource(t)
+	p := visit(t, "#v=1&view=cluster&c-source=scenario&brokers=3&log.dirs=2&replication.factor=3&partitions=12")
+	p.click(p.reveal("#add-dir"))
+	p.waitText("#picture", "/data/c")
+	p.click("#add-step")
+	p.set("#c-if-1-0", "create")
+	p.waitFor("#c-if-1-5")
+	p.typeOver("#c-if-1-2", "new")
+	p.typeOver("#c-if-1-3", "6")
+	p.set("#c-if-1-5", "")
+	p.waitText("#picture", "0 → 6")
+	p.waitText(headline, "/data/c gets 18")
+	assert.NotContains(t, p.text("#picture"), "kB")
+	p.assertAsFigure("#picture", run("render cluster brokers=3 replicas=3 partitions=12 log.dirs=/data/a,/data/b add_dir=/data/c new:partitions=6"))
+	p.assertPicture(axe, "counts")
+}
+
+func TestFigureOfApsaraMQ(t *testing.T) {
+	detail(t)
+	run, axe := figureCLI(t), axeSource(t)
+	p := visit(t, "#v=1&view=service&service=apsaramq&topic.produce=1MB/s&retention.ms=3d&partitions=12&disk=1800GB")
+	p.waitText("#picture .plot", "70 %: recommended maximum")
+	p.typeAll("topics.0.topic.produce=10MB/s")
+	p.waitText("#picture .plot", "85 %: deletes unexpired records")
+	p.waitText("#picture .plot", "From 14 h")
+	p.assertAsFigure("#picture", run("render check --service apsaramq throughput=10MB/s retention=3d partitions=12 disk=1800GB"))
+	p.assertPicture(axe, "threshold")
+}
