@@ -30,6 +30,8 @@ type Delta struct {
 	ShrinksMeasured bool
 	// Surplus is what a log directory holds today, on average, beyond the steady state of the specified throughputs. The simulation lets it expire.
 	Surplus calc.Bytes
+	// Removed is [RemovedBrokers].
+	Removed []int32
 	AssumedToday
 	// Topics returns what the change does to each topic.
 	Topics func() []TopicChange
@@ -55,6 +57,7 @@ var SteadyToday = calc.Assumption{
 // diagnose fills in the [Delta] of a description whose topics have received their data.
 func (b *Baseline) diagnose(d *Description, topics []continuation) {
 	delta := d.change
+	delta.Removed = RemovedBrokers(d)
 	delta.Topics = sync.OnceValue(func() []TopicChange { return b.topicChanges(d) })
 	for _, c := range topics {
 		if c.addedPartitions() < 0 {

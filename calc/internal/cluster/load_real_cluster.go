@@ -60,7 +60,7 @@ func (l *loader) addRealCluster(settings []calc.Pair) {
 	}
 	l.addRealBrokers()
 	if len(l.Inventory.LogDirs) > 0 && !l.incomplete {
-		l.realCluster.today = &usage.Today{Uncounted: usage.OtherData{}, Limit: l.realCluster.limit}
+		l.realCluster.today = &usage.Today{Uncounted: usage.OtherData{}}
 		l.addAbsentBrokers()
 		l.addObstacles()
 	}

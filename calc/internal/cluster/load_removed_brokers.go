@@ -1,10 +1,8 @@
 package cluster
 
 import (
-	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/placement"
 )
 
@@ -23,8 +21,7 @@ func (d *Description) withRemovedBrokers() []placement.BrokerSpec {
 	return slices.Concat(d.Brokers, d.reassignment.removed)
 }
 
-// resize changes the number of brokers. New brokers are empty. Brokers that are down are removed first, and then those with the
-// highest IDs.
+// resize changes the number of brokers. New brokers are empty.
 func (l *loader) resize(count int) {
 	isAssigned := func(t Topic) bool {
 		return t.Assignment != nil || l.filed[t.Name].Assignment != nil || l.realCluster.lists(t.Name)
@@ -33,15 +30,6 @@ func (l *loader) resize(count int) {
 		l.Brokers = BrokersOf(l.Description).Resized(count).Brokers
 		return
 	}
-	down := func(b placement.BrokerSpec) int {
-		if b.Fenced || l.realCluster.isDown(b.ID) {
-			return 1
-		}
-		return 0
-	}
-	order := slices.Clone(l.Brokers)
-	stable.Sort(order, func(a, b placement.BrokerSpec) int { return cmp.Or(down(a)-down(b), cmp.Compare(a.ID, b.ID)) })
-	l.reassignment.removed, l.reassignment.RemovesBrokers = order[count:], true
-	removed := RemovedBrokers(l.Description)
-	l.Brokers = slices.DeleteFunc(slices.Clone(l.Brokers), func(b placement.BrokerSpec) bool { return slices.Contains(removed, b.ID) })
+	l.Brokers, l.reassignment.removed = BrokersOf(l.Description).Shrunk(count)
+	l.reassignment.RemovesBrokers = true
 }

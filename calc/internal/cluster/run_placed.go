@@ -16,6 +16,7 @@ import (
 func BrokersOf(d *Description) usage.Cluster {
 	c := usage.Cluster{Version: cmp.Or(d.Version, defaultVersion()), Brokers: d.Brokers, Seed: d.Seed, Balanced: d.balanced, Internal: d.addsInternal(), Other: d.other, Order: d.order}
 	c.Today, c.Divisible, c.Used = d.realCluster.today, d.divided, d.used
+	c.UsageLimit = d.realCluster.limit
 	if d.reassignment.Kept != nil {
 		c = c.WithToday(func(t *usage.Today) { t.Reassignment = d.reassignment.Reassignment })
 	}

@@ -104,8 +104,8 @@ func (b *balancing) disks() balance.Cluster {
 			Closed: slices.Contains(broker.Cordoned, dir.Path) || slices.Contains(b.today.Closed, broker.ID),
 		}
 		d.Crowded, d.Free = b.today.Crowded[id], b.today.Free[id]>>b.shift
-		d.Usable = units.Bytes(intmath.MulDiv(int64(dir.Size), b.today.Limit, 100*100)) >> b.shift
 		if dir.Size > 0 && b.safeIntervals > 0 {
+			d.Usable = units.Bytes(intmath.MulDiv(int64(dir.Size), b.UsageLimit, 100*100)) >> b.shift
 			d.Room = max(dir.Size-1-other, 0) >> b.shift
 		}
 		c.Disks = append(c.Disks, d)

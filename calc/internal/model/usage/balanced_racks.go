@@ -20,7 +20,7 @@ func (b *balancing) rackLimits() []units.Bytes {
 	}
 	for i, dir := range b.Dirs {
 		if limits[i] = fullest; dir.Size > 0 {
-			limits[i] = units.Bytes(intmath.MulDiv(int64(dir.Size), b.today.Limit, 100*100))
+			limits[i] = units.Bytes(intmath.MulDiv(int64(dir.Size), b.UsageLimit, 100*100))
 		}
 	}
 	return limits

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -52,10 +53,21 @@ func (e *Evaluation) Worst(scope Scope, survive Failure) (worst Case, err error)
 	if err != nil || survive == NoFailure || scope != LogDir || worst.Scaled > e.GiveUpAbove {
 		return worst, err
 	}
-	returned, err := e.AfterReturn()
-	if returned.Scaled > worst.Scaled {
+	exact := *e
+	if e.Balanced { // a lower bound cannot show that the headroom is enough
+		exact.GiveUpAbove = math.MaxInt64
+	}
+	returned, err := exact.AfterReturn()
+	if returned.Scaled > worst.Scaled && !e.canRebalance(returned, worst.Fullest) {
 		returned.Moved = worst.Moved
 		worst = Case{returned, BrokerLost}
 	}
 	return worst, err
+}
+
+// canRebalance reports whether a broker that has returned with empty disks stays within the headroom of the worst other case. Whoever
+// balances the replicas then has the time to balance its log directories again.
+func (e *Evaluation) canRebalance(returned, worst Fullest) bool {
+	isFull := returned.Size > 0 && returned.Peak >= returned.Size
+	return e.Balanced && e.UsageLimit > 0 && !isFull && intmath.MulDivUp(int64(returned.Scaled), e.UsageLimit, 100*100) < int64(worst.Scaled)
 }

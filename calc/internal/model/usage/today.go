@@ -16,9 +16,7 @@ type Today struct {
 	// Crowded has the log directories that are above the usage limit. Free has the bytes that each one of known size can receive.
 	Crowded map[DirID]bool
 	Free    map[DirID]units.Bytes
-	// Limit is max.disk.usage, in hundredths of a percent.
-	Limit int64
-	// KnowsRacks makes balancing restore the spread over the racks, up to Limit.
+	// KnowsRacks makes balancing restore the spread over the racks, up to [Cluster.UsageLimit].
 	KnowsRacks bool
 	// WithinBrokers allows only moves between the log directories of a broker.
 	WithinBrokers bool

@@ -198,6 +198,9 @@ func (f FromToday) addDelta(d *brief.Draft) {
 		}
 		d.Add(fewer)
 	}
+	if f.Delta.Removed != nil {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: brief.RemovesBrokers(f.Delta.Removed)})
+	}
 	f.addNeeds(d)
 	if f.Delta.AtMost > 0 {
 		d.Gaps = append(d.Gaps, todaysDataGap(f.Delta, f.SeveralTopics))

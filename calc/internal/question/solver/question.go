@@ -61,6 +61,8 @@ type solver struct {
 	assumed  []calc.Assumption
 	warnings []string
 	progress *progress
+
+	existing map[string]usage.Topic // today's replicas, in a comparison
 }
 
 func (s *solver) size(b calc.Bytes) string { return s.units.Size(b) }
@@ -251,6 +253,9 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 	// replicas, the user wants the replicas spread over all 6. There are two exceptions: a change keeps its placed replicas when brokers
 	// are added, and balancing starts from today's assignment.
 	existing := cluster.Existing(d)
+	if s.scenario.IsCompared() {
+		s.existing = existing
+	}
 	used := map[int32]bool{} // the brokers that have replicas today
 	for _, t := range existing {
 		for _, id := range slices.Concat(t.Assignment...) {

@@ -1,0 +1,23 @@
+package brief
+
+import (
+	"strconv"
+
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+)
+
+// RemovesBrokers names the brokers that a lower count removes.
+type RemovesBrokers []int32
+
+// Phrase returns the sentence.
+func (ids RemovesBrokers) Phrase(w Words) Phrase {
+	const most = 10
+	names := make([]string, len(ids))
+	for i, id := range ids {
+		names[i] = strconv.Itoa(int(id))
+	}
+	if len(ids) == 1 {
+		return w.Say("The change removes broker %s, and moves its replicas to the others.", names[0])
+	}
+	return w.Say("The change removes brokers %s, and moves their replicas to the others.", textfmt.And(textfmt.First(names, most)))
+}
