@@ -116,6 +116,7 @@ func (r *runner) steadyStates() []steadyState {
 		all[i].after = c.timeToSteadyState(r.horizon)
 		if all[i].after <= r.horizon {
 			all[i].Stored = c.past().After(all[i].after)
+			all[i].Ahead = c.scenario.MostAhead()
 		}
 	})
 	return all

@@ -78,6 +78,9 @@ func (r *runner) followStored(c *class, logs *surveyor) {
 	})
 	if joined == r.axis().Len() {
 		c.simulated = early
+		if c.topic.isSteady && c.topic.Present == nil && !slices.ContainsFunc(varyingKeys, c.input.IsSet) {
+			c.growing = false // it has settled before today, however short the horizon is
+		}
 	} else {
 		c.low = early.low.Then(joined, empty.low)
 		c.files, c.maps = max(empty.files, early.files), max(empty.maps, early.maps)

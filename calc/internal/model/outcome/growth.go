@@ -150,6 +150,9 @@ func monthlyGrowth(s calc.Scenario) int64 {
 // StillGrowing reports whether disk usage has not leveled off when the simulation ends.
 func StillGrowing(a *calc.Answer) bool {
 	t := a.Timeline
+	if KeepsTodaysData(a) {
+		return risesAfter(t, t.Until()/2, func(b *calc.Bucket) calc.Bytes { return b.Allocated.High })
+	}
 	// A tiered log can delete at regular intervals and still fall behind with its uploads.
 	if _, steady := t.Band(); steady && UploadLimit(a) == "" || !producesAfter(a, t.Until()) {
 		return false

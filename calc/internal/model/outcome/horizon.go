@@ -71,7 +71,7 @@ func (o *Outcome) extend() *calc.Answer {
 func (o *Outcome) settled() bool {
 	needed, settles := o.Simulated.Scenario.SteadyHorizon()
 	_, steady := o.Simulated.Timeline.Band()
-	return needed <= o.Simulated.Timeline.Until() || steady && (!o.Log.TieredCopy() || !settles)
+	return needed <= o.Simulated.Timeline.Until() || steady && !KeepsTodaysData(o.Simulated) && (!o.Log.TieredCopy() || !settles)
 }
 
 // Endless reports whether the local log grows for longer than can be simulated.
@@ -216,4 +216,12 @@ func (o *Outcome) FullAtRate(rate string) calc.Millis {
 		return at
 	}
 	return 0
+}
+
+// KeepsTodaysData reports whether the simulation of a change ends before today's records have expired. Its deletions then show no steady state.
+func KeepsTodaysData(a *calc.Answer) bool {
+	log := a.Scenario.Log()
+	retention, _ := log.LocalRetention()
+	needed, _ := a.Scenario.SteadyHorizon()
+	return Placed(a).Transition != nil && !log.Compact && a.Timeline.Counts().Deletions > 0 && a.Timeline.Until() < min(retention, needed)
 }

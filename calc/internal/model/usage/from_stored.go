@@ -22,13 +22,18 @@ type Changed struct {
 // SettlesBy estimates when nothing is left of today's data that will ever be deleted, and the log has been through a cycle of retention.
 func (c Changed) SettlesBy() units.Millis { return max(c.Cycled, c.expiredBy(), c.uploadedBy()) }
 
-// expiredBy returns when a log without further writes is empty, or else 0. A cycle of retention covers that time only if records are written.
+// expiredBy returns when today's data has expired, or 0 if a cycle of retention covers that time. It does not without further writes, or
+// if the data has future timestamps.
 func (c Changed) expiredBy() units.Millis {
 	log := c.Plan.Log
-	retention, _ := log.LocalRetention()
-	if c.Rate > 0 || c.Bytes == 0 || !log.Delete || retention < 0 || retention > LongestFill {
+	retention, sizeLimit := log.LocalRetention()
+	if c.Rate > 0 && c.Ahead == 0 || c.Bytes == 0 || !log.Delete || retention < 0 || retention > LongestFill {
 		return 0
 	}
+	if c.Rate > 0 && sizeLimit >= 0 && intmath.MulDiv(int64(c.Rate), int64(c.Cycled), int64(units.Second)) > int64(sizeLimit) {
+		return 0 // the size limit has deleted it by then
+	}
+	retention = min(intmath.Add(retention, c.Ahead), LongestFill)
 	const checks = 3 // the active segment of a tiered log is rolled, uploaded and deleted
 	wait := units.Millis(intmath.Mul(checks, int64(c.Plan.Broker.RetentionCheckInterval)))
 	return intmath.Add(intmath.Add(retention, wait), log.FileDeleteDelayMs)

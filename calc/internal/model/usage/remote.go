@@ -140,7 +140,7 @@ func (l RemoteLog) uploadsAll() bool {
 	log := l.Log()
 	return log.TieredCopy() && !l.UploadsFallBehind(l.MeanRate()) && !slices.ContainsFunc(l.Steps(), func(step sim.Step) bool {
 		switch do := step.Do.(type) {
-		case sim.Restart:
+		case sim.Restart, sim.CopyEvery: // every tiered log starts with the latter
 			return false
 		case sim.RemoteStore:
 			return do.Down == units.Never

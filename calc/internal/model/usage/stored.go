@@ -12,6 +12,8 @@ type Stored struct {
 	Age   units.Millis // of its oldest record
 	// Segment is the size of its segments, which no later setting changes.
 	Segment units.Bytes
+	// Ahead is by how much its timestamps are in the future, which no later setting changes either.
+	Ahead units.Millis
 	// Retained also has the records that are only in remote storage.
 	Retained Retained
 	// Past has written it. It is nil outside a comparison, where the plan itself stands for it, with Config unless that is nil.

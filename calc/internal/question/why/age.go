@@ -301,6 +301,10 @@ func (t *Topic) overstays() *Finding {
 	}
 	asked := t.isSet("retention.ms") && o.Age/2 >= o.Retention && !t.hasSteps() && fact.Delay.Key != ""
 	fact.ByService = t.ServiceCleans && fact.Delay.Key == outcome.CheckKey
+	if ahead := t.scenario().MostAhead(); fact.Delay.Kind == outcome.FutureTimestamp && fact.Delay.Time < ahead {
+		fact.Delay.Time = ahead // a size limit has ended the delay, which [Topic.futureTimestamps] says
+		return warning(fact).about(lateDeletion).withoutNote()
+	}
 	return warning(fact).about(lateDeletion).leadsIf(asked, Age)
 }
 

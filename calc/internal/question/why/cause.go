@@ -72,7 +72,7 @@ func (t *Topic) peakCause() []brief.Part {
 			return []brief.Part{kept}
 		}
 		return []brief.Part{explain.CompactedPeak{Clean: at.Clean, Dirty: at.Log - at.Clean, Replaced: at.AwaitingAllocated}}
-	case t.Counts.Deletions == 0:
+	case t.Counts.Deletions == 0, outcome.KeepsTodaysData(a):
 		return nil
 	case outcome.FarAhead(a, t.Log) && !outcome.LimitedBySize(a):
 		return []brief.Part{explain.MainCause{Kind: outcome.FutureTimestamp, Time: a.Scenario.MostAhead()}}

@@ -113,6 +113,8 @@ func (t *Topic) shortHorizon() *Finding {
 	switch peak := extended.Timeline.Peak(); {
 	case higher(peak.Allocated, t.Peak.Allocated):
 		fact.Local = peak.Allocated.Bytes
+	case t.placed().Transition != nil: // the disks of this change have settled, and its remote storage names its own time
+		return nil
 	case higher(peak.Remote, t.Peak.Remote) && extended.Timeline.Counts().RemoteDeletions > 0:
 		fact.Remote = peak.Remote.Bytes
 	default:
