@@ -169,7 +169,7 @@ func solvedConfigs(a *Answer) (settings []calc.Pair) {
 	}
 	for _, t := range r.Topics {
 		for _, key := range slices.Sorted(maps.Keys(t.Config)) {
-			if r.SolvedFor == sizing.Retention && strings.HasSuffix(key, ".bytes") { // an optional limit, which was not simulated
+			if solver.IsOptional(r, key) {
 				continue
 			}
 			settings = append(settings, calc.Pair{Key: t.Name + ":" + key, Value: strconv.FormatInt(t.Config[key], 10)})

@@ -165,7 +165,9 @@ func roundUp(b calc.Bytes, binary bool) string {
 func solvedAtService(r *sizing.Result) (settings view.Pairs) {
 	if r.Fits && r.SolvedFor == sizing.Disk && r.StorageBytes != nil {
 		settings = view.Pairs{{Key: r.StorageKey, Value: roundUp(*r.StorageBytes, r.BinaryUnits)}}
-		for _, needed := range r.Fixes { // the storage is for these settings
+	}
+	if settings != nil || r.Fits && len(r.Fixes) > 0 {
+		for _, needed := range r.Fixes { // the solution is for these settings
 			settings = append(settings, view.Pair{Key: needed.Key, Value: needed.Value})
 		}
 		return settings

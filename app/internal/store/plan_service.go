@@ -108,8 +108,8 @@ func Questions(cluster view.Pairs) []string {
 		return []string{view.Fit}
 	case scope == provider.NoStorage:
 		return []string{"retention.bytes", view.Fit}
-	case scope == provider.ReservedStorage: // a reservation does not depend on the time
-		return []string{"disk", "retention.bytes", view.Fit}
+	case scope == provider.ReservedStorage:
+		return []string{"disk", "retention", "retention.bytes", "throughput", view.Fit}
 	case scope == provider.InstanceStorage: // the service deletes by disk usage, and not by retention.bytes
 		return []string{"disk", "retention", "throughput", view.Fit}
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/private"
@@ -55,12 +56,37 @@ func (s *Scenario) serviceDefaults(svc *Service, options []calc.Pair) func(*clus
 			*svc = Service{warnings: []string{fmt.Sprintf("the defaults of %s are not used: %v", id, cluster.ProblemsOf(svc.err)[0])}}
 		}
 		if svc.Offer != nil && svc.err == nil {
+			s.keepSegmentDefault(svc, d)
 			editCreated(d.Changes, func(t *cluster.Topic) { svc.applyToCreated(d, t) })
 		}
 		if svc.Limits.Zones == 0 {
 			return nil
 		}
 		return svc.Zones
+	}
+}
+
+// keepSegmentDefault lets a topic keep its segment size if a change turns its tiering off. Amazon MSK's default is log.segment.bytes of a
+// cluster with tiered storage, and the cluster stays one.
+func (s *Scenario) keepSegmentDefault(svc *Service, d *cluster.Description) {
+	const key, tiering = "segment.bytes", "remote.storage.enable"
+	if s.base == nil || svc.Offer.ID != "amazon-msk" {
+		return
+	}
+	today := sync.OnceValue(func() *cluster.Description { return s.base.mergeAll(false).Description })
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		in := d.TopicInput(t)
+		if _, isStated := in.Given(tiering); !isStated || in.IsSet(key) {
+			continue
+		}
+		old := slices.IndexFunc(today().Topics, func(old cluster.Topic) bool { return old.Name == t.Name })
+		if old < 0 || !cluster.LogOf(today(), &today().Topics[old]).RemoteStorage {
+			continue
+		}
+		if size, isSet := today().TopicInput(&today().Topics[old]).Given(key); isSet && t.Set(key, size) == nil {
+			svc.defaults, svc.supplied[t.Name+":"+key] = append(svc.defaults, calc.Pair{Key: t.Name + ":" + key, Value: size}), true
+		}
 	}
 }
 

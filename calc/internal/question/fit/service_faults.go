@@ -29,10 +29,10 @@ func topicWords(name string) string {
 func suspectsAt(r *provider.Request) (all []Suspect) {
 	for i, t := range r.Topics {
 		unasked := keepOf(r, &t) == 0
-		s := Suspect{Name: t.Name, Input: r.Input(i), AnyTime: unasked && !t.Config.IsSet("retention.ms")}
+		s := Suspect{Name: t.Name, Input: r.Input(i)}
+		s.AnyTime = unasked && !t.Config.IsSet("retention.ms") && !s.Input.HasThroughput() // with one, the answer shows the default time
 		if unasked && !t.Config.IsSet("retention.bytes") {
 			s.LimitOrigin = scenario.Inherited
-			s.AnyTime = s.AnyTime && !s.Input.HasThroughput() // the answer shows the default time, and nobody has chosen the limit
 		}
 		all = append(all, s)
 	}

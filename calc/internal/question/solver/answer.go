@@ -193,6 +193,9 @@ func (s *solver) addTopics(r *Solution, a *attempt) {
 			} else if varied {
 				row.Config = retentionConfig(r, hottest.Scenario)
 			}
+			if size, isNeeded := a.neededLimits[i]; isNeeded && a.fits {
+				row.Config = withNeededLimit(r, row.Config, size)
+			}
 			r.Topics = append(r.Topics, row)
 			if cluster.IsDiskUsage(&described) {
 				r.usageTopic = t.Name
@@ -203,7 +206,7 @@ func (s *solver) addTopics(r *Solution, a *attempt) {
 	}
 	// A size limit is suggested as a guard beside the solved time, but only if it would keep the disks from filling up. With an
 	// unlimited time, the size limit is the user's own, and stays.
-	if r.RetentionBytes != nil && a.retention != calc.Unlimited && (cluster.HasDivisible(s.topics) || !s.guardsProtect(r, a)) {
+	if r.RetentionBytes != nil && a.neededLimits == nil && a.retention != calc.Unlimited && (cluster.HasDivisible(s.topics) || !s.guardsProtect(r, a)) {
 		r.RetentionBytes = nil
 		for _, t := range r.Topics {
 			delete(t.Config, "retention.bytes")
@@ -257,7 +260,7 @@ func (s *solver) addAssumptions(r *Solution, a *attempt) {
 	for _, d := range s.assumed {
 		// The default of the setting that is solved for is not used.
 		solvedTime := s.target == Retention && d.Key == "retention.ms"
-		solvedSize := s.target == SizeLimit && d.Key == "retention.bytes"
+		solvedSize := (s.target == SizeLimit || a.neededLimits != nil) && d.Key == "retention.bytes"
 		solved := solvedTime || solvedSize
 		// An assumption that the simulation has listed already is not repeated.
 		if !solved && !slices.ContainsFunc(r.Assumed, func(o calc.Assumption) bool { return o.Key == d.Key }) {

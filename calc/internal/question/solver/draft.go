@@ -181,7 +181,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 			prefix = calc.Printable(r.Topics[solved].Name) + ":"
 		}
 		purpose := brief.SetOnTopic{Deletes: s.deletes(a), MayDelete: replacesTotal || s.mayLose(a)}
-		step := brief.Step{Type: s.settingsOf(config, prefix), For: purpose.Phrase(d.Words()).String()}
+		step := brief.Step{Type: r.settingsOf(config, prefix), For: purpose.Phrase(d.Words()).String()}
 		if leading != a { // the configs are for the second figure of the headline
 			step.For = fmt.Sprintf("without balancing, %s", step.For)
 		}
@@ -307,7 +307,7 @@ func (s *solver) decidingAssumptions(r *Solution, c *clusterSum) (settings []str
 			decides = s.defaultRetention
 		case "partitions": // a topic that is created from its file gets num.partitions
 			fromFile := a.Value != "1" && len(s.scenario.Files) > 0
-			decides = s.target == SizeLimit || fromFile || slices.ContainsFunc(c.topics, c.growsWithPartitions)
+			decides = s.target == SizeLimit || s.solvesThroughLimits() || fromFile || slices.ContainsFunc(c.topics, c.growsWithPartitions)
 		case "topic.produce": // of a compacted topic; an empty value says that a topic has none
 			decides = s.question.assumesWrites && a.Value != ""
 		case "record.value", "topic.peak.hours": // each multiplies a throughput: in records per second, or at its peak
@@ -416,10 +416,10 @@ func (s *solver) withoutDefaultTotal(solved map[string]int64) (config map[string
 }
 
 // settingsOf returns the solved configs of a topic. The size limit beside a solved time is optional, and the details explain it.
-func (s *solver) settingsOf(config map[string]int64, prefix string) string {
+func (r *Solution) settingsOf(config map[string]int64, prefix string) string {
 	var settings []string
 	for _, key := range slices.Backward(slices.Sorted(maps.Keys(config))) {
-		if s.target != Retention || !strings.HasSuffix(key, ".bytes") {
+		if !IsOptional(r.Result, key) {
 			settings = append(settings, fmt.Sprintf("%s%s=%d", prefix, key, config[key]))
 		}
 	}

@@ -26,12 +26,17 @@ type retentionSearch struct {
 	guesses     int  // calls of [retentionSearch.nextProbe] so far
 }
 
-// longestRetention finds the longest retention time to within 0.2 %, or one step of its unit.
-func (s *solver) longestRetention() (*attempt, error) {
+func (s *solver) newRetentionSearch() *retentionSearch {
 	l := &s.service.Limits
 	// A service narrows the range with its minimum, maximum and step, each of which is 0 if it has none.
 	q := &retentionSearch{solver: s, least: max(shortestRetention, l.MinRetention, l.RetentionStep)}
 	q.most = max(q.least, min(longestRetention, cmp.Or(l.MaxRetention, longestRetention), s.remoteRetention()))
+	return q
+}
+
+// longestRetention finds the longest retention time to within 0.2 %, or one step of its unit.
+func (s *solver) longestRetention() (*attempt, error) {
+	q := s.newRetentionSearch()
 	// If every topic has a size limit, those limits alone may keep the topics within the disks. An unlimited time is no answer if the
 	// service or a tiered topic's retention.ms has lowered q.most.
 	if q.most == longestRetention && s.limitedBySize() {

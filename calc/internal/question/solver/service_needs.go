@@ -18,6 +18,9 @@ import (
 // answerWithNeeds solves the question. If it is for the storage at a service, the answer has the size limits that keep the specified
 // retention times, and the plan, units, brokers or partitions with which the service accepts the topics.
 func (s *solver) answerWithNeeds() (*Solution, error) {
+	if s.solvesThroughLimits() {
+		return s.answerThroughLimits()
+	}
 	if s.service.Offer == nil || s.target != Disk {
 		return s.answer()
 	}
@@ -114,6 +117,13 @@ func (s *solver) neededLimits() (counts, limits []calc.Pair) {
 	return counts, limits
 }
 
+// addNeeded lists some settings without which a solution does not hold.
+func (r *Solution) addNeeded(settings []calc.Pair) {
+	for _, p := range settings {
+		r.Fixes = append(r.Fixes, Fix{p.Key, p.Value, fmt.Sprintf("The answer needs %s=%s.", p.Key, p.Value)})
+	}
+}
+
 // addNeeds makes a solution name the settings that it was solved with, and that the user has not entered.
 func (r *Solution) addNeeds(order, limits []calc.Pair) {
 	needed := slices.Concat(order, limits)
@@ -122,15 +132,13 @@ func (r *Solution) addNeeds(order, limits []calc.Pair) {
 	}
 	entry := brief.Entry{Rank: brief.Risk, Clause: brief.Needs{Settings: entered(needed)}}
 	if len(order) == 0 {
-		entry.Clause = brief.NeedsSizeLimit{Settings: entered(limits)}
+		entry.Clause = brief.NeedsSizeLimit{Settings: entered(limits), MayBeLower: r.SolvedFor != Disk}
 	} else if len(limits) > 1 { // the fix lists them
 		entry.Clause = brief.Words{}.Say("%s; %s", brief.Needs{Settings: entered(order)}, brief.NeedsSizeLimit{Settings: entered(limits)})
 	}
 	r.Headline += "; " + entry.Clause.Phrase(brief.Words{}).String()
 	if r.Fits {
-		for _, p := range needed {
-			r.Fixes = append(r.Fixes, Fix{p.Key, p.Value, fmt.Sprintf("The answer needs %s=%s.", p.Key, p.Value)})
-		}
+		r.addNeeded(needed)
 		fix := brief.Fix{Settings: entered(needed), Effect: "the service then accepts the topics"}
 		if limits != nil {
 			fix.Effect = "keeps the retention time, up to this throughput"
@@ -138,7 +146,9 @@ func (r *Solution) addNeeds(order, limits []calc.Pair) {
 		if len(needed) > mostListedSettings {
 			fix.Short = asEntered(needed[:1]) + " …"
 		}
-		entry.Fixes = []brief.Fix{fix}
+		if r.SolvedFor == Disk || len(r.Topics) > 1 { // otherwise the next step sets the limit
+			entry.Fixes = []brief.Fix{fix}
+		}
 	}
 	draft, plan := r.Draft, r.Plan
 	r.Draft = func() brief.Draft {

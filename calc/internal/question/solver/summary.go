@@ -207,6 +207,7 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 	}
 	var guard string
 	switch {
+	case a.neededLimits != nil: // the answer names them
 	case cluster.HasDivisible(s.topics): // a size limit needs the number of partitions
 	case r.RetentionBytes == nil: // it would not keep the disks from filling up; see [solver.guardsProtect]
 		guard = fmt.Sprintf("%s cannot protect the disk without deleting data earlier: "+

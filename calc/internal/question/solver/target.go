@@ -108,7 +108,11 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 			errs = append(errs, scenario.InputError(key, "%s is missing; set it, such as %s", key, example))
 		}
 	}
-	check(Disk, s.disk > 0 || s.target == SizeLimit, "disk=4TB") // without a disk, a size limit follows from the retention time
+	if s.solvesThroughLimits() {
+		check("storage", s.service.Option("storage") != "", "storage=2TB")
+	} else {
+		check(Disk, s.disk > 0 || s.target == SizeLimit, "disk=4TB") // without a disk, a size limit follows from the retention time
+	}
 	check(Brokers, s.brokers > 0, "brokers=3")
 
 	// Choose the topics whose retention or size limit is solved for.

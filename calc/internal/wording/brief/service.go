@@ -68,11 +68,15 @@ func (n Needs) Phrase(w Words) Phrase { return w.Say("the topics need %s", textf
 
 // NeedsSizeLimit is the size limits that replace a service's default, so that the topics keep their retention time.
 type NeedsSizeLimit struct {
-	Settings []string // as key=value, one per topic
+	Settings   []string // as key=value, one per topic
+	MayBeLower bool     // than the limit that the topics have
 }
 
 // Phrase returns words such as "the retention time needs retention.bytes=252GB".
 func (n NeedsSizeLimit) Phrase(w Words) Phrase {
+	if len(n.Settings) > 1 && n.MayBeLower {
+		return w.Say("%d topics need their own retention.bytes", len(n.Settings))
+	}
 	if len(n.Settings) > 1 {
 		return w.Say("%d topics need a higher retention.bytes", len(n.Settings))
 	}
