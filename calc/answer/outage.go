@@ -47,6 +47,7 @@ func (j *job) sizedForOutage(q Question, plain brief.Draft) (_ brief.Draft, ok b
 		return plain, false
 	}
 	d := a.draft()
+	d.Question = plain.Question // the step is not the user's
 	d.When = d.Words().Say("with an outage of %s", length)
 	d.Add(brief.Entry{Rank: brief.Note, Says: d.Words().Say("without an outage, %s", plain.Answer().Headline.Fact), Covers: []string{toleratedOutage}})
 	return d, true

@@ -177,6 +177,7 @@ func (inv *Inventory) unused(use Use) []Notice {
 	for _, s := range inv.Broker {
 		switch {
 		case isIdentityKey(s.Key) || slices.Contains(internalReplication, s.Key) || use.usesBrokerKey(s.Key):
+		case slices.ContainsFunc(use.Overrides, func(p calc.Pair) bool { return p.Key == s.Key }): // the user has replaced it
 		case applicable(s.Key):
 			add(BrokerSettings, s.File, s.Key)
 		default:

@@ -134,12 +134,8 @@ func (in *Input) shareTotals(settings []calc.Pair, typed map[int]calc.Pair) []ca
 		isShared = isShared || settings[i].Key == "topic.produce"
 	}
 	for i, p := range settings {
-		switch _, isTotal := typed[i]; {
-		case isTotal || in.words.equalTopics == 0:
-		case p.Key == "topic.peak" && isShared:
+		if _, isTotal := typed[i]; !isTotal && in.words.equalTopics > 0 && p.Key == "topic.peak" && isShared {
 			settings[i] = in.shareOf(p, p)
-		case p.Key == "topic.produce":
-			in.warn("the throughput applies to each topic; use total.throughput for their sum")
 		}
 	}
 	return without(settings, func(p calc.Pair) bool { return p == refusedTotal })

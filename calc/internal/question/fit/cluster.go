@@ -120,7 +120,9 @@ func (c *Cluster) Draft() brief.Draft {
 	own, answered := c.judge(&d)
 	d.Unused = append(d.Unused, c.Given("role", "fetch.batches")...)
 	largest, share := c.largest()
-	c.addPremise(&d, c.Worst.Size > 0 && !c.fullNow, c.Worst.Peak < c.Worst.Size, len(topics))
+	disks := c.Disks
+	disks.ignoresRecordSize = slices.ContainsFunc(d.Assumed, isRecordSize) && IgnoresRecordSize(cluster.WorkloadOf(c.result))
+	disks.addPremise(&d, c.Worst.Size > 0 && !c.fullNow, c.Worst.Peak < c.Worst.Size, len(topics))
 	if cluster.MovesReplicas(c.input.Description) {
 		d.Price = c.priceAfterSteps()
 	}

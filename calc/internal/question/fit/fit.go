@@ -36,6 +36,8 @@ type Disks struct {
 	remote  Storage // without the disks
 	limited bool    // the topics count at their size limits, so nothing is predicted
 	jbod    bool    // some broker has several log directories, also after steps
+
+	ignoresRecordSize bool // see [IgnoresRecordSize]
 }
 
 func (d Disks) alive() bool { return d.Alive == nil || d.Alive() }
@@ -148,13 +150,17 @@ func (d Disks) addPremise(draft *brief.Draft, judged, fits bool, topics int) {
 	if !judged {
 		return
 	}
-	factors := slices.DeleteFunc(slices.Clone(draft.Assumed), func(a calc.Assumption) bool {
+	assumed := draft.Assumed
+	if d.ignoresRecordSize {
+		assumed = slices.DeleteFunc(slices.Clone(assumed), isRecordSize)
+	}
+	factors := slices.DeleteFunc(slices.Clone(assumed), func(a calc.Assumption) bool {
 		return d.limited || a.Key != "record.value" && a.Key != "retention.ms" && (a.Key != "replication.factor" || a.Value != "1" || !fits)
 	})
 	decisive, ofTopics := cluster.Premises(factors)
 	values := decisive
 	if fits {
-		values, ofTopics = cluster.Premises(draft.Assumed)
+		values, ofTopics = cluster.Premises(assumed)
 	}
 	draft.Premise = brief.Assuming{Values: values, Decisive: decisive, OnlyWhere: ofTopics && topics > 1}
 }

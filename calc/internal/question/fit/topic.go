@@ -302,6 +302,8 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 		causes = []brief.Part{lostCause(t.placed.Evaluation, t.Worst)}
 	case predicts && t.baseline != nil && t.Worst.Size > 0:
 		causes = t.Why().CauseBesideChange()
+	case predicts && t.Worst.Size > 0 && t.Why().Growth == outcome.GrowthThroughput: // the user has entered that cause
+		causes = why.Freed(t.answer)
 	case predicts && (tooFull || answer.Subject >= why.Size && !t.mostlyOverhead()):
 		causes = t.Why().Cause()
 	case t.input.HasThroughput():
@@ -341,7 +343,7 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 		if f.CountsFiles() && (t.fullAt() != calc.Never && t.Why().Endless() || t.Why().AssumesKeys()) { // no log gets that far
 			entry.Rank = brief.Detail
 		}
-		if t.baseline != nil && t.Worst.Size > 0 && f.RepeatsGrowth() {
+		if t.Worst.Size > 0 && f.RepeatsGrowth() {
 			entry.Rank = brief.Detail
 		}
 		if f.IsAboveLimit() && (t.hasVolume() || !f.Warn) { // the table has the figure, or the excess is small

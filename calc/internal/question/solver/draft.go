@@ -206,10 +206,9 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		own.Despite = []brief.Open{{Gap: fit.HorizonGap}}
 	}
 	// A solved broker count is the smallest for the disk space alone, and may be too small for the writes. The headline states them if they
-	// are heavy, or if they rise beyond what the user has entered (Grown). With two counts in the headline, one rate would be true of only one.
+	// are heavy. With two counts in the headline, one rate would be true of only one.
 	load := a.load()
-	writesMayLimit := load.Grown || load.Rate >= heavyWrites
-	if s.target == Brokers && !r.showsBoth() && writesMayLimit {
+	if s.target == Brokers && !r.showsBoth() && load.Rate >= heavyWrites {
 		own.Headline.Fact = brief.Finding{Fact: own.Headline.Fact, Only: []brief.Part{brief.Writes(load)}}
 	}
 	if s.onlyLoad { // the broker count is assumed, so the total comes first
@@ -224,7 +223,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		s.addLostBroker(&d, &own, r, leading)
 		s.addPlacementNotes(&d, r, a)
 	}
-	if assumed := s.decidingAssumptions(r, s.sum(r, a)); assumed != nil {
+	if assumed := s.decidingAssumptions(r, a.workload, s.sum(r, a)); assumed != nil {
 		own.Headline.Only = append(own.Headline.Only, brief.Assuming{Values: assumed})
 	}
 	if len(own.Headline.Only) > 2 { // shorten a long headline by the one condition that the bars and the sum show too
@@ -295,7 +294,7 @@ func isInLogDirs(p brief.Part) bool {
 
 // decidingAssumptions returns the assumed settings with which the answer could be several times as large or small. The headline
 // names them. A size limit that only has to keep a retention time (limitsByTime) depends on neither replicas nor brokers.
-func (s *solver) decidingAssumptions(r *Solution, c *clusterSum) (settings []string) {
+func (s *solver) decidingAssumptions(r *Solution, w *workload, c *clusterSum) (settings []string) {
 	for _, a := range r.Assumed {
 		var decides bool
 		switch a.Key {
@@ -310,7 +309,9 @@ func (s *solver) decidingAssumptions(r *Solution, c *clusterSum) (settings []str
 			decides = s.target == SizeLimit || s.solvesThroughLimits() || fromFile || slices.ContainsFunc(c.topics, c.growsWithPartitions)
 		case "topic.produce": // of a compacted topic; an empty value says that a topic has none
 			decides = s.question.assumesWrites && a.Value != ""
-		case "record.value", "topic.peak.hours": // each multiplies a throughput: in records per second, or at its peak
+		case "record.value": // it multiplies a throughput in records per second
+			decides = !fit.IgnoresRecordSize(w.Workload)
+		case "topic.peak.hours":
 			decides = true
 		}
 		if decides && a.Key == "topic.produce" && len(s.topics.Topics) > 1 { // the others have their own

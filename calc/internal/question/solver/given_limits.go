@@ -90,7 +90,7 @@ func (s *solver) addLimits(d *brief.Draft, r *Solution) {
 	}
 	own := brief.Entry{Rank: brief.Answer, Status: l.status, Headline: s.limitsFinding(l)}
 	own.Holds = own.Headline
-	if assumed := s.decidingAssumptions(r, s.sum(l.sketch, l.attempt)); assumed != nil {
+	if assumed := s.decidingAssumptions(r, l.workload, s.sum(l.sketch, l.attempt)); assumed != nil {
 		own.Headline.Only = []brief.Part{brief.Assuming{Values: assumed}}
 	}
 	if r.Fits {

@@ -364,5 +364,5 @@ func TestSuggestedPartitionsNeedFewBrokers(t *testing.T) {
 	t.Parallel()
 	r, err := Solve(ask(Brokers, "topic.produce=10MB/s partitions=12 replication.factor=3 disk=1TB retention.ms=30d"), nil)
 	require.NoError(t, err)
-	assert.Contains(t, r.Fixes, Fix{"partitions", "101", "With partitions=101: 101 brokers, each writing 297 kB/s."}, "77.8 TB need at least 98 disks at 80 %")
+	assert.Contains(t, r.Fixes, Fix{"partitions", "101", "With partitions=101: 101 brokers."}, "77.8 TB need at least 98 disks at 80 %")
 }

@@ -56,7 +56,7 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 		} else if v.Effect < provider.Noted {
 			rank = brief.Warning
 		}
-		if repeatsRejection(v, decides) {
+		if repeatsRejection(v, decides) || c.isEarlyAlert(v, d.Limit) {
 			rank = brief.Detail
 		}
 		if v.Effect == provider.Unknown && len(v.Missing) > 0 {
@@ -173,6 +173,12 @@ func (c *Service) addHeadline(own *brief.Entry, limit brief.Limit, disk brief.Fi
 	case decides.Effect >= provider.Noted:
 		own.Holds.Fact = brief.NoLimitExceeded{Service: name}
 	}
+}
+
+// isEarlyAlert reports whether a verdict only notes a level of a broker's disk that is within the user's own limit. Every fix for that limit
+// leads to it.
+func (c *Service) isEarlyAlert(v provider.Verdict, limit brief.Limit) bool {
+	return v.Effect == provider.Noted && c.aboutDisk(v) && !c.aboutInstance(v) && !c.TooFull(limit)
 }
 
 // statementOf returns the sentence of a verdict that names the value and the limit, with its topic.
@@ -322,6 +328,9 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 	tooFull := c.TooFull(d.Limit)
 	if c.aboutDisk(c.Decides) || c.Decides.Effect >= provider.Noted {
 		all = slices.Clone(c.Disks.Fixes)
+	}
+	if c.isEarlyAlert(c.Decides, d.Limit) {
+		return all
 	}
 	shared := all
 	for _, f := range c.Decides.Fixes {
