@@ -41,14 +41,27 @@ func Export(ctx context.Context, c Change, format export.Format) (export.Output,
 
 // Export writes the change of __remote_log_metadata, if there is one, and then that of the selected topic. Every value in
 // it was read or specified, except those that keep the records of an internal topic in a resource. The error is an [*Invalid].
+//
+// If a change with a baseline selects none of several topics, the commands are for all of them.
 func (c Change) Export(ctx context.Context, format export.Format) (o Exported, err error) {
 	if c.Before != nil {
 		c = c.besideDiskUsage()
 	}
+	isCommand := !slices.Contains([]export.Format{export.JSON, export.Properties, export.Strimzi, export.Terraform}, format)
+	if isCommand {
+		format = export.KafkaConfigs
+	}
+	if isCommand && c.isWhole(ctx) {
+		return c.exportWhole(ctx)
+	}
 	added := c.After.in.AddedTopics()
 	onlyCreates := c.After.selectsDiskUsage() || c.Before != nil && slices.Contains(added, c.After.in.Selected)
 	if added != nil && onlyCreates && format != export.JSON && format != export.Properties {
-		return ExportTopics(ctx, c.After, nil, format)
+		o, err = ExportTopics(ctx, c.After, nil, format)
+		if name := c.After.in.Selected; name != "" {
+			c.nameOtherTopics(&o, name, format)
+		}
+		return o, err
 	}
 	write := c.Write
 	if write == nil {
@@ -87,9 +100,13 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 		if o.leavesToService(c.After, topic) {
 			return o, nil
 		}
-		o.join(write(topic), format)
 		var order exportOrder
+		if format != export.JSON {
+			order.postponeMinInSync(topic, c.Before != nil && isCommand)
+		}
+		o.join(write(topic), format)
 		order.add(topic)
+		o.fail(order.postponedWarning())
 		o.warn(order.warning(c.After))
 		o.addUndo(topic, format)
 		changed := topic.settings()
@@ -100,9 +117,9 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 		if o.Text != "" {
 			warnings = append(warnings, c.applied(topic.Name, changed).fullDisk(ctx, c.After.in.BeforeChange())...)
 		}
-		if others := c.ofOtherTopics(topic.Name); others != nil {
-			o.Incomplete = true
-			o.warn(fmt.Sprintf("Not included, because this export is for %s: %s. Export each topic separately.", topic.Name, textfmt.And(textfmt.First(others, 3))))
+		c.nameOtherTopics(&o, topic.Name, format)
+		if isCommand && c.After.link == nil {
+			c.addMoves(ctx, &o, topic)
 		}
 		if isResource && c.After.isBalanced() {
 			o.Incomplete = true
@@ -111,6 +128,37 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 	}
 	o.Warnings = slices.Concat(warnings, c.After.Risks(ctx), o.Warnings)
 	return o, nil
+}
+
+// nameOtherTopics makes the export of one topic incomplete if the change has others too.
+func (c Change) nameOtherTopics(e *Exported, topic string, format export.Format) {
+	others, remedy := c.ofOtherTopics(topic), "Export each topic separately."
+	if format == export.KafkaConfigs && c.Before != nil {
+		remedy = "Remove --topic to export the whole change."
+	}
+	if others != nil {
+		e.fail(fmt.Sprintf("Not included, because this export is for %s: %s. %s", topic, textfmt.And(textfmt.First(others, 3)), remedy))
+	}
+}
+
+// addMoves adds what the commands for one topic leave to a reassignment.
+func (c Change) addMoves(ctx context.Context, e *Exported, t *TopicChange) {
+	r := &resolvedPlan{source: c.After, today: c.today()}
+	r.findNeeds()
+	before, after := t.factors()
+	switch {
+	case 0 < after && after < before:
+		r.needs = scenario.Reassignment{Needed: true, Lowered: []string{cmp.Or(t.Name, cluster.DefaultTopic)}}
+	case 0 < before && before < after:
+		r.needs.Needed = true
+	case r.today == nil && e.Text != "": // the settings of the brokers may only describe them
+		return
+	}
+	if r.needs.Needed && r.needs.Planned && r.place(ctx, nil) == nil {
+		r.addPlacement(e, KafkaTopics)
+	} else {
+		r.addUnplanned(e)
+	}
 }
 
 // addedSettings returns the user's settings that are part of the change.
@@ -151,7 +199,10 @@ func (c Change) applied(topic string, changed []calc.Pair) *Scenario {
 	} else if c.After.link != nil || topic == "" || len(c.After.Inventory().Topics) < 2 {
 		return c.After.forSelected()
 	}
-	replaced := c.ofOtherTopics(topic)
+	replaced := slices.DeleteFunc(c.ofOtherTopics(topic), func(key string) bool { // a new topic never runs without its configs
+		name, _, _ := strings.Cut(key, ":")
+		return slices.Contains(c.After.in.AddedTopics(), name)
+	})
 	for _, p := range c.addedSettings() {
 		if row, synonym, _ := calc.SettingOf(p.Key); synonym != nil && !row.Own && !row.Broker { // a default of all topics
 			replaced = append(replaced, p.Key)
@@ -169,19 +220,16 @@ func (c Change) unnamedInternal(t *TopicChange) error {
 	if isNamed || !cluster.IsCreatedByKafka(t.Name) || !slices.ContainsFunc(in.Settings, cluster.AltersTopic) {
 		return nil
 	}
-	problem := &calc.FieldError{
-		Problem: fmt.Sprintf("the only topic in the files is %s, which is one of Kafka's own", t.Name),
-		Hint:    fmt.Sprintf("to alter it, add --topic %s", t.Name),
-	}
-	return invalidTopics(&scenario.Review{Arguments: []*calc.FieldError{problem}}, calc.Input{}, report.ProblemsJSON)
+	return refusal(fmt.Sprintf("the only topic in the files is %s, which is one of Kafka's own", t.Name), fmt.Sprintf("to alter it, add --topic %s", t.Name))
 }
 
 func twoTopicsInJSON() error {
-	problem := &calc.FieldError{
-		Problem: fmt.Sprintf("--format json has one topic, but the settings also change %s", calc.MetadataTopicName),
-		Hint:    "export them separately",
-	}
-	return invalidTopics(&scenario.Review{Arguments: []*calc.FieldError{problem}}, calc.Input{}, report.ProblemsJSON)
+	return refusal(fmt.Sprintf("--format json has one topic, but the settings also change %s", calc.MetadataTopicName), "export them separately")
+}
+
+// refusal returns an [*Invalid] for settings that are valid, but cannot be exported.
+func refusal(problem, hint string) error {
+	return invalidTopics(&scenario.Review{Arguments: []*calc.FieldError{{Problem: problem, Hint: hint}}}, calc.Input{}, report.ProblemsJSON)
 }
 
 // asBrokerDefaults returns some settings of a topic as the broker settings that all topics inherit.

@@ -48,7 +48,7 @@ func (c Change) ofMetadata(format export.Format) *TopicChange {
 			baseline = baseline.With(s.Key, s.Value)
 		}
 	}
-	t.today = c.today(t.Name, old)
+	t.today = c.todayOf(t.Name, old)
 	t.today.Complete = false // without its override, the brokers' retention would delete the metadata
 	t.Before = link.Input(slices.Concat(baseline, old))
 	t.After = link.Input(slices.Concat(baseline, old, changes))

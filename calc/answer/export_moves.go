@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/wording/rollout"
 )
@@ -17,17 +18,81 @@ import (
 type Moves struct {
 	export.Output
 	Summary string          // how much is copied, and how full the disks get; may be ""
-	Steps   []PlacementStep // nil unless the file may be run. The first has the file.
+	Steps   []PlacementStep // nil unless they may be run. If there is a file, the first has it.
+	// Script is the commands that a change needs before its moves, or "". If there are steps, it is the Code of one.
+	Script     string
+	NeedsRacks bool // racks=1 would complete the input, if the brokers have no racks
 }
 
-// ExportMoves is [ExportReassignment] with its steps apart. a is the scenario's answer to [Cluster], or nil.
-func ExportMoves(ctx context.Context, s *Scenario, a *Answer) (Moves, error) {
-	r, err := reassignmentOf(ctx, s, a)
+func movesOf(r rollout.Reassignment) Moves {
 	m := Moves{Output: export.Output{Text: r.File, Warnings: r.Warnings, Incomplete: r.Incomplete}, Summary: r.Summary}
 	for _, step := range r.Steps {
 		m.Steps = append(m.Steps, PlacementStep(step))
 	}
-	return m, err
+	return m
+}
+
+// ExportMoves is [ExportReassignment] with its steps apart. a is the scenario's answer to [Cluster], or nil.
+func ExportMoves(ctx context.Context, s *Scenario, a *Answer) (Moves, error) {
+	r := &resolvedPlan{source: s, today: Change{After: s}.today()}
+	if r.findNeeds(); !r.needs.Needed && !r.needs.Planned && !s.isBalanced() {
+		return suggestedMoves(ctx, s, a)
+	}
+	r, err := resolvePlan(ctx, s, a, nil)
+	if err == nil && r.guide == nil && r.needs.Planned {
+		err = r.place(ctx, a)
+	}
+	if err != nil {
+		return Moves{}, err
+	}
+	return r.moves(ctx)
+}
+
+// Moves returns the reassignment that a comparison of both sides simulates, and no suggested move. It follows the commands of
+// [Change.Export]. Without a baseline, it is [ExportMoves]. The error is an [*Invalid].
+func (c Change) Moves(ctx context.Context) (Moves, error) {
+	if c.Before == nil || c.After.link != nil {
+		return ExportMoves(ctx, c.After, nil)
+	}
+	r, err := c.resolve(ctx, true)
+	if err != nil {
+		return Moves{}, err
+	}
+	return r.moves(ctx)
+}
+
+func (r *resolvedPlan) moves(ctx context.Context) (m Moves, err error) {
+	topics, err := r.writeTopics(ctx, KafkaTopics)
+	if err != nil {
+		return m, err
+	}
+	if r.guide != nil {
+		return r.movesAfter(topics), nil
+	}
+	m.Script = r.configs(topics).Script
+	m.Warnings = nonEmpty(r.unplanned())
+	m.Incomplete = m.Warnings != nil || m.Script != "" || topics.Incomplete
+	if m.Warnings == nil {
+		m.Warnings = []string{"The change moves no replica. To balance the disks too, add placement=balanced."}
+	}
+	return m, nil
+}
+
+// movesAfter returns the planned moves, which follow the commands for the topics.
+func (r *resolvedPlan) movesAfter(topics Exported) Moves {
+	g, configs := r.guide, r.configs(topics)
+	if r.shortfall != "" {
+		return movesOf(rollout.Reassignment{Warnings: r.missing(), Incomplete: true})
+	}
+	m, unset := movesOf(g.Reassignment(configs)), r.unsetMinInSync()
+	m.NeedsRacks = g.LacksOnlyRacks()
+	if m.Steps != nil || !m.Incomplete {
+		m.Script = configs.Script
+		m.Warnings = slices.Concat(m.Warnings, r.caveats(), unset)
+		m.Incomplete = m.Incomplete || unset != nil || m.Steps == nil && m.Script != ""
+	}
+	m.Warnings = append(m.Warnings, r.simulated.Warnings...)
+	return m
 }
 
 // Instructions returns the summary and the numbered steps for a terminal. Each command has a line of its own.
@@ -50,32 +115,31 @@ func (m Moves) Instructions() string {
 // ExportReassignment is [export.Reassignment] for a scenario. With placement=balanced, it belongs to the commands of
 // [ExportTopics]. The error is an [*Invalid].
 func ExportReassignment(ctx context.Context, s *Scenario) (export.Output, error) {
-	r, err := reassignmentOf(ctx, s, nil)
-	return export.Output{Text: r.File, Warnings: r.Paragraphs(), Incomplete: r.Incomplete}, err
+	m, err := ExportMoves(ctx, s, nil)
+	r := rollout.Reassignment{Warnings: m.Warnings, Summary: m.Summary}
+	for _, step := range m.Steps {
+		r.Steps = append(r.Steps, advice.Step(step))
+	}
+	m.Warnings = r.Paragraphs()
+	return m.Output, err
 }
 
-func reassignmentOf(ctx context.Context, s *Scenario, a *Answer) (o rollout.Reassignment, err error) {
-	if s.isBalanced() {
-		r, err := resolvePlan(ctx, s, a, nil)
-		if err != nil {
-			return o, err
-		} else if r.shortfall != "" {
-			return rollout.Reassignment{Warnings: r.missing(), Incomplete: true}, nil
-		}
-		o = r.guide.Reassignment()
-		o.Warnings = slices.Concat(o.Warnings, r.caveats(), r.simulated.Warnings)
-		return o, nil
-	}
+// suggestedMoves returns the moves that even out the log directories of each broker.
+func suggestedMoves(ctx context.Context, s *Scenario, a *Answer) (_ Moves, err error) {
 	if a == nil || a.disks == nil {
-		if a, err = Ask(ctx, s, Cluster{}); err != nil {
-			return o, err
+		if a, err = Ask(ctx, s.forSelected(), Cluster{}); err != nil {
+			return Moves{}, err
 		}
 	}
-	if cluster.RemovesBrokers(a.disks.Description()) { // the suggested moves would start from replicas that are not there yet
-		guide := rollout.Guide{Rollout: &cluster.Rollout{Proof: cluster.BrokersDiffer}}
-		return rollout.Reassignment{Warnings: []string{guide.Missing()}, Incomplete: true}, nil
+	refused := func(reason string) (Moves, error) {
+		return movesOf(rollout.Reassignment{Warnings: []string{reason}, Incomplete: true}), nil
 	}
-	o = rollout.Suggested(a.Detail.(*fleet.Result), s.Inventory())
+	if !s.in.HasBrokerDisks() {
+		return refused(rollout.PlacedByService(s.in.Offer().Name))
+	} else if d := a.disks.Description(); cluster.RemovedBrokers(d) != nil || cluster.Reassigns(d) || cluster.ChangesReplication(d) {
+		return refused(rollout.NeedsScan) // the moves would start from replicas that are not there yet
+	}
+	o := rollout.Suggested(a.Detail.(*fleet.Result), s.Inventory())
 	o.Warnings = append(o.Warnings, a.Warnings...)
 	if o.File != "" && s.changesConfigs() {
 		o.Warnings = append(o.Warnings, notApplied)
@@ -83,5 +147,5 @@ func reassignmentOf(ctx context.Context, s *Scenario, a *Answer) (o rollout.Reas
 	if o.File == "" && !o.Incomplete {
 		o.Warnings = append(o.Warnings, "No moves are suggested within any broker. For moves between brokers, set placement=balanced.")
 	}
-	return o, nil
+	return movesOf(o), nil
 }

@@ -1,23 +1,83 @@
 package answer
 
 import (
+	"cmp"
 	"fmt"
+	"strconv"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 )
 
 // This file has what an export must know beyond its own commands.
 
 // exportOrder collects whether the changes of some topics free space and copy replicas. Every answer assumes that order.
-type exportOrder struct{ deletes, copies bool }
+type exportOrder struct {
+	deletes, copies bool
+	repairs         bool // the moves replace the replicas of a broker that is down
+
+	postponed []string // the topics whose min.insync.replicas must wait for the moves
+	later     string   // the commands that set it
+	unmet     bool     // a value is too high even then, and has no command
+}
 
 func (o *exportOrder) add(t *TopicChange) {
 	for _, c := range effect.Of(effect.ConfigOf(t.Before), effect.ConfigOf(t.After)).Changes {
 		o.deletes = o.deletes || c.Loss == effect.Retained || c.Side == effect.RemoteReads
 	}
-	before := countIn(t.Before, "replication.factor")
-	o.copies = o.copies || before > 0 && countIn(t.After, "replication.factor") > before
+	before, after := t.factors()
+	o.copies = o.copies || before > 0 && after > before
+}
+
+// factors returns the replication factor on both sides, or 0 where it is unknown. The running topic outranks the baseline.
+func (t *TopicChange) factors() (before, after int) {
+	const key = "replication.factor"
+	before, after = countIn(t.Before, key), countIn(t.After, key)
+	if before != after {
+		before = cmp.Or(countIn(t.today.Input(), key), before)
+	}
+	return before, after
+}
+
+// postponeMinInSync takes a min.insync.replicas out of a change if only the replicas of a reassignment can meet it.
+// With isCompared, a replication factor that the baseline lacks is a change too.
+func (o *exportOrder) postponeMinInSync(t *TopicChange, isCompared bool) {
+	const key = "min.insync.replicas"
+	before, after := t.factors()
+	if before == 0 && isCompared {
+		before = 1
+	}
+	inSync := before
+	if t.Read != nil {
+		for n, ids := range t.Read.Replicas {
+			inSync = min(inSync, len(ids)-len(t.Read.OutOfSync[n]))
+		}
+	}
+	needed := countIn(t.After, key)
+	if before == 0 || after <= before && !o.repairs || needed <= max(inSync, countIn(t.Before, key), 1) {
+		return
+	}
+	o.postponed = append(o.postponed, cmp.Or(t.Name, cluster.DefaultTopic))
+	if needed <= after {
+		o.later += advice.Export(cmp.Or(t.Name, advice.PlaceholderTopic), []advice.Setting{{Key: key, After: strconv.Itoa(needed)}})
+	} else {
+		o.unmet = true
+	}
+	copySetting(&t.After, t.Before, key)
+}
+
+// postponedWarning names what [exportOrder.postponeMinInSync] has left out, or is "".
+func (o exportOrder) postponedWarning() string {
+	if o.postponed == nil {
+		return ""
+	}
+	remedy := "Set it once the reassignment has ended, and the new replicas are in sync."
+	if o.unmet {
+		remedy = "Choose a value that is not above the new replication factor."
+	}
+	return fmt.Sprintf("The min.insync.replicas of %s is not included, because it would stop writes with acks=all. %s", cluster.TopicList(o.postponed), remedy)
 }
 
 // warning names the order if the changed scenario does both, and is "" otherwise.

@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -19,7 +20,7 @@ import (
 	"github.com/partsize/partsize/calc/sizing"
 )
 
-// Placement is the steps that give a real cluster the balanced placement. Its texts are ready to show.
+// Placement is the steps that give a real cluster the simulated placement. Its texts are ready to show.
 type Placement struct {
 	Title   string
 	Summary string // who receives how much; "" if nothing is copied
@@ -49,8 +50,10 @@ type PlacementStep struct {
 // ExportPlacement returns the steps that create a plan's new topics and move its existing replicas, as placement=balanced
 // assumes. a is the answer with that placement, as in [ExportTopics]. scan has further files of the real cluster, whose brokers
 // replace those of a plan for a new cluster. The error is an [*Invalid].
+//
+// If the scenario adds replicas or removes brokers, the steps make that change, and balance only if it says so.
 func ExportPlacement(ctx context.Context, s *Scenario, a *Answer, scan ...inventory.Source) (Placement, error) {
-	if link.Pairs(s.in.Settings).Get("placement") != "balanced" {
+	if link.Pairs(s.in.Settings).Get("placement") != "balanced" && !s.MovesReplicas() {
 		s = s.With(nil, calc.Pair{Key: "placement", Value: "balanced"})
 	}
 	r, err := resolvePlan(ctx, s, a, scan)
@@ -58,33 +61,86 @@ func ExportPlacement(ctx context.Context, s *Scenario, a *Answer, scan ...invent
 		return Placement{}, err
 	}
 	g := r.guide
+	if g == nil {
+		return Placement{Missing: nonEmpty(r.unplanned()), Incomplete: true}, nil
+	}
 	p := Placement{
-		Title: g.Title(), Summary: g.Summary(), Brokers: g.Cluster(), Missing: r.missing(), NeedsRacks: g.LacksRacks,
+		Title: g.Title(), Summary: g.Summary(), Brokers: textfmt.Sentences(g.Removal(), g.Cluster()), Missing: r.missing(),
+		NeedsRacks: g.LacksRacks, NeedsScan: g.LacksInput() || r.shortfall != "",
 		Warnings: slices.Concat(nonEmpty(rollout.Outage(g.Down)), g.Warnings(), r.caveats()),
 	}
-	p.NeedsScan = p.Missing != nil
-	p.Incomplete = g.Incomplete() || p.NeedsScan
+	p.Incomplete = g.Incomplete() || p.Missing != nil
+	if r.assigns() && p.Missing != nil {
+		return Placement{Title: p.Title, Missing: p.Missing, NeedsScan: p.NeedsScan, NeedsRacks: p.NeedsRacks, Incomplete: true}, nil
+	}
 	for _, f := range g.Figures() {
 		p.Figures = append(p.Figures, PlacementFigure(f))
 	}
-	if len(g.Created) > 0 {
-		if p.NeedsScan {
-			return Placement{Title: p.Title, Missing: p.Missing, NeedsScan: true, NeedsRacks: p.NeedsRacks, Incomplete: true}, nil
-		}
-		topics, err := r.writeTopics(ctx, KafkaTopics)
+	if p.Missing != nil && !g.HasFile() {
+		return p, nil
+	}
+	topics, err := r.writeTopics(ctx, KafkaTopics)
+	if err != nil {
+		return p, err
+	}
+	configs := r.configs(topics)
+	if len(g.Created) > 0 || r.isChange() && (topics.Text != "" || topics.Incomplete) {
 		p.Incomplete = p.Incomplete || topics.Incomplete
 		p.Warnings = append(p.Warnings, topics.Flat().Warnings...)
-		if err != nil || topics.Text == "" {
-			return p, err
-		}
+	}
+	if unset := r.unsetMinInSync(); unset != nil {
+		p.Incomplete, p.Warnings = true, append(p.Warnings, unset...)
+	}
+	switch {
+	case r.assigns() && topics.Text == "":
+		return p, nil
+	case len(g.Created) > 0 && (!r.isChange() || g.Steps(configs) == nil):
 		create := PlacementStep{Text: "Create the topics before any producer starts.", Code: topics.Text, File: "create-topics.sh"}
 		create.Note = advice.CreateKeepsExisting
 		p.Steps = []PlacementStep{create, PlacementStep(advice.CheckCreation())}
+	case configs.Script != "" && g.Steps(configs) == nil:
+		p.Steps = []PlacementStep{PlacementStep(advice.RunScript(configs.Script))}
 	}
-	for _, step := range g.Steps() {
+	for _, step := range g.Steps(configs) {
 		p.Steps = append(p.Steps, PlacementStep(step))
 	}
 	return p, nil
+}
+
+// MovesReplicas reports whether the scenario balances a cluster whose files name the brokers, removes some of them, or changes
+// a replication factor there. [ExportPlacement] and [ExportMoves] then have the steps, or say what prevents them.
+func (s *Scenario) MovesReplicas() bool {
+	if len(s.in.Files) == 0 {
+		return false
+	}
+	r := resolvedPlan{source: s, today: s.in.BeforeChange()}
+	r.findNeeds()
+	return r.needs.Needed && r.needs.Planned
+}
+
+// isChange reports whether it is known which settings are new. Otherwise they may only describe the cluster.
+func (r *resolvedPlan) isChange() bool {
+	return r.change != nil || r.today != nil && r.source.in.KeepsReplicas()
+}
+
+// assigns reports whether the commands for the topics name brokers.
+func (r *resolvedPlan) assigns() bool { return len(r.guide.Created)+len(r.guide.Extended) > 0 }
+
+// configs returns what surrounds the moves. topics is from [resolvedPlan.writeTopics].
+func (r *resolvedPlan) configs(topics Exported) rollout.Configs {
+	c := rollout.Configs{Later: r.order.later}
+	if r.isChange() {
+		c.Script, c.Deletes = topics.Text, r.order.deletes
+	}
+	return c
+}
+
+// unsetMinInSync warns of a postponed min.insync.replicas that the steps do not set either.
+func (r *resolvedPlan) unsetMinInSync() []string {
+	if r.order.unmet || r.guide.Incomplete() && r.guide.HasFile() {
+		return nonEmpty(r.order.postponedWarning())
+	}
+	return nil
 }
 
 func nonEmpty(sentences ...string) (all []string) {
@@ -102,7 +158,7 @@ func (s *Scenario) isBalanced() bool {
 	return c.Description != nil && cluster.BrokersOf(c.Description).Balanced
 }
 
-// missing says why the balanced placement cannot be exported in full.
+// missing says why the placement cannot be exported in full.
 func (r *resolvedPlan) missing() []string { return nonEmpty(r.guide.Missing(), r.shortfall) }
 
 func (r *resolvedPlan) caveats() []string {
@@ -111,10 +167,10 @@ func (r *resolvedPlan) caveats() []string {
 
 // pendingConfigs warns if the moves were planned for configs that the cluster may not have yet.
 func (r *resolvedPlan) pendingConfigs() []string {
-	if r.guide.Copies == 0 || len(r.guide.Created) > 0 { // the commands for new topics have the changes
+	if r.guide.Copies == 0 || len(r.guide.Created) > 0 || r.isChange() { // the steps have the changes
 		return nil
 	}
-	if r.source.changesConfigs() || r.answer != nil && solvedConfigs(r.answer) != nil {
+	if len(r.guide.Extended) > 0 || r.source.changesConfigs() || r.answer != nil && solvedConfigs(r.answer) != nil {
 		return []string{notApplied}
 	}
 	return nil
@@ -135,7 +191,7 @@ func (s *Scenario) changesConfigs() bool {
 	})
 }
 
-// place simulates the balanced placement on the real brokers. a is the plan's answer, or nil if it has none for these files.
+// place simulates the placement on the real brokers. a is the plan's answer, or nil if it has none for these files.
 func (r *resolvedPlan) place(ctx context.Context, a *Answer) (err error) {
 	s, sized := r.solved(), 0
 	if r.answer != nil {
@@ -154,13 +210,17 @@ func (r *resolvedPlan) place(ctx context.Context, a *Answer) (err error) {
 		}
 	}
 	if r.guide == nil {
-		r.simulated, err = Ask(ctx, s, Cluster{Seeds: 1, AnswerOnly: true})
+		r.simulated, err = s.disksAfter(ctx, r.today, 1)
 		if err != nil {
 			return err
 		}
 		r.guide = rollout.Of(r.simulated.Detail.(*fleet.Result))
 	}
 	g := r.guide
+	if g == nil { // the real brokers have replaced those of the plan
+		r.needs = scenario.Reassignment{}
+		return nil
+	}
 	limit := calc.Bytes(intmath.MulDiv(int64(g.Peak.Size), s.in.Goals.UsageLimit(), 100*100))
 	if g.Proof == cluster.Proven && len(g.Created) > 0 && len(g.Brokers) < sized && g.Peak.Used > limit {
 		r.shortfall = fmt.Sprintf("The plan needs %d brokers, but the cluster has %d. Even if balanced, the fullest disk would reach %s. "+
@@ -183,26 +243,59 @@ func (s *Scenario) onRealBrokers() *Scenario {
 	})
 }
 
-// addPlacement adds to the export of a plan's topics what else its balanced placement needs.
+// addPlacement adds to the export of a plan's topics what else its placement needs.
 func (r *resolvedPlan) addPlacement(e *Exported, format export.Format) {
 	g := r.guide
 	var needs []string
 	switch {
 	case format == export.Properties:
 		return
-	case len(g.Created) > 0 && format != KafkaTopics:
+	case r.assigns() && format != KafkaTopics:
 		needs = []string{cannotAssign}
-	case len(g.Created) > 0 && r.missing() != nil:
-		*e = Exported{} // plain commands would give Kafka's own placement
+	case r.missing() != nil:
+		if r.assigns() {
+			*e = Exported{} // plain commands would give Kafka's own placement
+		}
 		needs = r.missing()
-	case g.Copies > 0 || g.Proof != cluster.Proven || g.LacksRacks:
+	case g.Copies > 0 && g.Removed == nil && !g.RaisesFactor:
 		needs = []string{"The balanced placement also moves existing replicas. Export the reassignment for the same input too."}
+	case g.Copies > 0 || g.Removed != nil:
+		needs = nonEmpty(g.Removal(), "The change needs a partition reassignment. Export that for the same input too.")
 	case g.Moves != nil:
 		needs = []string{"These commands cannot choose log directories. " +
 			"Export the reassignment for the same input too, and run it before any producer starts."}
 	}
-	e.Incomplete = e.Incomplete || needs != nil
+	if needs != nil {
+		e.Moves = new(r.movesAfter(*e))
+	}
+	e.Incomplete = e.Incomplete || needs != nil || g.Stranded != nil
 	e.Warnings = slices.Concat(nonEmpty(rollout.Outage(g.Down)), needs, e.Warnings, g.Warnings(), r.simulated.fullOtherwise())
+}
+
+// unplanned says why a change that the simulation has not placed gets no moves, or is "" if it needs none.
+func (r *resolvedPlan) unplanned() string {
+	switch s := r.source; {
+	case !s.in.HasBrokerDisks() && (r.needs.Needed || s.isBalanced()):
+		return rollout.PlacedByService(s.in.Offer().Name)
+	case r.needs.Lowered != nil:
+		return rollout.LowerFactor(r.needs.Lowered)
+	case r.needs.DropsDirs:
+		return rollout.FewerDirs
+	case r.needs.Needed:
+		return rollout.NeedsScan
+	case r.needs.AddsDirs:
+		return rollout.StayEmpty
+	}
+	return ""
+}
+
+// addUnplanned adds that reason to the commands for the topics. Those are complete in themselves, if there are any.
+func (r *resolvedPlan) addUnplanned(e *Exported) {
+	e.warn(r.unplanned())
+	e.Incomplete = e.Incomplete || r.needs.Needed && (e.Text == "" || r.needs.DropsDirs)
+	if r.creates && r.source.in.HasBrokerDisks() && r.source.isBalanced() {
+		e.fail(rollout.NeedsScan)
+	}
 }
 
 const cannotAssign = "This format cannot assign replicas to brokers, so it does not give the balanced placement. " +

@@ -21,6 +21,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/markup/quote"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/question/solver"
+	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
 )
@@ -43,7 +44,13 @@ func ExportTopics(ctx context.Context, s *Scenario, a *Answer, format export.For
 	if format == export.KafkaConfigs {
 		format = KafkaTopics
 	}
+	return r.export(ctx, format)
+}
+
+// export writes the topics, and says what else the simulated result needs.
+func (r *resolvedPlan) export(ctx context.Context, format export.Format) (Exported, error) {
 	e, err := r.writeTopics(ctx, format)
+	e.fail(r.order.postponedWarning())
 	if r.creates {
 		e.warn(advice.CreateKeepsExisting)
 	}
@@ -53,7 +60,10 @@ func ExportTopics(ctx context.Context, s *Scenario, a *Answer, format export.For
 		r.addPlacement(&e, format)
 		e.warn(r.simulated.sharedVolume)
 	case e.Text != "" && (r.answer == nil || r.answer.Status == Fails):
-		e.Warnings = append(e.Warnings, r.solved().fullDisk(ctx, r.source.in.BeforeChange())...)
+		e.Warnings = append(e.Warnings, r.solved().fullDisk(ctx, r.today)...)
+	}
+	if err == nil && r.guide == nil && format == KafkaTopics {
+		r.addUnplanned(&e)
 	}
 	r.warnOfUnbalanced(ctx, &e, format)
 	return e, err
@@ -62,6 +72,9 @@ func ExportTopics(ctx context.Context, s *Scenario, a *Answer, format export.For
 // writeTopics writes the selected topic, or else all.
 func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (Exported, error) {
 	s := r.source
+	if r.describesToday {
+		s = s.forSelected()
+	}
 	topics, warnings, err := s.in.StatedTopics()
 	if err == nil {
 		err = collidingNames(topics)
@@ -75,7 +88,16 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	if err != nil {
 		return Exported{}, s.invalid(ctx, err, warnings)
 	}
-	p := planExport{resolvedPlan: r, format: format, typedToday: s.in.ExistingTopics()}
+	p := planExport{resolvedPlan: r, format: format, read: map[string]*inventory.Topic{}}
+	for i, t := range s.Inventory().Topics {
+		p.read[t.Name] = &s.Inventory().Topics[i]
+	}
+	r.order = exportOrder{repairs: r.guide != nil && r.guide.Down != nil}
+	if !r.describesToday {
+		p.typedToday = s.in.ExistingTopics()
+	} else if err := p.readBaseline(ctx); err != nil {
+		return Exported{}, err
+	}
 	if lone := p.answered[""]; lone != nil && len(topics) == 1 { // the check of a service does not name it
 		p.answered[topics[0].Name] = lone
 	}
@@ -96,9 +118,12 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	}
 	p.addMetadata()
 	for _, t := range topics {
-		if !cluster.IsCreatedByKafka(t.Name) || t.Runs && t.Name != calc.MetadataTopicName {
+		if !cluster.IsCreatedByKafka(t.Name) || (t.Runs || r.describesToday) && t.Name != calc.MetadataTopicName {
 			p.add(t)
 		}
+	}
+	if err := p.unnamedLoss(); err != nil {
+		return Exported{}, err
 	}
 	p.review()
 	p.warn(warnings...) // what the commands do matters more than how the files were read
@@ -184,7 +209,8 @@ type planExport struct {
 	*resolvedPlan
 	format     export.Format
 	typedToday map[string]scenario.TypedToday
-	order      exportOrder
+	compared   comparedTopics
+	read       map[string]*inventory.Topic
 
 	// Names of topics, for the warnings.
 	created, existing, losing, assumedPartitions, assumedReplicas, defaultRetention, unread []string
@@ -203,6 +229,7 @@ func (p *planExport) askForPartitions(topics []scenario.StatedTopic) (asked Expo
 		counts := p.answered[t.Name]
 		replicas := cmp.Or(counts.Get("replication.factor"), "1")
 		_, exists := p.typedToday[t.Name]
+		exists = exists || p.compared.before[t.Name].Name != ""
 		if counts.Get("partitions") == "1" && replicas != "1" && !exists && !t.Runs && !t.Today.Complete && t.Origin("partitions") == scenario.Assumed {
 			names = append(names, t.Name)
 			asked.Needs = append(asked.Needs, calc.Pair{Key: t.Name + ":partitions", Value: replicas})
@@ -218,9 +245,12 @@ func (p *planExport) askForPartitions(topics []scenario.StatedTopic) (asked Expo
 // addMetadata adds the settings of __remote_log_metadata, which the brokers create.
 func (p *planExport) addMetadata() {
 	t := Change{After: p.source}.ofMetadata(p.format)
+	if p.describesToday {
+		t = p.change.ofMetadata(p.format)
+	}
 	switch {
 	case t == nil:
-	case p.format != KafkaTopics || p.source.in.Today(t.Name).Complete:
+	case p.format != KafkaTopics || p.describesToday || p.source.in.Today(t.Name).Complete:
 		p.alterExisting(t, t.Before)
 	default:
 		p.unread = append(p.unread, t.Name)
@@ -233,6 +263,10 @@ func (p *planExport) addMetadata() {
 func (p *planExport) add(t scenario.StatedTopic) {
 	answered := p.answered[t.Name]
 	own := slices.Concat(t.With(scenario.Typed, scenario.Read, scenario.Solved), answered.Without(countKeys...))
+	if was, exists := p.compared.before[t.Name]; exists || p.describesToday && cluster.IsCreatedByKafka(t.Name) {
+		p.addCompared(was, t, own)
+		return
+	}
 	if today, exists := p.typedToday[t.Name]; exists {
 		p.addTyped(t, own, today)
 		return
@@ -259,7 +293,9 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts link.Pairs) {
 		p.assumedReplicas = append(p.assumedReplicas, t.Name)
 	}
 	shared := slices.DeleteFunc(slices.Clone(t.Shared), func(s calc.Pair) bool {
-		return t.IsPastedDefault(s) || s.Key == effect.MetadataRetention && p.format != export.Properties
+		row, _, _ := calc.SettingOf(s.Key)
+		isOfToday := p.describesToday && row.Broker && !p.compared.named[s.Key]
+		return isOfToday || t.IsPastedDefault(s) || s.Key == effect.MetadataRetention && p.format != export.Properties
 	})
 	all := slices.Concat(shared, counts, own)
 	change := &TopicChange{Name: t.Name, Typed: all, After: link.Input(all), today: t.Today}
@@ -332,15 +368,35 @@ func (p *planExport) alter(t *TopicChange) {
 
 func (p *planExport) write(t *TopicChange) {
 	if !slices.Contains(p.created, t.Name) {
+		t.Read = cmp.Or(t.Read, p.read[t.Name])
+		p.order.postponeMinInSync(t, p.today != nil)
 		p.order.add(t)
 	}
-	o := t.Diff(t.Before).Write(p.format)
+	o := p.textOf(t)
 	// Names such as a.b and a-b have the same label. The first keeps it, because Terraform replaces a topic whose label changes.
 	start := `resource "kafka_topic" "` + quote.TerraformLabel(t.Name) //text:no
 	if strings.Contains(p.Text, start+`"`) {
 		o.Text = strings.Replace(o.Text, start, fmt.Sprintf("%s_%08x", start, crc32.ChecksumIEEE([]byte(t.Name))), 1)
 	}
 	p.join(o, p.format)
+}
+
+// textOf writes the change of a topic. With a planned placement, that has the replicas and the brokers of added partitions.
+func (p *planExport) textOf(t *TopicChange) (o export.Output) {
+	isPlaced := p.guide != nil && p.needs.Planned && p.format == KafkaTopics
+	if isPlaced {
+		copySetting(&t.Before, t.After, "replication.factor")
+	}
+	if p.change != nil && p.change.Write != nil {
+		o = p.change.Write(t)
+	} else {
+		o = t.Diff(t.Before).Write(p.format)
+	}
+	if isPlaced && p.guide.Extended[t.Name] != nil {
+		brokers := p.guide.Extended[t.Name]
+		o.Text = strings.Replace(o.Text, advice.ExportPartitions(t.Name, int64(len(brokers))), advice.ExportPartitionsOn(t.Name, brokers), 1)
+	}
+	return o
 }
 
 func (p *planExport) create(t *TopicChange) {
@@ -410,7 +466,8 @@ func (p *planExport) review() {
 	}
 	deletions := append(p.source.deletions(p.altered), nonEmpty(p.order.warning(p.source))...)
 	p.Warnings = slices.Concat(deletions, first, p.Warnings)
-	if p.existing != nil && p.Text != "" && p.format != export.Properties {
+	isExpected := p.describesToday && p.losing == nil // a change is meant to alter topics
+	if p.existing != nil && p.Text != "" && p.format != export.Properties && !isExpected {
 		p.Text = p.heading(deletions) + p.Text
 	}
 }

@@ -23,42 +23,69 @@ type resolvedPlan struct {
 	answer   *Answer               // nil if the scenario asks nothing
 	answered map[string]link.Pairs // the counts and the solved retention of each topic
 
-	creates bool // [resolvedPlan.writeTopics] has written a command that creates a topic
+	today          *scenario.Scenario // the cluster that the scenario changes, or nil
+	needs          scenario.Reassignment
+	change         *Change // nil unless a comparison is exported
+	describesToday bool    // the settings of today are no part of that change
 
-	// These are set with placement=balanced.
+	// [resolvedPlan.writeTopics] sets these.
+	creates bool // a command creates a topic
+	order   exportOrder
+
+	// These are set if the simulation places replicas.
 	simulated *Answer
 	guide     *rollout.Guide
 	shortfall string // says that the real cluster is smaller than planned, or ""
 }
 
 // resolvePlan resolves a scenario with its answer, which may be nil, and with further files of the real cluster.
-func resolvePlan(ctx context.Context, s *Scenario, a *Answer, scan []inventory.Source) (r *resolvedPlan, err error) {
+func resolvePlan(ctx context.Context, s *Scenario, a *Answer, scan []inventory.Source) (*resolvedPlan, error) {
+	r := &resolvedPlan{today: s.in.BeforeChange()}
+	if err := r.resolve(ctx, s, a); err != nil {
+		return nil, err
+	}
+	a = r.answer
+	if len(scan) > 0 {
+		r.source = &Scenario{in: r.source.in.OnCluster(filesOf(scan)), progress: s.progress}
+		r.today, a = nil, nil
+	}
+	if r.needs.Planned && r.needs.Needed || s.isBalanced() && s.in.HasBrokerDisks() {
+		return r, r.place(ctx, a)
+	}
+	return r, nil
+}
+
+// resolve adds all but the placement.
+func (r *resolvedPlan) resolve(ctx context.Context, s *Scenario, a *Answer) (err error) {
 	s = &Scenario{s.in.WithoutInferredTopic(), s.link, s.progress}
 	if s.in.DiskUsed() != "" && s.in.BeforeChange() != nil {
 		s = s.asToday()
 	}
 	if q := s.Question(); a == nil && q != nil {
 		if a, err = Ask(ctx, s, q); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	if a == nil {
+	if a == nil && !r.describesToday {
 		a = s.forSelected().solveBrokers(ctx)
 	}
-	r = &resolvedPlan{source: s, answer: a, answered: answeredSettings(a)}
+	r.source, r.answer, r.answered = s, a, answeredSettings(a)
 	if a == nil {
 		if err := r.addCounts(ctx); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	if len(scan) > 0 {
-		r.source = &Scenario{in: s.in.OnCluster(filesOf(scan)), progress: s.progress}
-		a = nil
+	r.findNeeds()
+	return nil
+}
+
+// findNeeds notes what the scenario does to the replicas that exist.
+func (r *resolvedPlan) findNeeds() {
+	today := r.today
+	if today != nil {
+		today = (&Scenario{in: today}).forSelected().in
 	}
-	if s.isBalanced() {
-		err = r.place(ctx, a)
-	}
-	return r, err
+	r.needs = r.source.forSelected().in.ReassignmentFrom(today)
 }
 
 // solveBrokers returns the answer of [Size] for a scenario with a disk size and no broker count, or nil if it has none.
@@ -134,7 +161,7 @@ func (s *Scenario) fullDisk(ctx context.Context, today *scenario.Scenario) []str
 	if c, err := s.in.Cluster(); err != nil || cluster.BrokersOf(c.Description).Disk() == 0 {
 		return nil
 	}
-	a, err := s.disksAfter(ctx, today)
+	a, err := s.disksAfter(ctx, today, 0)
 	if err != nil {
 		return nil // a change of one topic does not need a valid cluster
 	}
@@ -160,8 +187,8 @@ func (s *Scenario) fullDisk(ctx context.Context, today *scenario.Scenario) []str
 }
 
 // disksAfter simulates the disks, from the data of today if that is a valid cluster. A plan with both sides does so by itself.
-func (s *Scenario) disksAfter(ctx context.Context, today *scenario.Scenario) (*Answer, error) {
-	q := Cluster{AnswerOnly: true}
+func (s *Scenario) disksAfter(ctx context.Context, today *scenario.Scenario, seeds int) (*Answer, error) {
+	q := Cluster{Seeds: seeds, AnswerOnly: true}
 	if today != nil && s.in.Document == nil && s.link == nil {
 		before := &Scenario{in: today, progress: s.progress}
 		if a, err := compareClusters(ctx, before.forSelected().asToday(), s.asToday(), q); err == nil {

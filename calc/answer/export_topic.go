@@ -106,9 +106,9 @@ func (t *TopicChange) settings() (changed []calc.Pair) {
 	return changed
 }
 
-// today returns what a topic has before the change. stated are the user's settings of the baseline. They count unless the running
+// todayOf returns what a topic has before the change. stated are the user's settings of the baseline. They count unless the running
 // cluster shows otherwise. Those of a link never do, because they may be an example's or a plan's.
-func (c Change) today(topic string, stated []calc.Pair) scenario.Today {
+func (c Change) todayOf(topic string, stated []calc.Pair) scenario.Today {
 	today := cmp.Or(c.Before, c.After).in.Today(topic)
 	if c.After.link == nil && !today.Complete {
 		for _, p := range stated {
@@ -142,11 +142,11 @@ func (c Change) ofTopic(ctx context.Context, isResource bool) (*TopicChange, err
 	for _, p := range c.After.in.Settings {
 		t.Typed = append(t.Typed, calc.Pair{Key: strings.TrimPrefix(scenario.KafkaKey(p.Key), t.Name+":"), Value: p.Value})
 	}
-	t.today = c.today(t.Name, nil)
+	t.today = c.todayOf(t.Name, nil)
 	switch {
 	case c.FromDefaults:
 	case c.Before != nil:
-		t.today = c.today(t.Name, c.Before.in.Settings)
+		t.today = c.todayOf(t.Name, c.Before.in.Settings)
 		old, invalid := c.Before.edited(scenario.WithoutMetadataSettings).Topic(ctx)
 		t.Before = old.topic.Exportable()
 		err = invalid

@@ -16,6 +16,8 @@ type Exported struct {
 	Undo []Undo
 	// Needs are the settings, as topic:key with a suggested value, that a plan must specify first. With any, there is no text.
 	Needs []calc.Pair
+	// Moves is the reassignment that must follow, or nil if none is planned. If it has no steps, the warnings here say why.
+	Moves *Moves
 }
 
 // Undo is commands that restore the old values. If those are unknown, the commands show them before the change.
@@ -40,6 +42,12 @@ func (e *Exported) warn(sentences ...string) {
 			e.Warnings = append(e.Warnings, sentence)
 		}
 	}
+}
+
+// fail makes the export incomplete for a reason, unless that is "".
+func (e *Exported) fail(reason string) {
+	e.Incomplete = e.Incomplete || reason != ""
+	e.warn(reason)
 }
 
 // join appends another text of the same format.

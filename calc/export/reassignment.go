@@ -17,7 +17,7 @@ import (
 func Reassignment(r *fleet.Result, files *inventory.Inventory) Output {
 	var moves rollout.Reassignment
 	if g := rollout.Of(r); g != nil {
-		moves = g.Reassignment()
+		moves = g.Reassignment(rollout.Configs{})
 	} else {
 		moves = rollout.Suggested(r, files)
 	}

@@ -9,6 +9,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
@@ -21,12 +22,16 @@ import (
 
 const exportHelp = `usage: partsize export [FILE …] [key=value …] [--with key=value …] [FLAGS]
 
-Writes a configuration change in the format of the tool that applies it, or a
-one-page report. It only prints text, and never connects to a cluster.
+Writes a change in the format of the tool that applies it, or a one-page report.
+It only prints text, and never connects to a cluster.
 
-The change has the Kafka settings that you specify, in Kafka's own units, unless
-the baseline already has the same value. The baseline is everything before
---with, or else the files. Files and settings are those of "partsize simulate".
+Replace "compare" with "export" to get the commands for that change. They have
+the Kafka settings that differ from the baseline, new topics and new partitions.
+The baseline is everything before --with, or else the files.
+
+More replicas, fewer brokers and placement=balanced also need moves. The export
+then prints a second command, with --format reassignment. Moves need the real
+brokers and racks, such as those in a snapshot from "partsize scan --save".
 
 The retention of __remote_log_metadata is exported as a change of that topic,
 because brokers read their property for it only when they create the topic.
@@ -35,21 +40,17 @@ For the new topics of a table or a plan, --format strimzi or terraform prints
 one resource each. If the files have the topic's KafkaTopic or Terraform
 resource, it prints that resource with the change, and keeps the rest of it.
 
-With placement=balanced, kafka-topics assigns the brokers of new topics, and
-reassignment has the moves between brokers and disks. Both need the real broker
-IDs, racks and paths, such as those in a snapshot from "partsize scan --save".
-
 Examples:
+  partsize export snapshot.json --with orders:retention=9d orders:replicas=3
+  partsize export snapshot.json --with placement=balanced --format reassignment
   partsize export retention.ms=3d segment.bytes=256MiB --topic orders
   partsize export topics.yaml --topic orders retention.ms=3d --format strimzi
   partsize export topics.csv brokers=6 --format kafka-topics
   partsize export throughput=5MB/s --with retention.ms=3d --format md
   partsize export __remote_log_metadata:retention.ms=32d
-  partsize export topics.txt log-dirs.txt --format reassignment > moves.json
-  partsize export snapshot.json placement=balanced --format reassignment
 
 Formats:
-  kafka-configs     A kafka-configs.sh --alter command (the default; also text)
+  kafka-configs     The commands for a change (the default; also text)
   kafka-topics      Commands that create all topics of a plan, and alter only
                     those whose config the files show on a running cluster
   properties        Lines for server.properties
@@ -58,8 +59,8 @@ Formats:
   json              The changed settings, with their old and new values
   md                A Markdown report with figures, assumptions and a link
   cluster-md        A Markdown report for the input of "partsize cluster"
-  reassignment      The moves that "partsize cluster" suggests, as the JSON for
-                    kafka-reassign-partitions.sh
+  reassignment      The moves of a change, or else those that "partsize cluster"
+                    suggests, as the JSON for kafka-reassign-partitions.sh
 
 Flags:
   --format FORMAT   Output format
@@ -103,6 +104,7 @@ func exportCommand(t *terminal, args []string) error {
 	if err := t.noteService(source.service, format); err != nil {
 		return err
 	}
+	line := exportLineOf(args)
 	site, err := parseSite(cmp.Or(*siteFlag, os.Getenv("PARTSIZE_SITE"), defaultSite))
 	switch {
 	case err != nil:
@@ -118,13 +120,15 @@ func exportCommand(t *terminal, args []string) error {
 	case format == string(answer.KafkaTopics):
 		in := t.input(source, baseArgs)
 		_, plan := t.changedTopic(source, &in, changes)
-		return t.exportTopics(plan, answer.KafkaTopics)
-	case format == "cluster-md" || format == "reassignment":
-		return t.exportCluster(source, baseArgs, len(changes) > 0, format)
+		return t.exportTopics(plan, answer.KafkaTopics, line)
+	case format == "reassignment":
+		return t.exportMoves(source, baseArgs, changes, line)
+	case format == "cluster-md":
+		return t.exportCluster(source, baseArgs, len(changes) > 0)
 	}
 
 	if format != "md" {
-		return t.exportChange(source, baseArgs, changes, *fromDefaults, export.Format(format))
+		return t.exportChange(source, baseArgs, changes, *fromDefaults, export.Format(format), line)
 	}
 	return t.exportReport(source, baseArgs, changes, *fromDefaults, site)
 }
@@ -145,7 +149,7 @@ func (t *terminal) noteService(id, format string) error {
 }
 
 // exportTopics writes the commands or the resources that carry out a plan.
-func (t *terminal) exportTopics(plan *answer.Scenario, format export.Format) error {
+func (t *terminal) exportTopics(plan *answer.Scenario, format export.Format, line exportLine) error {
 	e, err := answer.ExportTopics(context.Background(), plan, nil, format)
 	t.endProgress()
 	if err != nil {
@@ -154,35 +158,38 @@ func (t *terminal) exportTopics(plan *answer.Scenario, format export.Format) err
 	if e.Text == "" && !e.Incomplete {
 		e.Warnings = append(e.Warnings, "No topic is new or changed. Add a table of topics, or TOPIC:key=value changes.")
 	}
-	return t.writeExport(e.Flat())
+	return t.writeScript(e, line)
 }
 
 // exportChange writes a change of configs. Resources for new topics are no change, and have all their settings.
-func (t *terminal) exportChange(source *inputFlags, baseArgs, changes []string, fromDefaults bool, format export.Format) error {
+func (t *terminal) exportChange(source *inputFlags, baseArgs, changes []string, fromDefaults bool, format export.Format, line exportLine) error {
 	in := t.input(source, baseArgs)
 	files := declaringFiles(source, slices.Concat(baseArgs, changes))
 	if isResource := format == export.Strimzi || format == export.Terraform; isResource && len(changes) == 0 {
 		if plan := answer.Load(in); createsTopics(plan, in.Topic, files) {
-			return t.exportTopics(plan, format)
+			return t.exportTopics(plan, format, line)
 		}
 	}
 	in.KafkaDefaults = true // a service's defaults are not a change
 	restated, _ := splitArguments(changes)
-	if name := onlyTopicOf(restated); in.Topic == "" && name != "" && needsTopic(answer.Load(in)) {
-		in.Topic = name
+	isCommand := format == export.KafkaConfigs || format == "text"
+	if name := onlyTopicOf(restated); in.Topic == "" && name != "" {
+		if today := answer.Load(in); needsTopic(today) && !(isCommand && today.With(nil, restated...).MovesReplicas()) { // moves depend on all topics
+			in.Topic = name
+		}
 	}
 	before, after := t.changedTopic(source, &in, changes)
 	if len(changes) == 0 {
 		before = nil
 	}
-	unchanged := true
+	unchanged, declared := true, sync.OnceValue(func() map[string]bool { return declaration.Topics(files) })
 	write := func(topic *answer.TopicChange) export.Output {
-		o := (&configExport{topic, after.Inventory().Broker, files, fromDefaults}).write(format)
+		o := (&configExport{topic, after.Inventory().Broker, files, fromDefaults, declared()}).write(format)
 		unchanged = unchanged && o.Text == "" && len(o.Warnings) == 0
 		return o
 	}
 	change := answer.Change{Before: before, After: after, Restated: restated, FromDefaults: fromDefaults, Write: write}
-	o, err := answer.Export(context.Background(), change, format)
+	o, err := change.Export(context.Background(), format)
 	t.endProgress()
 	invalid, _ := errors.AsType[*answer.Invalid](err)
 	switch {
@@ -190,18 +197,24 @@ func (t *terminal) exportChange(source *inputFlags, baseArgs, changes []string, 
 		return bad("use --format kafka-topics, strimzi or terraform to create them, or select one with --topic NAME to change it",
 			"export: the input has several topics, and --format %s changes only one", format)
 	case err != nil:
+		if invalid != nil && invalid.NeedsTopic && isCommand && len(changes) == 0 {
+			last := &invalid.Problems[len(invalid.Problems)-1]
+			last.Hint = strings.TrimPrefix(last.Hint+"; for several topics or the brokers, put the changes after --with", "; ")
+		}
 		return t.refuse(err, string(format))
 	case o.Text != "" || o.Incomplete:
 	case !unchanged:
 		o.Warnings = append(o.Warnings, "The export is empty, so nothing changes.")
 	case createsTopics(after, in.Topic, files) && len(changes) == 0:
 		o.Warnings = append(o.Warnings, "No setting differs from the files. To create the topic, use --format kafka-topics.")
+	case len(changes) > 0:
+		o.Warnings = append(o.Warnings, "No topic or broker setting differs from the baseline.")
 	case fromDefaults || len(changes)+len(in.Files) == 0:
 		o.Warnings = append(o.Warnings, "No topic or broker setting differs from Kafka's defaults.")
 	default:
 		o.Warnings = append(o.Warnings, "No topic or broker setting differs from the baseline. Add key=value changes, or use --from-defaults.")
 	}
-	return t.writeExport(o)
+	return t.writeScript(o, line)
 }
 
 // onlyTopicOf returns the topic that all settings name, or "".

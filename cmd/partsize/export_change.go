@@ -19,12 +19,13 @@ type configExport struct {
 	brokers      []inventory.Setting // the broker configs in the files
 	files        declaration.Files
 	fromDefaults bool
+	declared     map[string]bool // the topics that the files may declare
 }
 
 // write returns the change in a format.
 func (e *configExport) write(format export.Format) export.Output {
 	var d *declaration.Declaration
-	if e.Read != nil && (e.Read.Name == e.Name || e.Read.Name == "") {
+	if e.Read != nil && e.declared[e.Read.Name] && (e.Read.Name == e.Name || e.Read.Name == "") {
 		d = declaration.Find(e.files, e.Read.Name)
 	}
 	var o export.Output

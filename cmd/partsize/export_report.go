@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"flag"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -15,7 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// This file exports the answer to a question: a report, or the suggested moves of a cluster.
+// This file exports the answer to a question as a report.
 
 // changedTopic is [terminal.changed] for an export. Without topics to select from, --topic names the topic.
 func (t *terminal) changedTopic(source *inputFlags, in *answer.Input, changes []string) (before, after *answer.Scenario) {
@@ -98,40 +97,29 @@ func asInFiles(in answer.Input) *answer.Scenario {
 	return answer.Load(in)
 }
 
-// exportMoves writes a reassignment to standard output, and its steps to standard error.
-func (t *terminal) exportMoves(s *answer.Scenario) error {
-	moves, err := answer.ExportMoves(context.Background(), s, nil)
-	t.endProgress()
-	if err != nil {
-		return t.refuse(err, "text")
-	}
-	err = t.writeExport(moves.Output)
-	steps := moves.Instructions()
-	if steps != "" && len(moves.Warnings) > 0 {
-		steps = "\n" + steps
-	}
-	fmt.Fprint(t.err, steps)
-	return err
-}
-
-func (t *terminal) exportCluster(source *inputFlags, args []string, hasChanges bool, format string) error {
+// misplacedFlags returns an error for each flag that a format for all topics does not take. further are flags that it takes too.
+func misplacedFlags(source *inputFlags, format string, further ...string) error {
 	var misplaced []error
-	if hasChanges {
-		misplaced = append(misplaced, bad("specify the settings without --with", "--with does not apply to --format %s", format))
-	}
 	source.flags.Visit(func(f *flag.Flag) {
-		if !slices.Contains([]string{"format", "config", "horizon", "series", "series-scope", "service"}, f.Name) {
+		if !slices.Contains(append(further, "format", "config", "horizon", "series", "series-scope", "service"), f.Name) {
 			misplaced = append(misplaced, bad("remove the flag", "--%s does not apply to --format %s", f.Name, format))
 		}
 	})
-	if misplaced != nil {
-		return errors.Join(misplaced...)
+	return errors.Join(misplaced...)
+}
+
+// exportCluster writes the report of a cluster.
+func (t *terminal) exportCluster(source *inputFlags, args []string, hasChanges bool) error {
+	const format = "cluster-md"
+	err := misplacedFlags(source, format)
+	if hasChanges {
+		err = errors.Join(bad("specify the settings without --with", "--with does not apply to --format %s", format), err)
+	}
+	if err != nil {
+		return err
 	}
 	in := t.input(source, args)
 	s := answer.Load(in)
-	if format == "reassignment" {
-		return t.exportMoves(s)
-	}
 	a, err := t.ask(s, answer.Cluster{}, "text")
 	if err != nil {
 		return err

@@ -37,15 +37,29 @@ func ReassignmentFile(plan []Assignment) string {
 //
 //text:no
 func ExportCreateOn(topic string, brokers [][]int32, configs []calc.Pair) string {
+	return create("--topic "+quote.Shell(topic)+" "+assignmentFlag(brokers), configs)
+}
+
+// ExportPartitionsOn is [ExportPartitions] with the brokers of all partitions. The tool ignores those of the existing ones.
+func ExportPartitionsOn(topic string, brokers [][]int32) string {
+	return strings.TrimSuffix(ExportPartitions(topic, int64(len(brokers))), "\n") + nextLine + assignmentFlag(brokers) + "\n"
+}
+
+//text:no
+func assignmentFlag(brokers [][]int32) string {
 	partitions := make([]string, len(brokers))
 	for n, ids := range brokers {
-		texts := make([]string, len(ids))
-		for i, id := range ids {
-			texts[i] = strconv.Itoa(int(id))
-		}
-		partitions[n] = strings.Join(texts, ":")
+		partitions[n] = joinIDs(ids, ":")
 	}
-	return create("--topic "+quote.Shell(topic)+" --replica-assignment "+strings.Join(partitions, ","), configs)
+	return "--replica-assignment " + strings.Join(partitions, ",")
+}
+
+func joinIDs(ids []int32, separator string) string {
+	texts := make([]string, len(ids))
+	for i, id := range ids {
+		texts[i] = strconv.Itoa(int(id))
+	}
+	return strings.Join(texts, separator)
 }
 
 // CheckCreation shows whether [ExportCreateOn] has had its effect.

@@ -1,4 +1,4 @@
-// Package rollout describes how to carry out a balanced placement or the suggested moves: what is missing, what is copied, and the steps.
+// Package rollout describes how to carry out a planned placement or the suggested moves: what is missing, what is copied, and the steps.
 package rollout
 
 import (
@@ -36,6 +36,10 @@ func Of(r *cluster.Result) *Guide {
 // Title says what is done.
 func (g *Guide) Title() string {
 	switch {
+	case g.Removed != nil:
+		return fmt.Sprintf("Move the replicas off %s", brokerList(g.Removed))
+	case g.RaisesFactor:
+		return "Raise the replication factor"
 	case len(g.Created) > 0:
 		return fmt.Sprintf("Create %s on %s", textfmt.Count(len(g.Created), "balanced topic", "balanced topics"), brokerCount(len(g.Brokers)))
 	case g.Copies > 0 && g.CrossesBrokers:
@@ -52,7 +56,7 @@ func (g *Guide) Title() string {
 
 // Summary says who receives how much, or is "".
 func (g *Guide) Summary() string {
-	if g.Copies == 0 {
+	if g.Copies == 0 || g.isStuck() || g.DrainsBesideDown {
 		return ""
 	}
 	sentence := textfmt.Plural(len(g.Receivers), "%s receives %s with %s.", "%s receive %s with %s.")
@@ -83,50 +87,6 @@ func (g *Guide) Cluster() string {
 	return fmt.Sprintf("The commands are for %s, %s and %s.", brokerCount(len(g.Brokers)), dirs, racks)
 }
 
-const wholeListing = "The files have the sizes of only some topics, so it is unknown how full the disks are. " +
-	"Add a scan, or the whole output of kafka-log-dirs.sh --describe and kafka-topics.sh --describe, for all topics."
-
-// Missing says what the input lacks, or is "".
-func (g *Guide) Missing() string {
-	switch g.Proof {
-	case cluster.BrokersUnnamed:
-		return "A balanced placement needs your real broker IDs, racks and absolute paths. " +
-			"Add a scan of the cluster, or a cluster description that names them."
-	case cluster.BrokersDiffer:
-		return "The plan has other brokers, log directories or racks than the files show. " +
-			"Add the new ones to the cluster and scan it again, or remove brokers, log.dirs and racks from the settings. " +
-			"Never remove a broker or a log directory before its replicas have moved."
-	case cluster.CordonUnnamed:
-		return "A broker config cordons all log directories, but does not name its broker. Add its node.id to that file, or add a scan."
-	case cluster.ReplicasUnlisted:
-		if g.Partial {
-			return wholeListing
-		}
-		return "Moves need the whole replica list and the size of each partition. " +
-			"Add a scan, or the output of both kafka-topics.sh --describe and kafka-log-dirs.sh --describe, for all topics."
-	case cluster.CountsDiffer:
-		return fmt.Sprintf("The plan changes the partitions or the replication factor of %s. "+
-			"Make that change first, with placement=kafka, and scan again.", cluster.TopicList(g.Recounted))
-	case cluster.TooFewBrokers:
-		return "Too few brokers can receive the replicas of the new topics. Repair or add brokers, and scan again."
-	}
-	switch {
-	case g.Partial:
-		return wholeListing
-	case !g.LacksRacks:
-		return ""
-	case g.Moves != nil:
-		return "These moves stay within each broker, because the files do not show each broker's rack. " +
-			"To balance the brokers too, add a scan, or set racks=1 if they have no racks."
-	}
-	return "Assigning replicas to brokers needs each broker's rack. Add a scan, or set racks=1 if the brokers have no racks."
-}
-
-// Incomplete reports whether input is missing, or a partition is left out that may have to move.
-func (g *Guide) Incomplete() bool {
-	return len(g.LeftOut) > 0 || g.Proof != cluster.Proven || g.LacksRacks || g.Partial
-}
-
 // Outage is the first thing to know while some brokers are down. It is "" if there are none.
 func Outage(down []int32) string {
 	if down == nil {
@@ -140,9 +100,9 @@ var obstacles = [permit.None]string{
 	permit.Unlisted:    "Left out, because the files do not show every replica: %s. Add a new scan of the whole cluster.",
 	permit.Offline:     "Left out, because no running replica is in sync: %s. Keep the disks of the stopped brokers, which have the records.",
 	permit.Reassigning: "Left out, because a reassignment is in progress: %s. Export again when it has ended.",
-	permit.NoBroker:    "Left out, because no other broker can replace the lost replica: %s. Add a broker.",
-	permit.LosesRack:   "Left out, because more replicas would share a rack: %s.",
-	permit.Closed:      "Left out, because the destination accepts no replica: %s.",
+	permit.NoBroker:    "Left out, because no other broker can take the replica: %s. Add a broker.",
+	permit.LosesRack:   "Left out, because more replicas would share a rack: %s. Keep a broker in each rack, or choose other brokers with kafka-reassign-partitions.sh --generate.",
+	permit.Closed:      "Left out, because the destination accepts no replica: %s. Lift a cordon, or repair or add a broker.",
 	permit.LongName:    "Left out, because Kafka cannot move a partition with so long a name between log directories: %s.",
 	permit.Unseen:      "Left out, because the files do not show how full the destination is: %s.",
 	permit.NoRoom:      "Left out, because the copy would fill a disk: %s. Free some space, or add disks or brokers.",
@@ -181,6 +141,8 @@ func (g *Guide) rackWarning() string {
 	switch {
 	case g.ClosedRack:
 		remedy = "In a missing rack, every broker is cordoned or cannot receive replicas. Lift a cordon, or repair or add a broker there, and scan again."
+	case !g.Balances && g.Down == nil:
+		remedy = "To restore the spread too, add placement=balanced."
 	case g.Down != nil:
 		remedy = "Balance the cluster after the repair to restore the spread."
 	}
@@ -189,10 +151,13 @@ func (g *Guide) rackWarning() string {
 
 // Warnings returns what to know before the first step, after the [Outage].
 func (g *Guide) Warnings() (all []string) {
-	if g.Proof != cluster.Proven || g.Partial {
+	if g.isRefused() {
 		return nil
 	}
-	if g.Down != nil && g.Copies > 0 {
+	if warning := g.notEmptied(); warning != "" {
+		all = append(all, warning)
+	}
+	if g.Balances && g.Down != nil && g.Copies > 0 {
 		all = append(all, "Only the lost replicas move. Balance the others after the repair.")
 	}
 	if warning := g.rackWarning(); warning != "" {
@@ -237,7 +202,7 @@ type Figure struct{ Label, Value, Note string }
 
 // Figures returns how much is copied, and how full the fullest disk is now, meanwhile and afterwards. It is nil without copies.
 func (g *Guide) Figures() []Figure {
-	if g.Copies == 0 || g.Now.Used == 0 {
+	if g.Copies == 0 || g.Now.Used == 0 || g.isRefused() {
 		return nil
 	}
 	level := func(label string, l cluster.Level) Figure {
@@ -256,10 +221,15 @@ func (g *Guide) Figures() []Figure {
 	} else if g.Precautions.Detours {
 		during.Note = "Plus any growth, and new replicas on their way to another log directory"
 	}
-	return []Figure{
-		{"To copy", g.units.Size(g.Copied), fmt.Sprintf("%s of %s", textfmt.Number(g.Copies), replicaCount(g.Replicas))},
-		level("Fullest disk now", g.Now), during, after,
+	now := level("Fullest disk now", g.Now)
+	if g.Freed > 0 {
+		now.Label = "Fullest disk after the deletion"
 	}
+	copies := fmt.Sprintf("%s of %s", textfmt.Number(g.Copies), replicaCount(g.Replicas))
+	if g.RaisesFactor {
+		copies = replicaCount(g.Copies)
+	}
+	return []Figure{{"To copy", g.units.Size(g.Copied), copies}, now, during, after}
 }
 
 // Level returns the usage of a disk as a share, or in bytes if its size is unknown.
@@ -270,11 +240,50 @@ func (g *Guide) Level(l cluster.Level) string {
 	return format.Share(l.Used, l.Size)
 }
 
-// Steps returns the steps of the reassignment, or nil if there is none to export. The first has its file.
-func (g *Guide) Steps() []advice.Step {
-	if g.Proof != cluster.Proven || g.Partial || g.Moves == nil {
+// Configs is the part of a change that is no move.
+type Configs struct {
+	Script  string // the commands that come before the moves
+	Deletes bool   // they free space
+	Later   string // the commands that need the new replicas
+}
+
+// Steps returns the steps of a change in their safe order, or nil if there are none. With moves, the first has their file.
+func (g *Guide) Steps(c Configs) (steps []advice.Step) {
+	if g.HasFile() {
+		steps = append(steps, g.saveStep())
+	} else if !g.isEmptied() {
 		return nil
 	}
+	if c.Script != "" {
+		steps = append(steps, advice.RunScript(c.Script))
+	}
+	if g.Freed > 0 && g.Copies > 0 {
+		steps = append(steps, advice.AwaitDeletion(g.Level(g.Now)))
+	} else if c.Deletes && g.Copies > 0 {
+		steps = append(steps, advice.AwaitDeletion(""))
+	}
+	if g.HasFile() {
+		steps = append(steps, g.moves().Steps()...)
+	}
+	if c.Later != "" && !g.Incomplete() {
+		steps = append(steps, advice.RaiseMinInSync(c.Later))
+	}
+	if g.isEmptied() {
+		steps = append(steps, advice.CheckEmptied(brokerNames(g.Removed), g.Removed, g.Down != nil))
+	}
+	return steps
+}
+
+// Removal names the brokers that the change removes, and how to choose others. It is "" without any.
+func (g *Guide) Removal() string {
+	if g.Removed == nil {
+		return ""
+	}
+	return fmt.Sprintf("The change removes %s. Brokers that are down are removed first, and then those with the highest IDs. "+
+		"To choose others, use kafka-reassign-partitions.sh --generate with --broker-list.", brokerNames(g.Removed))
+}
+
+func (g *Guide) saveStep() advice.Step {
 	plan := make([]advice.Assignment, len(g.Moves))
 	for i, m := range g.Moves {
 		plan[i] = advice.Assignment{Topic: m.Topic, Partition: m.Number, Replicas: m.Brokers}
@@ -284,9 +293,9 @@ func (g *Guide) Steps() []advice.Step {
 	}
 	save := saveStep(plan)
 	if len(g.Created) > 0 {
-		save.Note = "Run them before any producer starts. If one of the new topics existed before, scan the cluster and export again."
+		save.Note = "Run them before any producer starts on the new topics. If one of those existed before, scan the cluster and export again."
 	}
-	return append([]advice.Step{save}, g.moves().Steps()...)
+	return save
 }
 
 func saveStep(plan []advice.Assignment) advice.Step {
@@ -298,6 +307,9 @@ func saveStep(plan []advice.Assignment) advice.Step {
 
 func (g *Guide) moves() advice.Moves {
 	m := advice.Moves{Precautions: g.Precautions, Others: advice.NoneRunning, Version: g.version, Reorders: g.Reorders}
+	if g.RaisesFactor {
+		m.Version = 0
+	}
 	if g.LeftOut[permit.Reassigning] != nil {
 		m.Others = advice.Running
 	}
@@ -310,10 +322,16 @@ func (g *Guide) levels() string {
 		return ""
 	}
 	copied := fmt.Sprintf("The move copies %s in %s of %s.", g.units.Size(g.Copied), textfmt.Number(g.Copies), replicaCount(g.Replicas))
-	levels := fmt.Sprintf("The fullest disk is at %s now, at most %s plus any growth during the move, and %s afterwards.",
-		g.Level(g.Now), g.Level(g.During), g.Level(g.After))
+	if g.RaisesFactor {
+		copied = fmt.Sprintf("The move raises the replication factor, and copies %s in %s.", g.units.Size(g.Copied), replicaCount(g.Copies))
+	}
+	now := fmt.Sprintf("%s now", g.Level(g.Now))
+	if g.Freed > 0 {
+		now = fmt.Sprintf("%s after the deletion", g.Level(g.Now))
+	}
+	levels := fmt.Sprintf("The fullest disk is at %s, at most %s plus any growth during the move, and %s afterwards.", now, g.Level(g.During), g.Level(g.After))
 	if g.Precautions.Throttle > 0 {
-		levels = fmt.Sprintf("The fullest disk is at %s now, and at %s afterwards.", g.Level(g.Now), g.Level(g.After))
+		levels = fmt.Sprintf("The fullest disk is at %s, and at %s afterwards.", now, g.Level(g.After))
 	} else if g.Precautions.Detours {
 		levels = textfmt.Sentences(levels, "A disk can briefly hold more, because a new replica can start in another log directory of its broker.")
 	}
@@ -324,18 +342,21 @@ func (g *Guide) levels() string {
 	return textfmt.Sentences(copied, g.spread(), levels, fmt.Sprintf("The future peak is %s.", g.Level(g.Peak)), counted)
 }
 
-// Reassignment returns the export of the moves alone.
-func (g *Guide) Reassignment() Reassignment {
-	r := Reassignment{Steps: g.Steps(), Incomplete: g.Incomplete()}
+// Reassignment returns the export of the moves.
+func (g *Guide) Reassignment(c Configs) Reassignment {
+	r := Reassignment{Steps: g.Steps(c), Summary: textfmt.Sentences(g.Removal(), g.levels()), Incomplete: g.Incomplete()}
 	r.Warnings = append([]string{Outage(g.Down), g.Missing()}, g.Warnings()...)
-	if len(g.Created) > 0 && g.Missing() == "" {
+	if len(g.Created) > 0 && c.Script == "" && g.Missing() == "" {
 		r.Warnings = append(r.Warnings, "First create the new topics: export the same input with --format kafka-topics.")
 	}
-	if r.Steps != nil {
+	switch {
+	case g.HasFile():
 		r.File = r.Steps[0].Code
-		r.Summary = g.levels()
-	} else if !r.Incomplete && g.FewRacks == nil {
-		r.Summary = "No replica needs to move: no safe move makes the disks clearly more even."
+	case r.Incomplete:
+	case !g.Balances:
+		r.Summary = textfmt.Sentences(r.Summary, "No replica needs to move.")
+	case g.FewRacks == nil:
+		r.Summary = textfmt.Sentences(r.Summary, "No replica needs to move: no safe move makes the disks clearly more even.")
 	}
 	r.Warnings = slices.DeleteFunc(r.Warnings, func(text string) bool { return text == "" })
 	return r
@@ -359,6 +380,10 @@ func brokerList(ids []int32) string {
 	if len(ids) > most {
 		return brokerCount(len(ids))
 	}
+	return brokerNames(ids)
+}
+
+func brokerNames(ids []int32) string {
 	names := make([]string, len(ids))
 	for i, id := range ids {
 		names[i] = strconv.Itoa(int(id))

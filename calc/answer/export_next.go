@@ -1,0 +1,41 @@
+package answer
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// withExportStep names the export of a comparison among its next steps, unless the change fails or Kafka has nothing to do.
+func withExportStep(b *brief.Brief, j *job, q Question) *brief.Brief {
+	var today, changed *scenario.Scenario
+	switch q := q.(type) {
+	case Compare:
+		today, changed = j.in, q.With.in
+	case Cluster:
+		if j.in.IsCompared() {
+			today, changed = j.in.BeforeChange(), j.in
+		}
+	}
+	if today == nil || j.in.IsRetry || j.link != nil || b.Status == brief.Fails {
+		return b
+	}
+	needsCommand := func(p calc.Pair) bool {
+		key := scenario.KafkaKey(p.Key[strings.LastIndexByte(p.Key, ':')+1:])
+		return key != "replication.factor" && cluster.AltersTopic(calc.Pair{Key: key}) && effect.ScopeOf(key) != effect.Producer
+	}
+	step := brief.Step{Type: "export …", For: "the commands for this change"}
+	if changed.AddedTopics() == nil && !slices.ContainsFunc(changed.SettingsSince(today), needsCommand) {
+		if r := changed.ReassignmentFrom(today); !r.Planned || r.AddsDirs || r.DropsDirs || r.Lowered != nil {
+			return b
+		}
+		step = brief.Step{Type: "export … --format reassignment", For: "the moves for this change"}
+	}
+	b.Next = slices.Insert(slices.Clone(b.Next), max(len(b.Next)-1, 0), step) // --details stays last
+	return b
+}

@@ -1,0 +1,189 @@
+package answer
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/export"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file exports a comparison for all its topics. Those of the baseline exist, and its settings only describe them.
+
+// isWhole reports whether the commands for a change need more than one topic, or the simulated placement.
+func (c Change) isWhole(ctx context.Context) bool {
+	today := c.today()
+	if today == nil || c.FromDefaults || len(today.Files) != len(c.After.in.Files) { // an added file may be a new version of the topics
+		return false
+	}
+	if c.After.MovesReplicas() {
+		return true
+	}
+	if c.After.in.Selected != "" || !c.changesMoreThanMetadata() && c.ofMetadata(export.KafkaConfigs) != nil {
+		return false
+	}
+	_, err := c.After.edited(scenario.WithoutMetadataSettings).Topic(ctx)
+	invalid, _ := errors.AsType[*Invalid](err)
+	return invalid != nil && invalid.NeedsTopic || c.After.in.AddedTopics() != nil
+}
+
+// today returns the cluster before the change, or nil if only files or a link stand for it. A plan may have both sides.
+func (c Change) today() *scenario.Scenario {
+	if c.After.link != nil {
+		return nil
+	} else if before, _ := c.After.in.PlannedChange(); before != nil || c.Before == nil {
+		return before
+	}
+	return c.Before.in
+}
+
+// resolve returns the change as a comparison reads it. moves asks for the placement even if only the baseline selects it.
+func (c Change) resolve(ctx context.Context, moves bool) (*resolvedPlan, error) {
+	s := c.After.asToday()
+	r := &resolvedPlan{today: c.today(), change: &c}
+	if planned, _ := s.in.PlannedChange(); planned == nil {
+		r.today = r.today.AsToday()
+		r.describesToday = true
+		s.in = s.in.OnlyForSelected(r.today).ReachingSomeTopic(r.today)
+	}
+	if err := r.resolve(ctx, s, nil); err != nil {
+		return nil, err
+	}
+	if r.needs.Planned && (moves || r.needs.Needed || s.in.AddedTopics() != nil) {
+		return r, r.place(ctx, r.answer)
+	}
+	return r, nil
+}
+
+// exportWhole writes the commands for all topics of the change, or for the selected one.
+func (c Change) exportWhole(ctx context.Context) (Exported, error) {
+	if c.ofMetadata(export.KafkaConfigs) != nil {
+		if _, err := Ask(ctx, c.After, Metadata{}); err != nil {
+			return Exported{}, err
+		}
+	}
+	r, err := c.resolve(ctx, false)
+	if err != nil {
+		return Exported{}, err
+	}
+	e, err := r.export(ctx, KafkaTopics)
+	if name := c.After.in.Selected; name != "" {
+		c.nameOtherTopics(&e, name, export.KafkaConfigs)
+	}
+	return e, err
+}
+
+// comparedTopics is what the export of a comparison knows beyond its changed side.
+type comparedTopics struct {
+	before  map[string]scenario.StatedTopic
+	named   map[string]bool // the keys of the change, as topic:key
+	unnamed []string        // the topics that a setting without their name can delete records of
+	cutBy   calc.Pair       // such a setting
+}
+
+// readBaseline notes the topics of today. The error is an [*Invalid].
+func (p *planExport) readBaseline(ctx context.Context) error {
+	topics, warnings, err := (&Scenario{in: p.today}).forSelected().in.StatedTopics()
+	if err != nil {
+		return p.source.invalid(ctx, err, warnings)
+	}
+	c := comparedTopics{before: map[string]scenario.StatedTopic{}, named: map[string]bool{}}
+	for _, t := range topics {
+		if p.guide == nil || p.guide.Created[t.Name] == nil { // the running cluster shows that a topic of a table is still missing
+			c.before[t.Name] = t
+		}
+	}
+	for _, s := range p.source.in.SettingsSince(p.today) {
+		c.named[scenario.KafkaKey(s.Key)] = true
+	}
+	p.compared = c
+	return nil
+}
+
+// addCompared adds the difference between the two sides of a topic. own are its settings after the change.
+func (p *planExport) addCompared(was, t scenario.StatedTopic, own link.Pairs) {
+	had := was.With(scenario.Typed, scenario.Read, scenario.Solved)
+	changed := slices.DeleteFunc(own, func(s calc.Pair) bool { return slices.Contains(had, s) })
+	var shared link.Pairs
+	var ofBrokers []string
+	for _, s := range t.Shared {
+		if row, _, _ := calc.SettingOf(s.Key); !row.Own && p.compared.named[s.Key] && s.Key != effect.MetadataRetention && !slices.Contains(shared, s) {
+			shared = append(shared, s)
+			ofBrokers = append(ofBrokers, s.Key+"="+s.Value)
+		}
+	}
+	if ofBrokers != nil {
+		p.leaveToBrokers(ofBrokers)
+	} else if len(changed) == 0 {
+		return
+	}
+	before := slices.Concat(t.Today.Brokers, was.Shared, t.Today.Overrides, had)
+	change := &TopicChange{
+		Name: t.Name, Read: p.read[t.Name], Typed: slices.Concat(had, changed), today: t.Today,
+		Before: link.Input(before), After: link.Input(slices.Concat(before, changed)),
+	}
+	if !t.Today.Complete {
+		for _, s := range had {
+			if slices.Contains(countKeys, s.Key) || change.Read == nil { // a table may be out of date, so no undo relies on it
+				change.today.Add(s.Key, s.Value)
+			}
+		}
+	} else if t.Today.Overrides.Get("remote.storage.enable") == "" {
+		change.today.Add("remote.storage.enable", "false") // no default of the brokers turns it on
+	}
+	unnamed := slices.DeleteFunc(slices.Concat(shared, changed), func(s calc.Pair) bool { return p.compared.named[t.Name+":"+s.Key] })
+	if cut, deletes := change.deletesWith(before, unnamed); deletes {
+		p.compared.unnamed, p.compared.cutBy = append(p.compared.unnamed, t.Name), cut
+	}
+	if _, deletes := change.deletesWith(before, changed); deletes {
+		p.losing = append(p.losing, t.Name)
+	}
+	if t.Name == cluster.DefaultTopic && !t.Runs && change.Read == nil {
+		change.Name = ""
+	}
+	p.altered = append(p.altered, change.settings()...)
+	written := len(p.Text)
+	if p.alter(change); len(p.Text) > written {
+		p.existing = append(p.existing, t.Name)
+	}
+}
+
+// deletesWith returns a config with which some settings can delete records that the topic keeps today. What the running cluster
+// shows outranks the baseline's settings.
+func (t *TopicChange) deletesWith(baseline, settings link.Pairs) (config calc.Pair, deletes bool) {
+	before, after := effect.SetIn(t.Before), effect.SetIn(link.Input(slices.Concat(baseline, settings)))
+	maps.DeleteFunc(after, func(key, value string) bool { return before[key] == value })
+	maps.Copy(before, effect.SetIn(t.today.Input()))
+	for _, c := range effect.Of(before, after).Changes {
+		if c.Loss == effect.Retained {
+			return calc.Pair{Key: c.Key, Value: cmp.Or(settings.Get(c.Key), c.After)}, true
+		}
+	}
+	return config, false
+}
+
+// unnamedLoss returns an error if a setting for all topics can delete records of one of several.
+func (p *planExport) unnamedLoss() error {
+	c, topics := p.compared, len(p.created)
+	for name := range c.before {
+		if !cluster.IsCreatedByKafka(name) {
+			topics++
+		}
+	}
+	if c.unnamed == nil || topics < 2 || p.source.in.Selected != "" {
+		return nil
+	}
+	const mostNames = 20
+	return refusal(
+		fmt.Sprintf("a setting without a topic's name can delete records of %s", textfmt.And(textfmt.First(c.unnamed, mostNames))),
+		fmt.Sprintf("name each topic that you mean, such as %s:%s=%s", c.unnamed[0], c.cutBy.Key, c.cutBy.Value))
+}

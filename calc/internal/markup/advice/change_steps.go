@@ -1,0 +1,53 @@
+package advice
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+)
+
+// This file has the steps before and after the moves of a change. None of them stops or unregisters a broker.
+
+// RunScript is the step that changes and creates topics.
+func RunScript(script string) Step {
+	return Step{Text: "Run the commands that change the topics, unless you already have.", Code: script, File: "change.sh"}
+}
+
+// AwaitDeletion is the step between a deletion and the moves that rely on its space. level is that of the fullest disk by then, or "".
+func AwaitDeletion(level string) Step {
+	expected := ""
+	if level != "" {
+		expected = fmt.Sprintf("The fullest disk must be down to about %s.", level)
+	}
+	return Step{
+		Text: "Wait until the old records are deleted, and check that the space is free.",
+		Code: "kafka-log-dirs.sh" + exportedServer + " --describe", //text:no
+		Note: textfmt.Sentences("Repeat the command until the sizes have dropped, and confirm with df on the brokers.", expected,
+			"Otherwise Kafka copies those records too, and a disk can fill up."),
+	}
+}
+
+// RaiseMinInSync is the step that runs some commands of [Export] once the new replicas exist.
+func RaiseMinInSync(commands string) Step {
+	return Step{
+		Text: "Only when every move is completed, raise min.insync.replicas.",
+		Code: strings.TrimSpace(strings.ReplaceAll(commands, nextLine, " ")),
+		Note: "Until the new replicas are in sync, it would stop writes with acks=all.",
+	}
+}
+
+// CheckEmptied is the last step before some brokers are removed. A broker that is down cannot list its logs.
+func CheckEmptied(names string, ids []int32, areDown bool) Step {
+	step := Step{
+		Text: fmt.Sprintf("Check that no replica is left on %s.", names),
+		Code: "kafka-log-dirs.sh" + exportedServer + " --describe --broker-list " + joinIDs(ids, ","), //text:no
+		Note: `Every log directory must be empty, and show "partitions":[] and "error":null. Check right before the removal, because new topics can still get replicas there.`,
+	}
+	if areDown {
+		step.Code = "kafka-topics.sh" + exportedServer + " --describe" //text:no
+		step.Note = `No partition may list a removed broker under "Replicas".`
+	}
+	step.Note = textfmt.Sentences(step.Note, "A broker may also be a controller (see process.roles). Removing it can then cost the quorum its majority.")
+	return step
+}

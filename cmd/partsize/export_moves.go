@@ -1,0 +1,98 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
+)
+
+// A change can need two exports: a script, and a file of moves. This file writes the second, and lets each name the other.
+
+// exportLine is the arguments of an export without its format.
+type exportLine []string
+
+func exportLineOf(args []string) (line exportLine) {
+	for i := 0; i < len(args); i++ {
+		name, _, hasValue := strings.Cut(args[i], "=")
+		if !slices.Contains([]string{"--format", "-format", "--site", "-site"}, name) {
+			line = append(line, args[i])
+		} else if !hasValue {
+			i++
+		}
+	}
+	return line
+}
+
+var plainArgument = regexp.MustCompile(`^[\w./-][\w.,:/=+%@-]*$`)
+
+// command returns the export as a shell command.
+func (l exportLine) command() string {
+	command := "partsize export"
+	for _, arg := range l {
+		if !plainArgument.MatchString(arg) {
+			arg = "'" + strings.ReplaceAll(calc.Printable(arg), "'", `'\''`) + "'"
+		}
+		command += " " + arg
+	}
+	return command
+}
+
+// writeScript writes the export of some topics, and then the command for the moves that must follow.
+func (t *terminal) writeScript(e answer.Exported, line exportLine) error {
+	err := t.writeExport(e.Flat())
+	title := "Next, export the moves and their steps:"
+	switch m := e.Moves; {
+	case m == nil:
+		return err
+	case m.NeedsRacks && !slices.ContainsFunc(line, func(arg string) bool { return strings.HasPrefix(arg, "racks=") }):
+		title, line = "If the brokers have no racks, export the moves and their steps:", append(exportLine{"racks=1"}, line...)
+	case m.Steps == nil:
+		return err
+	}
+	fmt.Fprintf(t.err, "\n%s\n  %s --format reassignment > moves.json\n", title, line.command())
+	return err
+}
+
+// exportMoves writes a reassignment to standard output, and its steps to standard error.
+func (t *terminal) exportMoves(source *inputFlags, baseArgs, changes []string, line exportLine) error {
+	var further []string
+	if settings, _ := splitArguments(baseArgs); len(settings)+len(changes) > 0 { // it says which topic they are for
+		further = []string{"topic"}
+	}
+	if err := misplacedFlags(source, "reassignment", further...); err != nil {
+		return err
+	}
+	in := t.input(source, baseArgs)
+	var change answer.Change
+	change.Restated, _ = splitArguments(changes)
+	if len(changes) > 0 {
+		change.Before, change.After = t.changedTopic(source, &in, changes)
+	} else {
+		change.After = answer.Load(in)
+	}
+	moves, err := change.Moves(context.Background())
+	t.endProgress()
+	if err != nil {
+		return t.refuse(err, "text")
+	}
+	for i, step := range moves.Steps {
+		if step.Code == moves.Script {
+			moves.Steps[i] = answer.PlacementStep{Text: step.Text, Code: line.command(), Note: "This export prints them. Read its warnings first."}
+		}
+	}
+	err = t.writeExport(moves.Output)
+	steps := moves.Instructions()
+	if moves.Steps == nil && moves.Script != "" {
+		steps += fmt.Sprintf("For the commands that change the topics, run:\n  %s\n", line.command())
+	}
+	if steps != "" && len(moves.Warnings) > 0 {
+		steps = "\n" + steps
+	}
+	fmt.Fprint(t.err, steps)
+	return err
+}
