@@ -44,6 +44,7 @@ func (j *job) exportPlan() view.Export {
 	topics, err := answer.ExportTopics(ctx, scenario, p.Answer, export.Format(j.Item))
 	v := j.shownExport(topics, err)
 	v.Needs = j.fieldsOf(topics.Needs)
+	v.NeedsMoves = topics.Moves != nil
 	return v
 }
 

@@ -10,7 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// This file has the steps that carry out a balanced placement.
+// This file has the steps that carry out a balanced placement, or a change that moves replicas.
 
 func init() { handle(view.BalancingPanel, (*job).balancing) }
 
@@ -34,14 +34,16 @@ func (j *job) balancing() (v view.Balancing) {
 	return v
 }
 
-// addMoves says what must move in a running cluster before a balanced answer holds.
+// addMoves says what must move in a running cluster before its answer holds.
 func (j *job) addMoves(v *view.Plan, p *planned) {
 	v.Actions = append(v.Actions, view.Action{Label: "Export the moves…", Act: view.ActExport, Value: view.ExportMoves})
 	v.Placement = view.Plain("This holds only after you have moved the replicas.")
 	if p.target != "" {
 		return
 	}
-	leadWithDrop(v, p)
+	if view.IsBalanced(*j.Plan) {
+		leadWithDrop(v, p)
+	}
 	if j.defersFixes() {
 		return
 	}

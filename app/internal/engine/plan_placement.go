@@ -45,7 +45,7 @@ func (j *job) addPlacements(v *view.Plan, p *planned) {
 	}
 	v.LeadsBalanced = p.leadsBalanced
 	switch {
-	case isRunning && isBalanced:
+	case isRunning && (isBalanced || p.scenario.MovesReplicas()):
 		j.addMoves(v, p)
 	case isRunning && slices.ContainsFunc(p.plan.Cases[0].Disks, func(d answer.PlanDisk) bool { return d.New }):
 		v.Placement = view.Plain("Kafka moves no replica to a new disk or broker.")

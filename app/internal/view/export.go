@@ -11,7 +11,7 @@ var (
 	ConfigPanel = Panel[Export]{Name: "export-config"} // Item is a format of package export, or ExportMoves
 )
 
-// BalancingPanel is the steps that carry out the balanced placement of a plan. If Index is not 0, the plan is for a new cluster,
+// BalancingPanel is the steps that carry out the placement of a plan. If Index is not 0, the plan is for a new cluster,
 // and its request has that many files of the running cluster, which show the real brokers.
 var BalancingPanel = Panel[Balancing]{Name: "plan-balancing"}
 
@@ -44,6 +44,7 @@ type Export struct {
 	Text       string
 	Warnings   []string
 	Incomplete bool // applying Text would not lead to the simulated result
+	NeedsMoves bool // Text is one of the steps of [BalancingPanel]
 	Undo       []Undo
 	Steps      []BalancingStep // that run the suggested moves
 	Needs      Pairs           // the partition counts that a plan lacks, as fields with suggested values

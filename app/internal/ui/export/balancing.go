@@ -14,7 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// This file is the dialog for a plan with balanced replicas: the steps that create its topics, or that move them.
+// This file is the dialog for a plan that places replicas: the steps that create its topics, or that move them.
 
 const (
 	actCopyStep = "export-step-copy" // Value is the index of the step
@@ -31,14 +31,21 @@ type balancing struct {
 	skipped  bool // the user wants the commands that leave the placement to Kafka
 }
 
-// balances reports whether the dialog's format carries out a balanced placement.
+// balances reports whether the dialog's format carries out the placement of a plan.
 func (m *Menu) balances(p *ui.Page) bool {
 	creates := m.format == view.ExportCommand && !view.HasToday(p.Plan)
-	return p.ShowsPlan() && (creates || m.format == view.ExportMoves) && p.ShowsBalanced() && !m.balancing.skipped
+	return p.ShowsPlan() && (creates || m.format == view.ExportMoves) && placesReplicas(p) && !m.balancing.skipped
+}
+
+// placesReplicas reports whether the answer on screen holds only after some moves, or with assigned brokers.
+func placesReplicas(p *ui.Page) bool {
+	shown := cmp.Or(store.Shown(p.Store, view.PlanPanel).Data, &view.Plan{})
+	exportsMoves := func(a view.Action) bool { return a.Act == view.ActExport && a.Value == view.ExportMoves }
+	return p.ShowsBalanced() || slices.ContainsFunc(shown.Actions, exportsMoves)
 }
 
 func (m *Menu) balancingDialog(p *ui.Page) (title string, content any) {
-	const anyTitle = "Balance the replicas"
+	anyTitle := cmp.Or(ui.If(p.ShowsBalanced(), "Balance the replicas"), "Move the replicas")
 	b := &m.balancing
 	result := store.Use(p.Store, view.BalancingPanel, p.BalancingRequest())
 	b.shown = nil

@@ -46,6 +46,7 @@ var (
 		{Value: view.ExportStrimzi, Label: "Strimzi"}, {Value: view.ExportTerraform, Label: "Terraform"},
 	}
 	moveFormats = []view.Choice{{Value: view.ExportMoves, Label: "Suggested moves"}}
+	stepFormats = []view.Choice{{Value: view.ExportMoves, Label: "All steps"}}
 )
 
 const invalidInput = "Correct the input first. The result on screen is not for the current input."
@@ -207,7 +208,9 @@ func (c *content) addPlan(p *ui.Page) {
 	if p.ShowsFiles() {
 		c.findings = append(slices.Clip(c.findings), view.Noticef(view.Info, "The result is for pasted files, which a link cannot hold."))
 	}
-	if p.ViewName() == link.ClusterView || p.ShowsFiles() && p.ShowsBalanced() {
+	if p.ShowsFiles() && placesReplicas(p) {
+		c.formats = slices.Concat(stepFormats, c.formats)
+	} else if p.ViewName() == link.ClusterView {
 		c.formats = slices.Concat(c.formats, moveFormats)
 	}
 }

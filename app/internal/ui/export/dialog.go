@@ -62,12 +62,14 @@ func (m *Menu) dialog(p *ui.Page) []any {
 		text, notices = "", []ui.Node{ui.Notice(view.Noticef(view.Error, "%s", c.blocked))}
 	} else if len(out.Needs) > 0 {
 		notices = []ui.Node{ui.Notice(view.Noticef(view.Warning, "%s", out.Warnings[0]).With(countActions(out.Needs, result.Stale)...))}
-	} else if text == "" && !result.Stale {
+	} else if text == "" && !result.Stale && !out.Incomplete {
 		notices = append(notices, ui.Notice(view.Noticef(view.Info, "%s", empty)))
 	}
+	allSteps := view.Action{Label: "Show all steps, with the moves", Act: actFormat, Value: view.ExportMoves}
 	disabled := ui.If(m.text == "", "true")
 	return []any{
 		ui.El("p.small", intro),
+		ui.When(out.NeedsMoves && p.IsValid(), ui.El("p", ui.Button("#export-steps", allSteps, "data-focus-after", dialogID))),
 		ui.When(!isMoves, ui.Switch("#export-formats", "Format", actFormat, "", slices.DeleteFunc(formatChoices(p, c), func(f view.Choice) bool { return f.Value == view.ExportMoves }), m.format)),
 		ui.When(!isMoves && m.format != view.ExportProperties && !p.ShowsPlan(), topicField(p)),
 		ui.El("textarea.text.mono", ui.Attrs{
