@@ -145,8 +145,7 @@ func (c *Cluster) Draft() brief.Draft {
 	c.addOdds(&own)
 	c.addEndless(&d, &own, &fixes)
 	c.addRelief(&d)
-	isExportable := c.Baseline == nil || !isResized(c.Baseline.Cluster, c.Cluster)
-	if c.Cluster.Balanced && isExportable && !c.Fails() && !isLevel && cluster.NamesBrokers(c.input.Description) {
+	if c.Cluster.Balanced && c.Baseline == nil && !c.Fails() && !isLevel && cluster.NamesBrokers(c.input.Description) {
 		own.Next = append(own.Next, c.exportStep())
 	}
 	if held == nil && keyless == nil { // unique keys are only a bound, which is worth neither a purchase nor a deletion
