@@ -242,5 +242,5 @@ func (a *Answer) decide(j *job, q Question) *brief.Brief {
 	a.addIgnoredKeys(&d, s.in, q)
 	a.weighRunningGaps(&d, j, q)
 	addMetadataRisk(&d, j, q)
-	return withExportStep(d.Brief(), j, q)
+	return a.withExportStep(d.Brief(), j, q)
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // withExportStep names the export of a comparison among its next steps, unless the change fails or Kafka has nothing to do.
-func withExportStep(b *brief.Brief, j *job, q Question) *brief.Brief {
+func (a *Answer) withExportStep(b *brief.Brief, j *job, q Question) *brief.Brief {
 	var today, changed *scenario.Scenario
 	switch q := q.(type) {
 	case Compare:
@@ -31,6 +31,9 @@ func withExportStep(b *brief.Brief, j *job, q Question) *brief.Brief {
 	}
 	step := brief.Step{Type: "export …", For: "the commands for this change"}
 	if changed.AddedTopics() == nil && !slices.ContainsFunc(changed.SettingsSince(today), needsCommand) {
+		if result, ok := a.Detail.(*cluster.Result); ok && cluster.IsLevel(result) && cluster.RemovedBrokers(a.disks.Description()) == nil {
+			return b
+		}
 		if r := changed.ReassignmentFrom(today); !r.Planned || r.AddsDirs || r.DropsDirs || r.Lowered != nil {
 			return b
 		}

@@ -35,7 +35,7 @@ func (j *job) planDetail() (v view.PlanDetail) {
 	if p.plan != nil {
 		v.Load = loadOf(p.plan)
 	}
-	if r, isSimulated := p.Detail.(*fleet.Result); isSimulated {
+	if r, isSimulated := p.Detail.(*fleet.Result); isSimulated && len(r.Moves) > 0 && !p.scenario.MovesReplicas() {
 		v.Moves = len(r.Moves)
 	}
 	if p.service != nil && p.service.Instance.Service != nil {

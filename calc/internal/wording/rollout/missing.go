@@ -48,7 +48,7 @@ func (g *Guide) LacksInput() bool {
 
 // LacksOnlyRacks reports whether nothing but the racks is known to be in the way.
 func (g *Guide) LacksOnlyRacks() bool {
-	return g.LacksRacks && g.Proof == cluster.Proven && !g.Partial && !g.DrainsBesideDown && !g.isStuck()
+	return g.LacksRacks && g.Proof == cluster.Proven && !g.Partial && !g.isImpossible()
 }
 
 // Missing says why the moves cannot be exported in full, or is "".
@@ -125,9 +125,12 @@ func (g *Guide) isStuck() bool {
 	return g.Down == nil && slices.ContainsFunc(g.Stranded, func(p placement.Partition) bool { return !waits[p] })
 }
 
-// isRefused reports whether nothing of the planned placement may be exported. Its figures then mean nothing.
+// isImpossible reports whether the change cannot be made as simulated. The figures of its moves then mean nothing.
+func (g *Guide) isImpossible() bool { return g.DrainsBesideDown || g.Lowered != nil || g.isStuck() }
+
+// isRefused reports whether nothing of the planned placement may be exported.
 func (g *Guide) isRefused() bool {
-	return g.Proof != cluster.Proven || g.Partial || g.DrainsBesideDown || g.isStuck() || g.LacksRacks && g.Moves == nil
+	return g.Proof != cluster.Proven || g.Partial || g.isImpossible() || g.LacksRacks && g.Moves == nil
 }
 
 // HasFile reports whether there are moves that may be run.

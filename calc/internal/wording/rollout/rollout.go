@@ -56,7 +56,7 @@ func (g *Guide) Title() string {
 
 // Summary says who receives how much, or is "".
 func (g *Guide) Summary() string {
-	if g.Copies == 0 || g.isStuck() || g.DrainsBesideDown {
+	if g.Copies == 0 || g.isImpossible() {
 		return ""
 	}
 	sentence := textfmt.Plural(len(g.Receivers), "%s receives %s with %s.", "%s receive %s with %s.")
@@ -202,7 +202,7 @@ type Figure struct{ Label, Value, Note string }
 
 // Figures returns how much is copied, and how full the fullest disk is now, meanwhile and afterwards. It is nil without copies.
 func (g *Guide) Figures() []Figure {
-	if g.Copies == 0 || g.Now.Used == 0 || g.isRefused() {
+	if g.Copies == 0 || g.Now.Used == 0 || g.isImpossible() {
 		return nil
 	}
 	level := func(label string, l cluster.Level) Figure {
@@ -318,7 +318,7 @@ func (g *Guide) moves() advice.Moves {
 
 // levels is [Guide.Figures] in sentences.
 func (g *Guide) levels() string {
-	if g.Figures() == nil {
+	if g.Figures() == nil || !g.HasFile() {
 		return ""
 	}
 	copied := fmt.Sprintf("The move copies %s in %s of %s.", g.units.Size(g.Copied), textfmt.Number(g.Copies), replicaCount(g.Replicas))

@@ -1,0 +1,59 @@
+package engine_test
+
+import (
+	"os"
+	"regexp"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/link"
+)
+
+func TestAPlanHasTheStepsOfItsComparison(t *testing.T) {
+	t.Parallel()
+	data, err := os.ReadFile("../../../docs/examples/new-broker.json")
+	require.NoError(t, err)
+	files := []view.File{{Name: "snapshot.json", Data: data}}
+	today := answer.Load(answer.Input{Files: files})
+	for _, c := range []struct{ cluster, topic string }{
+		{topic: "retention.ms=1d"},
+		{topic: "replication.factor=3"},
+		{topic: "replication.factor=3&retention.ms=1d&min.insync.replicas=3"},
+		{cluster: "placement=balanced", topic: "retention.ms=1d"},
+		{cluster: "brokers=2", topic: "partitions=6"},
+	} {
+		p := openFiles(t, files)
+		p.planRunning()
+		settings := link.Decode(c.cluster)
+		p.SetFields("", settings...)
+		p.setInFirstRow(c.topic)
+		for _, s := range link.Decode(c.topic) {
+			settings = settings.With("orders:"+s.Key, s.Value)
+		}
+		moves, err := answer.Change{Before: today, After: today.With(nil, settings...)}.Moves(t.Context())
+		require.NoError(t, err)
+		hasSteps := len(settings) > 1 || settings.Get("orders:retention.ms") == ""
+		require.Equal(t, hasSteps, moves.Steps != nil, "%v: %v", c, moves.Warnings)
+
+		script := get(p, view.PlanExportPanel, func(r *view.Request) { r.Item = view.ExportCommand })
+		assert.Equal(t, hasSteps, script.NeedsMoves, c)
+		assert.Equal(t, hasSteps, slices.ContainsFunc(p.plan().Actions, func(a view.Action) bool { return a.Value == view.ExportMoves }), c)
+		if hasSteps {
+			assert.Equal(t, withoutComments(moves.Steps), withoutComments(get(p, view.BalancingPanel).Steps), c)
+		}
+	}
+}
+
+var commentLine = regexp.MustCompile(`(?m)^#.*\n`)
+
+func withoutComments(steps []view.BalancingStep) []view.BalancingStep {
+	for i := range steps {
+		steps[i].Code = commentLine.ReplaceAllString(steps[i].Code, "")
+	}
+	return steps
+}
