@@ -115,7 +115,7 @@ func TestTheExportedMovesGiveTheComparedDisks(t *testing.T) {
 				for i, old := range p.Logs {
 					if remains(old.Broker) && !balances {
 						assert.Contains(t, logs, old, "a replica moves without need")
-						assert.Equal(t, i == 0, logs[0] == old && remains(p.Replicas[0]), "the preferred leader stays")
+						assert.True(t, i > 0 || m.Replicas[0] == old.Broker, "the preferred leader stays")
 					}
 				}
 				p.Replicas, p.Logs = m.Replicas, logs

@@ -253,14 +253,18 @@ func (r *resolvedPlan) addPlacement(e *Exported, format export.Format) {
 	case r.assigns() && format != KafkaTopics:
 		needs = []string{cannotAssign}
 	case r.missing() != nil:
-		if r.assigns() {
+		if r.assigns() || r.extends && g.Removed != nil {
 			*e = Exported{} // plain commands would give Kafka's own placement
 		}
-		needs = r.missing()
+		if needs = r.missing(); e.Text != "" && !g.HasFile() {
+			needs = append(needs, r.simulated.fullDisk()...)
+		}
 	case g.Copies > 0 && g.Removed == nil && !g.RaisesFactor:
 		needs = []string{"The balanced placement also moves existing replicas. Export the reassignment for the same input too."}
+	case g.Moves == nil && g.Removed != nil:
+		needs = []string{g.Removal(), "No replica needs to move. Export the reassignment for the check before the removal."}
 	case g.Copies > 0 || g.Removed != nil:
-		needs = nonEmpty(g.Removal(), "The change needs a partition reassignment. Export that for the same input too.")
+		needs = nonEmpty(g.Removal(), "The change copies replicas to other brokers. Export the reassignment for the same input too.")
 	case g.Moves != nil:
 		needs = []string{"These commands cannot choose log directories. " +
 			"Export the reassignment for the same input too, and run it before any producer starts."}
@@ -269,7 +273,8 @@ func (r *resolvedPlan) addPlacement(e *Exported, format export.Format) {
 		e.Moves = new(r.movesAfter(*e))
 	}
 	e.Incomplete = e.Incomplete || needs != nil || g.Stranded != nil
-	e.Warnings = slices.Concat(nonEmpty(rollout.Outage(g.Down)), needs, e.Warnings, g.Warnings(), r.simulated.fullOtherwise())
+	e.Warnings = slices.Concat(nonEmpty(rollout.Outage(g.Down)), needs, e.Warnings, g.Warnings())
+	e.warn(r.simulated.fullOtherwise()...)
 }
 
 // unplanned says why a change that the simulation has not placed gets no moves, or is "" if it needs none.

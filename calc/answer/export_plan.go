@@ -385,6 +385,7 @@ func (p *planExport) write(t *TopicChange) {
 func (p *planExport) textOf(t *TopicChange) (o export.Output) {
 	isPlaced := p.guide != nil && p.needs.Planned && p.format == KafkaTopics
 	if isPlaced {
+		p.extends = p.extends || countIn(t.After, "partitions") > countIn(t.Before, "partitions")
 		copySetting(&t.Before, t.After, "replication.factor")
 	}
 	if p.change != nil && p.change.Write != nil {

@@ -30,6 +30,7 @@ type resolvedPlan struct {
 
 	// [resolvedPlan.writeTopics] sets these.
 	creates bool // a command creates a topic
+	extends bool // a command adds partitions
 	order   exportOrder
 
 	// These are set if the simulation places replicas.
@@ -44,7 +45,11 @@ func resolvePlan(ctx context.Context, s *Scenario, a *Answer, scan []inventory.S
 	if err := r.resolve(ctx, s, a); err != nil {
 		return nil, err
 	}
-	a = r.answer
+	if a = r.answer; a == nil {
+		if err := r.addCounts(ctx, r.source.forSelected()); err != nil {
+			return nil, err
+		}
+	}
 	if len(scan) > 0 {
 		r.source = &Scenario{in: r.source.in.OnCluster(filesOf(scan)), progress: s.progress}
 		r.today, a = nil, nil
@@ -55,7 +60,7 @@ func resolvePlan(ctx context.Context, s *Scenario, a *Answer, scan []inventory.S
 	return r, nil
 }
 
-// resolve adds all but the placement.
+// resolve adds the answer of the scenario's own question, if it has one.
 func (r *resolvedPlan) resolve(ctx context.Context, s *Scenario, a *Answer) (err error) {
 	s = &Scenario{s.in.WithoutInferredTopic(), s.link, s.progress}
 	if s.in.DiskUsed() != "" && s.in.BeforeChange() != nil {
@@ -70,11 +75,6 @@ func (r *resolvedPlan) resolve(ctx context.Context, s *Scenario, a *Answer) (err
 		a = s.forSelected().solveBrokers(ctx)
 	}
 	r.source, r.answer, r.answered = s, a, answeredSettings(a)
-	if a == nil {
-		if err := r.addCounts(ctx); err != nil {
-			return err
-		}
-	}
 	r.findNeeds()
 	return nil
 }
@@ -102,8 +102,8 @@ func (s *Scenario) solveBrokers(ctx context.Context) *Answer {
 }
 
 // addCounts validates the scenario as every question does, and notes the counts of its topics.
-func (r *resolvedPlan) addCounts(ctx context.Context) error {
-	c, err := r.source.forSelected().in.Cluster()
+func (r *resolvedPlan) addCounts(ctx context.Context, s *Scenario) error {
+	c, err := s.in.Cluster()
 	var counts map[string]cluster.Counts
 	if err == nil {
 		counts, err = cluster.ValidCounts(c.Description)
@@ -165,6 +165,11 @@ func (s *Scenario) fullDisk(ctx context.Context, today *scenario.Scenario) []str
 	if err != nil {
 		return nil // a change of one topic does not need a valid cluster
 	}
+	return a.fullDisk()
+}
+
+// fullDisk returns a warning if a disk of a [Cluster] answer fills up.
+func (a *Answer) fullDisk() []string {
 	if a.failsAtUpperEnd {
 		return []string{"After this change, a disk may fill up: it does at the upper end of the measured throughput."}
 	}

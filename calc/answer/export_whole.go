@@ -58,8 +58,19 @@ func (c Change) resolve(ctx context.Context, moves bool) (*resolvedPlan, error) 
 	if err := r.resolve(ctx, s, nil); err != nil {
 		return nil, err
 	}
-	if r.needs.Planned && (moves || r.needs.Needed || s.in.AddedTopics() != nil) {
-		return r, r.place(ctx, r.answer)
+	places := r.needs.Planned && (moves || r.needs.Needed || s.in.AddedTopics() != nil)
+	if places {
+		if err := r.place(ctx, r.answer); err != nil {
+			return nil, err
+		}
+	}
+	switch {
+	case r.answer != nil:
+	case places:
+		r.answered = answeredSettings(r.simulated)
+	default:
+		_, changed := compared(ctx, (&Scenario{in: r.today}).forSelected(), r.source.forSelected(), false)
+		return r, r.addCounts(ctx, changed)
 	}
 	return r, nil
 }

@@ -20,9 +20,6 @@ const wholeListing = "The files have the sizes of only some topics, so it is unk
 const (
 	NeedsScan = "The change needs a reassignment, but the input does not show where the replicas are. " +
 		`Run "partsize scan --bootstrap-server HOST:PORT --save snapshot.json", and use that file as today's cluster.`
-	OtherBrokers = "The plan has other brokers, log directories or racks than the files show. " +
-		"Add the new ones to the cluster and scan it again, or remove log.dirs and racks from the settings. " +
-		"Never remove a log directory before its replicas have moved."
 	FewerDirs = "Partsize does not export the moves that empty a log directory. Move its replicas with kafka-reassign-partitions.sh before you remove it."
 	StayEmpty = "Kafka moves no replica to a new broker or disk. Add it to the cluster, scan again, and export with placement=balanced."
 )
@@ -59,7 +56,7 @@ func (g *Guide) Missing() string {
 			"Add a scan, or new output of both kafka-topics.sh --describe and kafka-log-dirs.sh --describe, for all topics.", cluster.TopicList(topics)))
 	}
 	switch {
-	case !g.LacksRacks || g.Proof == cluster.BrokersUnnamed:
+	case !g.LacksRacks || g.Proof <= cluster.BrokersDiffer: // the scan that they need has the racks
 	case g.HasFile():
 		all = append(all, "These moves stay within each broker, because the files do not show each broker's rack. "+
 			"To balance the brokers too, add a scan, or set racks=1 if they have no racks.")
@@ -90,7 +87,9 @@ func (g *Guide) unproven() string {
 		return "Placing replicas needs your real broker IDs, racks and absolute paths. " +
 			"Add a scan of the cluster, or a cluster description that names them."
 	case g.Proof == cluster.BrokersDiffer:
-		return OtherBrokers
+		return "The plan has other brokers, log directories or racks than the files show. " +
+			"Add the new ones to the cluster and scan it again, or remove brokers, log.dirs and racks from the settings. " +
+			"Never remove a broker or a log directory before its replicas have moved."
 	case g.Proof == cluster.CordonUnnamed:
 		return "A broker config cordons all log directories, but does not name its broker. Add its node.id to that file, or add a scan."
 	case g.Proof == cluster.CountsDiffer && g.Recounted != nil:
