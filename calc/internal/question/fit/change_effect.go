@@ -58,8 +58,13 @@ func (t *Topic) changeFrom(before *Topic) Change {
 		return changedSide{t.answer.Scenario.Input(), slices.ContainsFunc(t.input.Assumed, cluster.IsCountAssumption), t.input.Measured, t.input.Age}
 	}
 	if t.change == nil {
-		sinceToday := effect.Of(effect.ConfigOf(t.input.CurrentInput()), effect.ConfigOf(t.input.Input))
-		t.change = new(changeOf(effect.OfRuns(before.answer, t.answer).Or(sinceToday), side(before), side(t), t.hasSafeMetadata))
+		e := effect.OfRuns(before.answer, t.answer)
+		// The running topic may keep more than the simulated baseline.
+		if sinceToday := effect.Of(effect.ConfigOf(t.input.CurrentInput()), effect.ConfigOf(t.input.Input)); sinceToday.Loss == effect.Retained {
+			sinceToday.OldLife, sinceToday.NewLife = e.OldLife, e.NewLife
+			e = sinceToday.Or(e)
+		}
+		t.change = new(changeOf(e, side(before), side(t), t.hasSafeMetadata))
 		if link.Pairs(before.Settings).Get(metadataTopicRetention) != link.Pairs(t.Settings).Get(metadataTopicRetention) {
 			t.change.SafeMetadata = t.hasSafeMetadata()
 		}

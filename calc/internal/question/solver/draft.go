@@ -465,7 +465,8 @@ func (s *solver) addLostBroker(d *brief.Draft, own *brief.Entry, r *Solution, a 
 			without := s.sizeUp(s.smallestDisk(a, s.evaluate(a).WithMargin(r.diskCases[0].Fullest)))
 			own.Next = append(own.Next, brief.Step{Type: "survive=none", For: fmt.Sprintf("%s, without that room", without)})
 		}
-	} else if s.survive != Normal { // another disk is fuller than those that receive the lost replicas
+	} else if s.survive != Normal && slices.ContainsFunc(a.workload.Topics, func(t cluster.WorkloadTopic) bool { return t.Replication < a.brokers }) {
+		// The lost replicas can move, but another disk is fuller than those that receive them.
 		own.Headline.Only = append(own.Headline.Only, brief.WithRoomFor(failures[s.survive]))
 	}
 	if s.survive != Normal || a.brokers < 2 {
