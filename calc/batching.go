@@ -153,6 +153,15 @@ func (b *batching) at(r Rate) batch {
 	return b.typical(b.average(r))
 }
 
+// atFraction is [batching.at] for a throughput above 0. A growing one changes daily, and reducing each fraction would take longer than the rest.
+func (b *batching) atFraction(amount int64, per Millis, inRecords bool) batch {
+	if b.averaged() {
+		return b.at(RateOf(Bytes(amount), per).Counting(inRecords))
+	}
+	n := b.evenRecordsAt(amount, per, inRecords)
+	return batch{n, b.size(n)}
+}
+
 // averaged reports whether the appended batch stands for an average of real batches. Random arrivals vary the number of records,
 // unless it is fixed. Transactions add markers between the batches.
 func (b *batching) averaged() bool { return b.poisson && b.fixed == 0 || b.transaction > 0 }
@@ -177,15 +186,24 @@ func (b *batching) filling(r Rate) Rate { return r.Scaled(max(b.sticky, 1), 1) }
 // evenRecords returns the records per batch for evenly spaced records: those that reach one producer within linger.ms
 // of the first, up to batch.size.
 func (b *batching) evenRecords(r Rate) int64 {
+	if r.Zero() {
+		return max(b.fixed, 1)
+	}
+	amount, per := r.Ratio()
+	return b.evenRecordsAt(amount, per, r.Records())
+}
+
+// evenRecordsAt is [batching.evenRecords] for a fraction that need not be reduced.
+func (b *batching) evenRecordsAt(amount int64, per Millis, inRecords bool) int64 {
 	if b.fixed > 0 {
 		return b.fixed
 	}
-	if b.linger == 0 || r.Zero() {
+	if b.linger == 0 {
 		return 1 // no second record arrives before the batch is sent
 	}
-	amount, per := b.filling(r).Ratio()
-	lingered := intmath.MulDiv(amount, int64(b.linger), int64(per)) // bytes or records that arrive while a batch waits
-	if r.Records() {
+	// These bytes or records arrive while a batch waits; see [batching.filling].
+	lingered := intmath.MulDiv(amount, intmath.Mul(int64(b.linger), max(b.sticky, 1)), int64(per))
+	if inRecords {
 		// At 1000 records/s and linger.ms=10, each of 2 producers adds 5 records to its first one.
 		return 1 + min(b.most-1, lingered/b.producers)
 	}

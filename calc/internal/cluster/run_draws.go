@@ -104,6 +104,9 @@ func RunWorst(d *Description, n int, progress func(done, all int) bool) (*Result
 		if last := chosen[len(chosen)-1]; !slices.Contains(seeds, last) {
 			seeds[len(seeds)-1] = last
 		}
+		if d.onlyFullest {
+			chosen = decidingSeeds(e, chosen)
+		}
 	}
 	if d.onlyFullest && chosen != nil {
 		seeds = slices.DeleteFunc(seeds, func(seed int64) bool { return !slices.Contains(chosen, seed) })
