@@ -1,11 +1,3 @@
-// Package scan answers four questions about a running cluster from a snapshot: what uses the disks, whether that is
-// normal, when they are full, and what frees space.
-//
-// It has no rules of retention or compaction of its own. For each partition, it writes today's log into package sim with
-// the observed sizes and timestamps (history.go), and lets the simulation continue at the lowest and at the highest
-// throughput (simulate.go). forecast.go adds the results up per log directory and volume.
-//
-// What the snapshot does not determine is unknown. A replica of unknown throughput leaves the forecast of its volume open.
 package scan
 
 import (

@@ -7,4 +7,21 @@
 // encoding/json. docs/methods.md describes the method.
 //
 // Network, CPU and memory are out of scope.
+//
+// # Files
+//
+// Start at [SolveScenario] in solve.go. request.go and result.go have the input and the output.
+//
+//   - Question: target.go decides what to solve for, and question.go validates it. chosen_topic.go narrows it to one topic.
+//   - Search: attempt.go simulates and places one candidate, and answer.go describes the one that was found. retention.go, throughput.go
+//     and size_limit*.go search for those values.
+//   - Placement: placements.go solves for Kafka's placement and the balanced one, and leading.go chooses the figure that leads.
+//   - A running cluster: from_today.go and stored_data.go account for today's data, and removal.go for fewer brokers. loss.go says
+//     whether a solution deletes records.
+//   - Services: service*.go turns an attempt into an order. reservation.go and reserved_limits.go size storage that is reserved.
+//   - Fixes: misfit.go says why nothing fits, and fixes.go tests each proposal. shorter_retention.go, more_partitions.go and
+//     alternatives.go find them.
+//   - Explanation: breakdown*.go and factors.go write the sum. cases.go and doubled.go add failures and more traffic, cost.go the price,
+//     and comparison.go the difference from the rule of thumb.
+//   - Output: summary.go has the headline, draft.go the first screen, and text.go the details.
 package solver
