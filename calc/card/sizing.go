@@ -60,13 +60,17 @@ func (b *builder) drawSolvedInstance(r *sizing.Result) {
 	var solved []calc.Pair
 	if r.SolvedFor == sizing.Disk && r.StorageBytes != nil {
 		solved = append(solved, calc.Pair{Key: r.StorageKey, Value: r.StorageBytes.ShortText()})
-		for _, needed := range r.Fixes { // the storage is for these settings
-			solved = append(solved, calc.Pair{Key: needed.Key, Value: needed.Value})
-		}
+	}
+	for _, needed := range r.Fixes { // the solution is for these settings
+		solved = append(solved, calc.Pair{Key: needed.Key, Value: needed.Value})
 	}
 	for _, t := range r.Topics {
+		prefix := "" // the only topic may have no name
+		if len(r.Topics) > 1 {
+			prefix = t.Name + ":"
+		}
 		for _, key := range slices.Sorted(maps.Keys(t.Config)) {
-			solved = append(solved, calc.Pair{Key: t.Name + ":" + key, Value: strconv.FormatInt(t.Config[key], 10)})
+			solved = append(solved, calc.Pair{Key: prefix + key, Value: strconv.FormatInt(t.Config[key], 10)})
 		}
 	}
 	if solved == nil {

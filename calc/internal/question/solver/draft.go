@@ -170,7 +170,9 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 
 	// The next step sets the solved configs. They must be those of one topic, which it names beside others. An unlimited retention means that
 	// the user's size limits fit as they are, which leaves nothing to set.
-	solved := slices.IndexFunc(r.Topics, func(t TopicResult) bool { return t.Config != nil })
+	solved := slices.IndexFunc(r.Topics, func(t TopicResult) bool {
+		return t.Config != nil && (a.neededLimits == nil || len(r.Topics) == 1 || t.Name == s.question.Topic) // others may need a limit too
+	})
 	ofOneTopic := solved >= 0 && (len(r.Topics) == 1 || s.question.Topic != "")
 	isGuessed := s.scenario.IsCompared() && s.mayLose(a) // it rests on an assumed retention
 	isOfUsage := ofOneTopic && s.scenario.IsDiskUsage(r.Topics[solved].Name)
@@ -402,10 +404,12 @@ func (s *solver) words(a *attempt, topics []calc.Input) string {
 // withoutDefaultTotal leaves an assumed retention.ms out of the solved configs of a tiered topic, whose real one may be longer. It
 // stays if the local retention needs more than the default, which replaces reports.
 func (s *solver) withoutDefaultTotal(solved map[string]int64) (config map[string]int64, replaces bool) {
+	if _, tiered := solved["local.retention.ms"]; !tiered {
+		return solved, false
+	}
 	t := &s.topics.Topics[s.varied[0]]
 	in := s.topics.TopicInput(t)
-	_, tiered := solved["local.retention.ms"]
-	if !tiered || in.IsSet("retention.ms") && !s.service.IsDefault(t, "retention.ms") {
+	if in.IsSet("retention.ms") && !s.service.IsDefault(t, "retention.ms") {
 		return solved, false
 	}
 	if solved["retention.ms"] != int64(millisOf(in, "retention.ms")) {

@@ -165,7 +165,7 @@ func (t *Topic) growth() explain.Growth {
 	switch {
 	case t.endlessGrowth() != nil, t.Log.Compact && !cleaner.Enabled, t.AssumesKeys() && !limited && !limit.Expires(t.Log):
 		return explain.Endless
-	case !steady && t.shortHorizon() != nil:
+	case (!steady || outcome.KeepsTodaysData(t.Simulated)) && t.shortHorizon() != nil:
 		return explain.StillGrowing
 	}
 	return explain.Settled
