@@ -91,7 +91,7 @@ func TestExportsOfAChangeToMeasuredReplicas(t *testing.T) {
 		for brokers, removes := range map[string]bool{" brokers=3": true, " brokers=4": false} {
 			o, err = answer.ExportReassignment(t.Context(), answer.Load(answer.Input{Files: files, Settings: pairs(baseline + brokers)}))
 			require.NoError(t, err, form.name)
-			assert.Equal(t, removes, o.Incomplete && strings.Contains(fmt.Sprint(o.Warnings), "Never remove a broker"), form.name+brokers)
+			assert.Equal(t, removes, strings.Contains(fmt.Sprint(o.Warnings), "The change removes broker"), form.name+brokers)
 		}
 	}
 }

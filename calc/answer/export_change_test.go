@@ -50,6 +50,10 @@ func shopCluster(random *rand.Rand, brokers, racks, dirs int) *movingCluster {
 	return c
 }
 
+func (c *movingCluster) partition(topic string, n int32) *snapshot.Partition {
+	return &c.Topics[slices.IndexFunc(c.Topics, func(t snapshot.Topic) bool { return t.Name == topic })].Partitions[n]
+}
+
 // bothExports are the two exports of a change.
 type bothExports struct {
 	script answer.Exported
@@ -69,7 +73,7 @@ func exportBoth(t *testing.T, c answer.Change) (e bothExports) {
 	return e
 }
 
-const steadyShop = "today=steady-state "
+const steadyShop = "logs:oldest.record=7d clicks:oldest.record=7d orders:oldest.record=7d "
 
 func TestTheExportedMovesGiveTheComparedDisks(t *testing.T) {
 	t.Parallel()
@@ -101,7 +105,7 @@ func TestTheExportedMovesGiveTheComparedDisks(t *testing.T) {
 
 			remains := func(id int32) bool { return int(id) < firstBrokerID+brokers }
 			for _, m := range movesIn(t, e.moves.Text) {
-				p := &c.Topic(m.Topic).Partitions[m.Partition]
+				p := c.partition(m.Topic, m.Partition)
 				var logs []snapshot.Log
 				for i, id := range m.Replicas {
 					l := snapshot.Log{Broker: id, Bytes: p.Logs[0].Bytes}
@@ -147,7 +151,8 @@ func TestTheExportedMovesGiveTheComparedDisks(t *testing.T) {
 func stopBroker(id int32) func(*movingCluster) {
 	return func(c *movingCluster) {
 		c.broker(id).State, c.broker(id).LogDirs = snapshot.Stopped, nil
-		c.Topics = c.Topics[1:] // a single replica would be offline
+		c.add("logs", c.Topics[0].Config, calc.GiB, [][]int32{{firstBrokerID}}) // a single replica on that broker would be offline
+		c.Topics = c.Topics[1:]
 		for _, topic := range c.Topics {
 			for n := range topic.Partitions {
 				p := &topic.Partitions[n]
@@ -185,7 +190,8 @@ func TestSafeguardsOfAnExportedChange(t *testing.T) {
 			change: "logs:replicas=3 logs:min.insync.replicas=2 logs:retention=8d", script: "retention.ms", notInScript: "insync", hasMoves: true,
 			says: "--verify.*--entity-name logs --add-config min.insync.replicas=2",
 		},
-		"min.insync.replicas is met today": {change: "clicks:replicas=3 clicks:min.insync.replicas=2", script: "min.insync.replicas=2", hasMoves: true, neverSays: "insync"},
+		"min.insync.replicas leaves no spare replica": {change: "clicks:replicas=3 clicks:min.insync.replicas=2", notInScript: "insync", hasMoves: true, says: "insync"},
+		"min.insync.replicas of another topic":        {change: "clicks:replicas=3 orders:min.insync.replicas=2", script: "min.insync.replicas=2", hasMoves: true, neverSays: "insync"},
 		"min.insync.replicas is never met": {
 			change: "logs:replicas=2 logs:min.insync.replicas=3", notInScript: "insync", hasMoves: true, isPartial: true, says: "not above", neverSays: "--add-config",
 		},
@@ -202,12 +208,12 @@ func TestSafeguardsOfAnExportedChange(t *testing.T) {
 		},
 		"added partitions avoid it too": {change: "brokers=4 logs:partitions=20", script: `--partitions 20 .*--replica-assignment \S+(,10[1-4]){13}\n`, hasMoves: true},
 		"Kafka places them otherwise":   {change: "logs:partitions=20 clicks:partitions=20", script: "--partitions 20", notInScript: "assignment"},
-		"a lower replication factor":    {change: "orders:replicas=2", says: "lower replication factor for topic orders.*kafka-reassign-partitions.sh"},
+		"a lower replication factor":    {change: "orders:replicas=2", says: "lower the replication factor of topic orders.*kafka-reassign-partitions.sh"},
 		"no room":                       {edit: smallDisks, change: "brokers=3", says: "would fill a disk.*Do not remove brokers 104 and 105"},
 		"room after a deletion":         {edit: smallDisks, change: "brokers=3 orders:retention=1d clicks:retention=1d", hasMoves: true, says: "must be down to"},
 		"the last broker of a rack":     {edit: func(c *movingCluster) { c.broker(105).Rack = "other" }, change: "brokers=4", says: "share a rack"},
 		"a running reassignment": {
-			edit:   func(c *movingCluster) { p := &c.Topic("orders").Partitions[4]; p.Adding = p.Replicas[2:] },
+			edit:   func(c *movingCluster) { p := c.partition("orders", 4); p.Adding = p.Replicas[2:] },
 			change: "brokers=4", hasMoves: true, isPartial: true, says: "Do not remove broker 105.*orders-4.*--additional", neverSays: emptied,
 		},
 	} {

@@ -41,22 +41,17 @@ func (t *TopicChange) factors() (before, after int) {
 	return before, after
 }
 
-// postponeMinInSync takes a min.insync.replicas out of a change if only the replicas of a reassignment can meet it.
-// With isCompared, a replication factor that the baseline lacks is a change too.
+// postponeMinInSync takes a higher min.insync.replicas out of the change of a topic that gains replicas. Even if today's can meet it,
+// one lagging follower would stop writes during the copy. With isCompared, a factor that the baseline lacks is a change too.
 func (o *exportOrder) postponeMinInSync(t *TopicChange, isCompared bool) {
 	const key = "min.insync.replicas"
 	before, after := t.factors()
 	if before == 0 && isCompared {
 		before = 1
 	}
-	inSync := before
-	if t.Read != nil {
-		for n, ids := range t.Read.Replicas {
-			inSync = min(inSync, len(ids)-len(t.Read.OutOfSync[n]))
-		}
-	}
+	gainsReplicas := before > 0 && after > before || o.repairs && t.Read != nil && len(t.Read.OutOfSync) > 0
 	needed := countIn(t.After, key)
-	if before == 0 || after <= before && !o.repairs || needed <= max(inSync, countIn(t.Before, key), 1) {
+	if !gainsReplicas || needed <= max(countIn(t.Before, key), 1) {
 		return
 	}
 	o.postponed = append(o.postponed, cmp.Or(t.Name, cluster.DefaultTopic))
@@ -77,7 +72,7 @@ func (o exportOrder) postponedWarning() string {
 	if o.unmet {
 		remedy = "Choose a value that is not above the new replication factor."
 	}
-	return fmt.Sprintf("The min.insync.replicas of %s is not included, because it would stop writes with acks=all. %s", cluster.TopicList(o.postponed), remedy)
+	return fmt.Sprintf("The min.insync.replicas of %s is not included, because it can stop writes with acks=all. %s", cluster.TopicList(o.postponed), remedy)
 }
 
 // warning names the order if the changed scenario does both, and is "" otherwise.

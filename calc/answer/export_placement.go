@@ -262,9 +262,9 @@ func (r *resolvedPlan) addPlacement(e *Exported, format export.Format) {
 	case g.Copies > 0 && g.Removed == nil && !g.RaisesFactor:
 		needs = []string{"The balanced placement also moves existing replicas. Export the reassignment for the same input too."}
 	case g.Moves == nil && g.Removed != nil:
-		needs = []string{g.Removal(), "No replica needs to move. Export the reassignment for the check before the removal."}
+		needs = []string{g.Removal(), "No replica needs to move. The reassignment has only the check before the removal."}
 	case g.Copies > 0 || g.Removed != nil:
-		needs = nonEmpty(g.Removal(), "The change copies replicas to other brokers. Export the reassignment for the same input too.")
+		needs = nonEmpty(g.Removal(), "The change is complete only after its replicas have been reassigned.")
 	case g.Moves != nil:
 		needs = []string{"These commands cannot choose log directories. " +
 			"Export the reassignment for the same input too, and run it before any producer starts."}

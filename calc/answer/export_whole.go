@@ -139,16 +139,10 @@ func (p *planExport) addCompared(was, t scenario.StatedTopic, own link.Pairs) {
 	}
 	before := slices.Concat(t.Today.Brokers, was.Shared, t.Today.Overrides, had)
 	change := &TopicChange{
-		Name: t.Name, Read: p.read[t.Name], Typed: slices.Concat(had, changed), today: t.Today,
+		Name: t.Name, Read: p.read[t.Name], Typed: slices.Concat(had, changed), today: p.change.todayOf(t.Name, p.today.Settings),
 		Before: link.Input(before), After: link.Input(slices.Concat(before, changed)),
 	}
-	if !t.Today.Complete {
-		for _, s := range had {
-			if slices.Contains(countKeys, s.Key) || change.Read == nil { // a table may be out of date, so no undo relies on it
-				change.today.Add(s.Key, s.Value)
-			}
-		}
-	} else if t.Today.Overrides.Get("remote.storage.enable") == "" {
+	if t.Today.Complete && t.Today.Overrides.Get("remote.storage.enable") == "" {
 		change.today.Add("remote.storage.enable", "false") // no default of the brokers turns it on
 	}
 	unnamed := slices.DeleteFunc(slices.Concat(shared, changed), func(s calc.Pair) bool { return p.compared.named[t.Name+":"+s.Key] })

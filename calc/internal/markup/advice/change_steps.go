@@ -33,7 +33,7 @@ func RaiseMinInSync(commands string) Step {
 	return Step{
 		Text: "Only when every move is completed, raise min.insync.replicas.",
 		Code: strings.TrimSpace(strings.ReplaceAll(commands, nextLine, " ")),
-		Note: "Until the new replicas are in sync, it would stop writes with acks=all.",
+		Note: "Until the new replicas are in sync, it can stop writes with acks=all.",
 	}
 }
 

@@ -29,7 +29,7 @@ func LowerFactor(topics []string) string {
 	if topics == nil {
 		return ""
 	}
-	return fmt.Sprintf("Partsize does not export a lower replication factor for %s, because that deletes replicas. "+
+	return fmt.Sprintf("Partsize does not lower the replication factor of %s, because that deletes replicas. "+
 		"Check min.insync.replicas, and run kafka-reassign-partitions.sh with a file that lists the replicas to keep.", cluster.TopicList(topics))
 }
 

@@ -100,7 +100,7 @@ var obstacles = [permit.None]string{
 	permit.Unlisted:    "Left out, because the files do not show every replica: %s. Add a new scan of the whole cluster.",
 	permit.Offline:     "Left out, because no running replica is in sync: %s. Keep the disks of the stopped brokers, which have the records.",
 	permit.Reassigning: "Left out, because a reassignment is in progress: %s. Export again when it has ended.",
-	permit.NoBroker:    "Left out, because no other broker can take the replica: %s. Add a broker.",
+	permit.NoBroker:    "Left out, because no other broker can take a new or lost replica: %s. Add a broker.",
 	permit.LosesRack:   "Left out, because more replicas would share a rack: %s. Keep a broker in each rack, or choose other brokers with kafka-reassign-partitions.sh --generate.",
 	permit.Closed:      "Left out, because the destination accepts no replica: %s. Lift a cordon, or repair or add a broker.",
 	permit.LongName:    "Left out, because Kafka cannot move a partition with so long a name between log directories: %s.",
