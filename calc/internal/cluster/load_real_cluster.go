@@ -35,9 +35,6 @@ type realCluster struct {
 // NamesBrokers reports whether some file has the real brokers. Without them, no export can carry out a balanced placement.
 func NamesBrokers(d *Description) bool { return len(d.realCluster.brokers) > 0 }
 
-// RemovesBrokers reports whether the settings leave fewer brokers than the files show.
-func RemovesBrokers(d *Description) bool { return len(d.Brokers) < len(d.realCluster.brokers) }
-
 // addRealCluster notes the real cluster, before settings change the brokers. It adds the brokers that are down.
 func (l *loader) addRealCluster(settings []calc.Pair) {
 	racks, _ := parseCount(valueOf(settings, "racks")) // defineBrokers reports an invalid count

@@ -45,7 +45,7 @@ func (e *Evaluation) Contents(c Case) []Contents {
 		}
 	}
 	repair := e.newRepair(l)
-	received := repair.store(repair.replace(lost))
+	received := repair.storeReplaced(repair.replace(lost))
 	all := make([]Contents, len(e.Dirs))
 	for i, dir := range e.Dirs {
 		broker, own, topUp := e.Brokers[dir.Broker], l.partitionsOf[i], l.topUps.In(i)

@@ -9,7 +9,7 @@ import (
 // RemovesBrokers names the brokers that a lower count removes.
 type RemovesBrokers []int32
 
-// Phrase returns the sentence.
+// Phrase returns the finding.
 func (ids RemovesBrokers) Phrase(w Words) Phrase {
 	const most = 10
 	names := make([]string, len(ids))
@@ -17,7 +17,7 @@ func (ids RemovesBrokers) Phrase(w Words) Phrase {
 		names[i] = strconv.Itoa(int(id))
 	}
 	if len(ids) == 1 {
-		return w.Say("The change removes broker %s, and moves its replicas to the others.", names[0])
+		return w.Say("the change removes broker %s, and moves its replicas to the others", names[0])
 	}
-	return w.Say("The change removes brokers %s, and moves their replicas to the others.", textfmt.And(textfmt.First(names, most)))
+	return w.Say("the change removes brokers %s, and moves their replicas to the others", textfmt.And(textfmt.First(names, most)))
 }
