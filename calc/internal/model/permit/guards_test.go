@@ -98,10 +98,12 @@ func TestWhatPermitsAMove(t *testing.T) {
 		"to another broker": {nothing, None},
 		"within a broker":   {withinBroker, None},
 
-		"a broker that stays is down": {state(2, Down), NoBroker},
-		"the source is down":          {state(1, Down), None},
-		"a replica less":              {func(g *guarded) { g.To = g.To[:2] }, NoBroker},
-		"a broker twice":              {func(g *guarded) { g.To[0] = on(2, "/b") }, NoBroker},
+		"a broker that stays is down":           {state(2, Down), NoBroker},
+		"the source is down":                    {state(1, Down), None},
+		"a replica less":                        {func(g *guarded) { g.To = g.To[:2] }, NoBroker},
+		"a replica more, in a rack that has it": {func(g *guarded) { g.To = append(g.To, on(5, "/a")) }, None},
+		"a replica more, in fewer racks":        {func(g *guarded) { g.To = []Replica{on(1, "/a"), on(2, "/a"), on(4, "/a"), on(5, "/a")} }, LosesRack},
+		"a broker twice":                        {func(g *guarded) { g.To[0] = on(2, "/b") }, NoBroker},
 
 		"into a rack that has it":     {toOtherRack, LosesRack},
 		"a lost replica, uncounted":   {all(toOtherRack, state(1, Down)), LosesRack},
