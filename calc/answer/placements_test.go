@@ -85,7 +85,7 @@ func TestAChosenPlacementLeads(t *testing.T) {
 	assert.Equal(t, "fails", open.Unbalanced.Cases[0].Status)
 	assert.Equal(t, pairs("brokers=12"), ask(t, load("disk=1TB placement=balanced", unevenTopics), q).Plan().Solved)
 	assert.Empty(t, ask(t, load("disk=1TB placement=kafka", unevenTopics), q).Plan().Solved)
-	assert.Regexp(t, `^Each broker needs [^,]*, or .* if you balance`, ask(t, load("brokers=12 placement=kafka", unevenTopics), q).Brief().Headline)
+	assert.Regexp(t, `^Each broker needs [^,]*, or .* with balanced replicas`, ask(t, load("brokers=12 placement=kafka", unevenTopics), q).Brief().Headline)
 }
 
 func TestPartitionsThatExceedADiskAreSplit(t *testing.T) {

@@ -259,8 +259,8 @@ func (c *changeChart) markRenewal() {
 	}
 	mark, text := point{c.x(at), c.y(c.Changed[i])}, fmt.Sprintf("%s after %s", level, format.Duration(at))
 	c.dot("cursor-dot", mark, 5)
-	start := point{max(mark.x-6, 6), mark.y}
-	c.place("strong.try-text", text, spot{start, "start", below}, spot{start, "start", above})
+	start, underToday := point{max(mark.x-6, 6), mark.y}, point{6, c.y(c.Today.Used) + labelHeight}
+	c.place("strong.try-text", text, spot{start, "start", below}, spot{start, "start", above}, spot{underToday, "start", below})
 	c.summary = append(c.summary, text)
 }
 
@@ -288,10 +288,13 @@ func (c *changeChart) markPeak() {
 func (c *changeChart) outcome() (level, words string) {
 	level = c.levelText(c.Settled)
 	switch isFull := c.FullAt != calc.Never; {
-	case c.SettlesAt == calc.Never && isFull:
+	case c.SettlesAt == calc.Never && isFull && c.intervals < len(c.Changed): // the axis ends before the forecast
 		return "", ""
 	case c.SettlesAt == calc.Never:
 		level = c.levelText(slices.Max(c.Changed[len(c.Changed)*9/10:]))
+		if isFull {
+			return level, fmt.Sprintf("would reach %s", level)
+		}
 		return level, fmt.Sprintf("reaches %s", level)
 	case isFull && c.Overshoots:
 		return level, fmt.Sprintf("would end at %s", level)

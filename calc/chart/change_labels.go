@@ -24,6 +24,7 @@ type labelledPlot struct {
 	right, bottom  float64 // of its plot
 	curves         []curve
 	labelled, dots []box
+	poles          []box
 }
 
 const labelSize, labelHeight = 12.0, 16.0
@@ -63,6 +64,7 @@ func (p *labelledPlot) drawFlags(flags []flag) {
 	const height, padding = 20.0, 8.0
 	for _, f := range flags {
 		p.vertical(f.class, p.share(f.x), f.y, p.bottom)
+		p.poles = append(p.poles, box{f.x, f.y, f.x, p.bottom})
 		p.dot(f.class+".moment", f.point, 6)
 	}
 	space := p.bottom / 40
@@ -100,7 +102,8 @@ func (p *labelledPlot) alongCurve(c curve, isHigher bool) []spot {
 	if isHigher {
 		return []spot{{end, "end", above}, {end, "end", below}}
 	}
-	return []spot{{end, "end", below}, {end, "end", above}}
+	underSlope := point{end.x, c.at(p.right * 2 / 3)}
+	return []spot{{end, "end", below}, {end, "end", above}, {underSlope, "end", below}}
 }
 
 // place writes a label where it covers least. It prefers the earlier spots, and stays close to them.
@@ -121,7 +124,7 @@ func (p *labelledPlot) place(class, text string, spots ...spot) {
 		}
 	}
 	p.labelled = append(p.labelled, room)
-	if p.crossesCurve(room) {
+	if p.crossesCurve(room) || slices.ContainsFunc(p.poles, room.overlaps) {
 		class += ".halo"
 	}
 	p.text(class, text, "x", p.share(best.x), "y", room.bottom-3, "text-anchor", best.anchor)

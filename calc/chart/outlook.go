@@ -97,8 +97,11 @@ func (o Outlook) levels(units format.Units) []level {
 
 // anchorOfMark keeps the label of a mark inside the plot.
 func anchorOfMark(x percent) string {
-	if x < 50 {
+	switch {
+	case x < 32:
 		return "start"
+	case x < 68:
+		return "middle"
 	}
 	return "end"
 }

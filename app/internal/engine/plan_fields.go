@@ -255,6 +255,10 @@ func (j *job) fixLabels(settings []string) string {
 			_, key = splitKey(key)
 			label = j.fixLabel(fmt.Sprintf("%s topics", view.Number(topics[change]))+":"+key, value)
 		}
+		if last := len(labels) - 1; last >= 0 && key == view.PlacementKey && value == view.Balanced {
+			labels[last] = fmt.Sprintf("%s, balanced", labels[last])
+			continue
+		}
 		labels = append(labels, label)
 	}
 	return strings.Join(slices.Compact(labels), ". ")

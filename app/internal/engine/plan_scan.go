@@ -22,5 +22,9 @@ func (j *job) keepScanForecast(v *view.Plan, p *planned) {
 		return
 	}
 	v.Headline = scan.Headline
+	if scan.Summary != nil && p.Brief().Cause != "" && len(v.Causes) > 0 { // it continues that headline
+		v.Causes[0] = scan.Summary
+	}
+	scan.Chart.Legend = slices.Concat(scan.Legend, scan.Chart.Legend)
 	v.Course = &view.Course{Label: "Forecast", Scanned: &scan.Chart}
 }

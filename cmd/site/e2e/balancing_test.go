@@ -65,7 +65,7 @@ func TestFromAnEmptyBrokerToItsMoves(t *testing.T) {
 	detail(t)
 	p := visit(t, runningLink)
 	p.drop("log-dirs.txt", projectFile(t, engineData+"idle-broker-a.txt"))
-	p.pressOn("#request #each-disk", "1TB"+kb.Enter)
+	p.pressOn("#sentence + .ask #each-disk", "1TB"+kb.Enter)
 	p.waitText("#sentence", "86 %")
 	p.waitFor("#request .script")
 	assert.Zero(t, p.count("main .gap"))

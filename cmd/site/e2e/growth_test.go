@@ -3,6 +3,8 @@ package e2e
 import (
 	"fmt"
 	"math"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -23,7 +25,7 @@ func TestGrowthIsInSightAndItsCurveCanBeRead(t *testing.T) {
 	}
 	p.addTopic(0, "today.#.topic.produce=8 today.#.retention.ms=7 today.#.partitions=36 #.topic.produce=9 today.produce.growth=5")
 	saysAsCLI("compare " + today + change)
-	for _, label := range []string{"Above 80 % after 3 months", "Full after 7 months", "69 % after 7 d", "Without it: 110 %"} {
+	for _, label := range []string{"Above 80 % after 3 months", "Full after 7 months", "69 % after 7 d", "would reach 123 %", "Without it: 110 %"} {
 		p.waitText(curve, label)
 	}
 	p.waitText("#cluster", "within 1 year")
@@ -62,4 +64,44 @@ func TestGrowthIsInSightAndItsCurveCanBeRead(t *testing.T) {
 	saysAsCLI("cluster " + today)
 	p.waitText("#picture", "Full after 10 months")
 	p.assertChangeState("new cluster")
+}
+
+func TestSolveForKeepsThePlacementOfPastedReplicas(t *testing.T) {
+	detail(t)
+	var brokers []string
+	partition := 0
+	for broker, count := range []int{5, 3, 2, 2} {
+		var replicas []string
+		for range count {
+			replicas = append(replicas, fmt.Sprintf(`{"partition":"orders-%d","size":200000000000,"offsetLag":0,"isFuture":false}`, partition))
+			partition++
+		}
+		brokers = append(brokers, fmt.Sprintf(`{"broker":%d,"logDirs":[{"logDir":"/data","error":null,"partitions":[%s]}]}`, broker+1, strings.Join(replicas, ",")))
+	}
+	dir, output := t.TempDir(), `{"version":1,"brokers":[`+strings.Join(brokers, ",")+"]}"
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "dirs.txt"), []byte(output), 0o644))
+	p := visit(t, "#v=1&view=running&files=none")
+	p.drop("dirs.txt", output)
+	p.waitFor("#sentence + .ask input")
+	p.assertChangeState("asks for the disk size")
+	p.pressOn("#sentence + .ask input", "1.5"+kb.Enter)
+	p.waitIdle()
+	p.click("#plan-from-cluster")
+	p.waitFor(field("today.topics.0.retention.ms"))
+	p.typeAll("today.topics.0.retention.ms=5 topics.0.retention.ms=14")
+	for _, question := range []string{"retention", "fit", "disk"} {
+		p.waitChange("#sentence", func() { p.click(solveFor(question)) })
+		p.waitText("#placement [aria-pressed=true]", "As placed today")
+	}
+	const arguments = "compare --for disk dirs.txt disk=1.5TB retention=5d --with retention=14d placement=kafka"
+	size, _, _ := strings.Cut(askCLI(t, dir, arguments).Headline, ",")
+	p.waitText("#sentence", strings.Join(strings.Fields(size), " "))
+
+	// Added brokers would stay empty with that placement.
+	p.click(solveFor("brokers"))
+	p.waitText("#use-answer", "brokers")
+	p.click("#use-answer")
+	p.waitIdle()
+	p.click(solveFor("fit"))
+	p.waitText("#sentence", "fits")
 }

@@ -142,7 +142,7 @@ func TestStatesOfEvenDisks(t *testing.T) {
 	assert.Contains(t, p.text("#running-dirs .vol"), "instead of 1.27 TiB")
 	p.assertState(axe, "shorter retention")
 
-	p.pressOn("#request input", "1.6 TB"+kb.Enter)
+	p.pressOn("#sentence + .ask input", "1.6 TB"+kb.Enter)
 	p.waitText("#running-dirs .vol", "instead of 87 %")
 	p.pressOn("#what-if-reset", kb.Enter)
 	p.waitText("#sentence .title", "87 % full") // the disk size stays

@@ -29,7 +29,7 @@ func projectFile(t testing.TB, path string) string {
 func TestJobRunningClusterWithoutAThroughput(t *testing.T) {
 	detail(t)
 	p := showPasted(t, projectFile(t, measuredFile+"topics.txt")+projectFile(t, measuredFile+"log-dirs.txt"))
-	p.pressOn("#request #each-disk", "2TB"+kb.Enter)
+	p.pressOn("#sentence + .ask #each-disk", "2TB"+kb.Enter)
 	p.waitText("#sentence", "93 % full")
 	p.waitValue(whatIf("each.disk"), "2TB")
 	assert.Contains(t, p.text("#sentence"), "ledger has no retention limit")

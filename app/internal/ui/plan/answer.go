@@ -3,6 +3,7 @@ package plan
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
@@ -67,7 +68,7 @@ func (v *View) fixes() ui.Node {
 	return ui.El("section.plan-fixes#findings", v.dimmed("Fixes and warnings"), ui.Attrs{"tabindex", ui.If(v.change != nil, "-1")}, v.ways(),
 		ui.When(len(fixes) > 0, ui.El("div", ui.El("b.pill", "Try"), ui.El("ul", ui.Each(fixes, func(fix view.Action) ui.Node {
 			return ui.El("li.fix", ui.Button("", fix, "aria-pressed", ui.Bool(trying && fix.Value == v.tried.value), "aria-disabled", ui.If(!v.canFix(), "true")),
-				ui.El("span", fix.Effect, " ", ui.When(fix.Caution != "", ui.El("span.caution", ui.Icon(view.Warning), fix.Caution))))
+				ui.El("span", strings.ReplaceAll(fix.Effect, " %", "\u00a0%"), " ", ui.When(fix.Caution != "", ui.El("span.caution", ui.Icon(view.Warning), fix.Caution))))
 		})))),
 		ui.Each(findings[:min(len(findings), shownFindings)], func(w view.Words) ui.Node {
 			return ui.El("div.warning", ui.Icon(view.Warning), ui.El("p", w))

@@ -34,6 +34,9 @@ func (v *View) growthField() field {
 
 func (v *View) growthPair() pair {
 	p := v.clusterPair(growthKey, growthFallback(v.plan.Topics))
+	if p.Today.IsOutput { // a default would pass for a measurement
+		p.Today.Placeholder = ""
+	}
 	p.Today, p.Try = p.Today.enabledIf(v.allowsGrowth()), p.Try.enabledIf(v.allowsGrowth())
 	return p
 }

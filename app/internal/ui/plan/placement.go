@@ -31,8 +31,12 @@ func (v *View) selectsBalanced() bool {
 
 // keptPlacement returns the field that keeps the switch as it is for another question. Without it, each leads with its own placement.
 func (v *View) keptPlacement(question string) view.Pairs {
-	switch {
-	case v.placements == nil || question == v.plan.Question || v.page.Text(view.PlacementKey) != "":
+	switch chosen := v.page.Text(view.PlacementKey); {
+	case v.placements == nil || question == v.plan.Question:
+		return nil
+	case question == view.Fit && v.change != nil && v.change.Entry(view.ClusterRow, view.PlacementKey) == view.Entry{Try: view.KafkaPlaces}:
+		return view.Pairs{{Key: view.PlacementKey}} // it would be listed as a change
+	case chosen != "":
 		return nil
 	case v.selectsBalanced():
 		return view.Pairs{{Key: view.PlacementKey, Value: view.Balanced}}

@@ -28,12 +28,12 @@ type OrIfBalanced struct {
 	Balanced string
 }
 
-// Phrase returns words such as "the cluster needs about 10 brokers, or 7 if you balance the replicas".
+// Phrase returns words such as "the cluster needs about 10 brokers, or 7 with balanced replicas".
 func (o OrIfBalanced) Phrase(w Words) Phrase {
 	if w.OneFigure {
 		return o.Kafka.Phrase(w)
 	}
-	return w.Say("%s, or %s if you balance the replicas", o.Kafka, o.Balanced)
+	return w.Say("%s, or %s with balanced replicas", o.Kafka, o.Balanced)
 }
 
 // OnlyBalanced is a solution to which Kafka's placement is no alternative.
