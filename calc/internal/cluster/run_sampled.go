@@ -31,6 +31,19 @@ func onlyGrows(in calc.Input) bool {
 	return !slices.ContainsFunc(varyingKeys, in.IsSet) && !in.IsSet("topic.peak")
 }
 
+// MostBytes is [calc.Scenario.MostBytes], to within a few batches. A throughput that only grows is highest at the end, so the months before that
+// need not be listed.
+func MostBytes(s calc.Scenario, window calc.Millis) calc.Bytes {
+	const longestPattern = 7 * calc.Day
+	if late := s.Input(); GrowthOf(late) > 0 && onlyGrows(late) && window < s.Horizon()/2-longestPattern {
+		_ = late.Set("produce.start", (s.Horizon() - window - longestPattern).Text()) // it is a valid time
+		if last, err := scenarioFor(late, s.Horizon()); err == nil {
+			s = last
+		}
+	}
+	return s.MostBytes(window)
+}
+
 // maySample reports whether a class is a growing log of a search. An answer shows the months between, so it simulates them.
 func (r *runner) maySample(c *class) bool {
 	return r.noBrokers && c.running == 0 && GrowthOf(c.input) > 0

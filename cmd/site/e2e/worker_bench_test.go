@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"bytes"
 	"encoding/csv"
 	"encoding/json"
 	"fmt"
@@ -42,13 +43,7 @@ func BenchmarkWorker(b *testing.B) {
 				p.waitFor(disks)
 				p.run(`window.measured = await partsize.worker()`)
 				milliseconds := func(panel string) float64 {
-					before := workerTime(p)
-					response := evalBody[string](p, `return new Promise((done) => {
-					measured.onmessage = ({data}) => JSON.parse(data.split("\n")[0]).Progress || done(data);
-					measured.postMessage(`+quote(diskRequest(b, panel, c.brokers, rows))+`);
-				})`)
-					require.Contains(b, response, `"Cases":[`)
-					return float64((workerTime(p) - before).Milliseconds())
+					return workerMilliseconds(b, p, panel, diskPlan(c.brokers, rows))
 				}
 				first := milliseconds("plan")
 				rest := milliseconds("plan-fixes")
@@ -61,26 +56,70 @@ func BenchmarkWorker(b *testing.B) {
 			})
 		})
 	}
+	b.Run("20-topics-with-growth", benchmarkGrowth)
 }
 
-// diskRequest returns the message that asks a worker for the disk size. rows has a line of keys, and then a line per topic.
-func diskRequest(b *testing.B, panel string, brokers int, rows [][]string) string {
-	type object = map[string]any
-	type pair struct{ Key, Value string }
-	var topics []object
+// benchmarkGrowth reports the time for the headline and the curve of a change, after its growth was edited. That simulates a year of every topic.
+func benchmarkGrowth(b *testing.B) {
+	table, err := os.ReadFile(filepath.Join(repo, "cmd/site/e2e/testdata/20-topics.csv"))
+	require.NoError(b, err)
+	rows, err := csv.NewReader(bytes.NewReader(table)).ReadAll()
+	require.NoError(b, err)
+	reportMedians(b, 3, func(s *site, p *tab) map[string]float64 {
+		p.load(s.url + planLink)
+		p.waitFor(disks)
+		p.run(`window.measured = await partsize.worker()`)
+		milliseconds := func(change ...workerPair) float64 {
+			cluster, topics := []workerPair{{"brokers", "6"}, {"disk", "8TB"}}, workerTopics(rows)
+			today := workerObject{"Question": "fit", "Cluster": cluster, "Topics": topics}
+			return workerMilliseconds(b, p, "plan", workerObject{"Question": "fit", "Cluster": append(cluster, change...), "Topics": topics, "Baseline": today})
+		}
+		first := milliseconds()
+		var edits []float64
+		for i := range 7 {
+			edits = append(edits, milliseconds(workerPair{"produce.growth", fmt.Sprintf("5.0%d%%", i)}))
+		}
+		return map[string]float64{"first-ms": first, "edit-ms": percentile(edits, 50)}
+	})
+}
+
+// These are the parts of a worker's JSON.
+type (
+	workerObject = map[string]any
+	workerPair   struct{ Key, Value string }
+)
+
+// workerMilliseconds returns the CPU time in which the measured worker answers a request.
+func workerMilliseconds(b *testing.B, p *tab, panel string, plan workerObject) float64 {
+	message, err := json.Marshal(workerObject{"Seq": 1, "Request": workerObject{"Panel": panel, "Plan": plan}})
+	require.NoError(b, err)
+	before := workerTime(p)
+	response := evalBody[string](p, `return new Promise((done) => {
+		measured.onmessage = ({data}) => JSON.parse(data.split("\n")[0]).Progress || done(data);
+		measured.postMessage(`+quote(string(message))+`);
+	})`)
+	require.Contains(b, response, `"Cases":[`)
+	return float64((workerTime(p) - before).Milliseconds())
+}
+
+// diskPlan returns the plan that asks for the disk size.
+func diskPlan(brokers int, rows [][]string) workerObject {
+	cluster := []workerPair{{"brokers", fmt.Sprint(brokers)}, {"racks", "3"}, {"survive", "broker"}}
+	return workerObject{"Question": "disk", "Cluster": cluster, "Topics": workerTopics(rows)}
+}
+
+// workerTopics returns the topics of a plan. rows has a line of keys, and then a line per topic.
+func workerTopics(rows [][]string) (topics []workerObject) {
 	for _, row := range rows[1:] {
-		var settings []pair
+		var settings []workerPair
 		for i, value := range row {
 			if i > 0 && value != "" {
-				settings = append(settings, pair{rows[0][i], value})
+				settings = append(settings, workerPair{rows[0][i], value})
 			}
 		}
-		topics = append(topics, object{"Name": row[0], "Settings": settings})
+		topics = append(topics, workerObject{"Name": row[0], "Settings": settings})
 	}
-	plan := object{"Question": "disk", "Cluster": []pair{{"brokers", fmt.Sprint(brokers)}, {"racks", "3"}, {"survive", "broker"}}, "Topics": topics}
-	message, err := json.Marshal(object{"Seq": 1, "Request": object{"Panel": panel, "Plan": plan}})
-	require.NoError(b, err)
-	return string(message)
+	return topics
 }
 
 // workerTime returns the CPU time of the browser's worker threads.

@@ -228,7 +228,7 @@ func (l *replicaLoad) divideWrites(data calc.Bytes, add func(kind string, b calc
 	if !l.varies() {
 		return steady
 	}
-	in, written := l.Scenario.Input(), l.Scenario.MostBytes(l.retention)
+	in, written := l.Scenario.Input(), cluster.MostBytes(l.Scenario, l.retention)
 	// A size limit or the horizon may keep the log below what is written. The addition must not exceed what the log stores.
 	written = min(written, max(data, steady))
 	otherPattern := func(key string) bool { return key != "topic.peak" && key != "topic.peak.hours" && in.IsSet(key) }
