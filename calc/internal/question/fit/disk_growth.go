@@ -132,10 +132,17 @@ func (c *Cluster) FillsAsObserved() bool {
 // growthFact says when the growth takes a disk above the limit, and when it fills one.
 func (c *Cluster) growthFact() brief.Part {
 	g := c.growth
-	if worst := c.grownWorst(g); worst.Failure != usage.NoFailure && g.exceedsLimit() && g.fullAt > g.Time {
-		return brief.GrownAfterLoss{Lost: brief.Lost(worst.Failure), Amount: brief.Amount{Bytes: worst.Peak, Size: worst.Size}, Within: g.Time}
+	dates := brief.ObservedGrowth{Disk: c.Fullest(), Above: brief.AlsoAbove{Limit: c.limit(), At: g.aboveAt}, Full: g.fullAt, IsTight: g.status == brief.Tight}
+	if until := c.HoldsUntil(); c.IsCompared() && until > 0 && g.fullAt > max(until, g.Time) { // the logs grow on, so the disk is full sooner
+		dates.Full = calc.Never
 	}
-	return brief.ObservedGrowth{Disk: c.Fullest(), Above: brief.AlsoAbove{Limit: c.limit(), At: g.aboveAt}, Full: g.fullAt, IsTight: g.status == brief.Tight}
+	worst := c.grownWorst(g)
+	lossDecides := worst.Failure != usage.NoFailure && g.exceedsLimit() && g.fullAt > g.Time
+	hasDate := dates.Full != calc.Never || dates.IsTight && dates.Above.Beside(dates.Full) != nil
+	if lossDecides || !hasDate {
+		return brief.GrownTo{Lost: worst.Failure, Amount: brief.Amount{Bytes: worst.Peak, Size: worst.Size}, Within: g.Time}
+	}
+	return dates
 }
 
 // addGrowthToSolution warns if the disks of a solved change do not hold the growth after all, because a search does not follow scheduled changes.

@@ -76,7 +76,10 @@ func (s *Search) timeLimits(room calc.Bytes) (limits []calc.Pair) {
 		return outcome.TimeFor(retained(room), scenario.MeanBytes(calc.Day), calc.Day)
 	}
 	longest, shortest := onAverage(room), onAverage(room/4*3)
-	busiest, over := calc.Millis(0), longest
+	busiest, over := shortest, longest
+	if outcome.ThroughputGrows(scenario) { // its highest throughput lasts, so a size limit would keep no more
+		busiest = 0
+	}
 	for over-busiest > calc.Minute {
 		if middle := busiest + (over-busiest)/2; scenario.MostBytes(middle) > retained(room) {
 			over = middle

@@ -32,15 +32,9 @@ func (s *solver) judgeFromToday(a *attempt) error {
 // addFromToday names the time of disk.growth that an attempt includes, and a much smaller disk that is enough without today's records.
 func (s *solver) addFromToday(d *brief.Draft, a *attempt) {
 	growth := s.diskGrowth(a)
-	if growth.Daily > 0 {
-		d.UsesGrowth = true
-		switch included := brief.IncludesGrowth(growth.Time); {
-		case !a.fits: // the cause has the figures
-		case s.unknownRates.Open != nil: // the headline has none
-			d.Add(brief.Entry{Rank: brief.Risk, Says: included})
-		default:
-			d.Add(brief.Entry{Rank: brief.Risk, Clause: included})
-		}
+	d.UsesGrowth = growth.Daily > 0
+	if d.UsesGrowth && a.fits { // otherwise the cause has it
+		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.IncludesGrowth(growth.Time)})
 	}
 	if s.target != Disk || a.way == nil || !a.overshoots || !a.fits || a.workload.growing() || !s.service.PerBroker() {
 		return
@@ -88,11 +82,18 @@ func (s *solver) factorSetting(t *cluster.Topic, prefix string) (setting calc.Pa
 
 // diskGrowth returns disk.growth with the topics and the brokers of an attempt.
 func (s *solver) diskGrowth(a *attempt) usage.DiskGrowth {
-	delta := cluster.DeltaOf(a.topics)
-	if s.scenario == nil || s.scenario.Goals.Growth == 0 || delta == nil {
+	var observedOn int
+	switch delta := cluster.DeltaOf(a.topics); {
+	case s.scenario == nil || s.scenario.Goals.Growth == 0:
+		return usage.DiskGrowth{}
+	case delta != nil:
+		observedOn = delta.Start.Dirs
+	case s.buysHardware() && cluster.Sizes(s.topics) != nil && (s.target == Disk || cluster.NamesBrokers(s.topics)):
+		observedOn = s.template.Resized(max(s.brokers, len(s.template.Brokers))).DirCount()
+	default: // nothing says which disks have grown
 		return usage.DiskGrowth{}
 	}
-	growth := cluster.DiskGrowth(s.scenario.Goals.Growth, delta.Start.Dirs, a.topics, a.placement.Cluster)
+	growth := cluster.DiskGrowth(s.scenario.Goals.Growth, observedOn, a.topics, a.placement.Cluster)
 	growth.Time = cluster.GrowthTime(s.topics) // a probe may have a horizon of its own
 	return growth
 }

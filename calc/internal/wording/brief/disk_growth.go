@@ -3,6 +3,7 @@ package brief
 import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // This file has the parts about disk.growth outside a scan.
@@ -11,7 +12,7 @@ import (
 type ObservedGrowth struct {
 	Disk    Fullest
 	Above   AlsoAbove
-	Full    calc.Millis // Never if that is too far away to matter
+	Full    calc.Millis // Never if it is not known; the disk is then tight
 	IsTight bool        // only the limit is passed within the time to plan for
 }
 
@@ -19,28 +20,29 @@ type ObservedGrowth struct {
 func (o ObservedGrowth) Phrase(w Words) Phrase {
 	full, above := FullAt{At: o.Full}, o.Above.Beside(o.Full)
 	var fact Part = Finding{Fact: FillsUp{Disk: o.Disk, FullAt: full}, Only: above}
-	switch {
-	case o.IsTight && above != nil:
+	if o.IsTight && above != nil {
 		fact = w.Say("%s is above the %s limit after %s", o.Disk, o.Above.Limit, format.Date(o.Above.At))
 		if o.Full != calc.Never {
 			fact = w.Say("%s, and %s", fact, full)
 		}
-	case o.Full == calc.Never:
-		fact = w.Say("no disk is full within 100 years")
 	}
 	return w.Say("at the observed growth, %s", fact)
 }
 
-// GrownAfterLoss is a growth that leaves too little room for the failure that the disks must survive.
-type GrownAfterLoss struct {
-	Lost Lost
+// GrownTo is the level to which disk.growth takes a disk, where no date says more.
+type GrownTo struct {
+	Lost usage.Failure
 	Amount
 	Within calc.Millis
 }
 
 // Phrase returns the sentence.
-func (g GrownAfterLoss) Phrase(w Words) Phrase {
-	return w.Say("with %s of the observed growth, a disk needs %s after %s", g.Within, format.Share(g.Bytes, g.Size), g.Lost)
+func (g GrownTo) Phrase(w Words) Phrase {
+	needs := w.Say("with %s of the observed growth, a disk needs %s", g.Within, format.Share(g.Bytes, g.Size))
+	if g.Lost == usage.NoFailure {
+		return needs
+	}
+	return w.Say("%s after %s", needs, Lost(g.Lost))
 }
 
 // GrowthLeftOut is the daily growth of a disk before and after a change. No bar has it.
@@ -59,5 +61,5 @@ type IncludesGrowth calc.Millis
 
 // Phrase returns the clause.
 func (t IncludesGrowth) Phrase(w Words) Phrase {
-	return w.Say("that includes %s of the observed growth", calc.Millis(t))
+	return w.Say("the figures include %s of the observed growth", calc.Millis(t))
 }
