@@ -16,7 +16,7 @@ func TestSolvedLimitsUseTheReservedStorageAndKeepTheTime(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 7))
 	for i := range 6 {
 		instance := fmt.Sprintf("--service ibm storage=%dTB partitions=%d", 2+2*r.IntN(2), 5+r.IntN(40))
-		load := fmt.Sprintf(" throughput=%dkB/s", 500+r.IntN(9000))
+		load := fmt.Sprintf(" topic.produce=%dkB/s", 500+r.IntN(9000))
 		if i%3 > 0 {
 			load = fmt.Sprintf(" a:throughput=%dkB/s b:throughput=%dkB/s", 500+r.IntN(9000), 10+r.IntN(900))
 		}
@@ -44,7 +44,7 @@ func TestFigureAndExportOfReservedStorageHaveTheSolvedLimit(t *testing.T) {
 		runWords(t, "docs "+page)
 		text, err := os.ReadFile(page)
 		require.NoError(t, err)
-		assert.Contains(t, string(text), "The topics reserve 1.79 TB")
+		assert.Contains(t, string(text), "The topics reserve 1.79\u00a0TB")
 		assert.Contains(t, string(text), "for="+target)
 
 		saved := `{"format":"partsize-cluster/1","question":%q,"service":"ibm-event-streams","topics":[{"name":"orders","partitions":12}]}`
