@@ -35,6 +35,9 @@ func (r *Result) Draft(s *scenario.Scenario, again fit.Again) brief.Draft {
 	if r.Disk != nil {
 		own.Headline = change.Qualify(own.Headline)
 	}
+	if r.growsAfter > 0 && r.baseline.OutlastsHorizon() {
+		d.Add(brief.Entry{Rank: brief.Risk, Clause: d.Words().Say("the figures cover only the next %s", r.growsAfter)})
+	}
 	d.Say(brief.Risk, r.findings(q, append(slices.Clone(own.Alerts), own.Headline.Fact)...)...)
 	d.Figures = r.topicTable(4)
 	d.IsInFigures = r.isInFigures

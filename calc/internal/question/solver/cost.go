@@ -43,7 +43,11 @@ func (s *solver) addCost(r *Solution, a *attempt) {
 	if storage.Remote.Bytes > 0 {
 		sentence += " " + fmt.Sprintf("Remote storage adds %s.", format.Money(remote))
 		if in := storage.Settings; !in.IsSet("remote.price") {
-			r.Assumed = append(r.Assumed, calc.Assumption{Key: "remote.price", Value: in.Get("remote.price"), Why: "No price per GiB-month was specified for remote storage."})
+			why := "No price per GiB-month was specified for remote storage."
+			if storage.LacksRemotePrice(s.billedBy) {
+				why = "Only the JSON uses this price. It is not that of the service."
+			}
+			r.Assumed = append(r.Assumed, calc.Assumption{Key: "remote.price", Value: in.Get("remote.price"), Why: why})
 		}
 	}
 	r.Cost = &Cost{number(disks), number(remote), number(disks + remote), sentence}

@@ -378,6 +378,9 @@ func (s *solver) words(a *attempt, topics []calc.Input) string {
 			topics[i].Reset(sizeKey(topics[i]))
 		}
 	}
+	for i := range a.neededLimits { // the headline has them
+		topics[i].Reset("retention.bytes")
+	}
 	solvedKey := ""
 	if s.target == Retention && len(topics) == 1 {
 		solvedKey = retentionKey(topics[0])
