@@ -18,7 +18,7 @@ var (
 	sharedFlags  = []string{"--details", "--strict", "--topic", "--series", "--series-scope", "--horizon", "--config", "--service"}
 	commandPages = map[string]string{
 		"size": "[Plan a cluster](sizing.md)", "scan": "[Look at a running cluster](scan.md)", "simulate": "the [guide](guide.md)",
-		"compare": "[Check a pull request](pull-requests.md)", "cluster": "[Cluster descriptions](cluster.md)", "export": "[Export a change](export.md)",
+		"compare": "[Change a running cluster](changes.md) and [Check a pull request](pull-requests.md)", "cluster": "[Cluster descriptions](cluster.md)", "export": "[Export a change](export.md)",
 		"check": "[Managed services](sizing.md#managed-services) and [Tiered storage](metadata-check.md)",
 		"read":  "[Input formats](input-formats.md)", "render": "[Embed](embedding.md)", "docs": "[Embed](embedding.md)",
 	}
