@@ -62,6 +62,7 @@ func (p *planner) level() {
 	}
 	l.average = intmath.MulDiv(int64(all), fullWeight, max(p.weight, 1))
 	l.run()
+	l.relay()
 	l.gather()
 }
 
