@@ -20,8 +20,8 @@ func changeLink(changed string) string {
 func TestCardOfAChangeDrawsItsCurve(t *testing.T) {
 	t.Parallel()
 	for changed, marks := range map[string]string{
-		"topic.produce=2MB/s&retention.ms=12d": "Today 66 %. Above 80 % after 3 d. Full after 8 d. Peak 104 %. With the change, it would end at 53 %.",
-		"topic.produce=2MB/s&retention.ms=8d":  "Today 66 %. Above 80 % after 3 d. Peak 87 %. With the change, it settles at 35 %.",
+		"topic.produce=2MB/s&retention.ms=12d": "Today 66 %. Above 80 % after 3 d 9 h. Full after 8 d. Peak 104 %. With the change, it would end at 53 %.",
+		"topic.produce=2MB/s&retention.ms=8d":  "Today 66 %. Above 80 % after 3 d 9 h. Peak 87 %. With the change, it settles at 35 %.",
 		"throughput.factor=1.2x":               "Today 66 %. With the change, it settles at 79 %.",
 		"view=sizing&retention.ms=6d":          "Today 1.31 TB. With the change, it settles at 80 %.",
 		"service=amazon-msk&view=service":      "Today 66 %. With the change, it stays at 66 %.",

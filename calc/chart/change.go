@@ -70,8 +70,8 @@ func (o Outlook) drawChange(units format.Units) *changeChart {
 	c.dot("a-index", today, 4.5)
 	c.place("strong", fmt.Sprintf("Today %s", c.todayText()), spot{point{6, today.y}, "start", below}, spot{point{6, today.y}, "start", above})
 	c.markPeak()
-	c.markRenewal()
 	c.nameCurves()
+	c.markRenewal()
 	return c
 }
 
@@ -258,9 +258,13 @@ func (c *changeChart) markRenewal() {
 		return
 	}
 	mark, text := point{c.x(at), c.y(c.Changed[i])}, fmt.Sprintf("%s after %s", level, format.Duration(at))
-	c.dot("cursor-dot", mark, 5)
 	start, underToday := point{max(mark.x-6, 6), mark.y}, point{6, c.y(c.Today.Used) + labelHeight}
-	c.place("strong.try-text", text, spot{start, "start", below}, spot{start, "start", above}, spot{underToday, "start", below})
+	const class = "strong.try-text"
+	spots := []spot{{start, "start", below}, {start, "start", above}, {underToday, "start", below}}
+	if _, room := c.bestSpot(class, text, spots); c.covered(room) < unreadable { // the dates matter more
+		c.dot("cursor-dot", mark, 5)
+		c.place(class, text, spots...)
+	}
 	c.summary = append(c.summary, text)
 }
 

@@ -106,12 +106,10 @@ func (p *labelledPlot) alongCurve(c curve, isHigher bool) []spot {
 	return []spot{{end, "end", below}, {end, "end", above}, {underSlope, "end", below}}
 }
 
-// place writes a label where it covers least. It prefers the earlier spots, and stays close to them.
-func (p *labelledPlot) place(class, text string, spots ...spot) {
+// bestSpot returns where a label covers least. It prefers the earlier spots, and stays close to them.
+func (p *labelledPlot) bestSpot(class, text string, spots []spot) (best spot, room box) {
 	const farthest, laterSpot, halfHeight = 72.0, 5.0, 7.0
 	width := textWidth(report.Words{{Text: text, Strong: strings.Contains(class, "strong")}}, labelSize)
-	var best spot
-	var room box
 	least := math.Inf(1)
 	for i, s := range spots {
 		left := s.x - width*map[string]float64{"middle": .5, "end": 1}[s.anchor]
@@ -123,6 +121,12 @@ func (p *labelledPlot) place(class, text string, spots ...spot) {
 			}
 		}
 	}
+	return best, room
+}
+
+// place writes a label at its [labelledPlot.bestSpot].
+func (p *labelledPlot) place(class, text string, spots ...spot) {
+	best, room := p.bestSpot(class, text, spots)
 	p.labelled = append(p.labelled, room)
 	if p.crossesCurve(room) || slices.ContainsFunc(p.poles, room.overlaps) {
 		class += ".halo"
@@ -130,9 +134,11 @@ func (p *labelledPlot) place(class, text string, spots ...spot) {
 	p.text(class, text, "x", p.share(best.x), "y", room.bottom-3, "text-anchor", best.anchor)
 }
 
+// Results of [labelledPlot.covered].
+const onLine, unreadable = 50, 1000
+
 // covered rates how much a label would hide. One on a line can still be read.
 func (p *labelledPlot) covered(b box) float64 {
-	const onLine, unreadable = 50, 1000
 	switch {
 	case b.left < 0 || b.right > p.width || b.top < 0 || b.bottom > p.bottom || slices.ContainsFunc(p.labelled, b.overlaps):
 		return unreadable

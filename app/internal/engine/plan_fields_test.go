@@ -16,6 +16,6 @@ func TestAFixCountsManyTopicsWithOneValue(t *testing.T) {
 		settings = append(settings, fmt.Sprintf("t%d:retention.ms=57h", i))
 	}
 	j := job{Request: view.Request{Plan: &view.Document{}}}
-	assert.Equal(t, "Keep audit for 7 days. Keep 130 topics for 2\u00a0d 9\u00a0h", j.fixLabels(settings))
-	assert.Equal(t, "Keep t0 for 2\u00a0d 9\u00a0h. Keep t1 for 2\u00a0d 9\u00a0h", j.fixLabels(settings[1:3]))
+	assert.Equal(t, "Keep audit for 7 days. Keep 130 topics for 2\u00a0d\u00a09\u00a0h", j.fixLabels(settings))
+	assert.Equal(t, "Keep t0 for 2\u00a0d\u00a09\u00a0h. Keep t1 for 2\u00a0d\u00a09\u00a0h", j.fixLabels(settings[1:3]))
 }

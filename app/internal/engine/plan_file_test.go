@@ -169,7 +169,7 @@ func TestGrowthShowsWhenTheLimitIsReached(t *testing.T) {
 	t.Parallel()
 	d := documentOf(view.Fit, "brokers=6&disk=8TB&produce.growth=5%25", "orders topic.produce=15MB/s&retention.ms=7d&partitions=36&replication.factor=3")
 	shown := panelOf(t, view.PlanPanel, d)
-	assert.Contains(t, plain(view.Plain(shown.Cases[0].Chart.Summary)), "Limit in 7 months. Full in 11 months.")
+	assert.Contains(t, plain(view.Plain(shown.Cases[0].Chart.Summary)), "Above 80 % after 7 months. Full after 11 months.")
 	detail := panelOf(t, view.PlanDetailPanel, d).Cases
 	assert.Regexp(t, `^21\d d`, cellsOf(detail["none"].Disks, 6))
 	assert.Regexp(t, `^3(49|5\d) d`, cellsOf(detail["none"].Disks, 7))

@@ -116,7 +116,7 @@ func TestStatesOfUnevenDisks(t *testing.T) {
 	assert.Contains(t, p.text("#running-topics-open"), "3 brokers, 4 topics")
 	p.assertState(axe, "uneven")
 
-	p.tabTo("#request input")
+	p.tabTo("#sentence + .ask input")
 	p.press("1 TB" + kb.Enter)
 	p.waitText("#sentence .title", "is 89 % full, while the emptiest disk is at 51 %")
 	promised := p.text("#findings .first b")

@@ -169,8 +169,3 @@ func (s *Scenario) DroppedSince(before *Scenario) link.Pairs {
 func (s *Scenario) ChangesNothing() bool {
 	return s.plan != nil && !s.plan.modifies && s.changes == nil && deletedFromFiles(s.Input) == nil
 }
-
-// PlansNewCluster reports whether the scenario is a plan that starts from empty disks. Arguments may describe a running cluster.
-func (s *Scenario) PlansNewCluster() bool {
-	return s.Document != nil && !planfile.HasToday(*s.Document) && len(s.Document.Files) == 0 && !s.IsCompared()
-}

@@ -116,7 +116,7 @@ func (d Disks) moreBrokers(e *usage.Evaluation) []brief.Fix {
 	}
 	most := usage.ReasonableBrokers(len(e.Brokers))
 	var placement []string
-	onMore := brief.OnMoreBrokers{IsNew: d.PlansNewCluster()}
+	var onMore brief.OnMoreBrokers
 	count := d.fewestBrokers(e, most)
 	if count > 0 {
 		most = usage.ClearlyFewer(count)

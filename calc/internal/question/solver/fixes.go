@@ -111,7 +111,7 @@ func (s *solver) answerAfter(before, found *attempt, settings []calc.Pair) strin
 	if t := found.topics.Topics; len(t) == 1 && t[0].Partitions != before.topics.Topics[0].Partitions {
 		answer = fmt.Sprintf("%s with partitions=%d", answer, t[0].Partitions)
 	}
-	return brief.OnMoreBrokers{Effect: answer, IsNew: s.scenario.PlansNewCluster()}.Phrase(brief.Words{Units: s.units}).String()
+	return brief.OnMoreBrokers{Effect: answer}.Phrase(brief.Words{Units: s.units}).String()
 }
 
 // exceedsMaps reports whether a broker of an attempt needs more memory maps than Linux allows. No other fault of a topic is a failure.

@@ -49,7 +49,6 @@ type OnMoreBrokers struct {
 	Effect     string
 	Unbalanced int  // the brokers that Kafka's own placement needs instead, or 0
 	IsToday    bool // the fix keeps the brokers that a change would remove
-	IsNew      bool // the cluster has no topics yet
 }
 
 // Phrase returns the effect with its conditions.
@@ -59,9 +58,6 @@ func (m OnMoreBrokers) Phrase(w Words) Phrase {
 	}
 	if m.IsToday {
 		return w.Say("%s; these are today's brokers", m.Effect)
-	}
-	if m.IsNew {
-		return w.Say("%s", m.Effect)
 	}
 	return w.Say("%s; existing topics need a reassignment", m.Effect)
 }
