@@ -77,7 +77,7 @@ func (f clusterForm) retention(t fluidTopic) string {
 }
 
 func (f clusterForm) topic(t fluidTopic) string {
-	settings := f.retention(t) + t.set("partitions=%d", fluidPartitions) + t.set("throughput=%.0fB/s", t.rate*f.weight(12))
+	settings := f.retention(t) + t.set("partitions=%d", t.partitions) + t.set("throughput=%.0fB/s", t.rate*f.weight(12))
 	if f.hasPeak {
 		settings += t.set("topic.peak=%.0fB/s", t.rate*f.weight(0)) + t.set("topic.peak.hours=4h")
 	}
@@ -108,14 +108,14 @@ const fluidRecord, fluidLogStart = 1000, 1_000_000_000
 var fluidNow = time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)
 
 func (t fluidTopic) rollTime() time.Duration {
-	return min(time.Duration(float64(calc.GiB)*fluidPartitions/t.rate)*time.Second, 7*24*time.Hour)
+	return min(time.Duration(float64(calc.GiB)*float64(t.partitions)/t.rate)*time.Second, 7*24*time.Hour)
 }
 
 func (t fluidTopic) age() time.Duration { return time.Duration(t.hours)*time.Hour + t.rollTime()/2 }
 
 // written returns what one partition receives in some time.
 func (t fluidTopic) written(d time.Duration) int64 {
-	return int64(t.rate * d.Seconds() / fluidPartitions)
+	return int64(t.rate * d.Seconds() / float64(t.partitions))
 }
 
 func (t fluidTopic) size() int64 { return t.written(t.age()) }
@@ -132,7 +132,7 @@ func (c fluidCluster) brokersOf(partition int) (ids []int) {
 // eachReplica visits the replicas of a broker.
 func (c fluidCluster) eachReplica(broker int, visit func(t fluidTopic, directory string)) {
 	for _, t := range c.topics {
-		for n := range fluidPartitions {
+		for n := range t.partitions {
 			if slices.Contains(c.brokersOf(n), broker) {
 				visit(t, fmt.Sprint(t.name, "-", n))
 			}
@@ -140,8 +140,8 @@ func (c fluidCluster) eachReplica(broker int, visit func(t fluidTopic, directory
 	}
 }
 
-func (c fluidCluster) used() (size int64) {
-	c.eachReplica(1, func(t fluidTopic, _ string) { size += t.size() })
+func (c fluidCluster) used(broker int) (size int64) {
+	c.eachReplica(broker, func(t fluidTopic, _ string) { size += t.size() })
 	return size
 }
 
@@ -156,7 +156,7 @@ func fluidJSON(value any) string {
 func (c fluidCluster) spreadsheet() (string, []inventory.Source) {
 	table := "topic,partitions,replicas,retention.ms,size\n"
 	for _, t := range c.topics {
-		table += fmt.Sprintf("%s,%d,%d,%s,%dB\n", t.name, fluidPartitions, c.replicas, t.retentionMs(), t.size()*fluidPartitions*int64(c.replicas))
+		table += fmt.Sprintf("%s,%d,%d,%s,%dB\n", t.name, t.partitions, c.replicas, t.retentionMs(), t.size()*int64(t.partitions*c.replicas))
 	}
 	return fmt.Sprintf("brokers=%d disk=%.0fB", c.brokers, c.disk), []inventory.Source{{Name: "sizes.csv", Data: []byte(table)}}
 }
@@ -164,8 +164,8 @@ func (c fluidCluster) spreadsheet() (string, []inventory.Source) {
 func (c fluidCluster) describedTopics() (text string) {
 	for _, t := range c.topics {
 		text += fmt.Sprintf("Topic: %s\tPartitionCount: %d\tReplicationFactor: %d\tConfigs: segment.bytes=%d,segment.ms=604800000,retention.ms=%s\n",
-			t.name, fluidPartitions, c.replicas, int64(calc.GiB), t.retentionMs())
-		for n := range fluidPartitions {
+			t.name, t.partitions, c.replicas, int64(calc.GiB), t.retentionMs())
+		for n := range t.partitions {
 			ids := strings.Trim(fluidJSON(c.brokersOf(n)), "[]")
 			text += fmt.Sprintf("\tTopic: %s\tPartition: %d\tLeader: %d\tReplicas: %s\tIsr: %[4]s\n", t.name, n, c.brokersOf(n)[0], ids)
 		}
@@ -194,7 +194,7 @@ func (c fluidCluster) toolOutput() (string, []inventory.Source) {
 func (c fluidCluster) scriptOutput() (_ string, files []inventory.Source) {
 	for id := 1; id <= c.brokers; id++ {
 		var out strings.Builder
-		total, used := int64(c.disk)/1024, c.used()/1024
+		total, used := int64(c.disk)/1024, c.used(id)/1024
 		fmt.Fprintf(&out, "# partsize-collect/1\n== kafka-%d\n# %s UTC\n", id, fluidNow.Format(time.DateTime))
 		fmt.Fprintf(&out, "Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sdb %d %d %d %d%% /data\n", total, used, total-used, 100*used/total)
 		fmt.Fprintf(&out, "node.id=%d\n/data/kafka/:\ntotal 48\n", id)
@@ -219,15 +219,15 @@ func (c fluidCluster) scriptOutput() (_ string, files []inventory.Source) {
 func (c fluidCluster) snapshot() (string, []inventory.Source) {
 	var brokers, topics []object
 	for id := 1; id <= c.brokers; id++ {
-		dir := object{"path": "/data/kafka", "total_bytes": int64(c.disk), "usable_bytes": int64(c.disk) - c.used()}
+		dir := object{"path": "/data/kafka", "total_bytes": int64(c.disk), "usable_bytes": int64(c.disk) - c.used(id)}
 		brokers = append(brokers, object{"id": id, "state": "running", "log_dirs": []object{dir}})
 	}
 	for _, t := range c.topics {
 		var partitions []object
-		for n := range fluidPartitions {
+		for n := range t.partitions {
 			partitions = append(partitions, t.scanned(n, c.brokersOf(n)))
 		}
-		topics = append(topics, object{"name": t.name, "partition_count": fluidPartitions, "config": object{"retention.ms": t.retentionMs()}, "partitions": partitions})
+		topics = append(topics, object{"name": t.name, "partition_count": t.partitions, "config": object{"retention.ms": t.retentionMs()}, "partitions": partitions})
 	}
 	file := object{
 		"format": "partsize-snapshot/1", "taken_at_ms": fluidNow.UnixMilli(), "broker_defaults": object{"log.retention.hours": "168"},

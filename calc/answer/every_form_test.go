@@ -17,33 +17,44 @@ import (
 	"github.com/partsize/partsize/calc/inventory"
 )
 
-// A change to a steady cluster has the figures of simple arithmetic, however that cluster is entered. To extend this law, add a row to
-// fluidChanges, to fluidChecks, or to clusterForms in every_form_input_test.go.
+// A change to a cluster has the figures of simple arithmetic, however that cluster is entered. Some draws have uneven counts, growth or a short
+// horizon. To extend this law, add a row to fluidChanges, to fluidChecks, or to clusterForms in every_form_input_test.go.
 func TestAChangeHasTheSameFiguresInEveryForm(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(1, 2))
+	untidy := rand.New(rand.NewPCG(9, 10))
 	for i, edit := range fluidChanges {
 		drawn := drawFluidCluster(random)
 		for k, form := range clusterForms {
+			isUneven, future := untidy.IntN(2) == 0, untidy.IntN(5)
 			isInTurn := (i+k)%testsize.Pick(7, 1) == 0
 			if !isInTurn || form.isOneTopic && edit.namesTopic {
 				continue
 			}
 			t.Run(form.name+"/"+edit.name, func(t *testing.T) {
 				t.Parallel()
-				q := fluidQuestion{form: form, old: form.describable(drawn)}
-				q.now = q.old
-				q.now.topics = slices.Clone(q.old.topics)
-				changes := edit.apply(&q.now, form)
-				if form.isPlaced && (q.now.brokers != q.old.brokers || q.now.replicas != q.old.replicas) {
+				q, changes := newFluidQuestion(form, drawn, edit.apply)
+				if isUneven && !q.reassigns() { // no simple arithmetic says how even a reassignment gets
+					q, changes = newFluidQuestion(form, drawn.withOnePartitionMore(), edit.apply)
+				}
+				if form.isPlaced && q.reassigns() {
 					changes += " placement=balanced"
 				}
 				baseline, files := form.enter(q.old)
+				checks := fluidChecks
+				switch isMeasured := form.isUsage || form.files != nil; {
+				case future == 0:
+					baseline += fmt.Sprintf(" horizon=%dh", shortHorizon)
+					checks = []fluidCheck{checkToday, checkShortHorizon}
+				case future <= 2 && isMeasured:
+					q.growth = q.growthUntil([]float64{1: 0.74, 2: 0.86}[future])
+					baseline += fmt.Sprintf(" disk.growth=%.0fB/d", q.growth)
+					checks = []fluidCheck{checkToday, checkGrowth}
+				}
 				t.Log(baseline, "--with", changes)
 				b := change(t, baseline, changes, files...)
 				require.NotNil(t, b.Transition)
-				require.NotNil(t, b.Transition.Settled)
-				for _, check := range fluidChecks {
+				for _, check := range checks {
 					check(t, q, b)
 				}
 			})
@@ -51,7 +62,7 @@ func TestAChangeHasTheSameFiguresInEveryForm(t *testing.T) {
 	}
 }
 
-// fluidCluster spreads its data evenly, and has no segments.
+// fluidCluster spreads its replicas evenly, and has no segments.
 type fluidCluster struct {
 	topics            []fluidTopic
 	brokers, replicas int
@@ -59,9 +70,10 @@ type fluidCluster struct {
 }
 
 type fluidTopic struct {
-	name  string
-	rate  float64 // on average, in bytes per second
-	hours int     // of its retention
+	name       string
+	rate       float64 // on average, in bytes per second
+	hours      int     // of its retention
+	partitions int
 }
 
 // fluidPartitions spread evenly on 3, 4 and 6 brokers.
@@ -71,7 +83,17 @@ const fluidPartitions = 12
 func drawFluidCluster(random *rand.Rand) fluidCluster {
 	c := fluidCluster{brokers: 4, replicas: 2}
 	for _, name := range []string{"orders", "clicks"} {
-		c.topics = append(c.topics, fluidTopic{name, float64(3+random.IntN(3)) * 1.2e6, 36 + 12*random.IntN(4)})
+		c.topics = append(c.topics, fluidTopic{name, float64(3+random.IntN(3)) * 1.2e6, 36 + 12*random.IntN(4), fluidPartitions})
+	}
+	c.disk = fluidQuestion{old: c, now: c}.level(0) / 0.6
+	return c
+}
+
+// withOnePartitionMore returns a cluster in which half of the brokers have one more replica of each topic. Those are 60 % full.
+func (c fluidCluster) withOnePartitionMore() fluidCluster {
+	c.topics = slices.Clone(c.topics)
+	for i := range c.topics {
+		c.topics[i].partitions++
 	}
 	c.disk = fluidQuestion{old: c, now: c}.level(0) / 0.6
 	return c
@@ -122,9 +144,13 @@ var fluidChanges = []struct {
 		return c.retain(f, 0.25) + "replicas=3"
 	}},
 	{"new topic", false, func(c *fluidCluster, f clusterForm) string {
-		added := fluidTopic{"fraud", c.topics[0].rate / 2, 48}
+		added := fluidTopic{"fraud", c.topics[0].rate / 2, 48, c.topics[0].partitions}
 		c.topics = append(c.topics, added)
 		return f.topic(added) + fmt.Sprint("fraud:replicas=", c.replicas)
+	}},
+	{"more data on larger disks", false, func(c *fluidCluster, f clusterForm) string {
+		c.disk *= 4
+		return c.scale(1.5) + c.retain(f, 2) + fmt.Sprintf("disk=%.0fB", c.disk)
 	}},
 }
 
@@ -132,21 +158,50 @@ var fluidChanges = []struct {
 type fluidQuestion struct {
 	form     clusterForm
 	old, now fluidCluster
+	growth   float64 // of a disk today, per day
 }
 
-// level returns the bytes of a broker some hours after the change.
+func newFluidQuestion(form clusterForm, c fluidCluster, apply func(*fluidCluster, clusterForm) string) (q fluidQuestion, changes string) {
+	q = fluidQuestion{form: form, old: form.describable(c), now: form.describable(c)}
+	changes = apply(&q.now, form)
+	return q, changes
+}
+
+func (q fluidQuestion) unchanged() fluidQuestion {
+	return fluidQuestion{form: q.form, old: q.old, now: q.old}
+}
+
+func (q fluidQuestion) reassigns() bool {
+	return q.now.brokers != q.old.brokers || q.now.replicas != q.old.replicas
+}
+
+// level returns the bytes of the fullest broker some hours after the change.
 func (q fluidQuestion) level(at int) (size float64) {
-	for i, topic := range q.now.topics {
-		for hour := at - topic.hours; hour < at; hour++ {
-			switch {
-			case hour >= 0:
-				size += topic.rate * q.form.weight(hour)
-			case i < len(q.old.topics) && hour >= -q.old.topics[i].hours:
-				size += q.old.topics[i].rate * q.form.weight(hour)
-			}
+	partitions := float64(q.now.topics[0].partitions)
+	replicas := partitions * float64(q.now.replicas) / float64(q.now.brokers)
+	for i := range q.now.topics {
+		size += q.oneCopy(i, at) * math.Ceil(replicas) / partitions
+	}
+	if q.form.isUsage && !q.form.isOneTopic && replicas < math.Ceil(replicas) {
+		// On other brokers, the remaining data has the place of one replica of the first topic.
+		inItsPlace := q.oneCopy(1, at) * q.unchanged().oneCopy(0, 0) / q.unchanged().oneCopy(1, 0)
+		size += max(inItsPlace-q.oneCopy(0, at), 0) / partitions
+	}
+	return size
+}
+
+// oneCopy returns the size of topic number i without replication.
+func (q fluidQuestion) oneCopy(i, at int) (size float64) {
+	topic := q.now.topics[i]
+	for hour := at - topic.hours; hour < at; hour++ {
+		switch {
+		case hour >= 0:
+			size += topic.rate * q.form.weight(hour)
+		case i < len(q.old.topics) && hour >= -q.old.topics[i].hours:
+			size += q.old.topics[i].rate * q.form.weight(hour)
 		}
 	}
-	return size * 3600 * float64(q.now.replicas) / float64(q.now.brokers)
+	return size * 3600
 }
 
 // curve returns the level of each hour, and those of its last day, in which it has settled.
@@ -170,12 +225,57 @@ func (q fluidQuestion) assertLevel(t *testing.T, name string, want float64, got 
 	assert.LessOrEqual(t, float64(got), want+q.slack(), name)
 }
 
-// fluidChecks hold for every answer.
-var fluidChecks = []func(*testing.T, fluidQuestion, answer.Brief){checkLevels, checkSettlingTime, checkStatus}
+type fluidCheck func(*testing.T, fluidQuestion, answer.Brief)
+
+// fluidChecks hold for every answer that settles.
+var fluidChecks = []fluidCheck{checkToday, checkLevels, checkSettlingTime, checkStatus}
+
+func checkToday(t *testing.T, q fluidQuestion, b answer.Brief) {
+	q.unchanged().assertLevel(t, "today", q.unchanged().level(0), b.Transition.Today)
+}
+
+// shortHorizon is in hours, and below every retention of today.
+const shortHorizon = 30
+
+// A horizon limits the future, and never the past.
+func checkShortHorizon(t *testing.T, q fluidQuestion, b answer.Brief) {
+	levels, _ := q.curve()
+	highest := slices.Max(levels[:shortHorizon+1])
+	q.assertLevel(t, "highest", highest, b.Transition.Highest)
+	if highest > 1.01*q.now.disk {
+		assert.Equal(t, "fails", b.Status, b.Headline)
+	}
+}
+
+// growthFactor returns by how much a change multiplies the growth of a disk. No factor below 1 counts, and no new topic.
+func (q fluidQuestion) growthFactor() float64 {
+	var today, scaled float64
+	for i, old := range q.old.topics {
+		now := q.now.topics[i]
+		today += old.rate * float64(old.hours)
+		scaled += max(old.rate, now.rate) * float64(max(old.hours, now.hours))
+	}
+	return scaled / today * float64(q.now.replicas*q.old.brokers) / float64(q.old.replicas*q.now.brokers)
+}
+
+// growthUntil returns the growth of today that fills a share of the changed disks in a year, or a small one if they are fuller anyway.
+func (q fluidQuestion) growthUntil(share float64) float64 {
+	_, settled := q.curve()
+	return max(share*q.now.disk-slices.Max(settled), q.now.disk/100) / 365 / q.growthFactor()
+}
+
+func checkGrowth(t *testing.T, q fluidQuestion, b answer.Brief) {
+	levels, settled := q.curve()
+	switch inAYear := slices.Max(settled) + 365*q.growth*q.growthFactor(); {
+	case inAYear > 0.81*q.now.disk:
+		assert.Contains(t, []string{"tight", "fails"}, b.Status, b.Headline)
+	case max(inAYear, slices.Max(levels))+q.slack() < 0.8*q.now.disk:
+		assert.NotContains(t, []string{"tight", "fails"}, b.Status, b.Headline)
+	}
+}
 
 func checkLevels(t *testing.T, q fluidQuestion, b answer.Brief) {
-	unchanged := fluidQuestion{q.form, q.old, q.old}
-	unchanged.assertLevel(t, "today", unchanged.level(0), b.Transition.Today)
+	require.NotNil(t, b.Transition.Settled)
 	levels, settled := q.curve()
 	q.assertLevel(t, "highest", slices.Max(levels), b.Transition.Highest)
 	q.assertLevel(t, "settled", slices.Max(settled), *b.Transition.Settled)
@@ -184,7 +284,7 @@ func checkLevels(t *testing.T, q fluidQuestion, b answer.Brief) {
 	switch highest := slices.Max(levels); {
 	case highest > min(float64(barOf(t, b, "Before").Peak)+2*q.slack(), q.now.disk):
 		q.assertLevel(t, "after a rise", highest, after)
-	case highest <= unchanged.level(0):
+	case highest <= q.unchanged().level(0):
 		q.assertLevel(t, "after a fall", slices.Max(settled), after)
 	}
 }
@@ -223,7 +323,7 @@ func checkStatus(t *testing.T, q fluidQuestion, b answer.Brief) {
 func TestOldSegmentsOutlastAChangeInEveryForm(t *testing.T) {
 	t.Parallel()
 	const days = 1000 * fluidPartitions * 86400.0 / 2 // the bytes of one on a broker
-	slow := fluidCluster{topics: []fluidTopic{{"orders", 1000 * fluidPartitions, 7 * 24}}, brokers: 4, replicas: 2, disk: 20 * days}
+	slow := fluidCluster{topics: []fluidTopic{{"orders", 1000 * fluidPartitions, 7 * 24, fluidPartitions}}, brokers: 4, replicas: 2, disk: 20 * days}
 	for _, form := range clusterForms {
 		if form.isUsage { // it has no partitions
 			continue
@@ -276,7 +376,7 @@ func TestEveryFormGetsTheSameKindsOfFixes(t *testing.T) {
 func TestEveryQuestionContinuesMeasuredData(t *testing.T) {
 	t.Parallel()
 	const days = 1000 * fluidPartitions * 86400.0 / 2
-	slow := fluidCluster{topics: []fluidTopic{{"orders", 1000 * fluidPartitions, 7 * 24}}, brokers: 4, replicas: 2, disk: 15 * days}
+	slow := fluidCluster{topics: []fluidTopic{{"orders", 1000 * fluidPartitions, 7 * 24, fluidPartitions}}, brokers: 4, replicas: 2, disk: 15 * days}
 	size := slow.topics[0].size() * fluidPartitions * 2
 	table := fmt.Sprintf("topic,partitions,replicas,retention.ms,segment.ms,remote.storage.enable,size\norders,12,2,7d,7d,false,%dB\n", size)
 	_, tools := slow.toolOutput()

@@ -179,7 +179,7 @@ func TestTodaysBacklogSharesTheUploadQuota(t *testing.T) {
 
 func TestTieringFreesNothingAtOnceInAnyForm(t *testing.T) {
 	t.Parallel()
-	c := fluidCluster{topics: []fluidTopic{{"orders", 1.2e6, 72}}, brokers: 4, replicas: 2, disk: 300e9}
+	c := fluidCluster{topics: []fluidTopic{{"orders", 1.2e6, 72, fluidPartitions}}, brokers: 4, replicas: 2, disk: 300e9}
 	for _, form := range clusterForms {
 		if form.isUsage || form.isTiered || form.hasPeak {
 			continue
