@@ -247,8 +247,9 @@ func TestABaselineWithoutKnownDataSaysSo(t *testing.T) {
 func TestOldRecordsStayInTheirPartitions(t *testing.T) {
 	t.Parallel()
 	const hot = "topic.size=900GB partitions=1 replicas=3 brokers=6 disk=400GB retention=7d oldest.record=7d"
-	assert.InEpsilon(t, 450e9, float64(barOf(t, change(t, hot, "partitions=12 retention=14d"), "After").Peak), 0.02)
-	assert.InEpsilon(t, 150e9, float64(barOf(t, change(t, hot, "partitions=12"), "After").Peak), 0.06)
+	// A broker may have the old partition, with 300 GB, and 6 of the added ones. Each of the 7 receives 25 GB per week.
+	assert.InEpsilon(t, 475e9, float64(barOf(t, change(t, hot, "partitions=12 retention=14d"), "After").Peak), 0.02)
+	assert.InEpsilon(t, 175e9, float64(barOf(t, change(t, hot, "partitions=12"), "After").Peak), 0.06)
 }
 
 func TestATypedSettingChangesOnlyAMeasuredFile(t *testing.T) {

@@ -30,14 +30,14 @@ type runner struct {
 	unplanned    []usage.Topic   // the initial topics before the planner has placed them; nil unless [Reassigns]
 	unstaggered  []usage.Profile // of the classes, before [runner.stagger]
 	unknownRates UnknownRates
-	highest      measured.PerDay  // see [runner.highestThroughput]
-	extendedTo   calc.Millis      // see [runner.laterHorizon]
-	large        bool             // see [largeVaryingWork]
-	huge         bool             // more replicas than are placed
-	lacksClass   bool             // the steps of some topic are invalid, so its partitions have no class
-	byUsage      *usage.Placement // of the initial topics; nil unless today's usage restricts it
+	highest      measured.PerDay // see [runner.highestThroughput]
+	extendedTo   calc.Millis     // see [runner.laterHorizon]
+	large        bool            // see [largeVaryingWork]
+	huge         bool            // more replicas than are placed
+	lacksClass   bool            // the steps of some topic are invalid, so its partitions have no class
 	transition   *usage.Transition
 	problems     Problems
+	usageOfToday
 
 	progress  func(done, all int) bool
 	done, all int

@@ -10,9 +10,21 @@ import (
 
 // This file gives a run the placements that agree with today's usage; see [usage.Used].
 
-// followUsage sets [runner.byUsage].
+// usageOfToday is empty unless today's usage restricts the placement of the initial topics.
+type usageOfToday struct {
+	byUsage        *usage.Placement // nil with placement=balanced
+	balancedTopUps usage.TopUps
+}
+
+// followUsage sets [usageOfToday].
 func (r *runner) followUsage() {
-	if r.cluster.Used == nil || r.d.balanced {
+	if r.cluster.Used == nil {
+		return
+	}
+	if r.d.balanced {
+		w := r.sizes()
+		w.Topics = r.unplanned
+		r.balancedTopUps = usage.Evaluate(w, usage.NewPlacement(r.cluster, w.Topics)).BalancedTopUps()
 		return
 	}
 	isLater := func(t usage.Topic) bool { return r.topics[r.byName[t.Name]].born > 0 }
@@ -40,13 +52,17 @@ type remainder struct {
 
 // remainderOn returns that of a cluster with the initial topics.
 func (r *runner) remainderOn(c *placement.Cluster) remainder {
-	if r.byUsage == nil || r.cluster.Used.Rest.Name == "" {
+	topUps := r.balancedTopUps
+	if r.byUsage != nil {
+		topUps = r.byUsage.TopUpsOn(c)
+	}
+	if topUps == nil {
 		return remainder{low: usage.Series{0}, high: usage.Series{0}}
 	}
 	i := r.byName[r.cluster.Used.Rest.Name]
 	t := r.topics[i]
 	class := t.classes[0]
-	return remainder{r.byUsage.TopUpsOn(c), int(i), class, r.classes[class].low, r.classes[class].high, t.Present[0]}
+	return remainder{topUps, int(i), class, r.classes[class].low, r.classes[class].high, t.Present[0]}
 }
 
 // addTo tops up the usage of a log directory, which starts at interval first.

@@ -69,7 +69,10 @@ func (e *Evaluation) layout(i int) (*layout, error) {
 	if err != nil || !e.Balanced {
 		return l, err
 	}
-	e.balanced.once.Do(func() { e.balanced.layout = e.balance(l) })
+	e.balanced.once.Do(func() {
+		e.balanced.layout = e.balance(l)
+		e.balanced.topUps = e.levelingTopUps(e.balanced.layout)
+	})
 	return e.balanced.layout, nil
 }
 

@@ -56,10 +56,48 @@ func (p *Placement) topUps(s sketch) TopUps {
 		t.addTo(described, s)
 	}
 	o.Rest.addTo(rest, s)
-	all := make(TopUps, len(p.Dirs))
-	for dir, level := range o.Levels {
+	return topUpsTo(o.Levels, described, rest, o.Rest.Partitions[0])
+}
+
+// levelingTopUps returns the top-ups of a balanced layout. The planner gives each broker about as many replicas of a topic, but the
+// remaining data is many topics, so it can fill every gap. Balancing would otherwise seem to make level disks uneven.
+func (e *Evaluation) levelingTopUps(l *layout) TopUps {
+	if e.occupied == nil || e.occupied.Rest.Partitions == nil {
+		return nil
+	}
+	described, rest := make([]units.Bytes, len(e.Dirs)), make([]units.Bytes, len(e.Dirs))
+	var all units.Bytes
+	first := e.firstPartition[e.occupied.Rest.Index]
+	for n, dirs := range l.dirsOf[:e.partitions] {
+		sums, peak := described, e.peakOf(int32(n))
+		if first <= n && n < first+len(e.occupied.Rest.Partitions) {
+			sums = rest
+		}
+		for _, dir := range dirs {
+			sums[dir], all = intmath.Add(sums[dir], peak), intmath.Add(all, peak)
+		}
+	}
+	return topUpsTo(sharesOf(all, e.Brokers), described, rest, e.peakOf(int32(first)))
+}
+
+// BalancedTopUps returns the top-ups of the balanced placement.
+func (e *Evaluation) BalancedTopUps() TopUps {
+	if e.occupied == nil {
+		return nil
+	}
+	l, err := e.Under(true).layout(0)
+	if err != nil {
+		return nil
+	}
+	return l.topUps
+}
+
+// topUpsTo returns what brings each log directory to its level, from its described and its remaining data. replica is the size of one of the latter.
+func topUpsTo(levels, described, rest []units.Bytes, replica units.Bytes) TopUps {
+	all := make(TopUps, len(levels))
+	for dir, level := range levels {
 		missing := int64(max(level-described[dir], 0) - rest[dir])
-		all[dir] = TopUp(intmath.MulDiv(max(missing, -missing), int64(wholeReplica), int64(max(o.Rest.Partitions[0], 1))))
+		all[dir] = TopUp(intmath.MulDiv(max(missing, -missing), int64(wholeReplica), int64(max(replica, 1))))
 		if missing < 0 {
 			all[dir] = -all[dir]
 		}
