@@ -118,7 +118,11 @@ func (l *Logs) Continue(name string, partition int, c sums.Conditions) sums.Cont
 	config.log, config.broker = c.Log, c.Broker
 	skipsCheck := c.AfterFirstCheck && m.times[1] > 1
 	if skipsCheck {
-		m.times = slices.Insert(m.times, 1, min(sum(config.deletionTime(), calc.Second), m.times[1]-1))
+		const usualWait = 10 * calc.Minute // it lasts several spans of a short horizon
+		m.times = slices.Insert(m.times, 1, min(sum(config.deletionTime(), calc.Second), max(m.times[1]-1, usualWait)))
+		for i := 2; i < len(m.times); i++ {
+			m.times[i] = max(m.times[i], m.times[i-1]+1)
+		}
 	}
 	r := *p.fullest()
 	r.partition = &p
