@@ -60,7 +60,7 @@ func TestSentenceAndCaptionDescribeTheDrawing(t *testing.T) {
 		{card.Log, "retention.ms=1d", "An illustration at", "1MiB/s"},
 		{card.Log, "service=apsaramq&produce=2KiB/s", "the defaults of ApsaraMQ", "Kafka 4"},
 		{card.Log, "service=apsaramq&produce=500B/s", "up to 28 days 20 hours", "28 days 9"},
-		{card.Log, "service=apsaramq&produce=20KiB/s&disk=10GB", "the whole instance", "waits for"},
+		{card.Log, "service=apsaramq&produce=20KiB/s&disk=10GB", "The whole instance", "waits for"},
 		{card.Log, "produce=1MB/s&disk=10GB&at=1h", "is full", "A partition peaks"},
 		{card.Log, "topic.produce=1MB/s", "Assumed: 1 partition", "illustration"},
 		{card.Partition, "produce=300kB/s&retention.ms=2d", "keeps records for up to 2 days 1 hour", "Fix"},

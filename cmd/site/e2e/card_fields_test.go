@@ -17,11 +17,10 @@ import (
 
 const topicRequest = "compare brokers=6 disk=4TB disk.used=65%% replicas=3 today=steady-state --with new:throughput=%s new:retention=%s new:partitions=24"
 
-// figureCLI builds the CLI, and returns a function that runs it beside the file topics.csv.
+// figureCLI returns a function that runs the CLI beside the file topics.csv.
 func figureCLI(t *testing.T) func(line string) string {
 	dir := t.TempDir()
-	program := filepath.Join(dir, "partsize")
-	_, err := command(repo, "go", "build", "-trimpath", "-o", program, "./cmd/partsize")
+	program, err := builtCLI()
 	require.NoError(t, err)
 	const table = "topic,partitions,replicas,throughput,retention\norders,24,3,15MB/s,3d\nclicks,18,3,15MB/s,1d\n"
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "topics.csv"), []byte(table), 0o644))

@@ -87,14 +87,14 @@ func TestTryOfACompactedAndATieredLog(t *testing.T) {
 	detail(t)
 	axe := axeSource(t)
 	p := visit(t, quietLink)
-	for name, example := range map[string]string{"compacted": "compact", "tiered": "view=tiered"} {
-		p.click(`.examples a[href*="` + example + `"]`)
-		p.waitLink(example)
-		p.typeOver(tryField("segment.bytes"), "64MiB")
+	for _, c := range []struct{ example, key, value string }{{"compact", "segment.bytes", "64MiB"}, {"view=tiered", "local.retention.ms", "1d"}} {
+		p.click(`.examples a[href*="` + c.example + `"]`)
+		p.waitLink(c.example)
+		p.typeOver(tryField(c.key), c.value)
 		p.waitText(clock, "after the change")
 		p.waitFor("#log-play[aria-label=Replay]")
 		assert.NotEqual(t, p.text(todayTotal), p.text(tryTotal))
-		p.assertPicture(axe, name)
+		p.assertPicture(axe, c.example)
 	}
 }
 
@@ -141,7 +141,7 @@ func TestFigureOfApsaraMQ(t *testing.T) {
 	run, axe := figureCLI(t), axeSource(t)
 	p := visit(t, "#v=1&view=service&service=apsaramq&topic.produce=1MB/s&retention.ms=3d&partitions=12&disk=1800GB")
 	p.waitText("#picture .plot", "70 %: recommended maximum")
-	p.typeAll("topics.0.topic.produce=10MB/s")
+	p.typeAll("topic.produce=10MB/s")
 	p.waitText("#picture .plot", "85 %: deletes unexpired records")
 	p.waitText("#picture .plot", "From 14 h")
 	p.assertAsFigure("#picture", run("render check --service apsaramq throughput=10MB/s retention=3d partitions=12 disk=1800GB"))

@@ -207,8 +207,8 @@ func trialBrief(p *ui.Page) (_ *view.Brief, stale bool) {
 		return &tried.Data.Brief, false
 	case today.Data.Brief.Level == view.Error:
 		fixed := tried.Data.Brief
-		fixed.Headline = slices.Concat(fixed.Headline, view.Plain(". "+"This applies only to new segments"))
-		fixed.Causes = slices.Concat([]view.Words{view.Plain("Segments that have already lost their metadata stay at risk.")}, fixed.Causes)
+		fixed.Level = view.Warning
+		fixed.Headline = view.Plain("New remote segments are safe, but those that have already lost their metadata stay at risk")
 		return &fixed, false
 	}
 	return change.Data, false

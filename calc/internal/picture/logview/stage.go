@@ -218,9 +218,10 @@ func (r *Row) Drawing(all []*Row) func(width, height float64) (svg string, used 
 func (s *Stage) DrawTry(r, today *Row) Picture {
 	d := &drawing{Row: r, scale: s.scaleFor(today), width: s.Width}
 	if r.log.Tiered() {
-		before := s.Today.answer.Timeline.Peak().Allocated
-		after := s.Try.answer.Timeline.Peak().Allocated
-		bottom := d.lanes(22, before != after)
+		before, after := s.Today.peak(), s.Try.peak() // these include the time before the change, and differ by a few batches
+		changesLocal := s.Today.answer.Scenario.Log() != s.Try.answer.Scenario.Log() || s.Today.source.Daily != s.Try.source.Daily ||
+			max(before-after, after-before) > before/100
+		bottom := d.lanes(22, changesLocal)
 		return Picture{d.String(), bottom}
 	}
 	const height = 36

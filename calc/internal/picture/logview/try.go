@@ -86,7 +86,8 @@ func (s *Stage) findEffect(t *Topic) {
 // endAfter returns the end of a time axis that shows a little of what follows the effect.
 func (s *Stage) endAfter(effect calc.Millis) calc.Millis { return effect + (effect-s.ChangedAt)/6 }
 
-// renewedAfter returns when the last file with the records of some time is gone, or [calc.Never]. A cleaning replaces files too.
+// renewedAfter returns when the last file with the records of some time is gone, or [calc.Never]. A cleaning replaces files too,
+// and counts half-way to the next one.
 func (l *Log) renewedAfter(at calc.Millis) calc.Millis {
 	sim := l.seek(at).Clone()
 	config := sim.Config()
@@ -102,6 +103,13 @@ func (l *Log) renewedAfter(at calc.Millis) calc.Millis {
 		sim = nearer
 	}
 	last := l.advance(sim, func(calc.Event) bool { return isRenewed(sim) })
+	if config.Compact && last.At != calc.Never {
+		// Right after a cleaning, the log is at its smallest, and has no segment of the new size.
+		next := l.advance(sim, func(e calc.Event) bool { return e.Kind == calc.Cleaned && e.At > last.At })
+		if next.At != calc.Never {
+			last.At += (next.At - last.At) / 2
+		}
+	}
 	return intmath.Add(last.At, config.FileDeleteDelayMs)
 }
 
@@ -123,7 +131,7 @@ func (s *Stage) extendToday(t *Topic, until calc.Millis) {
 func (s *Stage) addStops() {
 	stops := []Event{{At: s.ChangedAt, What: "The change is made"}}
 	if s.hasEffect() {
-		stops = append(stops, Event{At: s.EffectAt, What: "Try's last old segment is gone"})
+		stops = append(stops, Event{At: s.EffectAt, What: "Try shows its effect"})
 	}
 	sim := s.Try.seek(s.ChangedAt).Clone()
 	if deleted := s.Try.advance(sim, func(e calc.Event) bool { return e.Kind == calc.Delete }); deleted.At != calc.Never {

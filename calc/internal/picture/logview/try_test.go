@@ -36,7 +36,7 @@ func TestTryOpensOnItsEffect(t *testing.T) {
 		{many, "segment.bytes=512MiB", 7, "in 1419 segments"},
 		{tiered, "segment.bytes=100MiB", 30, "remote"},
 		{tiered, "local.retention.ms=1d", 31, "remote"},
-		{compacted, "min.cleanable.dirty.ratio=0.1", .11, "segments"},
+		{compacted, "segment.bytes=64MiB", .23, "in 16 segments"},
 	} {
 		s := tried(t, c.today, c.change)
 		assert.Equal(t, s.EffectAt, s.Opening(), c)
@@ -86,6 +86,16 @@ func TestNoChangeRestoresLostMetadata(t *testing.T) {
 		assert.Positive(t, lost, change)
 		assert.Equal(t, lost, s.Try.Row(s.Opening()).Remote.Count(AtRisk), change)
 		assert.Less(t, s.Try.Row(s.Opening()+5*calc.Day).Remote.Count(AtRisk), lost, change)
+	}
+}
+
+func TestTryDrawsTheLocalDiskIfItChanges(t *testing.T) {
+	t.Parallel()
+	for change, isDrawn := range map[string]bool{"local.retention.ms=1d": true, metadataKey + "=40d": false} {
+		s := tried(t, atRisk, change)
+		s.Resize(800, 0)
+		picture := s.DrawTry(s.Try.Row(s.Opening()), s.Today.Row(s.Opening()))
+		assert.Equal(t, isDrawn, strings.Contains(picture.SVG, "Local disk"), change)
 	}
 }
 
