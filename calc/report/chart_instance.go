@@ -39,6 +39,8 @@ func eventOf(d *provider.Disk) diskEvent {
 		last = firstWith(d, d.Peak.Bytes-d.Peak.Bytes/50)
 		if e.at != calc.Never {
 			last = max(last, e.at)
+		} else { // two more daily cleanups show that it rises no further
+			last = min(last, d.Until) + 2*calc.Day
 		}
 	}
 	last = min(max(last, e.retention, d.Until/100, 1), d.Until)

@@ -113,6 +113,6 @@ func TestDiskLevelsNameTheThresholdThatDecides(t *testing.T) {
 		p := DiskLevels(d)
 		assert.Equal(t, want, strings.ReplaceAll(p.Deciding.Name, "\u00a0", " "), options)
 		assert.Equal(t, d.Peak.Bytes < d.Lines[0].Bytes, p.Reached == nil, options)
-		assert.InDelta(t, 75, p.Retention.At, 20, options)
+		assert.InDelta(t, 65, p.Retention.At, 30, options)
 	}
 }
