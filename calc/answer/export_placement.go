@@ -33,7 +33,8 @@ type Placement struct {
 	Figures    []PlacementFigure // nil if nothing is copied
 	Warnings   []string
 	Steps      []PlacementStep
-	Incomplete bool // the steps do not lead to the simulated result
+	Undo       []Undo // of the configs of a change
+	Incomplete bool   // the steps do not lead to the simulated result
 }
 
 // PlacementFigure is a number about a move, such as the bytes to copy.
@@ -66,7 +67,7 @@ func ExportPlacement(ctx context.Context, s *Scenario, a *Answer, scan ...invent
 	}
 	p := Placement{
 		Title: g.Title(), Summary: g.Summary(), Brokers: textfmt.Sentences(g.Removal(), g.Cluster()), Missing: r.missing(),
-		NeedsRacks: g.LacksRacks, NeedsScan: g.LacksInput() || r.shortfall != "",
+		NeedsRacks: g.LacksOnlyRacks(), NeedsScan: g.LacksInput() || r.shortfall != "",
 		Warnings: slices.Concat(nonEmpty(rollout.Outage(g.Down)), g.Warnings(), r.caveats()),
 	}
 	p.Incomplete = g.Incomplete() || p.Missing != nil
@@ -86,6 +87,9 @@ func ExportPlacement(ctx context.Context, s *Scenario, a *Answer, scan ...invent
 	configs := r.configs(topics)
 	if len(g.Created) > 0 || r.isChange() && (topics.Text != "" || topics.Incomplete) {
 		p.Incomplete = p.Incomplete || topics.Incomplete
+		if r.isChange() {
+			p.Undo, topics.Undo = topics.Undo, nil
+		}
 		p.Warnings = append(p.Warnings, topics.Flat().Warnings...)
 	}
 	if unset := r.unsetMinInSync(); unset != nil {

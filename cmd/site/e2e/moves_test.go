@@ -35,7 +35,7 @@ func TestFromASnapshotThroughTryToTheMoves(t *testing.T) {
 	p.waitText("#outputs", "snapshot.json")
 	p.waitFor("#running-chart svg")
 	p.pressOn("#plan-from-cluster", kb.Enter)
-	p.waitFor("[data-topic=orders]")
+	p.click("[data-topic=orders] [data-act=open-topic]")
 	p.typeAll("topics.0.replication.factor=3 topics.0.retention.ms=1d")
 	p.waitText(".acts", "Export the moves")
 

@@ -59,6 +59,10 @@ func (m *Menu) balancingDialog(p *ui.Page) (title string, content any) {
 	for _, f := range out.Figures {
 		figures = append(figures, view.Figure{Label: f.Label, Value: view.Parts(f.Value), Caption: view.Parts(f.Note)})
 	}
+	var undo []view.Undo
+	for _, u := range out.Undo {
+		undo = append(undo, view.Undo(u))
+	}
 	var steps []any
 	if out.NeedsScan {
 		steps = collectSteps(p, out)
@@ -71,7 +75,7 @@ func (m *Menu) balancingDialog(p *ui.Page) (title string, content any) {
 	}
 	return cmp.Or(out.Title, anyTitle), ui.El("div.sub#balancing",
 		ui.When(figures != nil, ui.Figures(figures, true)), clusterSummary(p, out), b.notices(p), ui.When(steps != nil, ui.El("ol.way-out", steps)),
-		ui.When(out.NeedsScan && !view.HasToday(p.Plan), alternatives(p)),
+		p.UndoCommands(undo), ui.When(out.NeedsScan && !view.HasToday(p.Plan), alternatives(p)),
 		ui.El("p.small#export-dialog-said", ui.Attrs{"role", "status"}, m.status))
 }
 
