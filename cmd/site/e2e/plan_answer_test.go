@@ -18,6 +18,10 @@ func TestPlanFromARunningCluster(t *testing.T) {
 	p.waitFor("#running-chart svg")
 	p.pressOn("#plan-from-cluster", kb.Enter)
 	p.waitText("#plan-source", "kafka-1:9092")
+	p.waitText("#sentence", "3 to 6 days")
+	p.unfold("more-settings")
+	p.waitValue(field("horizon"), "30d")
+	p.fill("horizon", "")
 
 	p.click(`[data-topic=audit] [aria-expanded]`)
 	p.click(`[data-topic=audit] [data-act=expand-topic]`)

@@ -82,7 +82,7 @@ func (p *tab) pasteAt(css, text string) {
 func (p *tab) assertState(axe, name string) {
 	p.t.Helper()
 	assert.NotRegexp(p.t, "is unknown without|the rest is unknown|Missing|Your changes|Time to full unknown|--alter", p.text("main"), name)
-	assert.Zero(p.t, p.count(".answer input"), "%s: no field is above the picture", name)
+	assert.Zero(p.t, p.count(".answer input:not(#each-disk)"), "%s: only the disk size is asked for above the picture", name)
 	p.assertAccessible(axe, "dark", 390)
 	p.assertAccessible(axe, "light", 1440)
 	if os.Getenv("PARTSIZE_SHOTS") != "" {

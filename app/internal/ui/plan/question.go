@@ -92,7 +92,9 @@ func (v *View) premises() (fields view.Pairs) {
 	if size := v.answer.Assumed(view.BrokerSize); size != "" {
 		fields = fields.With(view.BrokerSize, size)
 	}
-	if v.answer.LeadsBalanced {
+	// The brokers of a measured cluster are solved for after a reassignment. Added ones would otherwise stay empty.
+	isReassigned := v.answer.Target == "brokers" && v.change != nil && !v.change.IsTyped() && v.answer.Placements == nil
+	if v.answer.LeadsBalanced || isReassigned {
 		fields = fields.With(view.PlacementKey, view.Balanced)
 	}
 	return fields
