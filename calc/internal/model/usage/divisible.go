@@ -19,12 +19,12 @@ func (c Cluster) PinsDivisible() bool {
 	differ := func(b placement.BrokerSpec) bool {
 		return slices.ContainsFunc(b.Dirs, func(d placement.DirSpec) bool { return d.Size != b.Dirs[0].Size })
 	}
-	return c.placesDivisible() && slices.ContainsFunc(c.Brokers, differ)
+	return c.placesDivisible(0) && slices.ContainsFunc(c.Brokers, differ)
 }
 
 // placesDivisible reports whether Kafka's placement would give the disks different shares of [Cluster.Divisible]. If a change leaves racks of
-// different sizes, it is right to do so.
-func (c Cluster) placesDivisible() bool {
+// different sizes, it is right to do so. replication is 0 if only the log directories are in question.
+func (c Cluster) placesDivisible(replication int) bool {
 	isSpecial := func(b placement.BrokerSpec) bool { return b.Cordoned != nil || len(b.Dirs) == 0 }
 	if c.Divisible.Topic == "" || slices.ContainsFunc(c.Brokers, isSpecial) {
 		return false
@@ -32,7 +32,10 @@ func (c Cluster) placesDivisible() bool {
 	if c.hasUnequalRacks() {
 		return len(c.Brokers) == c.Divisible.Brokers
 	}
-	return c.DirCount() > len(c.Brokers)
+	// Kafka can also fill equal racks unevenly: if each has one broker, or if only some get a further replica of a partition.
+	racks := max(len(c.Racks()), 1)
+	isUneven := replication%racks != 0 && (racks == len(c.Brokers) || replication > racks)
+	return isUneven || c.DirCount() > len(c.Brokers)
 }
 
 func (c Cluster) hasUnequalRacks() bool {
@@ -42,7 +45,7 @@ func (c Cluster) hasUnequalRacks() bool {
 
 // DivisiblePlaces returns the brokers and the log directories of a topic if it is [Cluster.Divisible] and needs them, and otherwise nil.
 func (c Cluster) DivisiblePlaces(topic string, partitions, replication int) (brokers [][]int32, dirs [][]string) {
-	if cmp.Or(topic, unnamed) != c.Divisible.Topic || replication > len(c.Brokers) || !c.placesDivisible() {
+	if cmp.Or(topic, unnamed) != c.Divisible.Topic || replication > len(c.Brokers) || !c.placesDivisible(replication) {
 		return nil, nil
 	}
 	counts := map[DirID]int{}
