@@ -54,8 +54,10 @@ func (r *Result) Draw(n int, progress func(done, all int) bool) error {
 
 // firstSeeds returns n seeds, starting at the description's.
 func (r *Result) firstSeeds(n int) (seeds []int64) {
+	brokers := r.layout.runner.cluster
+	brokers.Seed = r.layout.d.Seed
 	for i := range min(n, MaxDraws) {
-		seeds = append(seeds, usage.SeedOf(r.layout.d.Seed, i, r.layout.mixesTopics()))
+		seeds = append(seeds, usage.SeedOf(brokers, i, r.layout.mixesTopics()))
 	}
 	return seeds
 }

@@ -15,6 +15,7 @@ import (
 // BrokersOf returns the brokers of a description, and how replicas are placed on them.
 func BrokersOf(d *Description) usage.Cluster {
 	c := usage.Cluster{Version: cmp.Or(d.Version, defaultVersion()), Brokers: d.Brokers, Seed: d.Seed, Balanced: d.balanced, Internal: d.addsInternal(), Other: d.other, Order: d.order}
+	c.HasReplicas = d.drawsBesideKnownReplicas()
 	c.Today, c.Divisible, c.Used = d.realCluster.today, d.divided, d.used
 	c.UsageLimit = d.realCluster.limit
 	if d.reassignment.Kept != nil {
@@ -151,4 +152,15 @@ func Hottest(r *Result, topic string) (s calc.Scenario, peak calc.Bytes, ok bool
 		}
 	}
 	return s, peak, peak > 0
+}
+
+// drawsBesideKnownReplicas returns [usage.Cluster.HasReplicas].
+func (d *Description) drawsBesideKnownReplicas() bool {
+	var isKnown, isDrawn bool
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		isKnown = isKnown || t.Assignment != nil
+		isDrawn = isDrawn || len(t.Assignment) < t.Partitions
+	}
+	return isKnown && isDrawn
 }

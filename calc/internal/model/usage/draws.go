@@ -54,7 +54,7 @@ func (e *Evaluation) OddsAfter(failure Failure) Odds {
 func (e *Evaluation) ChosenSeeds() (seeds []int64, err error) {
 	numbers, err := e.chosen(NoFailure)
 	for _, i := range numbers {
-		seeds = append(seeds, SeedOf(e.Seed, i, e.mixes))
+		seeds = append(seeds, SeedOf(e.Cluster, i, e.mixes))
 	}
 	return seeds, err
 }

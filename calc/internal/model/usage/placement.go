@@ -28,6 +28,8 @@ type Cluster struct {
 
 	Divisible Divisible
 	Used      *Used // may be nil
+	// HasReplicas reports that Kafka places some partitions beside others whose brokers are known, so the brokers are not interchangeable.
+	HasReplicas bool
 }
 
 // DefaultLogDir is the log directory of a broker for which the input names none.
@@ -277,13 +279,13 @@ func NewPlacement(c Cluster, topics []Topic) *Placement {
 // layout returns Kafka's placement for seed number i.
 func (p *Placement) layout(i int) (*layout, error) {
 	l := &p.layouts[i]
-	l.once.Do(func() { l.layout, l.err = p.rememberedLayout(SeedOf(p.Seed, i, p.mixes)) })
+	l.once.Do(func() { l.layout, l.err = p.rememberedLayout(SeedOf(p.Cluster, i, p.mixes)) })
 	return l.layout, l.err
 }
 
 // numberOf returns the number of the placement that has a seed.
 func (p *Placement) numberOf(seed int64) (i int) {
-	for i < p.draws-1 && SeedOf(p.Seed, i, p.mixes) != seed {
+	for i < p.draws-1 && SeedOf(p.Cluster, i, p.mixes) != seed {
 		i++
 	}
 	return i

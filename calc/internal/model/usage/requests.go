@@ -68,13 +68,37 @@ func (c Cluster) MixesTopics(unlocated int) bool {
 	return unlocated > 1 && c.DirCount() > len(c.Brokers)
 }
 
-// SeedOf returns the seed of placement number i. mixes is the result of [Cluster.MixesTopics].
-func SeedOf(first int64, i int, mixes bool) int64 {
-	seed := first + int64(i)
-	if !mixes || seed < 1 || seed > MaxSeeds {
-		return seed
+// SeedOf returns the seed of placement number i on some brokers. mixes is the result of [Cluster.MixesTopics].
+func SeedOf(c Cluster, i int, mixes bool) int64 {
+	seed := c.Seed + int64(i)
+	if arrives := arrivals[i%len(arrivals)]; mixes && arrives != oneTopicAtATime && 1 <= seed && seed <= MaxSeeds {
+		return seed + int64(arrives)*seedsPerArrival
 	}
-	return seed + int64(arrivals[i%len(arrivals)])*seedsPerArrival
+	if i > 0 && c.startsAlikeWithNearbySeeds() {
+		const stride = 6899 // it moves the first random number by 0.618 of its range, which covers that range evenly
+		return c.Seed + int64(onEmptyDisks+1)*seedsPerArrival + int64(i)*stride
+	}
+	return seed
+}
+
+// startsAlikeWithNearbySeeds reports whether consecutive seeds would all start a new topic on the same one of some unequal brokers. Below a
+// power of two, java.util.Random takes the highest bits of its state, and nearby seeds share those for their first number.
+func (c Cluster) startsAlikeWithNearbySeeds() bool {
+	if !c.HasReplicas || c.Balanced {
+		return false
+	}
+	usable := map[string]int{}
+	for _, b := range c.Brokers {
+		if !b.Fenced {
+			usable[b.Rack]++
+		}
+	}
+	for _, n := range usable {
+		if n > 1 && n&(n-1) == 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // CreateTopics creates topics in their order, with the arrival of a seed. Replicas whose log directory is known stay there.

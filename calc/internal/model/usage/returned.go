@@ -10,7 +10,7 @@ func (f Fullest) Returned() bool { return f.refilled != nil }
 
 // ReturnedSeed returns the seed that repeats a placement on empty disks.
 func ReturnedSeed(seed int64) int64 {
-	return min(max(ControllerSeed(seed), 1), MaxSeeds) + int64(onEmptyDisks)*seedsPerArrival
+	return (max(ControllerSeed(seed), 1)-1)%MaxSeeds + 1 + int64(onEmptyDisks)*seedsPerArrival
 }
 
 // AfterReturn returns the fullest log directory of a broker that has returned with empty disks. It is empty if no broker has a

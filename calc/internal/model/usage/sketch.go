@@ -37,7 +37,7 @@ func (p *Placement) sketcher() func(i int) (sketch, error) {
 		for n := len(book.sketches); n <= i; n++ {
 			var s sketch
 			if n > 0 && len(p.Dirs) == len(p.Brokers) && !cordons { // the first layout has validated the input
-				s = direct().sketch(SeedOf(p.Seed, n, p.mixes))
+				s = direct().sketch(SeedOf(p.Cluster, n, p.mixes))
 			}
 			if s == nil {
 				l, err := p.layout(n)

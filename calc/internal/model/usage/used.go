@@ -218,7 +218,7 @@ func (p *Placement) findPossiblePlaces() (possible possiblePlaces, err error) {
 		for _, t := range alone {
 			t.addTo(sums, s)
 		}
-		if _, arrives := splitSeed(SeedOf(c.Seed, i, today.mixes)); slices.EqualFunc(sums, p.occupied.Levels, isBelow) {
+		if _, arrives := splitSeed(SeedOf(c, i, today.mixes)); slices.EqualFunc(sums, p.occupied.Levels, isBelow) {
 			possible[arrives] = append(possible[arrives], s)
 		}
 	}
