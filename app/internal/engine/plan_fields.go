@@ -223,9 +223,6 @@ func (j *job) planFixes(a *answer.Answer) (actions []view.Action) {
 				settings = append(settings, j.settingsOfRow(p)...)
 			}
 		}
-		if !view.HasToday(j.Plan) && len(j.Files) == 0 { // only the page knows that a cluster is new, and its JSON is that of the CLI
-			fix.Effect = strings.Replace(fix.Effect, "; existing topics need a reassignment", "", 1) //text:no
-		}
 		if len(fix.Settings) == 0 { // its effect only names the keys to remove, as the label does
 			fix.Effect = ""
 		}

@@ -67,7 +67,7 @@ func TestChangeAtAServiceKeepsItsFields(t *testing.T) {
 func TestBothKindsOfPlanNameTheirFixesAlike(t *testing.T) {
 	t.Parallel()
 	v := visit(t, "view=cluster&c-source=scenario&brokers=6&disk=4TB&topic.produce=12MB/s&partitions=84&replication.factor=3&retention.ms=7d")
-	assert.NotContains(t, v.text("findings"), "existing topics")
+	assert.Contains(t, v.text("findings"), "need a reassignment", "people also enter running clusters here")
 	for _, kind := range []string{"New cluster", "Change a running cluster"} {
 		for _, words := range []string{`Disks of [\d.]+ TB`, `\d brokers`, `Keep topic for \d`, "Deletes records"} {
 			assert.Regexp(t, words, v.click(kind).text("findings"), kind)
