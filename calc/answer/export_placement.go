@@ -281,6 +281,13 @@ func (r *resolvedPlan) addPlacement(e *Exported, format export.Format) {
 	e.warn(r.simulated.fullOtherwise()...)
 }
 
+// warnOfDisks starts the warnings with the disks that must come before any command.
+func (r *resolvedPlan) warnOfDisks(e *Exported) {
+	if r.needs.GrowsDisks {
+		e.Warnings = slices.Insert(slices.Clip(e.Warnings), 0, rollout.DisksFirst)
+	}
+}
+
 // unplanned says why a change that the simulation has not placed gets no moves, or is "" if it needs none.
 func (r *resolvedPlan) unplanned() string {
 	switch s := r.source; {

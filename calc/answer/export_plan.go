@@ -65,6 +65,7 @@ func (r *resolvedPlan) export(ctx context.Context, format export.Format) (Export
 	if err == nil && r.guide == nil && format == KafkaTopics {
 		r.addUnplanned(&e)
 	}
+	r.warnOfDisks(&e)
 	r.warnOfUnbalanced(ctx, &e, format)
 	return e, err
 }

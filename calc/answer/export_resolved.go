@@ -8,9 +8,11 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/fleet"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/rollout"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
@@ -168,7 +170,7 @@ func (s *Scenario) fullDisk(ctx context.Context, today *scenario.Scenario) []str
 	return a.fullDisk()
 }
 
-// fullDisk returns a warning if a disk of a [Cluster] answer fills up.
+// fullDisk returns a warning if a disk of a [Cluster] answer fills up, or if a change takes it above the limit.
 func (a *Answer) fullDisk() []string {
 	if a.failsAtUpperEnd {
 		return []string{"After this change, a disk may fill up: it does at the upper end of the measured throughput."}
@@ -178,7 +180,10 @@ func (a *Answer) fullDisk() []string {
 		first = min(first, dir.Crosses[len(dir.Crosses)-1])
 	}
 	if first == calc.Never {
-		return a.fullOtherwise()
+		if warnings := a.fullOtherwise(); warnings != nil || !a.disks.RisesAboveLimit() {
+			return warnings
+		}
+		return []string{fmt.Sprintf("After this change, the fullest disk reaches %s, which is above the limit.", Percent(a.disks.Worst.Peak, a.disks.Worst.Size))}
 	}
 	sentence := "After this change, a disk is full %s."
 	delta := cluster.DeltaOf(a.disks.Description())
@@ -204,10 +209,13 @@ func (s *Scenario) disksAfter(ctx context.Context, today *scenario.Scenario, see
 }
 
 // fullOtherwise returns a warning if a disk of a [Cluster] answer fills up for a reason that the simulation of normal operation
-// does not show: the upload quota, or a failure that it must survive.
+// does not show: the upload quota, disk.growth, or a failure that it must survive.
 func (a *Answer) fullOtherwise() []string {
 	if a.overQuota {
 		return []string{"After this change, a broker leads more throughput than its upload quota allows, so the disks fill up."}
+	}
+	if alarm := a.disks.GrowthAlarm(); alarm != nil {
+		return []string{format.SpellOut(brief.Words{}.Sentences(alarm))}
 	}
 	worst := a.disks.Worst
 	if worst.Failure == usage.NoFailure || worst.Size == 0 || worst.Peak < worst.Size {

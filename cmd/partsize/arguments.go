@@ -137,6 +137,8 @@ func flagError(flags *flag.FlagSet, err error) error {
 		text = "unknown flag: --" + name
 		if slices.Contains([]string{"bootstrap-server", "broker-list", "command-config"}, name) && flags.Name() != "scan" {
 			hint = `only "partsize scan" connects to a cluster; its --save writes a snapshot that every command reads`
+		} else if name == "for" && flags.Name() == "export" {
+			hint = `"partsize compare" solves for a value; to export it, write it after --with`
 		} else if near := closest("--"+name, names); near != "" {
 			hint = "did you mean " + near + "?"
 		} else if key := answer.NearestName(name); key != "" {

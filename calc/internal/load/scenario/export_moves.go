@@ -12,10 +12,11 @@ import (
 type Reassignment struct {
 	Needed bool // the change itself moves, adds or removes replicas
 	// Planned reports that the files name the brokers, and that the simulation chooses among them.
-	Planned   bool
-	Lowered   []string // the topics that get a lower replication factor
-	AddsDirs  bool     // the change has brokers or log directories that the files lack
-	DropsDirs bool     // it lacks log directories of the brokers in the files
+	Planned    bool
+	Lowered    []string // the topics that get a lower replication factor
+	AddsDirs   bool     // the change has brokers or log directories that the files lack
+	DropsDirs  bool     // it lacks log directories of the brokers in the files
+	GrowsDisks bool     // it gives the brokers more space, or another log directory
 }
 
 // ReassignmentFrom compares the scenario with today's cluster. If that is nil, the files stand for it.
@@ -34,6 +35,7 @@ func (s *Scenario) ReassignmentFrom(today *Scenario) (r Reassignment) {
 		r.DropsDirs = isReal && is.DirCount() < was.DirCount() && len(is.Brokers) >= len(was.Brokers)
 		r.Needed = len(is.Brokers) < len(was.Brokers) || is.DirCount() != was.DirCount() && !r.AddsDirs
 	}
+	r.GrowsDisks = 0 < was.Disk() && was.Disk() < is.Disk() || s.AddDir != today.AddDir
 	r.Needed = r.Needed || is.Balanced && !was.Balanced
 	factors := make(map[string]int, len(old.Topics))
 	for i := range old.Topics {

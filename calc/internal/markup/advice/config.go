@@ -207,7 +207,7 @@ const LosesUnprocessed = "This is a Kafka Streams repartition topic. The change 
 	"stops or lags, which corrupts its results."
 
 // RevertFile is the way back from an exported file.
-const RevertFile = "Keep the old file, and apply it again to undo the change."
+const RevertFile = "Keep the old file, and apply it again to restore the settings."
 
 // MorePartitions is the side effect of [ExportPartitions].
 const MorePartitions = "Adding partitions changes which partition a key is written to, and cannot be undone."

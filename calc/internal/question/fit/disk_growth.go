@@ -129,6 +129,14 @@ func (c *Cluster) FillsAsObserved() bool {
 	return c.growth != nil && c.growth.status == brief.Fails && c.growth.fullAt < firstFull(c.result)
 }
 
+// GrowthAlarm says when disk.growth takes a disk above the limit. It is nil unless that is within the time to plan for.
+func (c *Cluster) GrowthAlarm() brief.Part {
+	if !c.growth.exceedsLimit() {
+		return nil
+	}
+	return c.growthFact()
+}
+
 // growthFact says when the growth takes a disk above the limit, and when it fills one.
 func (c *Cluster) growthFact() brief.Part {
 	g := c.growth

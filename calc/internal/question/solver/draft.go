@@ -41,7 +41,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		Next: []brief.Step{{Type: "--details", For: "other cases and findings"}},
 	}
 	if s.solvesOneOfSeveral() {
-		d.Question += ". " + "The other topics keep their retention."
+		d.Question += "; " + "the other topics keep their retention"
 	}
 	if s.target != Disk {
 		d.Ignores = 0 // only an answer that is a disk size does not need the capacity of today's disks

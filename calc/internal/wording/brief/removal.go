@@ -17,7 +17,7 @@ func (ids RemovesBrokers) Phrase(w Words) Phrase {
 		names[i] = strconv.Itoa(int(id))
 	}
 	if len(ids) == 1 {
-		return w.Say("the change removes broker %s, and moves its replicas to the others", names[0])
+		return w.Say("the change removes broker %s, whose replicas must first move to the others", names[0])
 	}
-	return w.Say("the change removes brokers %s, and moves their replicas to the others", textfmt.And(textfmt.First(names, most)))
+	return w.Say("the change removes brokers %s, whose replicas must first move to the others", textfmt.And(textfmt.First(names, most)))
 }

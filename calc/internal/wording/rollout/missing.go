@@ -24,6 +24,10 @@ const (
 	StayEmpty = "Kafka moves no replica to a new broker or disk. Add it to the cluster, scan again, and export with placement=balanced."
 )
 
+// DisksFirst is for a change whose figures need disks that the cluster does not have yet.
+const DisksFirst = "The change includes more disk space, which no command adds. Enlarge the disks first, or add them to log.dirs and restart each broker. " +
+	"Then export again, with those disks as today's."
+
 // LowerFactor is the way to fewer replicas of some topics, or "" without any.
 func LowerFactor(topics []string) string {
 	if topics == nil {

@@ -1,0 +1,66 @@
+package main
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+// unevenBrokers returns the arguments for brokers of 1 TB. Each has one topic, t1 and so on, with 100 GB, but one of them has 600 GB.
+func unevenBrokers(t *testing.T, count, fullest int) string {
+	var topics string
+	var brokers []string
+	for id := 1; id <= count; id++ {
+		size := 100
+		if id == fullest {
+			size = 600
+		}
+		topics += fmt.Sprintf("Topic: t%[1]d\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: retention.ms=864000000\n"+
+			"\tTopic: t%[1]d\tPartition: 0\tLeader: %[1]d\tReplicas: %[1]d\tIsr: %[1]d\n", id)
+		brokers = append(brokers, fmt.Sprintf(`{"broker":%[1]d,"logDirs":[{"logDir":"/data","error":null,"partitions":`+
+			`[{"partition":"t%[1]d-0","size":%[2]d000000000,"offsetLag":0,"isFuture":false}]}]}`, id, size))
+	}
+	dirs := `{"version":1,"brokers":[` + strings.Join(brokers, ",") + "]}"
+	return fileWith(t, "topics.txt", topics) + " " + fileWith(t, "dirs.txt", dirs) + " disk=1TB racks=1 today=steady-state"
+}
+
+// With a power of two, the first random number of Java is the same for nearby seeds.
+func TestANewReplicaCanLandOnAnyBroker(t *testing.T) {
+	t.Parallel()
+	for _, count := range []int{2, 3, 4, 8} {
+		for fullest := 1; fullest <= count; fullest++ {
+			line := "compare " + unevenBrokers(t, count, fullest) + " --with "
+			const created = "new:throughput=1MB/s new:partitions=1 new:replicas=1 new:retention="
+			extended := fmt.Sprintf("t%[1]d:partitions=2 t%[1]d:throughput=", fullest%count+1)
+			for change, status := range map[string]string{created + "6d": "fails", created + "1d": "ok", extended + "6x": "tight", extended + "2x": "ok"} {
+				assert.Equal(t, status, briefOfLine(t, line+change).Status, "broker %d of %d: %s", fullest, count, change)
+			}
+		}
+	}
+}
+
+func TestARetentionIsSolvedForTheTopicThatTheChangeNames(t *testing.T) {
+	t.Parallel()
+	line := "compare " + unevenBrokers(t, 3, 1) + " --for retention --with "
+	assert.Contains(t, briefOfLine(t, line+"t2:retention=200d").Headline, "t2 can keep 79 days")
+	assert.Contains(t, briefOfLine(t, line+"retention=200d").Headline, "13 days")
+}
+
+func TestAnExportWarnsOfWhatItsComparisonDependsOn(t *testing.T) {
+	t.Parallel()
+	line := "export " + unevenBrokers(t, 3, 1) + " "
+	for _, c := range []struct{ warning, with, without string }{
+		{"Enlarge the disks first", "--with t1:retention=30d disk=3TB", "--with t1:retention=11d"},
+		{"Enlarge the disks first", "--with t1:retention=30d t2:retention=30d disk=3TB", "--with t1:retention=11d t2:retention=30d"},
+		{"add them to log.dirs", "--with add_dir=/more", "--with t1:retention=11d"},
+		{"above the limit", "--with t1:retention=16d", "--with t1:retention=12d"},
+		{"full after", "disk.growth=10GB/d --with t1:retention=11d", "disk.growth=10MB/d --with t1:retention=11d"},
+	} {
+		_, _, warnings := runWords(t, line+c.with)
+		assert.Contains(t, warnings, c.warning, c.with)
+		_, _, warnings = runWords(t, line+c.without)
+		assert.NotContains(t, warnings, c.warning, c.without)
+	}
+}
