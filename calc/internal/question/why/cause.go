@@ -63,13 +63,10 @@ func (t *Topic) peakCause() []brief.Part {
 		if cleaner, _ := a.Timeline.Cleaner(); cleaner.LargestActive > at.Allocated/2 { // at the peak, it has just been rolled or cleaned
 			return []brief.Part{explain.MostlyActive(cleaner.LargestActive)}
 		}
-		// The parts of the peak matter only if it must become smaller.
-		if keys, cleaner, cleaned := t.Cleaner(); cleaned && !tooFull && !t.Log.Delete && t.isSet("record.keys") && keys.LiveBytes > 0 {
-			kept := explain.AfterCompaction{Live: keys.LiveBytes}
-			if t.oldTombstones() == nil { // otherwise that warning has their age
-				kept.Tombstones = cleaner.OldestTombstone
-			}
-			return []brief.Part{kept}
+		// Someone who enters tombstones asks how long they stay. If that is too long, a warning has their age.
+		keys, cleaner, _ := t.Cleaner()
+		if cleaner.OldestTombstone > 0 && t.oldTombstones() == nil && !tooFull && !t.Log.Delete && t.isSet("record.keys") {
+			return []brief.Part{explain.AfterCompaction{Live: keys.LiveBytes, Tombstones: cleaner.OldestTombstone}}
 		}
 		return []brief.Part{explain.CompactedPeak{Clean: at.Clean, Dirty: at.Log - at.Clean, Replaced: at.AwaitingAllocated}}
 	case t.Counts.Deletions == 0, outcome.KeepsTodaysData(a):

@@ -73,7 +73,7 @@ func (p CompactedPeak) Phrase(w brief.Words) brief.Phrase {
 	return w.Say("the largest part is %s of old segments per partition, which stay on disk for a while after a cleaning has copied them", p.Replaced)
 }
 
-// AfterCompaction is what a compacted partition keeps. Tombstones is the age of the oldest one, or 0.
+// AfterCompaction is what a compacted partition keeps. Tombstones is the age of the oldest one.
 type AfterCompaction struct {
 	Live       calc.Bytes
 	Tombstones calc.Millis
@@ -81,10 +81,7 @@ type AfterCompaction struct {
 
 // Phrase implements [brief.Part].
 func (a AfterCompaction) Phrase(w brief.Words) brief.Phrase {
-	if a.Tombstones > 0 {
-		return w.Say("the live data is %s per partition, and tombstones stay for up to %s", a.Live, about(a.Tombstones))
-	}
-	return w.Say("the live data is %s per partition", a.Live)
+	return w.Say("the live data is %s per partition, and tombstones stay for up to %s", a.Live, about(a.Tombstones))
 }
 
 // MostlyActive is the size of an active segment that is most of a compacted log.
