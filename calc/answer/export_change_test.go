@@ -255,35 +255,3 @@ func TestChangesThatNeitherExportAccepts(t *testing.T) {
 		assert.Regexp(t, problem, fmt.Sprint(err), settings)
 	}
 }
-
-func BenchmarkFewerBrokersOfALargeCluster(b *testing.B) {
-	const brokers, racks = 60, 3
-	random := rand.New(rand.NewPCG(1, 1))
-	c := newMovingCluster(brokers, racks, 1, func() calc.Bytes { return 12 * terabyte })
-	for i := range 1000 {
-		assignment := make([][]int32, 3<<random.IntN(4))
-		for n := range assignment {
-			for _, rack := range random.Perm(racks) {
-				assignment[n] = append(assignment[n], int32(firstBrokerID+rack*brokers/racks+random.IntN(brokers/racks)))
-			}
-		}
-		c.add(fmt.Sprint("topic", i), map[string]string{"retention.ms": "604800000"}, calc.Bytes(1+random.IntN(20))*calc.GiB, assignment)
-	}
-	file := c.file()
-	change := func() answer.Change { return changeTo(load("oldest.record=7d", file), "brokers=57") }
-	b.Run("compare", func(b *testing.B) {
-		for b.Loop() {
-			c := change()
-			a, err := answer.CompareClusters(b.Context(), c.Before, c.After)
-			require.NoError(b, err)
-			a.Brief()
-		}
-	})
-	b.Run("export", func(b *testing.B) {
-		for b.Loop() {
-			moves, err := change().Moves(b.Context())
-			require.NoError(b, err)
-			require.NotEmpty(b, moves.Text, moves.Warnings)
-		}
-	})
-}

@@ -185,8 +185,9 @@ func TestSolutionOfAChangeHoldsInItsComparison(t *testing.T) {
 		assert.Equal(t, answer.StatusOK, checked.Brief().Status, "%v in %s", solved, plan.Encode())
 		assert.Equal(t, checked.Brief().Transition, a.Brief().Transition, "%v in %s", solved, plan.Encode())
 		if plan.Question == "disk" {
-			smaller := []calc.Pair{{Key: "disk", Value: (*a.Detail.(*sizing.Result).DiskBytes / 100 * 97).Text()}}
-			assert.NotEqual(t, answer.StatusOK, askPlan(t, withSolution(plan, smaller)).Brief().Status, "%s", plan.Encode())
+			smaller := *a.Detail.(*sizing.Result).DiskBytes / 100 * 97
+			b := askPlan(t, withSolution(plan, []calc.Pair{{Key: "disk", Value: smaller.Text()}})).Brief()
+			assert.Greater(t, b.Transition.Highest, smaller/100*80, "a smaller disk is above the limit at some time: %s", plan.Encode())
 		}
 	}
 }

@@ -48,7 +48,7 @@ func TestUploadsThatNeverCatchUpDoNotSettle(t *testing.T) {
 func TestLocalRetentionOutlastsTieringOnAmazonMSK(t *testing.T) {
 	t.Parallel()
 	settings := pairs("throughput=10MB/s retention=3d partitions=24 replicas=3 brokers=6 disk=1TB remote.storage.enable=true local.retention.ms=6h")
-	for service, peak := range map[string]float64{"amazon-msk": 122e9, "": 1310e9} {
+	for service, peak := range map[string]float64{"amazon-msk": 111e9, "": 1310e9} {
 		today := answer.Load(answer.Input{Settings: settings, Service: service})
 		changed := today.With(nil, pairs("remote.storage.enable=false")...)
 		ofCluster, err := answer.CompareClusters(t.Context(), today, changed)

@@ -161,5 +161,5 @@ func TestFieldsOfTooManyTopics(t *testing.T) {
 	require.NoError(t, os.WriteFile(name, table, 0o644))
 	_, _, err := new(terminal).commandFigure([]string{"cluster", name, "brokers=3", "disk=1TB"}, &cardInput{fields: "brokers"})
 	require.Error(t, err)
-	assert.Regexp(t, `400 topics do not fit.*disk\.used`, err.Error())
+	assert.Regexp(t, `400 topics do not fit.*vary=`, err.Error())
 }
