@@ -69,7 +69,7 @@ func TestThePlanFollowsTheFigureThatLeads(t *testing.T) {
 	p.Enter(view.PlacementKey, view.KafkaPlaces)
 	chosen := p.plan()
 	assert.False(t, chosen.LeadsBalanced)
-	assert.Regexp(t, "^The cluster needs about "+chosen.Solved.Get("brokers")+" brokers, or 16 if", p.headline())
+	assert.Regexp(t, "^The cluster needs about "+chosen.Solved.Get("brokers")+" brokers, or 16 with balanced", p.headline())
 }
 
 func TestNoDisksAreDrawnIfNoNumberOfBrokersFits(t *testing.T) {

@@ -32,7 +32,7 @@ func (e edit) String() string {
 
 // typicalValues are for a field that shows no number, by a part of its key.
 var typicalValues = link.Decode("name=invoices&price=0.08&messages=5000&partitions=12&racks=3&replication=3&brokers=6&size=5GB&bytes=5GB&disk=4TB&storage=4TB" +
-	"&oldest=10d&.ms=10d&restart=10d&horizon=10d&produce=5MB/s")
+	"&oldest=10d&.ms=10d&restart=10d&horizon=10d&growth=2%25&produce=5MB/s")
 
 var quantity = regexp.MustCompile(`^(\d+(?:\.\d+)?)([^.\d].*|)$`)
 
