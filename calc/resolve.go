@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"sync"
 
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
@@ -134,7 +135,7 @@ func (r *resolver) addEither(key string, err *FieldError, otherwise string) {
 
 // err is all problems, in the order of the table.
 func (r *resolver) err() error {
-	slices.SortStableFunc(r.problems, func(a, b problem) int { return a.slot - b.slot })
+	stable.Sort(r.problems, func(a, b problem) int { return a.slot - b.slot })
 	all := make([]error, len(r.problems))
 	for i, p := range r.problems {
 		all[i] = p.err

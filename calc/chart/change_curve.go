@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"math"
 	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/stable"
 )
 
 // This file has the geometry of the lines in the chart of a change.
@@ -33,7 +35,7 @@ func (c curve) lowerOf(other curve) curve {
 		return c
 	}
 	lower := slices.Concat(c, other)
-	slices.SortFunc(lower, func(a, b point) int { return cmp.Compare(a.x, b.x) })
+	stable.Sort(lower, func(a, b point) int { return cmp.Compare(a.x, b.x) })
 	for i := len(lower) - 1; i > 0; i-- {
 		from, to := lower[i-1].x, lower[i].x
 		before, after := c.at(from)-other.at(from), c.at(to)-other.at(to)

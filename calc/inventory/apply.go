@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/sheet"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -81,7 +82,7 @@ func (inv *Inventory) Settings(t *Topic) []Setting {
 	}
 	inherited := len(broker)
 	if broker = appendApplicable(broker, inv.Broker); inherited > 0 {
-		slices.SortStableFunc(broker, func(a, b Setting) int { return int(a.Level - b.Level) })
+		stable.Sort(broker, func(a, b Setting) int { return int(a.Level - b.Level) })
 	}
 	all = append(all, broker...)
 	all = appendApplicable(all, t.Settings)

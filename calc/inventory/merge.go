@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/parse/sheet"
@@ -470,7 +471,7 @@ func isIdentityKey(key string) bool { return key == "broker.id" || key == "node.
 func (m *merger) finish() *Inventory {
 	inv := &m.inv
 	inv.Version = cmp.Or(inv.Version, m.inferred)
-	slices.SortStableFunc(inv.Pools, bySmallestVolume)
+	stable.Sort(inv.Pools, bySmallestVolume)
 	m.racks.finish(inv)
 	m.mergeMeasurements()
 	m.settleBrokers()

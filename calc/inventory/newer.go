@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/parse/newer"
@@ -66,7 +67,7 @@ func (m *merger) dropOlderSizes() {
 		kept[s.Place] = true
 		return false
 	})
-	for _, older := range slices.SortedFunc(maps.Keys(replacedBy), compare) {
+	for _, older := range stable.Sorted(slices.Collect(maps.Keys(replacedBy)), compare) {
 		m.noteReplaced(older, replacedBy[older], "kafka-log-dirs.sh", kept[older])
 		if !kept[older] {
 			inv.Warnings = slices.DeleteFunc(inv.Warnings, func(n Notice) bool { return n.Place == older })

@@ -5,11 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"iter"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
@@ -142,8 +142,8 @@ func (r *reader) finish() *Result {
 	if t := r.foreign; t.count > 0 {
 		warnings = append(warnings, Notice{Line: t.lines[0], Text: fmt.Sprintf("unknown settings are ignored (lines: %s)", t), Effect: Harmless})
 	}
-	slices.SortStableFunc(warnings, func(a, b Notice) int { return cmp.Compare(a.Line, b.Line) })
-	slices.SortStableFunc(r.result.Refused, func(a, b Refusal) int { return cmp.Compare(a.Line, b.Line) })
+	stable.Sort(warnings, func(a, b Notice) int { return cmp.Compare(a.Line, b.Line) })
+	stable.Sort(r.result.Refused, func(a, b Refusal) int { return cmp.Compare(a.Line, b.Line) })
 	if more := r.warned - maxWarnings; more > 0 {
 		warnings = append(warnings, Notice{Text: textfmt.Count(more, "more warning is not shown", "more warnings are not shown"), Effect: Incomplete})
 	}

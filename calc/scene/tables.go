@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/fleet"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 )
@@ -42,7 +43,7 @@ func (v *view) tables(s *Scene) {
 // replicas lists the replicas in the selected log directory, largest first.
 func (v *view) replicas(s *Scene) Table {
 	held := v.Held(v.dir, v.at)
-	slices.SortStableFunc(held, func(a, b fleet.Held) int {
+	stable.Sort(held, func(a, b fleet.Held) int {
 		return cmp.Or(cmp.Compare(b.Bytes, a.Bytes), strings.Compare(a.Topic, b.Topic), cmp.Compare(a.Partition, b.Partition))
 	})
 	t := Table{

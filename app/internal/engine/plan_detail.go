@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/app/internal/stable"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
@@ -80,7 +81,7 @@ func diskTable(p *planned, c answer.PlanCase) view.Table {
 	}
 	share := func(d answer.PlanDisk) float64 { return float64(d.Peak) / float64(max(d.Size, 1)) }
 	disks := slices.DeleteFunc(slices.Clone(c.Disks), func(d answer.PlanDisk) bool { return d.Lost })
-	slices.SortStableFunc(disks, func(a, b answer.PlanDisk) int { return cmp.Compare(share(b), share(a)) })
+	stable.Sort(disks, func(a, b answer.PlanDisk) int { return cmp.Compare(share(b), share(a)) })
 	perBroker := map[int32]int{}
 	for _, d := range c.Disks {
 		perBroker[d.Broker]++

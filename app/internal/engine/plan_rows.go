@@ -2,8 +2,8 @@ package engine
 
 import (
 	"cmp"
-	"slices"
 
+	"github.com/partsize/partsize/app/internal/stable"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
 )
@@ -15,7 +15,7 @@ func (j *job) rankRows(results map[string]view.TopicResult, plan *answer.Plan) [
 	ranks := map[string]int{}
 	if plan != nil {
 		largestFirst := func(a, b answer.PlanTopic) int { return cmp.Compare(b.Bytes, a.Bytes) }
-		for rank, t := range slices.SortedStableFunc(slices.Values(plan.Topics), largestFirst) {
+		for rank, t := range stable.Sorted(plan.Topics, largestFirst) {
 			ranks[t.Name] = rank
 		}
 	}
@@ -26,7 +26,7 @@ func (j *job) rankRows(results map[string]view.TopicResult, plan *answer.Plan) [
 			ranks[topic.Label()] = -1
 		}
 	}
-	slices.SortStableFunc(rows, func(a, b int) int { return ranks[j.Plan.Topics[a].Label()] - ranks[j.Plan.Topics[b].Label()] })
+	stable.Sort(rows, func(a, b int) int { return ranks[j.Plan.Topics[a].Label()] - ranks[j.Plan.Topics[b].Label()] })
 	return rows
 }
 

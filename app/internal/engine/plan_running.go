@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/partsize/partsize/app/internal/stable"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
@@ -140,7 +141,7 @@ func (j *job) sortAsRows(plan *answer.Plan) {
 		}
 		return len(rows)
 	}
-	slices.SortStableFunc(plan.Topics, func(a, b answer.PlanTopic) int { return rowOf(a) - rowOf(b) })
+	stable.Sort(plan.Topics, func(a, b answer.PlanTopic) int { return rowOf(a) - rowOf(b) })
 	indexes := map[string]int{}
 	for i, t := range plan.Topics {
 		indexes[t.Name] = i

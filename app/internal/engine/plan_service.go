@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/app/internal/stable"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
@@ -24,7 +25,7 @@ func (j *job) addService(v *view.Plan, a *answer.Answer) {
 		v.Limits.Note = "Each service has the verdict of its best plans. Select one to see its limits, assumptions and fixes."
 		return
 	}
-	verdicts = slices.SortedStableFunc(slices.Values(verdicts), func(a, b provider.Verdict) int { return cmp.Compare(a.Effect, b.Effect) })
+	verdicts = stable.Sorted(verdicts, func(a, b provider.Verdict) int { return cmp.Compare(a.Effect, b.Effect) })
 	for _, verdict := range verdicts[:min(len(verdicts), mostFindings)] {
 		if sumsUp := verdict.Effect == provider.Unknown && verdict.Rule == "" && verdict.Missing == nil; verdict.Effect != provider.Accepted && !sumsUp {
 			v.Findings = append(v.Findings, verdictNotice(verdict))

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/partsize/partsize/app/internal/stable"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
@@ -56,7 +57,7 @@ func (s *scanned) drawnDirs(dirs []answer.ScanLogDir, worst int) (drawn []answer
 	rank := func(d answer.ScanLogDir) int {
 		return slices.IndexFunc(dirs, func(other answer.ScanLogDir) bool { return sameBroker(d, other) || d.Name == other.Name })
 	}
-	slices.SortStableFunc(drawn, func(a, b answer.ScanLogDir) int {
+	stable.Sort(drawn, func(a, b answer.ScanLogDir) int {
 		return cmp.Or(rank(a)-rank(b), len(a.Path)-len(b.Path), cmp.Compare(a.Path, b.Path)) // /data2 precedes /data10
 	})
 	return drawn

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/app/internal/stable"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/link"
@@ -72,7 +73,7 @@ func verdictNotice(v provider.Verdict) view.Notice {
 func servicesTable(a *answer.Answer, label func(name string, row provider.Row) view.Cell) view.Table {
 	order := []view.Level{view.OK, view.Info, view.Warning, view.Unknown, view.Error}
 	rank := func(row provider.Row) int { return slices.Index(order, levelOf(row.Verdict.Effect)) }
-	rows := slices.SortedStableFunc(slices.Values(a.Detail.([]provider.Row)), func(a, b provider.Row) int { return rank(a) - rank(b) })
+	rows := stable.Sorted(a.Detail.([]provider.Row), func(a, b provider.Row) int { return rank(a) - rank(b) })
 	t := view.Table{Caption: "Verdict of each service", Columns: view.Columns(0, 0, "Service", "Verdict", "Reason")}
 	for i, row := range rows {
 		if slices.IndexFunc(rows, func(other provider.Row) bool { return other.Service == row.Service }) < i {

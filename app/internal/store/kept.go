@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/partsize/partsize/app/internal/stable"
 	"github.com/partsize/partsize/app/internal/view"
 )
 
@@ -126,7 +127,7 @@ func (s *Store) listKept() {
 			s.Kept = append(s.Kept, about)
 		}
 	}
-	slices.SortFunc(s.Kept, func(a, b KeptPlan) int { return b.Time.Compare(a.Time) })
+	stable.Sort(s.Kept, func(a, b KeptPlan) int { return b.Time.Compare(a.Time) })
 }
 
 // changedElsewhere reports whether another browser tab has stored its own version of the plan.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
@@ -188,7 +189,7 @@ func newRollout(run *runner, today *usage.Workload, planned []usage.Topic) *roll
 	o.reassign(existing, today.Topics, exported.Topics)
 	o.countRacks(today.Topics, exported.Topics)
 	o.Rollout.Precautions = o.ledger.Precautions()
-	slices.SortFunc(o.Targets, func(a, b permit.Place) int {
+	stable.Sort(o.Targets, func(a, b permit.Place) int {
 		return cmp.Or(cmp.Compare(a.Broker, b.Broker), cmp.Compare(a.Path, b.Path))
 	})
 	o.Targets = slices.Compact(o.Targets)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
@@ -308,7 +309,7 @@ func (l *loader) addBrokers(o brokerOverrides, hasSettings bool) {
 	for ; len(d.Brokers) < count; id++ {
 		d.broker(index, id)
 	}
-	slices.SortFunc(d.Brokers, func(a, b placement.BrokerSpec) int { return cmp.Compare(a.ID, b.ID) })
+	stable.Sort(d.Brokers, func(a, b placement.BrokerSpec) int { return cmp.Compare(a.ID, b.ID) })
 }
 
 // AssumedBrokers returns the number of brokers that every question assumes if none is specified. It is the smallest cluster

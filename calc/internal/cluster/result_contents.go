@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -59,7 +60,7 @@ func (r *layout) contents(dir int, d *Dir) usage.Contents {
 	}
 	topUp := r.rest.topUps.In(dir).Of(r.rest.high.At(at))
 	c := usage.Contents{DirID: usage.DirID{Broker: d.Broker, Path: d.Path}, Size: d.Size, Peak: peak, Other: peak - most - topUp, Lost: d.Offline, Series: d.High}
-	slices.SortFunc(fullest, func(a, b ref) int { return cmp.Compare(a.topic, b.topic) })
+	stable.Sort(fullest, func(a, b ref) int { return cmp.Compare(a.topic, b.topic) })
 	for _, ref := range fullest {
 		c.Add(int(ref.topic), r.classes[ref.class].high.At(at), false)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/sim"
@@ -198,7 +199,7 @@ func (r *runner) chooseStops() {
 			}
 		}
 	}
-	slices.SortFunc(constant, func(a, b int) int { return cmp.Or(cmp.Compare(excess[a], excess[b]), a-b) })
+	stable.Sort(constant, func(a, b int) int { return cmp.Or(cmp.Compare(excess[a], excess[b]), a-b) })
 	var added int64
 	for _, i := range constant {
 		added = intmath.Add(added, excess[i])

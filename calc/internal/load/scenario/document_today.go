@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -45,7 +46,7 @@ func (s *Scenario) NewDocument() (planfile.Document, error) {
 			hasRow[row.Label()] = true
 		}
 	}
-	topics := slices.SortedStableFunc(slices.Values(c.Topics), func(a, b cluster.Topic) int { return cmp.Compare(storedBytes(&b), storedBytes(&a)) })
+	topics := stable.Sorted(c.Topics, func(a, b cluster.Topic) int { return cmp.Compare(storedBytes(&b), storedBytes(&a)) })
 	for _, t := range topics {
 		if cluster.IsUserTopic(&t) && !hasRow[t.Name] {
 			origins := link.Pairs{}.With(link.Today, s.Today(t.Name).linkText(false))

@@ -12,6 +12,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 )
 
 // MetadataRetention is the broker property that becomes the retention.ms of __remote_log_metadata.
@@ -156,7 +157,7 @@ func Of(before, after Config) (e Effect) {
 		e.Restart = e.Restart || row.scope == BrokerRestart
 		e.AtCreation = e.AtCreation || row.scope == TopicCreation
 	}
-	slices.SortFunc(e.Changes, func(a, b Change) int {
+	stable.Sort(e.Changes, func(a, b Change) int {
 		return cmp.Or(cmp.Compare(b.Loss, a.Loss), cmp.Compare(position[a.Key], position[b.Key]))
 	})
 	return e

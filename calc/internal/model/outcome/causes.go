@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 )
 
@@ -110,7 +111,7 @@ func (o *Outcome) overstay(retention, age calc.Millis, intervalKey string, inter
 		{Kind: FutureTimestamp, Key: "message.timestamp.type", Time: ahead},
 		rest,
 	}
-	slices.SortStableFunc(causes, func(a, b Cause) int { return cmp.Compare(b.Time, a.Time) })
+	stable.Sort(causes, func(a, b Cause) int { return cmp.Compare(b.Time, a.Time) })
 	return &Overstay{Age: age, Retention: retention, Causes: causes}
 }
 
@@ -163,6 +164,6 @@ func (o *Outcome) SizeCauses() []Cause {
 		rest.Kind = EarlierConfig
 	}
 	causes = append(causes, Cause{Kind: Overhead, Bytes: u.Allocated - records}, rest)
-	slices.SortStableFunc(causes, func(a, b Cause) int { return cmp.Compare(b.Bytes, a.Bytes) })
+	stable.Sort(causes, func(a, b Cause) int { return cmp.Compare(b.Bytes, a.Bytes) })
 	return causes
 }

@@ -2,10 +2,10 @@ package present
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 )
 
 // Comparable returns a changed scenario that lasts as long as the log's own. An illustration keeps its throughput.
@@ -96,7 +96,7 @@ func cut(steps calc.StepSource, at calc.Millis) (head calc.StepList, tail *chain
 		}
 		head = append(head, step)
 	}
-	slices.SortStableFunc(tail.first, func(a, b calc.Step) int { return cmp.Compare(a.At, b.At) })
+	stable.Sort(tail.first, func(a, b calc.Step) int { return cmp.Compare(a.At, b.At) })
 	return head, tail
 }
 

@@ -147,7 +147,7 @@ func drawnBrokers(c answer.PlanCase) (brokers [][]answer.PlanDisk, omitted strin
 	brokers = slices.DeleteFunc(brokers, func(b []answer.PlanDisk) bool { return b[0].Lost || b[0].Broker == fullest.Broker })
 	stable.Sort(brokers, func(a, b []answer.PlanDisk) int { return byUsage(b[0], a[0]) })
 	brokers = append(brokers[:min(len(brokers), most-1)], []answer.PlanDisk{fullest})
-	slices.SortFunc(brokers, func(a, b []answer.PlanDisk) int { return cmp.Compare(a[0].Broker, b[0].Broker) })
+	stable.Sort(brokers, func(a, b []answer.PlanDisk) int { return cmp.Compare(a[0].Broker, b[0].Broker) })
 	return brokers, fmt.Sprintf("Only the %d fullest of %s brokers are drawn.", len(brokers), report.Number(int64(len(index))))
 }
 

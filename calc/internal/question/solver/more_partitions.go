@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -150,7 +151,7 @@ func (s *solver) largestNewTopics(a *attempt) (largest []*cluster.Topic) {
 		simulated = simulated[count:]
 	}
 	topics := a.topics.Topics
-	slices.SortFunc(added, func(i, k int) int {
+	stable.Sort(added, func(i, k int) int {
 		return cmp.Or(cmp.Compare(sizes[k], sizes[i]), cmp.Compare(topics[i].Name, topics[k].Name))
 	})
 	rest := total // of this topic and the smaller ones

@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
@@ -212,7 +213,7 @@ func totalLines(account *provider.Account, units format.Units, most int) []Line 
 	sum := runningSum{Sum: format.Sum{Unit: units.UnitFor(account.Reserved)}, lines: []Line{{Kind: "head", Label: "Partitions × reservation"}}}
 	topics := account.Topics
 	if len(topics) > most { // the largest keep their lines, and the last line has the others
-		topics = slices.SortedStableFunc(slices.Values(topics), func(a, b provider.Reserved) int { return byReserved(b, a) })[:most-1]
+		topics = stable.Sorted(topics, func(a, b provider.Reserved) int { return byReserved(b, a) })[:most-1]
 	}
 	for _, t := range topics {
 		each := (&format.Product{Unit: sum.Unit, Bytes: t.Total}).Size(units, int64(t.Each), 1)

@@ -123,7 +123,7 @@ func rejectionRows(rejected []provider.Row) (rows [][]string) {
 func (c *Service) verdictRows(rows []provider.Row) (table [][]string) {
 	groups := groupRows(rows, func(row provider.Row) string { return row.Verdict.Effect.Label() })
 	rank := func(group []provider.Row) provider.Effect { return group[0].Verdict.Effect % provider.Unknown } // Unknown is the last
-	slices.SortFunc(groups, func(a, b []provider.Row) int { return cmp.Compare(rank(b), rank(a)) })
+	stable.Sort(groups, func(a, b []provider.Row) int { return cmp.Compare(rank(b), rank(a)) })
 	for _, group := range groups {
 		room := nameRoom
 		if group[0].Verdict.Effect != provider.Unknown {
