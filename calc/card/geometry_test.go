@@ -269,6 +269,8 @@ func TestTodayAndTry(t *testing.T) {
 		{"oldest.record=20d&retention.ms=1d", "", "20 d old", "may be deleted$", "no deletion is predicted"},
 		{"partition.size=30GB&cleanup.policy=compact", "", "^30.0 GB in 28 segments$", "^30.0 GB", "Enter a throughput"},
 		{"partition.size=10.5GB&retention.bytes=10GB", "retention.bytes=5GB", "^10.5 GB", "check leaves 5.13 GB", "Enter the age"},
+		{"produce=45kB/s&retention.ms=21d&remote.storage.enable=true&local.retention.ms=18h&rlmm.config.remote.log.metadata.topic.retention.ms=10d",
+			"rlmm.config.remote.log.metadata.topic.retention.ms=-1", "GB local", "still at risk", "lost its metadata"},
 		{"produce=1MiB/s", "retention.ms=1d", "^593 GiB", `^593 GiB .* falls to 8[45].\d GiB`, "stays for another"},
 		{"produce=100kB/s&horizon=8d&remote.storage.enable=true&local.retention.ms=2d", "local.retention.ms=2h", `^17.\d GB local`, `^17.\d GB local.* falls to`, "remote segment"},
 		{"cleanup.policy=compact", "", "^$", "^$", "^$"},

@@ -322,7 +322,10 @@ func (c *changeChart) nameCurves() {
 	}
 	hasOther, without := c.hasOther(), withoutIt
 	if shown := c.shown(c.Unchanged); hasOther && c.Today.Size == c.Size { // a share of another disk would not match the axis
-		without += ": " + c.levelText(slices.Max(shown[len(shown)*3/4:]))
+		// If the chart ends early, a level that still rises would be compared with the change's peak at a later time.
+		if last := slices.Max(shown[len(shown)*3/4:]); level != "" || !usage.Differ(last, slices.Max(c.Unchanged)) {
+			without += ": " + c.levelText(last)
+		}
 	}
 	end := c.changed.at(c.right)
 	isHigher := !hasOther || end <= c.unchanged.at(c.right)

@@ -137,7 +137,11 @@ func (s *Stage) addStops() {
 	if deleted := s.Try.advance(sim, func(e calc.Event) bool { return e.Kind == calc.Delete }); deleted.At != calc.Never {
 		s.freed = point{deleted.At + sim.Config().FileDeleteDelayMs, 0}
 		s.freed.bytes = s.Try.total(s.Try.seek(s.freed.at).Usage())
-		stops = append(stops, Event{At: deleted.At, What: "Try deletes its first segments"}, Event{At: s.freed.at, What: "Try frees disk space"})
+		if s.freed.bytes == s.Today.total(s.Today.seek(s.freed.at).Usage()) { // today's log has the same deletion, so it is no effect of Try
+			s.freed = point{}
+		} else {
+			stops = append(stops, Event{At: deleted.At, What: "Try deletes its first segments"}, Event{At: s.freed.at, What: "Try frees disk space"})
+		}
 	}
 	s.Today.stops = stops
 }
