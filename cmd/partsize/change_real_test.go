@@ -61,9 +61,10 @@ func TestRealBrokersFollowAChange(t *testing.T) {
 	}
 }
 
+// predict asks for balanced replicas, because apply assigns the added partition to the empty broker. Kafka alone might choose either.
 func (change realChange) predict(t *testing.T) *answer.Transition {
 	exit, stdout, stderr := runIn(t, strings.Fields(fmt.Sprintf(
-		"compare --json brokers=2 disk=1GB partitions=1 replicas=1 %s log.retention.check.interval.ms=1s file.delete.delay.ms=1s "+
+		"compare --json brokers=2 placement=balanced disk=1GB partitions=1 replicas=1 %s log.retention.check.interval.ms=1s file.delete.delay.ms=1s "+
 			"throughput=%dB/s retention.ms=%d --with throughput=%dB/s %s partitions=%d",
 		change.segments, oldThroughput, oldRetention.Milliseconds(), change.throughput, change.config, change.partitions))...)
 	require.Zero(t, exit, stderr)
