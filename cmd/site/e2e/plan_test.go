@@ -158,7 +158,7 @@ func TestFixAndItsUndo(t *testing.T) {
 	p.waitFocus(balance + "[aria-pressed=true]")
 	p.click(enlarge)
 	p.waitText(fullest, "80 %")
-	assert.Contains(t, p.text(enlarge), p.value(field("disk")))
+	assert.Contains(t, strings.Join(strings.Fields(p.text(enlarge)), ""), p.value(field("disk")))
 	p.waitLink("!disk=6TB", "!balanced")
 	p.waitFor(accepted)
 	p.click(enlarge)
