@@ -2,9 +2,9 @@ package estimate
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/model/traffic"
 	"github.com/partsize/partsize/calc/units"
@@ -80,7 +80,7 @@ func (l *leaderLog) storedSize(c *config) ratio {
 	if len(all) == 0 {
 		return ratio{}
 	}
-	stable.Sort(all, func(a, b ratio) int { return cmp.Compare(times(units.MiB, a), times(units.MiB, b)) })
+	slices.SortFunc(all, func(a, b ratio) int { return cmp.Compare(times(units.MiB, a), times(units.MiB, b)) })
 	return all[len(all)/2]
 }
 

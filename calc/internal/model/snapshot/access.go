@@ -7,16 +7,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // Sort puts brokers and partitions in order of ID, and topics in order of name. The look-up methods rely on it.
 func (s *Snapshot) Sort() {
-	stable.Sort(s.Brokers, func(a, b Broker) int { return cmp.Compare(a.ID, b.ID) })
-	stable.Sort(s.Topics, func(a, b Topic) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortStableFunc(s.Brokers, func(a, b Broker) int { return cmp.Compare(a.ID, b.ID) })
+	slices.SortStableFunc(s.Topics, func(a, b Topic) int { return strings.Compare(a.Name, b.Name) })
 	for _, t := range s.Topics {
-		stable.Sort(t.Partitions, func(a, b Partition) int { return cmp.Compare(a.ID, b.ID) })
+		slices.SortStableFunc(t.Partitions, func(a, b Partition) int { return cmp.Compare(a.ID, b.ID) })
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/memo"
-	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/striped"
 	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/units"
@@ -79,7 +78,7 @@ func (p *Placement) newController() *controller {
 	for i := range p.Brokers {
 		c.byRank = append(c.byRank, uint16(i))
 	}
-	stable.Sort(c.byRank, func(a, b uint16) int { return cmp.Compare(p.Brokers[a].ID, p.Brokers[b].ID) })
+	slices.SortFunc(c.byRank, func(a, b uint16) int { return cmp.Compare(p.Brokers[a].ID, p.Brokers[b].ID) })
 	brokers := make([]striped.Broker, len(c.byRank))
 	for rank, i := range c.byRank {
 		b := &p.Brokers[i]
