@@ -145,7 +145,7 @@ func (c Change) nameOtherTopics(e *Exported, topic string, format export.Format)
 func (c Change) addMoves(ctx context.Context, e *Exported, t *TopicChange) {
 	r := &resolvedPlan{source: c.After, today: c.today()}
 	r.findNeeds()
-	r.warnOfDisks(e)
+	r.warnOfDisks(&e.Output)
 	before, after := t.factors()
 	switch {
 	case 0 < after && after < before:

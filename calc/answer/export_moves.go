@@ -67,7 +67,9 @@ func (r *resolvedPlan) moves(ctx context.Context) (m Moves, err error) {
 		return m, err
 	}
 	if r.guide != nil {
-		return r.movesAfter(topics), nil
+		m = r.movesAfter(topics)
+		r.warnOfDisks(&m.Output)
+		return m, nil
 	}
 	m.Script = r.configs(topics).Script
 	m.Warnings = nonEmpty(r.unplanned())
@@ -75,6 +77,7 @@ func (r *resolvedPlan) moves(ctx context.Context) (m Moves, err error) {
 	if m.Warnings == nil {
 		m.Warnings = []string{"The change moves no replica. To balance the disks too, add placement=balanced."}
 	}
+	r.warnOfDisks(&m.Output)
 	return m, nil
 }
 

@@ -282,10 +282,11 @@ func (r *resolvedPlan) addPlacement(e *Exported, format export.Format) {
 }
 
 // warnOfDisks starts the warnings with the disks that must come before any command.
-func (r *resolvedPlan) warnOfDisks(e *Exported) {
+func (r *resolvedPlan) warnOfDisks(e *export.Output) {
 	if r.needs.GrowsDisks {
 		e.Warnings = slices.Insert(slices.Clip(e.Warnings), 0, rollout.DisksFirst)
 	}
+	e.Incomplete = e.Incomplete || r.needs.EditsLogDirs && e.Text == ""
 }
 
 // unplanned says why a change that the simulation has not placed gets no moves, or is "" if it needs none.

@@ -65,7 +65,7 @@ func (r *resolvedPlan) export(ctx context.Context, format export.Format) (Export
 	if err == nil && r.guide == nil && format == KafkaTopics {
 		r.addUnplanned(&e)
 	}
-	r.warnOfDisks(&e)
+	r.warnOfDisks(&e.Output)
 	r.warnOfUnbalanced(ctx, &e, format)
 	return e, err
 }

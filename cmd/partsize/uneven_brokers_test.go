@@ -54,6 +54,7 @@ func TestAnExportWarnsOfWhatItsComparisonDependsOn(t *testing.T) {
 	for _, c := range []struct{ warning, with, without string }{
 		{"Enlarge the disks first", "--with t1:retention=30d disk=3TB", "--with t1:retention=11d"},
 		{"Enlarge the disks first", "--with t1:retention=30d t2:retention=30d disk=3TB", "--with t1:retention=11d t2:retention=30d"},
+		{"Enlarge the disks first", "--format reassignment --with brokers=2 disk=3TB", "--format reassignment --with brokers=2"},
 		{"add them to log.dirs", "--with add_dir=/more", "--with t1:retention=11d"},
 		{"above the limit", "--with t1:retention=16d", "--with t1:retention=12d"},
 		{"full after", "disk.growth=10GB/d --with t1:retention=11d", "disk.growth=10MB/d --with t1:retention=11d"},
@@ -62,5 +63,15 @@ func TestAnExportWarnsOfWhatItsComparisonDependsOn(t *testing.T) {
 		assert.Contains(t, warnings, c.warning, c.with)
 		_, _, warnings = runWords(t, line+c.without)
 		assert.NotContains(t, warnings, c.warning, c.without)
+	}
+}
+
+func TestAnEmptyExportFailsIfTheBrokersNeedAnotherLogDirectory(t *testing.T) {
+	t.Parallel()
+	line := "export " + unevenBrokers(t, 3, 1) + " --with "
+	for change, want := range map[string]int{"add_dir=/more": 1, "disk=2TB": 0} {
+		exit, commands, _ := runWords(t, line+change)
+		assert.Empty(t, commands, change)
+		assert.Equal(t, want, exit, change)
 	}
 }

@@ -17,6 +17,8 @@ type Reassignment struct {
 	AddsDirs   bool     // the change has brokers or log directories that the files lack
 	DropsDirs  bool     // it lacks log directories of the brokers in the files
 	GrowsDisks bool     // it gives the brokers more space, or another log directory
+	// EditsLogDirs reports that the change adds a path to log.dirs, which no exported command does.
+	EditsLogDirs bool
 }
 
 // ReassignmentFrom compares the scenario with today's cluster. If that is nil, the files stand for it.
@@ -35,7 +37,8 @@ func (s *Scenario) ReassignmentFrom(today *Scenario) (r Reassignment) {
 		r.DropsDirs = isReal && is.DirCount() < was.DirCount() && len(is.Brokers) >= len(was.Brokers)
 		r.Needed = len(is.Brokers) < len(was.Brokers) || is.DirCount() != was.DirCount() && !r.AddsDirs
 	}
-	r.GrowsDisks = 0 < was.Disk() && was.Disk() < is.Disk() || s.AddDir != today.AddDir
+	r.EditsLogDirs = s.AddDir != today.AddDir
+	r.GrowsDisks = 0 < was.Disk() && was.Disk() < is.Disk() || r.EditsLogDirs
 	r.Needed = r.Needed || is.Balanced && !was.Balanced
 	factors := make(map[string]int, len(old.Topics))
 	for i := range old.Topics {
