@@ -35,7 +35,8 @@ func movesOf(r rollout.Reassignment) Moves {
 // ExportMoves is [ExportReassignment] with its steps apart. a is the scenario's answer to [Cluster], or nil.
 func ExportMoves(ctx context.Context, s *Scenario, a *Answer) (Moves, error) {
 	r := &resolvedPlan{source: s, today: Change{After: s}.today()}
-	if r.findNeeds(); !r.needs.Needed && !r.needs.Planned && !s.isBalanced() {
+	r.findNeeds()
+	if !r.needs.Needed && !r.needs.Planned && !s.isBalanced() {
 		return suggestedMoves(ctx, s, a)
 	}
 	r, err := resolvePlan(ctx, s, a, nil)

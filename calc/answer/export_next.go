@@ -19,7 +19,8 @@ func (a *Answer) withExportStep(b *brief.Brief, j *job, q Question) *brief.Brief
 		today, changed = j.in, q.With.in
 	case Cluster:
 		if j.in.IsCompared() {
-			today, changed = j.in.BeforeChange(), j.in
+			today = j.in.BeforeChange()
+			changed = j.in
 		}
 	}
 	if today == nil || j.in.IsRetry || j.link != nil || b.Status == brief.Fails {

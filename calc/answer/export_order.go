@@ -34,7 +34,8 @@ func (o *exportOrder) add(t *TopicChange) {
 // factors returns the replication factor on both sides, or 0 where it is unknown. The running topic outranks the baseline.
 func (t *TopicChange) factors() (before, after int) {
 	const key = "replication.factor"
-	before, after = countIn(t.Before, key), countIn(t.After, key)
+	before = countIn(t.Before, key)
+	after = countIn(t.After, key)
 	if before != after {
 		before = cmp.Or(countIn(t.today.Input(), key), before)
 	}

@@ -93,7 +93,8 @@ func ExportPlacement(ctx context.Context, s *Scenario, a *Answer, scan ...invent
 		p.Warnings = append(p.Warnings, topics.Flat().Warnings...)
 	}
 	if unset := r.unsetMinInSync(); unset != nil {
-		p.Incomplete, p.Warnings = true, append(p.Warnings, unset...)
+		p.Incomplete = true
+		p.Warnings = append(p.Warnings, unset...)
 	}
 	switch {
 	case r.assigns() && topics.Text == "":
@@ -260,7 +261,8 @@ func (r *resolvedPlan) addPlacement(e *Exported, format export.Format) {
 		if r.assigns() || r.extends && g.Removed != nil {
 			*e = Exported{} // plain commands would give Kafka's own placement
 		}
-		if needs = r.missing(); e.Text != "" && !g.HasFile() {
+		needs = r.missing()
+		if e.Text != "" && !g.HasFile() {
 			needs = append(needs, r.simulated.fullDisk()...)
 		}
 	case g.Copies > 0 && g.Removed == nil && !g.RaisesFactor:

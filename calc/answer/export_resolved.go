@@ -47,7 +47,8 @@ func resolvePlan(ctx context.Context, s *Scenario, a *Answer, scan []inventory.S
 	if err := r.resolve(ctx, s, a); err != nil {
 		return nil, err
 	}
-	if a = r.answer; a == nil {
+	a = r.answer
+	if a == nil {
 		if err := r.addCounts(ctx, r.source.forSelected()); err != nil {
 			return nil, err
 		}
@@ -76,7 +77,9 @@ func (r *resolvedPlan) resolve(ctx context.Context, s *Scenario, a *Answer) (err
 	if a == nil && !r.describesToday {
 		a = s.forSelected().solveBrokers(ctx)
 	}
-	r.source, r.answer, r.answered = s, a, answeredSettings(a)
+	r.source = s
+	r.answer = a
+	r.answered = answeredSettings(a)
 	r.findNeeds()
 	return nil
 }

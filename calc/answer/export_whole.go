@@ -147,7 +147,8 @@ func (p *planExport) addCompared(was, t scenario.StatedTopic, own link.Pairs) {
 	}
 	unnamed := slices.DeleteFunc(slices.Concat(shared, changed), func(s calc.Pair) bool { return p.compared.named[t.Name+":"+s.Key] })
 	if cut, deletes := change.deletesWith(before, unnamed); deletes {
-		p.compared.unnamed, p.compared.cutBy = append(p.compared.unnamed, t.Name), cut
+		p.compared.unnamed = append(p.compared.unnamed, t.Name)
+		p.compared.cutBy = cut
 	}
 	if _, deletes := change.deletesWith(before, changed); deletes {
 		p.losing = append(p.losing, t.Name)
@@ -157,7 +158,8 @@ func (p *planExport) addCompared(was, t scenario.StatedTopic, own link.Pairs) {
 	}
 	p.altered = append(p.altered, change.settings()...)
 	written := len(p.Text)
-	if p.alter(change); len(p.Text) > written {
+	p.alter(change)
+	if len(p.Text) > written {
 		p.existing = append(p.existing, t.Name)
 	}
 }
@@ -165,7 +167,8 @@ func (p *planExport) addCompared(was, t scenario.StatedTopic, own link.Pairs) {
 // deletesWith returns a config with which some settings can delete records that the topic keeps today. What the running cluster
 // shows outranks the baseline's settings.
 func (t *TopicChange) deletesWith(baseline, settings link.Pairs) (config calc.Pair, deletes bool) {
-	before, after := effect.SetIn(t.Before), effect.SetIn(link.Input(slices.Concat(baseline, settings)))
+	before := effect.SetIn(t.Before)
+	after := effect.SetIn(link.Input(slices.Concat(baseline, settings)))
 	maps.DeleteFunc(after, func(key, value string) bool { return before[key] == value })
 	maps.Copy(before, effect.SetIn(t.today.Input()))
 	for _, c := range effect.Of(before, after).Changes {

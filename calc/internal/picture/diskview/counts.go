@@ -96,7 +96,8 @@ func countedBroker(r *cluster.Result, id int32, fills map[string]string) (bars [
 		if !d.There(r.Horizon) {
 			bar.lost, bar.tag = true, "Lost"
 		}
-		bars, paths = append(bars, bar), append(paths, d.Path)
+		bars = append(bars, bar)
+		paths = append(paths, d.Path)
 	}
 	if len(r.Dirs) > len(r.Brokers) {
 		for i, short := range differingParts(paths) {
@@ -123,10 +124,13 @@ func countedDisk(counts []cluster.TopicCount, fills map[string]string) (bar disk
 			old = append(old, b)
 		}
 	}
-	bar.blocks, bar.room = slices.Concat(internal, stacked(old), stacked(added)), bar.size
-	bar.tag, bar.level = report.Number(int64(bar.size)), "count"
+	bar.blocks = slices.Concat(internal, stacked(old), stacked(added))
+	bar.room = bar.size
+	bar.tag = report.Number(int64(bar.size))
+	bar.level = "count"
 	if bar.added > 0 {
-		bar.tag, bar.level = report.Number(int64(bar.size-bar.added))+" → "+bar.tag, "count gains" //text:no
+		bar.tag = report.Number(int64(bar.size-bar.added)) + " → " + bar.tag
+		bar.level = "count gains" //text:no
 	}
 	return bar
 }

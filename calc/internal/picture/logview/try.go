@@ -123,7 +123,9 @@ func (s *Stage) extendToday(t *Topic, until calc.Millis) {
 	source, _ := short.source.Changed(short.answer.Scenario, t.planFor(longer), short.source.Now, short.alive)
 	if short.alive() {
 		s.Today = newLog(source, short.Surroundings)
-		s.Today.Yield, s.Today.units, s.Today.opening = short.Yield, short.units, short.opening
+		s.Today.Yield = short.Yield
+		s.Today.units = short.units
+		s.Today.opening = short.opening
 	}
 }
 

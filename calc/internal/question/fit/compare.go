@@ -67,7 +67,8 @@ func Compare(before, after *Topic) brief.Draft {
 	addSharedEdition(&d, after.Scenario)
 	if cost, priced := d.Price.(brief.Cost); priced && after.Worst.Size == 0 && before.input.HasThroughput() {
 		old, _ := before.storage().Price(cmp.Or(before.Goals.Price, after.Goals.Price), before.service()).(brief.Cost)
-		cost.Before, cost.WithoutRemote = old.Cents, cost.WithoutRemote || old.WithoutRemote
+		cost.Before = old.Cents
+		cost.WithoutRemote = cost.WithoutRemote || old.WithoutRemote
 		d.Price = cost
 	}
 	after.fromToday(before).AddTo(&d, compareBars(&d, before, after))

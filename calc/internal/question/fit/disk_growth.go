@@ -48,10 +48,12 @@ func (c *Cluster) observeGrowth() *observedGrowth {
 	if delta == nil {
 		_, peak := cluster.FullestDir(c.result)
 		_, today := cluster.FullestToday(c.result)
-		g.Explained, g.ExplainedIn = max(peak-today.Used, 0), g.Time
+		g.Explained = max(peak-today.Used, 0)
+		g.ExplainedIn = g.Time
 	}
 	worst := c.grownWorst(g)
-	switch g.status = c.limit().Status(worst.Peak, worst.Size); {
+	g.status = c.limit().Status(worst.Peak, worst.Size)
+	switch {
 	case g.fullAt <= g.Time:
 		g.status = brief.Fails
 	case g.aboveAt <= g.Time, g.status == brief.Fails && worst.Failure == usage.NoFailure:

@@ -69,7 +69,8 @@ func (s *solver) remoteLine(w *workload) Line {
 	_, cents := storage.Cents(0)
 	cost, price := format.Money(cents), storage.Settings.Get("remote.price")
 	if !storage.Settings.IsSet("remote.price") { // the default is in dollars, and is only a guess; the user's own may be in any currency
-		cost, price = roughDollars(cents), "$"+price
+		cost = roughDollars(cents)
+		price = "$" + price
 	}
 	if !storage.LacksRemotePrice(s.billedBy) {
 		note = fmt.Sprintf("%s; %s per month at %s per GiB", note, cost, price)

@@ -22,7 +22,8 @@ func (s *solver) judgeFromToday(a *attempt) error {
 		return placementProblem(err)
 	}
 	if way.IsJudged || s.target == Disk && way.Highest.Scaled > way.Settled.Scaled {
-		a.overshoots, a.way = way.Overshoots(), way
+		a.overshoots = way.Overshoots()
+		a.way = way
 	} else {
 		a.workload, a.evaluation = settled, nil
 	}

@@ -28,7 +28,9 @@ func (s *solver) searchThroughLimits() (*attempt, error) {
 	round := s.roundTraffic
 	if s.target == Retention {
 		q := s.newRetentionSearch()
-		guess, least, most = int64(calc.Day), int64(q.least), int64(q.most)
+		guess = int64(calc.Day)
+		least = int64(q.least)
+		most = int64(q.most)
 		round = func(x int64) int64 { return int64(s.shownRetention(&attempt{retention: q.snap(calc.Millis(x))})) }
 	}
 	x, bounded := infer.Highest(guess, most, wholeReservation, func(x int64) (calc.Bytes, bool) {
@@ -64,7 +66,9 @@ func (s *solver) belowThrottling(a *attempt, least int64) (*attempt, error) {
 		case s.order(lower).throttled:
 			high = middle
 		default:
-			a, low, lower.byThrottling = lower, middle, true
+			a = lower
+			low = middle
+			lower.byThrottling = true
 		}
 	}
 	return a, nil
@@ -84,8 +88,12 @@ func (s *solver) tryThroughLimits(x int64) (*attempt, error) {
 	if err != nil {
 		return nil, err
 	}
-	a.retention, a.traffic, a.neededLimits = limited.retention, limited.traffic, limited.neededLimits
-	a.disk, a.fits = s.smallestDisk(a, a.needs), s.reservedShare(a) <= wholeReservation // the brokers get whatever disk they need
+	a.retention = limited.retention
+	a.traffic = limited.traffic
+	a.neededLimits = limited.neededLimits
+	// The brokers get whatever disk they need.
+	a.fits = s.reservedShare(a) <= wholeReservation
+	a.disk = s.smallestDisk(a, a.needs)
 	return a, nil
 }
 
@@ -93,9 +101,11 @@ func (s *solver) tryThroughLimits(x int64) (*attempt, error) {
 func (s *solver) withNeededLimits(x int64) (*attempt, error) {
 	a, timed := &attempt{}, *s
 	if s.target == Retention {
-		a.retention, timed.topics = calc.Millis(x), s.withRetention(calc.Millis(x))
+		a.retention = calc.Millis(x)
+		timed.topics = s.withRetention(calc.Millis(x))
 	} else {
-		a.traffic, timed.topics = x, s.withTraffic(x)
+		a.traffic = x
+		timed.topics = s.withTraffic(x)
 	}
 	timed.varied = nil
 	followsValue := false
@@ -103,7 +113,8 @@ func (s *solver) withNeededLimits(x int64) (*attempt, error) {
 		t := &timed.topics.Topics[i]
 		isSolved := slices.Contains(s.varied, i) || s.isScaled(t) && !s.isSpared(t)
 		if timed.written(t) && limit.Expires(cluster.LogOf(timed.topics, t)) && (isSolved || s.isCutByDefault(timed.topics, t)) {
-			timed.varied, followsValue = append(timed.varied, i), followsValue || isSolved
+			timed.varied = append(timed.varied, i)
+			followsValue = followsValue || isSolved
 		}
 	}
 	if !followsValue {
@@ -119,7 +130,8 @@ func (s *solver) withNeededLimits(x int64) (*attempt, error) {
 	for i, size := range limits {
 		limits[i], _ = calc.ParseBytes(s.units.SettingUp(max(size, smallest))) // SettingUp prints a valid size
 	}
-	a.neededLimits, a.topics = limits, timed.withSizeLimits(func(i int) calc.Bytes { return limits[i] })
+	a.neededLimits = limits
+	a.topics = timed.withSizeLimits(func(i int) calc.Bytes { return limits[i] })
 	a.topics.Horizon = horizon
 	return a, nil
 }
