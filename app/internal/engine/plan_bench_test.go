@@ -14,8 +14,12 @@ import (
 )
 
 // mixedTopics returns plain, skewed, compacted, tiered and size-limited topics with retentions from an hour to a year.
-func mixedTopics(b *testing.B, count int) (topics []view.Row) {
-	table, err := os.ReadFile(fmt.Sprintf("testdata/mixed-%d-topics.csv", count))
+func mixedTopics(b *testing.B, count int) []view.Row {
+	return topicsIn(b, fmt.Sprintf("testdata/mixed-%d-topics.csv", count))
+}
+
+func topicsIn(b *testing.B, file string) (topics []view.Row) {
+	table, err := os.ReadFile(file)
 	require.NoError(b, err)
 	rows, err := csv.NewReader(bytes.NewReader(table)).ReadAll()
 	require.NoError(b, err)
@@ -53,5 +57,22 @@ func BenchmarkPlanPanel(b *testing.B) {
 				}
 			})
 		}
+	}
+}
+
+// BenchmarkGrowthPanel is the worker's part of an edited growth under Try, which simulates a year of every topic.
+func BenchmarkGrowthPanel(b *testing.B) {
+	today := view.Document{Question: view.Fit, Cluster: view.Pairs{}.With("brokers", "6").With("disk", "8TB"), Topics: topicsIn(b, "testdata/plain-20-topics.csv")}
+	var e engine.Engine
+	edit := func(n int) {
+		d := today
+		d.Baseline = &today
+		d.Cluster = d.Cluster.With("produce.growth", fmt.Sprintf("%.2f%%", 5+float64(n)/100))
+		r := e.Handle(view.Request{Panel: view.PlanPanel.Name, Plan: &d}, func(int) bool { return true })
+		require.Contains(b, string(r.Data), `"Course":{`)
+	}
+	edit(0)
+	for n := 1; b.Loop(); n++ {
+		edit(n)
 	}
 }

@@ -116,7 +116,8 @@ func (r *runner) prepare() {
 		r.problem(Place{}, "%d replicas with %d steps are too many to simulate; use fewer steps", replicas, len(r.d.Changes))
 		r.huge = true
 	}
-	r.grouped = r.distinctPartitions() > exactClasses
+	r.grouped = replicas > exactClasses && r.distinctPartitions() > exactClasses
+	r.classes = slices.Grow(r.classes, len(r.d.Topics))
 	for i := 0; i < len(r.d.Topics) && !r.huge; i++ {
 		if t := &r.d.Topics[i]; t.Partitions > 0 {
 			r.checkName(t)

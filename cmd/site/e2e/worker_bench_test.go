@@ -61,7 +61,7 @@ func BenchmarkWorker(b *testing.B) {
 
 // benchmarkGrowth reports the time for the headline and the curve of a change, after its growth was edited. That simulates a year of every topic.
 func benchmarkGrowth(b *testing.B) {
-	table, err := os.ReadFile(filepath.Join(repo, "cmd/site/e2e/testdata/20-topics.csv"))
+	table, err := os.ReadFile(filepath.Join(repo, "app/internal/engine/testdata/plain-20-topics.csv"))
 	require.NoError(b, err)
 	rows, err := csv.NewReader(bytes.NewReader(table)).ReadAll()
 	require.NoError(b, err)

@@ -11,6 +11,8 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/memo"
 )
 
 // Quantity is what a text is read as.
@@ -105,6 +107,24 @@ func Parse(text string, c Context) (Figure, *Error) {
 			return Figure{Value: n, Divisor: 1, Number: Number{mantissa: uint64(n)}, Bare: true, Plain: true, want: c.Want}, nil
 		}
 	}
+	var err *Error
+	f := validFigures.GetComplete(textInContext{text, c}, func() (*Figure, bool) {
+		var f Figure
+		f, err = parseAnew(text, c)
+		return &f, err == nil
+	})
+	return *f, err
+}
+
+type textInContext struct {
+	text    string
+	context Context
+}
+
+// validFigures has the recent results of [Parse]. Settings are kept as text, so one answer reads the same values thousands of times.
+var validFigures = memo.New(1<<20, func(k textInContext, _ *Figure) int { return len(k.text) + 400 })
+
+func parseAnew(text string, c Context) (Figure, *Error) {
 	p := parser{Context: c, text: strings.TrimSpace(text), Figure: Figure{want: c.Want, Divisor: 1, Plain: true}}
 	switch {
 	case p.text == "":
