@@ -34,10 +34,10 @@ type entry struct {
 	progress int
 	err      string
 
-	data   any // the latest response; it may belong to an earlier request
-	decode func(string) (any, error)
-	then   func() // set by Ask
-	early  func() // set by BeforeRender
+	data    any        // the latest response; it may belong to an earlier request
+	newData func() any // returns an empty response
+	then    func()     // set by Ask
+	early   func()     // set by BeforeRender
 }
 
 // Result is the state of a panel.
@@ -101,22 +101,25 @@ func IsAsking[T any](s *Store, panel view.Panel[T]) bool {
 
 func want[T any](s *Store, panel view.Panel[T], r view.Request) *entry {
 	r.Panel, r.Background, r.Batched, r.Quiet = panel.Name, panel.Background, panel.Batched, panel.Quiet
+	return s.entryFor(&r, func() any { return new(T) })
+}
+
+// entryFor returns the entry of a request, which is pending if that is new. It is apart from [want], of which the download has a copy for
+// each panel.
+func (s *Store) entryFor(r *view.Request, newData func() any) *entry {
 	if chosen := s.brokers[r.FilesID]; len(chosen) > 0 {
 		r.Options = r.Options.With(view.RunningBrokers, link.Encode(chosen))
 	}
 	e := s.entries[r.Key()]
 	if e == nil {
-		e = &entry{decode: func(text string) (any, error) {
-			data := new(T)
-			return data, view.DecodeData(text, data)
-		}}
+		e = &entry{newData: newData}
 		s.entries[r.Key()] = e
 	}
-	if !SameRequest(e.request, r) {
+	if !SameRequest(e.request, *r) {
 		if e.hidden {
 			e.data = nil // it is not on screen, and belongs to another scenario
 		}
-		e.request, e.pending, e.sent, e.progress, e.err = r, true, false, 0, ""
+		e.request, e.pending, e.sent, e.progress, e.err = *r, true, false, 0, ""
 	}
 	return e
 }
@@ -164,7 +167,8 @@ func (s *Store) Receive(r view.Request, response view.Response) {
 	}
 	// Data for a superseded request is still newer than what is on screen.
 	if response.Error == "" && (current || e.pending && e.data != nil) {
-		if data, err := e.decode(response.Data); err != nil {
+		data := e.newData()
+		if err := view.DecodeData(response.Data, data); err != nil {
 			response.Error = err.Error()
 		} else {
 			e.data = data
