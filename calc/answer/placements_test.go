@@ -73,7 +73,7 @@ func TestALongHeadlineKeepsTheLeadingFigure(t *testing.T) {
 	a := ask(t, load("brokers=9 replicas=3 retention=3d", sheet), answer.Size{})
 	require.Contains(t, a.Summary, "if you balance the replicas, and")
 	assert.Contains(t, a.Brief().Headline, "deletes records")
-	assert.Contains(t, a.Brief().Headline, a.Plan().Placements[0].Value+" if you balance")
+	assert.Contains(t, a.Brief().Headline, a.Plan().Placements[0].Value+" with balanced replicas")
 }
 
 func TestAChosenPlacementLeads(t *testing.T) {

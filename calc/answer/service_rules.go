@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/render"
 	"github.com/partsize/partsize/calc/provider"
 )
 
@@ -50,6 +51,15 @@ func (a *Answer) addService(d *brief.Draft, j *job, q Question, o scenario.Omiss
 	check, _ := Service{ID: offer.ID, Lenient: true}.check(&job{j.ctx, s}, request) // a lenient check of topics has an answer
 	checked := check.service
 	checked.AddVerdicts(d, name)
+	if before != nil {
+		checked.AddRelief(d, func() *render.Service {
+			today, err := Service{ID: offer.ID, Lenient: true}.ask(&job{j.ctx, before})
+			if err != nil { // the baseline has no topic
+				return nil
+			}
+			return today.service
+		})
+	}
 	checked.AddStorage(d)
 	fit.AddCleanup(d, checked, simulated)
 	if !scenario.HasSegments(offer) {

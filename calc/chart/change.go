@@ -180,7 +180,7 @@ func (c *changeChart) drawLimits(o Outlook) {
 		c.level("l-size.l-limit", limit)
 	}
 	if hasLimit && 0 < c.AboveAt && c.AboveAt < min(c.FullAt, c.end()) {
-		text := fmt.Sprintf("Above %s after %s", share, cmp.Or(distantDate(c.AboveAt, c.FullAt), c.Above))
+		text := fmt.Sprintf("Above %s after %s", share, cmp.Or(brief.DistantDate(c.AboveAt, c.FullAt), c.Above))
 		if c.Undated {
 			text = fmt.Sprintf("Above %s from here", share)
 		}
@@ -190,7 +190,7 @@ func (c *changeChart) drawLimits(o Outlook) {
 		text := c.Full
 		if c.Undated && c.FullAt > 0 {
 			text = "Full from here"
-		} else if date := distantDate(c.FullAt, c.AboveAt); date != "" {
+		} else if date := brief.DistantDate(c.FullAt, c.AboveAt); date != "" {
 			text = fmt.Sprintf("Full after %s", date)
 		}
 		flags = append(flags, flag{point{c.x(c.FullAt), c.y(c.Size)}, "at-size", text})
@@ -212,14 +212,6 @@ func (c *changeChart) drawLimits(o Outlook) {
 	if hasOldSize {
 		c.place("today-text", fmt.Sprintf("Today's disks: %s", format.Disk(c.units, c.Today.Size)), c.alongLevel(c.y(c.Today.Size))...)
 	}
-}
-
-// distantDate returns a time in months, unless another mark of the chart is in the same one. It is "" for a time that is soon.
-func distantDate(at, other calc.Millis) string {
-	if at < 3*brief.Month {
-		return ""
-	}
-	return brief.Outgrown{At: at, Full: other}.Text(at)
 }
 
 // fullWithoutChange marks when today's disks would be full, if they ever are.

@@ -57,7 +57,7 @@ var findingCases = []struct{ scenario, id, says, fix string }{
 
 	// The horizon.
 	{"disk=500GiB horizon=1d", "disk-full-after-horizon", `full after 5 d 2\d h, but the simulation ends after 1 d`, `^horizon=30d$`},
-	{"disk=10TiB retention.ms=-1 horizon=1d", "disk-full-after-horizon", `full after 120 d 23 h`, `^horizon=\d+d$`},
+	{"disk=10TiB retention.ms=-1 horizon=1d", "disk-full-after-horizon", `full after 120 d,`, `^horizon=\d+d$`},
 	{"disk=8GiB retention.ms=1h segment.bytes=64MiB burst.rate=9MiB/s burst.start=2d burst.every=never horizon=1d", "disk-full-after-horizon", `full after 2 d`, `^horizon=30d$`},
 	{"disk=100GiB produce=100kB/s produce.growth=20% horizon=40d", "disk-full-after-horizon", `full after \d+ d`, `^horizon=\d+d$`},
 	{"retention.ms=3650d produce=100MB/s", "horizon-too-short", `will keep about 31.5 PB`, ``},

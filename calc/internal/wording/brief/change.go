@@ -1,6 +1,7 @@
 package brief
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -38,6 +39,8 @@ func (h *headline) sayAsChange(c Change) {
 	}
 	switch known := fact.(type) {
 	case FillsUp:
+		known.distant = DistantDate(known.At, c.AboveFrom)
+		c.BeforeFull.distant = DistantDate(c.BeforeFull.At, known.At)
 		f.Verdict, fact = c.full(h.Words, known)
 		f.Also = slices.DeleteFunc(slices.Clone(f.Also), is[MoreFillUp])
 		if c.HasDates {
@@ -72,11 +75,13 @@ func (h *headline) sayAsChange(c Change) {
 type AlsoAbove struct {
 	Limit Limit
 	At    calc.Millis
+
+	distant string // as in [FullAt]
 }
 
 // Phrase returns words such as "and above the 80 % limit after 50 d".
 func (a AlsoAbove) Phrase(w Words) Phrase {
-	return w.Say("and above the %s limit after %s", a.Limit, format.Date(a.At))
+	return w.Say("and above the %s limit after %s", a.Limit, cmp.Or(a.distant, format.Date(a.At)))
 }
 
 // Beside returns the part as [Finding.Only] of a disk that is full at some time, or nil unless its own date lies between today and then.
@@ -127,7 +132,7 @@ func (c Change) level(w Words, f Fit, u Usage, followsAlert bool) (verdict, fact
 	case lost:
 		verdict = w.Say("above the %s limit after %s:", f.Limit, Lost(f.Lost))
 	case c.AboveFrom > 0 && c.HasDates:
-		verdict = w.Say("above the %s limit after %s:", f.Limit, format.Date(c.AboveFrom))
+		verdict = w.Say("above the %s limit after %s:", f.Limit, Outgrown{At: c.AboveFrom}.Text(c.AboveFrom))
 	default:
 		verdict = w.Say("above the %s limit:", f.Limit)
 	}

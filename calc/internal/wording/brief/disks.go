@@ -1,6 +1,8 @@
 package brief
 
 import (
+	"cmp"
+
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -173,6 +175,8 @@ type FullAt struct {
 	Within      bool // At is only the end of the interval in which it fills up
 	Now         bool // it was full when it was measured
 	Reassigning bool // At is 0, because the disk receives replicas
+
+	distant string // the [DistantDate], if a chart shows that
 }
 
 // Phrase returns words such as "full after 22 h".
@@ -187,7 +191,7 @@ func (f FullAt) Phrase(w Words) Phrase {
 	case f.At == 0:
 		return w.Say("full from the start")
 	}
-	return w.Say("full after %s", format.Date(f.At))
+	return w.Say("full after %s", cmp.Or(f.distant, format.Date(f.At)))
 }
 
 // FillsUp is a disk that gets full.
@@ -224,6 +228,14 @@ func (o Outgrown) Text(t calc.Millis) string {
 		return format.Date(t)
 	}
 	return textfmt.Count(int64(t/Month), "month", "months")
+}
+
+// DistantDate returns a time in months, unless the other date of the same disk is in that month. It is "" for a time that is soon.
+func DistantDate(at, other calc.Millis) string {
+	if at < 3*Month {
+		return ""
+	}
+	return Outgrown{At: at, Full: other}.Text(at)
 }
 
 // MoreFillUp is the number of further disks that get full.

@@ -48,12 +48,9 @@ func (b *Brief) writeHeadline(causes []Part) {
 	}
 	h.condition = b.condition()
 	if h.condition != nil {
-		if premise, ok := h.finding.Premise.(Assuming); ok { // the others have their own line
-			premise.Values = premise.Decisive
-			h.finding.Premise = premise
-		}
 		h.joinReassignment()
 	}
+	h.keepOneCondition()
 	if _, isOpen := h.finding.Fact.(despite); isOpen { // the cause would read as that of the gap
 		h.moveReason()
 	}
@@ -177,7 +174,7 @@ func (b *Brief) whatIf() Phrase {
 func (h *headline) text() string {
 	f := h.finding
 	if h.condition != nil && f.Fact != nil {
-		f.Premise = h.Join(", ", f.Premise, h.condition)
+		f.Premise = h.condition
 	}
 	f.Also = slices.Concat(h.clauses, f.Also, []Part{h.cost})
 	text := h.Sentences(append(slices.Clone(h.alerts), f)...)

@@ -129,6 +129,8 @@ func (p Phrase) Capital() string {
 type Words struct {
 	Units     format.Units
 	OneFigure bool // a part with two figures has room for only one
+
+	hasCondition bool // the headline ends with one, so its fact must not add another
 }
 
 // Say is like [fmt.Sprintf]. Begin the message in lower case. For %s, it writes a [Part] in its words, a size or a throughput in

@@ -14,6 +14,12 @@ type IfBalanced struct {
 // Phrase returns words such as "the cluster needs 7 brokers if you balance the replicas, and about 10 if you do not".
 func (b IfBalanced) Phrase(w Words) Phrase {
 	switch {
+	case w.hasCondition && (b.Otherwise == "" || w.OneFigure):
+		return w.Say("%s with balanced replicas", b.Balanced)
+	case w.hasCondition && b.About:
+		return w.Say("%s with balanced replicas, and about %s without", b.Balanced, b.Otherwise)
+	case w.hasCondition:
+		return w.Say("%s with balanced replicas, and %s without", b.Balanced, b.Otherwise)
 	case b.Otherwise == "" || w.OneFigure:
 		return w.Say("%s if you balance the replicas", b.Balanced)
 	case b.About:

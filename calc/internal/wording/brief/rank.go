@@ -25,6 +25,7 @@ func (b *Brief) rank() {
 	stable.Sort(b.entries, func(x, y Entry) int { return cmp.Compare(x.Rank, y.Rank) })
 	if slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Refutes&ItsFigures != 0 }) {
 		b.Bars = nil
+		b.BarsTitle = ""
 		b.DiskBars = nil
 		b.Sum = nil
 		b.Figures = layout.Table{}

@@ -95,7 +95,7 @@ func (f DiskFullLater) Phrase(w brief.Words) brief.Phrase {
 	if f.At == 0 {
 		return w.Say("%s is still filling up when the simulation ends after %s (horizon)", f.Disk, about(f.Until))
 	}
-	at := w.Say("%s", f.At)
+	at := w.Say("%s", format.Date(f.At))
 	if f.Estimated {
 		at = w.Say("about %s", about(f.At))
 	}

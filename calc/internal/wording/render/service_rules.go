@@ -53,6 +53,24 @@ func (c *Service) addLeading(d *brief.Draft, v provider.Verdict) {
 	d.Add(e)
 }
 
+// AddRelief leads with the verdict on an instance that a change brings below the thresholds of its service. The simulated log of the
+// baseline never comes about, so a difference from it would be wrong. baseline returns the check without the change.
+func (c *Service) AddRelief(d *brief.Draft, baseline func() *Service) {
+	if c.Disk == nil || c.Usage == nil || c.Usage.Size == 0 || c.Decides.Effect != provider.Accepted && c.Decides.Effect != provider.Noted {
+		return
+	}
+	before := baseline()
+	if before == nil || !before.aboutInstance(before.Decides) || before.Decides.Effect >= provider.Noted {
+		return
+	}
+	var without brief.Entry
+	before.addHeadline(&without, d.Limit, brief.Finding{})
+	without.Headline.When = d.Words().Say("without the change")
+	e := brief.Entry{Rank: brief.Cause, Causes: []brief.Part{without.Headline}, Refutes: brief.ItsCause | brief.ItsFigures}
+	c.addHeadline(&e, d.Limit, brief.Finding{})
+	d.Add(e)
+}
+
 // AddStorage adds the bars of a service that sells storage per instance, if its size is known.
 func (c *Service) AddStorage(d *brief.Draft) {
 	if c.Request.Limits().Scope == provider.BrokerStorage {
