@@ -75,3 +75,25 @@ func TestAnEmptyExportFailsIfTheBrokersNeedAnotherLogDirectory(t *testing.T) {
 		assert.Equal(t, want, exit, change)
 	}
 }
+
+// No other number of brokers helps while the replicas stay where they are.
+func TestSolvedBrokersAreForBalancedReplicasUnderAnyPlacement(t *testing.T) {
+	t.Parallel()
+	line := "compare " + unevenBrokers(t, 4, 1) + " --for brokers --with retention=12d"
+	for _, placement := range []string{"", " placement=kafka", " placement=balanced"} {
+		b := briefOfLine(t, line+placement)
+		assert.Equal(t, "The cluster needs 2 brokers; this needs a reassignment", b.Headline, placement)
+		assert.Equal(t, "ok", b.Status, placement)
+	}
+}
+
+func TestAnAddedLogDirectoryCountsOnlyKnownPartitions(t *testing.T) {
+	t.Parallel()
+	for cluster, want := range map[string]string{
+		"brokers=3 partitions=12 replicas=3 throughput=1MB/s": `next 112 new partitions`,
+		"brokers=3 partitions=4 replicas=1 throughput=1MB/s":  `next 101 to 102 new partitions`,
+		"brokers=7 disk.used=61%":                             `^No existing partition moves to /more\D+$`,
+	} {
+		assert.Regexp(t, want, briefOfLine(t, "compare disk=4TB "+cluster+" --with add_dir=/more").Cause, cluster)
+	}
+}

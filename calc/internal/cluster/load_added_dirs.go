@@ -169,8 +169,9 @@ func parseAddedDir(text string) (placement.DirSpec, *calc.FieldError) {
 type NewReplicas struct {
 	Paths   []PathCount // the added log directories first; nil if there is nothing to say
 	Brokers int
-	// Next is the number of further replicas on each of these brokers that certainly go to an added log directory.
-	Next int
+	// Next is the number of further replicas on each of these brokers that certainly go to an added log directory. It is 0 if the
+	// existing partitions are not known. MostNext is that of the broker with the most.
+	Next, MostNext int
 	// Assumed are the partition counts of the internal topics, unless the files show those.
 	Assumed []calc.Assumption
 }
@@ -224,8 +225,10 @@ func NewReplicasOf(r *Result) (n NewReplicas) {
 	for broker, counts := range inOthers {
 		leads = append(leads, max(slices.Min(counts)-inAdded[broker], 0))
 	}
-	if n.Brokers = len(added); leads != nil && r.layout.addedDirs != nil {
+	isUncounted := func(t *Topic) bool { return t.countAssumed || IsDiskUsage(t) }
+	if n.Brokers = len(added); leads != nil && r.layout.addedDirs != nil && !slices.ContainsFunc(r.layout.topics, isUncounted) {
 		n.Next = slices.Min(leads)
+		n.MostNext = slices.Max(leads)
 	}
 	for _, t := range r.layout.topics {
 		if t.internal() && n.Paths != nil {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/link"
 )
 
 // This file makes one scenario a change of another. It starts from the data of that baseline, and both have the same assumptions, so that
@@ -196,8 +197,10 @@ func (s *Scenario) ForSolving(target, topic string) *Scenario {
 			in.factors = maps.Clone(in.factors)
 			delete(in.factors, "")
 		}
-		if target == "brokers" && s.Given("placement") == nil && cluster.NamesBrokers(s.mergeAll(false).Description) { // the replicas must move
-			in.Settings = append(slices.Clip(in.Settings), calc.Pair{Key: "placement", Value: "balanced"})
+		placement := link.Pairs(s.Settings).Get("placement")
+		if target == "brokers" && (placement == "" || placement == "kafka") && cluster.NamesBrokers(s.mergeAll(false).Description) { // the replicas must move
+			others := without(in.Settings, func(p calc.Pair) bool { return p.Key == "placement" })
+			in.Settings = append(others, calc.Pair{Key: "placement", Value: "balanced"})
 		}
 	})
 }

@@ -19,11 +19,14 @@ func (c *Cluster) addNewReplicas(d *brief.Draft) {
 	if n.Paths == nil || c.result.Policy != placement.FewestLogs {
 		return
 	}
-	fact := brief.NewReplicas{Brokers: n.Brokers, Next: n.Next}
+	fact := brief.NewReplicas{Brokers: n.Brokers, Next: n.Next, MostNext: n.MostNext}
 	for _, p := range n.Paths {
 		fact.Dirs = append(fact.Dirs, brief.NewInDir(p))
 	}
-	rule := brief.CountsPartitions{Assumed: len(n.Assumed) * usage.InternalPartitions}
+	var rule brief.CountsPartitions
+	if fact.Total()+fact.Next > 0 { // otherwise no count is shown
+		rule.Assumed = len(n.Assumed) * usage.InternalPartitions
+	}
 	e := brief.Entry{Rank: brief.Cause, Causes: []brief.Part{fact, rule}}
 	if cluster.UnknownRatesIn(c.result).NothingKnown() || c.Worst.Size == 0 {
 		e = inPlaceOfAnswer(d, brief.Cause, fact)

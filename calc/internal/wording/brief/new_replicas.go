@@ -11,7 +11,8 @@ import (
 type NewReplicas struct {
 	Dirs    []NewInDir // the added ones first
 	Brokers int
-	Next    int // further partitions on each broker that go to an added log directory
+	// From Next to MostNext further partitions on each broker go to an added log directory.
+	Next, MostNext int
 }
 
 // NewInDir is the number of new replicas in the log directories with one path.
@@ -34,6 +35,8 @@ func (n NewReplicas) Phrase(w Words) Phrase {
 	const mostNamed = 4
 	if n.Total() == 0 && n.Next == 0 {
 		return w.Say("no existing partition moves to %s", n.Dirs[0].Path)
+	} else if n.Total() == 0 && n.MostNext > n.Next {
+		return w.Say("%s gets the next %d to %d new partitions of each broker, and none of the existing ones", n.Dirs[0].Path, n.Next, n.MostNext)
 	} else if n.Total() == 0 {
 		return w.Say("%s gets the next %s of its broker, and none of the existing ones", n.Dirs[0].Path, textfmt.Count(n.Next, "new partition", "new partitions"))
 	}
