@@ -138,6 +138,8 @@ type Fix struct {
 	NeedsRestart   bool     `json:"needs_restart"`   // of the brokers
 	Caution        string   `json:"caution"`         // both in words, or ""
 	Unset          []string `json:"-"`               // keys to remove; Effect then says so
+	// EffectIfNew is Effect without what only concerns a running cluster.
+	EffectIfNew string `json:"-"`
 }
 
 // Gap is input that was missing, skipped, overridden or assumed.
@@ -218,7 +220,10 @@ func (a *Answer) Brief() Brief {
 		out.Bars = append(out.Bars, Bar{bar.Label, bar.Used, bar.Peak, bar.Size, bar.Note, bar.Aside, bar.Status, bar.Caption})
 	}
 	for _, fix := range b.Fixes {
-		out.Fixes = append(out.Fixes, Fix{fix.Settings, fix.Effect, fix.Change.Deletes(), fix.Change.Restart, advice.Caution(fix.Change), fix.Unset})
+		out.Fixes = append(out.Fixes, Fix{
+			Settings: fix.Settings, Unset: fix.Unset, Effect: fix.Effect, EffectIfNew: strings.TrimSuffix(fix.Effect, fix.OfExisting),
+			DeletesRecords: fix.Change.Deletes(), NeedsRestart: fix.Change.Restart, Caution: advice.Caution(fix.Change),
+		})
 	}
 	for i, g := range b.Gaps {
 		out.Gaps = append(out.Gaps, gapOf(g, i < b.Deciding))

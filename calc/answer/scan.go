@@ -74,6 +74,10 @@ func ScanAccepts(key string) bool { return scan.Accepts(key) }
 // ScanAmount suggests a value of [Scan.Free] for the log directory with a name. It is 0 if there is none.
 func ScanAmount(r *ScanResult, name string) calc.Bytes { return scan.Amount(r, name) }
 
+// ScanDiskSize returns the size with which each disk stays within the usage limit until the horizon, at the upper end of the measured
+// throughput. It is 0 if the input does not show that.
+func ScanDiskSize(r *ScanResult) calc.Bytes { return scan.DiskSize(r) }
+
 // ScanChange is what-ifs that one command carries out, or a single one that no command does.
 type ScanChange struct {
 	Settings []calc.Pair

@@ -225,6 +225,8 @@ func (j *job) planFixes(a *answer.Answer) (actions []view.Action) {
 		}
 		if len(fix.Settings) == 0 { // its effect only names the keys to remove, as the label does
 			fix.Effect = ""
+		} else if j.plansNewCluster() {
+			fix.Effect = fix.EffectIfNew
 		}
 		if fields := j.fieldsOf(settings); fields != nil {
 			actions = append(actions, view.Action{Label: j.fixLabels(slices.Concat(fix.Settings, fix.Unset)), Act: view.ActFix, Key: fields[0].Key, Value: link.Encode(fields),
@@ -232,6 +234,12 @@ func (j *job) planFixes(a *answer.Answer) (actions []view.Action) {
 		}
 	}
 	return actions
+}
+
+// plansNewCluster reports whether nothing in the plan was taken from a running cluster.
+func (j *job) plansNewCluster() bool {
+	isMeasured := func(r view.Row) bool { return view.HasSize(r.Settings) }
+	return !view.IsChange(j.Plan) && len(j.Files) == 0 && j.Plan.Cluster.Get(view.UsedKey) == "" && !slices.ContainsFunc(j.Plan.Topics, isMeasured)
 }
 
 func onlyBalances(fix answer.Fix) bool {

@@ -1,10 +1,13 @@
 package engine
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/link"
 )
 
 // keepScanForecast leaves a cluster that fills up with the headline and the chart of its scan, until something is tried. They have
@@ -27,4 +30,23 @@ func (j *job) keepScanForecast(v *view.Plan, p *planned) {
 	}
 	scan.Chart.Legend = slices.Concat(scan.Legend, scan.Chart.Legend)
 	v.Course = &view.Course{Label: "Forecast", Scanned: &scan.Chart}
+	if s, invalid := j.scanned(answer.Scan{}); invalid == nil {
+		s.raiseDiskFix(v.Fixes)
+	}
+}
+
+// raiseDiskFix gives the fix with larger disks the size that the scan advises, which holds for the whole range of its headline.
+func (s *scanned) raiseDiskFix(fixes []view.Action) {
+	size := answer.ScanDiskSize(s.ScanResult)
+	for i := range fixes {
+		fix := &fixes[i]
+		fields := link.Decode(fix.Value)
+		if planned, err := calc.ParseBytes(fields.Get("disk")); err != nil || len(fields) > 1 || planned >= size {
+			continue
+		}
+		fix.Figure = s.size(size)
+		fix.Label = fmt.Sprintf("Disks of %s", fix.Figure)
+		fix.Value = link.Encode(fields.With("disk", sizeSetting(fix.Figure)))
+		fix.Effect = fmt.Sprintf("for the next %s only, at the upper end of the measured throughput", view.Span(s.Horizon))
+	}
 }

@@ -41,14 +41,16 @@ func TestPlanOfAScanKeepsItsForecast(t *testing.T) {
 	v := visit(t, "view=running")
 	const dates = "3 to 6 days"
 	require.Contains(t, v.text("sentence"), dates)
+	const size = "6.10 TiB"
+	require.Contains(t, v.text("findings"), size)
 	v.click(view.PlanLink)
 	assert.Contains(t, v.text("sentence"), dates)
 	assert.Contains(t, v.text("picture"), "Full in 3 to 6 d")
 	assert.Equal(t, "30d", v.Text("horizon"))
-	assert.Regexp(t, `Disks of [\d.]+ TiB`, v.text("findings"))
+	assert.Contains(t, v.text("findings"), "Disks of "+size)
 	v.click("Disks of")
 	assert.NotContains(t, v.text("sentence"), dates)
-	assert.Equal(t, "80 %", v.usage())
+	assert.Equal(t, "71 %", v.usage(), "at the mean throughput")
 	assert.Contains(t, v.text("cluster"), "within 30 days")
 }
 
@@ -67,10 +69,13 @@ func TestChangeAtAServiceKeepsItsFields(t *testing.T) {
 func TestBothKindsOfPlanNameTheirFixesAlike(t *testing.T) {
 	t.Parallel()
 	v := visit(t, "view=cluster&c-source=scenario&brokers=6&disk=4TB&topic.produce=12MB/s&partitions=84&replication.factor=3&retention.ms=7d")
-	assert.Contains(t, v.text("findings"), "need a reassignment", "people also enter running clusters here")
+	assert.NotContains(t, v.text("findings"), "existing topics")
 	for _, kind := range []string{"New cluster", "Change a running cluster"} {
 		for _, words := range []string{`Disks of [\d.]+ TB`, `\d brokers`, `Keep topic for \d`, "Deletes records"} {
 			assert.Regexp(t, words, v.click(kind).text("findings"), kind)
 		}
 	}
+	assert.Contains(t, v.text("findings"), "existing topics need a reassignment")
+	measured := visit(t, "view=cluster&c-source=scenario&brokers=6&disk=4TB&topic.size=22TB&partitions=84&replication.factor=3&retention.ms=7d")
+	assert.Contains(t, measured.text("findings"), "existing topics need a reassignment")
 }

@@ -143,7 +143,7 @@ func (d Disks) moreBrokers(e *usage.Evaluation) []brief.Fix {
 	if i := slices.IndexFunc(retry.Assumed, cluster.IsCountAssumption); i >= 0 && d.AssumesCounts && retry.Assumed[i].Value != "1" {
 		onMore.Effect = fmt.Sprintf("%s with %s partitions", onMore.Effect, retry.Assumed[i].Value)
 	}
-	return []brief.Fix{{Settings: settings, Effect: onMore.Phrase(brief.Words{Units: d.Units}).String()}}
+	return []brief.Fix{{Settings: settings, Effect: onMore.Phrase(brief.Words{Units: d.Units}).String(), OfExisting: brief.ExistingTopicsStay}}
 }
 
 // moreBalancedBrokers is [Disks.moreBrokers] for a change to replicas whose brokers are known. Balanced disks are nearly even, so it tries

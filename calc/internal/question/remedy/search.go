@@ -106,6 +106,8 @@ type Fix struct {
 	Added    []Problem   // less severe findings that it causes
 	Caveat   brief.Part  // may be nil
 	Until    calc.Millis // the time for which its peak holds, if usage keeps rising; otherwise 0
+
+	OfExisting string // as in [brief.Fix]
 }
 
 // WorstAfter returns the worst case with a fix of settings. It is empty for the hardware and for a bound.

@@ -57,7 +57,7 @@ func hardwareFixes(propose Hardware, t *Trial) (all []Fix) {
 		return nil
 	}
 	for _, found := range propose(t.Largest) {
-		fix := Fix{Effect: brief.Text(found.Effect), Change: found.Change}
+		fix := Fix{Effect: brief.Text(found.Effect), Change: found.Change, OfExisting: found.OfExisting}
 		if t.Largest.Horizon <= t.GrowsAfter { // no longer simulation has found the peak
 			fix.Until = t.GrowsAfter
 		}

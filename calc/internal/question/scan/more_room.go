@@ -320,6 +320,16 @@ func (r *Result) diskSizes() (ofSmall, ofAll calc.Bytes) {
 	return ofSmall, ofAll
 }
 
+// DiskSize returns the size with which every disk stays within the usage limit at the highest throughput. It is 0 if that would rest on
+// an unknown retention.
+func DiskSize(r *Result) calc.Bytes {
+	if r.model == nil || r.unknownRetentions() != nil {
+		return 0
+	}
+	_, size := r.diskSizes()
+	return r.Units.Up(size)
+}
+
 // diskFix returns the setting that gives all disks a sufficient size. It is the sum of a broker's disks.
 func (r *Result) diskFix() string {
 	volumes := map[int32]calc.Bytes{}

@@ -135,6 +135,9 @@ func (f testedFix) text() string {
 // briefFix returns some settings and their effect for a first screen, on which an example stands for a long list of topics.
 func briefFix(settings []calc.Pair, result string, change effect.Effect) brief.Fix {
 	fix := brief.Fix{Settings: entered(settings), Effect: result, Change: change}
+	if _, addsBrokers := typedValue(settings, "brokers"); addsBrokers {
+		fix.OfExisting = brief.ExistingTopicsStay
+	}
 	if last := settings[len(settings)-1]; len(settings) > mostListedSettings && topicOf(settings[0].Key) != "" {
 		fix.Short = "TOPIC:" + withoutTopic(last.Key) + "=" + last.Value
 		differs := func(p calc.Pair) bool { return p.Value != last.Value || withoutTopic(p.Key) != withoutTopic(last.Key) }

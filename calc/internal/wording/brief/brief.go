@@ -87,6 +87,8 @@ type Fix struct {
 	Effect   string        // such as "peaks at 79 %"
 	Until    calc.Millis   // if not 0, it only buys this time
 	Change   effect.Effect // what it does to a running cluster
+	// OfExisting is an ending that Effect may have, and that does not concern a new cluster.
+	OfExisting string
 }
 
 // Step is a flag, a setting or a command, and what it is for.

@@ -59,8 +59,11 @@ func (m OnMoreBrokers) Phrase(w Words) Phrase {
 	if m.IsToday {
 		return w.Say("%s; these are today's brokers", m.Effect)
 	}
-	return w.Say("%s; existing topics need a reassignment", m.Effect)
+	return w.Say("%s%s", m.Effect, ExistingTopicsStay)
 }
+
+// ExistingTopicsStay is the [Fix.OfExisting] of more brokers.
+const ExistingTopicsStay = "; existing topics need a reassignment" //text:yes
 
 // AsKafkaPlaces is a verdict that a reassignment turns.
 type AsKafkaPlaces struct{ Fact Part }

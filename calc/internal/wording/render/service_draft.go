@@ -402,6 +402,7 @@ func (c *Service) fix(f provider.Fix) brief.Fix {
 			switch w := (brief.Words{Units: c.Units()}); {
 			case f.Key == "brokers" && u.Brokers > 0:
 				fix.Effect = brief.OnMoreBrokers{Effect: fix.Effect}.Phrase(w).String()
+				fix.OfExisting = brief.ExistingTopicsStay
 			case f.Key == "placement":
 				fix.Effect += " " + brief.AfterBalancing{}.Phrase(w).String()
 			}
