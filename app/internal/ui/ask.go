@@ -36,10 +36,18 @@ func (a *askForm) Render() app.UI {
 // Asked returns the setting that an [ActCalculate] event submits. An empty field submits none, and gets the focus.
 func (p *Page) Asked(e Event) view.Pairs {
 	e.DOM.PreventDefault()
-	text := browser.Value(ElementID(e.Value))
-	if strings.TrimSpace(text) == "" {
+	entered := p.Unsubmitted(e.Value)
+	if entered == nil {
 		p.Focus(ElementID(e.Value))
+	}
+	return entered
+}
+
+// Unsubmitted returns the setting that has been typed into the field of [Ask] for a key, or nil.
+func (p *Page) Unsubmitted(key string) view.Pairs {
+	text := browser.Value(ElementID(key))
+	if strings.TrimSpace(text) == "" {
 		return nil
 	}
-	return view.Pairs{{Key: e.Value, Value: p.Typed(ElementID(e.Value), e.Value, text)}}
+	return view.Pairs{{Key: key, Value: p.Typed(ElementID(key), key, text)}}
 }

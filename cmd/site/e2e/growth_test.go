@@ -51,13 +51,14 @@ func TestGrowthIsInSightAndItsCurveCanBeRead(t *testing.T) {
 	call(p, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: "touchStart", TouchPoints: []*input.TouchPoint{{X: x, Y: y}}})
 	call(p, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: "touchEnd", TouchPoints: []*input.TouchPoint{}})
 	readsAsCLI(narrow, 6)
-	p.assertChangeState("growth")
+	p.assertFits("growth")
+	p.assertPicture(axeSource(t), "growth")
 
 	p.click("#solve [data-value=disk]")
 	saysAsCLI("compare --for disk " + today + change)
 	p.waitText(curve, "Today's disks: 4 TB")
 	p.waitText(curve, "Without it: full after 10 months")
-	p.assertChangeState("solved growth")
+	p.assertPicture(axeSource(t), "solved growth")
 
 	p.click("#kind [data-value=new]")
 	p.waitValue("#cluster "+field("produce.growth"), "5%")
@@ -66,8 +67,8 @@ func TestGrowthIsInSightAndItsCurveCanBeRead(t *testing.T) {
 	p.assertChangeState("new cluster")
 }
 
-func TestSolveForKeepsThePlacementOfPastedReplicas(t *testing.T) {
-	detail(t)
+// unevenLogDirs returns the output of kafka-log-dirs.sh for four brokers with two to five equal replicas.
+func unevenLogDirs() string {
 	var brokers []string
 	partition := 0
 	for broker, count := range []int{5, 3, 2, 2} {
@@ -78,19 +79,45 @@ func TestSolveForKeepsThePlacementOfPastedReplicas(t *testing.T) {
 		}
 		brokers = append(brokers, fmt.Sprintf(`{"broker":%d,"logDirs":[{"logDir":"/data","error":null,"partitions":[%s]}]}`, broker+1, strings.Join(replicas, ",")))
 	}
-	dir, output := t.TempDir(), `{"version":1,"brokers":[`+strings.Join(brokers, ",")+"]}"
+	return `{"version":1,"brokers":[` + strings.Join(brokers, ",") + "]}"
+}
+
+func TestSolveForKeepsThePlacementWithoutADiskSize(t *testing.T) {
+	detail(t)
+	p := visit(t, "#v=1&view=running&files=none")
+	p.drop("dirs.txt", unevenLogDirs())
+	p.waitFor("#sentence + .ask input")
+	p.waitIdle()
+	p.click("#plan-from-cluster")
+	p.waitFor(field("today.topics.0.retention.ms"))
+	p.typeAll("today.topics.0.retention.ms=5 topics.0.retention.ms=14")
+	p.waitIdle()
+	asPlaced := p.text("#sentence .title")
+	p.click(solveFor("disk"))
+	p.waitText("#placement [aria-pressed=true]", "As placed today")
+	p.click(solveFor("fit"))
+	p.waitText("#sentence .title", asPlaced)
+}
+
+func TestSolveForKeepsThePlacementOfPastedReplicas(t *testing.T) {
+	detail(t)
+	dir, output := t.TempDir(), unevenLogDirs()
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "dirs.txt"), []byte(output), 0o644))
 	p := visit(t, "#v=1&view=running&files=none")
 	p.drop("dirs.txt", output)
 	p.waitFor("#sentence + .ask input")
 	p.assertChangeState("asks for the disk size")
-	p.pressOn("#sentence + .ask input", "1.5"+kb.Enter)
+	p.pressOn("#sentence + .ask input", "1.5") // the plan takes it without Enter
 	p.waitIdle()
 	p.click("#plan-from-cluster")
 	p.waitFor(field("today.topics.0.retention.ms"))
 	p.typeAll("today.topics.0.retention.ms=5 topics.0.retention.ms=14")
-	for _, question := range []string{"retention", "fit", "disk"} {
+	for _, question := range []string{"retention", "brokers", "fit", "brokers", "retention", "disk"} {
 		p.waitChange("#sentence", func() { p.click(solveFor(question)) })
+		if question == "brokers" {
+			p.waitText("#sentence", "after a reassignment")
+			continue
+		}
 		p.waitText("#placement [aria-pressed=true]", "As placed today")
 	}
 	const arguments = "compare --for disk dirs.txt disk=1.5TB retention=5d --with retention=14d placement=kafka"

@@ -31,14 +31,14 @@ func (v *View) selectsBalanced() bool {
 
 // keptPlacement returns the field that keeps the switch as it is for another question. Without it, each leads with its own placement.
 func (v *View) keptPlacement(question string) view.Pairs {
+	// The replicas of a running cluster are somewhere, even while no switch compares that with another placement.
+	isPlacedToday := v.change != nil && v.plan.Question == view.Fit && (!v.change.IsTyped() || v.answer.Missing != nil)
 	switch chosen := v.page.Text(view.PlacementKey); {
-	case question == "brokers" && v.change != nil && !v.change.IsTyped() && !v.selectsBalanced():
-		return view.Pairs{{Key: view.PlacementKey}} // no other number of brokers helps while the replicas stay where they are
-	case v.placements == nil || question == v.plan.Question:
+	case question == v.plan.Question:
 		return nil
 	case question == view.Fit && v.change != nil && v.change.Entry(view.ClusterRow, view.PlacementKey) == view.Entry{Try: view.KafkaPlaces}:
 		return view.Pairs{{Key: view.PlacementKey}} // it would be listed as a change
-	case chosen != "":
+	case chosen != "" || v.placements == nil && !isPlacedToday:
 		return nil
 	case v.selectsBalanced():
 		return view.Pairs{{Key: view.PlacementKey, Value: view.Balanced}}

@@ -223,6 +223,11 @@ func (s *state) field(key, label, placeholder string) view.Field {
 
 // startPlan opens a plan with the files and the what-ifs. placement may be "".
 func (v *View) startPlan(p *ui.Page, placement string) {
+	if p.Running.Settings.Get(view.EachDisk) == "" {
+		if size := p.Unsubmitted(view.EachDisk); size != nil { // its field is right above the button
+			p.SetWhatIfs("", size...)
+		}
+	}
 	r := p.RunningRequest()
 	store.Ask(p.Store, view.ScanPlanPanel, r, func(started *view.ScanPlan) {
 		if !p.ShowsRunning() || p.Running.FilesID != r.FilesID {
