@@ -45,8 +45,16 @@ func PlanDisks(plan *answer.Plan, units answer.Units) (cases []Disks, fills []st
 }
 
 // CountedDisks draws the number of replicas in each log directory. It replaces [PlanDisks] if the answer has no sizes to draw.
-// Otherwise its Drawing is "".
-func CountedDisks(a *answer.Answer) Disks { return disksOf(sizing.Normal, diskview.OfCounts(a)) }
+// Otherwise its Drawing is "". isAnswered reports that the headline needs no sizes either, so that it gets no question mark.
+func CountedDisks(a *answer.Answer) (_ Disks, isAnswered bool) {
+	counts := diskview.OfCounts(a)
+	return disksOf(sizing.Normal, counts), counts != nil && placesNewReplicas(a.Detail.(*cluster.Result))
+}
+
+// placesNewReplicas reports whether a result says where Kafka puts new replicas.
+func placesNewReplicas(r *cluster.Result) bool {
+	return cluster.NewReplicasOf(r).Paths != nil && r.Policy == placement.FewestLogs
+}
 
 // ReservedDisks is like [PlanDisks] for the storage that a service reserves.
 func ReservedDisks(reservation *answer.Reservation, units answer.Units) (cases []Disks, fills []string) {
@@ -119,8 +127,7 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 // nothing is unknown.
 func (b *builder) describeCounts(r *cluster.Result) {
 	const mostLabelled = 9 // more bars have no room for the names of their topics
-	placed := cluster.NewReplicasOf(r)
-	isAnswered := placed.Paths != nil && r.Policy == placement.FewestLogs && !b.isChange()
+	isAnswered := placesNewReplicas(r) && !b.isChange()
 	if isAnswered && b.Status == chart.Unknown {
 		b.Status, b.Note, b.requests = chart.NoStatus, nil, nil
 	}
@@ -133,7 +140,7 @@ func (b *builder) describeCounts(r *cluster.Result) {
 		return
 	}
 	b.note("Kafka picks the one with the fewest.")
-	if n := len(placed.Assumed); n > 0 {
+	if n := len(cluster.NewReplicasOf(r).Assumed); n > 0 {
 		b.note(fmt.Sprintf("Assumes %d partitions of internal topics.", n*usage.InternalPartitions))
 	}
 	b.assumed = slices.DeleteFunc(slices.Clone(b.assumed), func(a calc.Assumption) bool {

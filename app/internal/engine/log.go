@@ -98,21 +98,6 @@ func (j *job) triedSettings() view.Pairs {
 	return view.WithChanges(j.Settings, j.settingsFor(view.Tried(j.Options)...))
 }
 
-// judgeAtService adds what the scenario's service makes of a trial.
-func (j *job) judgeAtService(trial *view.Trial) {
-	service := j.Options.Get(link.Service)
-	if service == "" {
-		return
-	}
-	ctx, tried := j.load(j.triedSettings(), j.Options.Without(link.Try))
-	if check, invalid := j.ask(ctx, tried, answer.Service{ID: service, Lenient: true}); invalid == nil {
-		if verdict := j.brief(check); verdict.Level == view.Error {
-			trial.Rejection = &verdict
-		}
-	}
-
-}
-
 // reserved returns what a service reserves for each partition, or 0.
 func reserved(p *card.Player) calc.Bytes {
 	if _, account := p.Surroundings(); account != nil {
@@ -131,18 +116,21 @@ func (j *job) log() view.Log {
 	if track.From < track.Until && s.today.Scenario.Input().HasThroughput() { // otherwise they would be invented
 		v.Today = logFigures(&s.today.Answer, s.player, false)
 	}
+	if view.InstanceOf(j.Options).Service.Cleans && j.Settings.Get("disk") != "" {
+		v.Instance = instanceChart(j.checkAtService(j.Settings))
+	}
 	if s.problem != "" {
 		v.Try = &view.Trial{Problem: s.problem}
 	} else if s.trial != nil {
-		effect := j.effectOfTrial(s)
+		tried, effect := j.outcomeOfTrial(s)
 		if track.Unexplained && setsALimit(view.Tried(j.Options)) { // today's settings do not tell what the log has kept
 			effect = answer.Effect{Caution: "deletes records beyond this limit", LosesData: true}
 		}
 		check, _ := s.player.Surroundings()
 		wasAtRisk := check != nil && check.Verdict == calc.VerdictAtRisk
-		v.Try = &view.Trial{Figures: logFigures(s.tried, s.trial, wasAtRisk), Caution: effect.Caution, LosesData: effect.LosesData, Command: j.exportTry(view.ExportCommand)}
+		v.Try = &view.Trial{Figures: logFigures(tried, s.trial, wasAtRisk), Caution: effect.Caution, LosesData: effect.LosesData, Command: j.exportTry(view.ExportCommand)}
 		if !s.player.DeletesByUsage() && !s.trial.DeletesByUsage() {
-			v.Try.Before, v.Try.After, v.Try.Comparison = comparison(report.Compare(&s.today.Answer, s.tried), "Today", "Try")
+			v.Try.Before, v.Try.After, v.Try.Comparison = comparison(report.Compare(&s.today.Answer, tried), "Today", "Try")
 		}
 		j.judgeAtService(v.Try)
 		frees := effect.LosesData && s.tried.Timeline.Peak().Log.Bytes < s.today.Timeline.Peak().Log.Bytes
@@ -153,17 +141,26 @@ func (j *job) log() view.Log {
 	return v
 }
 
-// effectOfTrial returns what the changes cost. The comparison knows the losses that the settings only seem to cause.
-func (j *job) effectOfTrial(s *stage) answer.Effect {
-	effect := answer.EffectOf(&s.today.Answer, s.tried)
-	if !effect.LosesData {
-		return effect
+// outcomeOfTrial returns the log that the changes lead to, and what they cost. The comparison, which has the headline, knows the losses
+// that the settings only seem to cause, and what follows a measured size.
+func (j *job) outcomeOfTrial(s *stage) (*calc.Answer, answer.Effect) {
+	log, effect := s.tried, answer.EffectOf(&s.today.Answer, s.tried)
+	isMeasured := view.HasSize(j.Settings)
+	if !effect.LosesData && !isMeasured {
+		return log, effect
 	}
 	ctx, today, tried := j.scenarios()
-	if compared, invalid := j.ask(ctx, today, answer.Compare{With: tried}); invalid == nil && compared.Effect().Caution != "" {
-		return compared.Effect()
+	compared, invalid := j.ask(ctx, today, answer.Compare{With: tried})
+	if invalid != nil {
+		return log, effect
 	}
-	return effect
+	if sides, ok := compared.Detail.([2]*calc.Answer); ok && isMeasured {
+		log = sides[1]
+	}
+	if effect.LosesData && compared.Effect().Caution != "" {
+		effect = compared.Effect()
+	}
+	return log, effect
 }
 
 func setsALimit(changes view.Pairs) bool {

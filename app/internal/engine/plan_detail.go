@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/provider"
@@ -27,8 +28,10 @@ func (j *job) planDetail() (v view.PlanDetail) {
 		if !isPictured(c) {
 			continue
 		}
-		detail := view.CaseDetail{Disks: diskTable(p, c)}
-		if !j.Plan.Grows() && !p.isChange() { // otherwise the picture has the chart
+		counts, _ := card.CountedDisks(p.disks)
+		hasSizes := counts.Drawing == "" // otherwise they are those of empty logs
+		detail := view.CaseDetail{Disks: diskTable(p, c, hasSizes)}
+		if hasSizes && !j.Plan.Grows() && !p.isChange() { // otherwise the picture has the chart
 			detail.Chart = new(outlookOf(p, c).Chart())
 		}
 		v.Cases[string(c.Kind)] = detail
@@ -70,7 +73,7 @@ func outlookOf(p *planned, c answer.PlanCase) chart.Outlook {
 }
 
 // diskTable lists the disks of a case, the fullest first.
-func diskTable(p *planned, c answer.PlanCase) view.Table {
+func diskTable(p *planned, c answer.PlanCase, hasSizes bool) view.Table {
 	const mostRows = 200
 	plan := p.plan
 	t := view.Table{ID: "peaks", Caption: fmt.Sprintf("Each disk: %s", caseLabels[c.Kind]), Columns: view.Columns(2, 6, "Disk", "Largest topic", "Replicas", "Size", "Peak", "Usage")}
@@ -92,6 +95,9 @@ func diskTable(p *planned, c answer.PlanCase) view.Table {
 			name = fmt.Sprintf("Broker %d, %s", d.Broker, view.Clip(d.Path))
 		}
 		largest, replicas := contentsOf(plan, d)
+		if !hasSizes {
+			largest, d.PeakText, d.Percent = noValue, noValue, noValue
+		}
 		row := []string{name, largest, replicas, cmp.Or(d.SizeText, noValue), d.PeakText, cmp.Or(d.Percent, noValue)}
 		if isTimed {
 			row = append(row, timeUntil(d.LimitAt), timeUntil(d.FullAt))

@@ -29,7 +29,7 @@ func (j *job) request(key string) (question string, field *view.Field) {
 	case scope == provider.ReservedStorage:
 		return storage, &view.Field{Key: "storage", Label: "Instance storage", Placeholder: "such as 2 TB"}
 	case scope == provider.InstanceStorage:
-		return storage, &view.Field{Key: "disk", Label: "Instance disk", Placeholder: "such as 2 TB"}
+		return storage, &view.Field{Key: "disk", Label: view.InstanceDiskLabel, Placeholder: "such as 2 TB"}
 	}
 	return "How large is each disk?", &view.Field{Key: "disk", Label: "Size of each disk", Placeholder: "such as 4 TB"}
 }

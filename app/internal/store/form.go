@@ -102,6 +102,9 @@ func (s *Store) field(key string) view.Field {
 	case PerTopic:
 		fallback = link.TopicThroughput(s.scenario.Input())
 	}
+	if key == "disk" && view.InstanceOf(s.Options).Limits().Scope == view.InstanceStorage {
+		f.Label = view.InstanceDiskLabel
+	}
 	isThroughput := key == PerTopic || key == PerPartition
 	if placeholder := s.missingThroughput(); isThroughput && placeholder != "" {
 		fallback, f.Placeholder = "", placeholder

@@ -19,7 +19,8 @@ func (p *Page) TrialForm(results ...any) Node {
 	rows := Each(shown, func(key string) Node { return p.trialField(key, !slices.Contains(measured, key)) })
 
 	topic := p.topicSettings(shown, throughput)
-	hint := cmp.Or(LinkText(link.Encode(p.Valid.Only(topicKeys...))), "Partitions, message size, disk, cleanup policy")
+	examples := cmp.Or(If(slices.Contains(shown, "disk"), "Message size, cleanup policy"), "Partitions, message size, disk, cleanup policy")
+	hint := cmp.Or(LinkText(link.Encode(p.Valid.Only(topicKeys...).Without(shown...))), examples)
 	others := p.OtherSettings(slices.Concat(shown, topicKeys, []string{If(p.Topic != nil, "topic.name")}), hint, func() any { return El("div", topic) })
 	origin := view.Sprintf("Grey values are Kafka %s defaults.", p.KafkaVersion())
 	if p.Text(link.Service) != "" {
@@ -93,7 +94,10 @@ func (p *Page) mainKeys() []string {
 	case p.IsCompacted():
 		return []string{"record.keys", "record.value", "min.cleanable.dirty.ratio", "segment.ms", "segment.bytes"}
 	case view.InstanceOf(p.Options).Service.Cleans: // it deletes by disk usage, and not by retention.bytes
-		return []string{"retention.ms", "segment.bytes"}
+		if p.Embed != nil { // its height is fixed
+			return []string{"retention.ms", "segment.bytes"}
+		}
+		return []string{"retention.ms", "segment.bytes", "partitions", "disk"}
 	case p.Text(link.Service) != "":
 		return []string{"retention.ms", "retention.bytes", "segment.bytes"}
 	}

@@ -43,6 +43,7 @@ type Log struct {
 	Title        string
 	History      Chart
 	Marks        string // SVG elements for the cursor's track
+	Instance     *Chart `json:",omitempty"` // the disk of a service that deletes by disk usage
 
 	Today []Figure
 	Try   *Trial // nil unless changes are tried
@@ -55,6 +56,7 @@ type Trial struct {
 	Caution   string // what it deletes, and whether it needs a restart
 	LosesData bool   // it deletes records that are retained today
 	Rejection *Brief `json:",omitempty"` // by the service
+	Instance  *Chart `json:",omitempty"` // as in [Log]
 
 	Command       Export
 	Before, After Pairs

@@ -245,3 +245,6 @@ type CaseDetail struct {
 	Chart *Chart
 	Disks Table
 }
+
+// InstanceDiskLabel names the setting disk at a service whose brokers share one.
+const InstanceDiskLabel = "Instance disk"

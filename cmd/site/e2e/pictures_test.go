@@ -74,6 +74,7 @@ func TestTryOpensOnItsEffect(t *testing.T) {
 	p.typeAll("partition.size=9GB oldest.record=2d produce=50kB/s")
 	p.waitText(tryTotal, "9.00 GB in 9 segments; 83 segments in 2 d")
 	assert.Equal(t, "now", p.text(clock))
+	p.waitText(headline, "to "+p.text("#peak-try"))
 	p.assertPicture(axe, "measured")
 	p.click("#log-effect")
 	p.waitText(tryTotal, "in 83 segments")
@@ -85,15 +86,18 @@ func TestTryOpensOnItsEffect(t *testing.T) {
 
 func TestTryOfACompactedAndATieredLog(t *testing.T) {
 	detail(t)
-	axe := axeSource(t)
+	run, axe := figureCLI(t), axeSource(t)
 	p := visit(t, quietLink)
 	for _, c := range []struct{ example, key, value string }{{"compact", "segment.bytes", "64MiB"}, {"view=tiered", "local.retention.ms", "1d"}} {
 		p.click(`.examples a[href*="` + c.example + `"]`)
 		p.waitLink(c.example)
+		today := eval[string](p, `[...new URLSearchParams(location.hash.slice(1))].filter(([key]) => !["v", "view"].includes(key)).map((pair) => pair.join("=")).join(" ")`)
 		p.typeOver(tryField(c.key), c.value)
 		p.waitText(clock, "after the change")
 		p.waitFor("#log-play[aria-label=Replay]")
 		assert.NotEqual(t, p.text(todayTotal), p.text(tryTotal))
+		compared := strings.Join(strings.Fields(run("compare "+today+" --with "+c.key+"="+c.value)), " ")
+		assert.Contains(t, compared, p.text("#peak")+" → "+p.text("#peak-try"))
 		p.assertPicture(axe, c.example)
 	}
 }
@@ -111,6 +115,7 @@ func TestFigureOfTheMetadata(t *testing.T) {
 
 	p.typeAll("produce=20kB/s")
 	p.waitFor("#log-today .is-risk")
+	p.assertAsFigure("#lifetimes", run("render check produce=20kB/s remote.storage.enable=true retention=90d __remote_log_metadata:retention=14d"))
 	p.click("#offers " + metadataFix)
 	p.waitText(tryTotal, "still at risk")
 	assert.Equal(t, p.text("#log-today .harm-text"), p.text("#log-try .harm-text"))
@@ -131,7 +136,9 @@ func TestFigureOfAnAddedLogDirectory(t *testing.T) {
 	p.set("#c-if-1-5", "")
 	p.waitText("#picture", "0 → 6")
 	p.waitText(headline, "/data/c gets 18")
-	assert.NotContains(t, p.text("#picture"), "kB")
+	p.waitText(p.reveal("#peaks"), "/data/c")
+	assert.NotContains(t, p.text("#picture")+p.text("#disk-detail"), "kB")
+	assert.Zero(t, p.count("#sentence .title svg"), "the question is answered")
 	p.assertAsFigure("#picture", run("render cluster brokers=3 replicas=3 partitions=12 log.dirs=/data/a,/data/b add_dir=/data/c new:partitions=6"))
 	p.assertPicture(axe, "counts")
 }
@@ -146,4 +153,54 @@ func TestFigureOfApsaraMQ(t *testing.T) {
 	p.waitText("#picture .plot", "From 14 h")
 	p.assertAsFigure("#picture", run("render check --service apsaramq throughput=10MB/s retention=3d partitions=12 disk=1800GB"))
 	p.assertPicture(axe, "threshold")
+}
+
+func TestFigureOfApsaraMQOnPartition(t *testing.T) {
+	detail(t)
+	run, axe := figureCLI(t), axeSource(t)
+	const topic = " --service apsaramq produce=1.3MB/s retention=3d partitions=12 disk="
+	p := visit(t, quietLink)
+	p.click(`.examples a[href*="apsaramq"]`)
+	p.waitLink("apsaramq")
+	p.typeAll("produce=1.3MB/s retention.ms=3d partitions=12 disk=30TB")
+	p.waitText("#instance-today", "Full: 30 TB")
+	p.waitText("#instance-today", "70 %: recommended maximum")
+	p.waitFor("#log-today")
+
+	p.typeAll("disk=900GB")
+	p.waitText("#instance-today", "Full: 900 GB")
+	p.waitText("#instance-today", "85 %: deletes unexpired records")
+	p.assertAsFigure("#instance-today", run("render check"+topic+"900GB"))
+	p.waitIdle()
+	p.click("#offers button")
+	p.waitText(headline, askCLI(t, repo, "compare"+topic+"900GB --with disk=23.2TB").Headline)
+	p.waitText("#instance-try", "Full: 23.2 TB")
+	p.assertAsFigure("#instance-try", run("render check"+topic+"23.2TB"))
+	p.assertPicture(axe, "instance")
+}
+
+func TestTheLifetimesFollowTheHeadline(t *testing.T) {
+	detail(t)
+	run := figureCLI(t)
+	const check = "render check remote.storage.enable=true retention=45d __remote_log_metadata:retention="
+	p := visit(t, "#v=1&remote.storage.enable=true")
+	p.typeAll("retention.ms=45d " + metadataRetention + "=60d")
+	p.waitText("#sentence .title", "Remote data is safe")
+	p.waitIdle()
+	p.assertAsFigure("#lifetimes", run(check+"60d"))
+	p.typeOver(tryField(metadataRetention), "20d")
+	p.waitText("#lifetimes", "at risk for up to 25 d")
+	assert.Equal(t, "Try", p.text("#lifetimes .pill"))
+	p.assertAsFigure("#lifetimes", run(check+"20d"))
+}
+
+func TestALossLeadsAlsoForAnUnexplainedLog(t *testing.T) {
+	detail(t)
+	p := visit(t, quietLink)
+	p.typeAll("retention.ms=36h partition.size=4.7GiB produce=3.3kB/s")
+	p.typeOver(tryField("segment.bytes"), "75MB")
+	p.waitIdle()
+	assert.NotContains(t, p.text("#sentence .title"), "deletes")
+	p.typeOver(tryField("retention.ms"), "11h")
+	p.waitText("#sentence .title", "The change deletes records")
 }

@@ -50,11 +50,15 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 			rest.Fixes = append(rest.Fixes, fix)
 		}
 	}
+	bars := shown.Bars
+	if log.Data != nil && log.Data.Instance != nil { // its chart has the level, with the limit of the service
+		bars = nil
+	}
 	top := ui.El("section.answer.lead", ui.Attrs{"class", ui.If(outdated, "old"), "aria-label", "Result"},
 		ui.El("div.headline#sentence", ui.Attrs{"data-verdict", shown.Status},
 			ui.El("p.title", ui.Icon(shown.Level), shown.Headline),
 			ui.El("p.summary", lead)),
-		ui.Bars(shown.Bars), p.Advice("gaps", &view.Brief{Gaps: result.Gaps}, stale), p.NoticeList(result.Notices...))
+		ui.Bars(bars), p.Advice("gaps", &view.Brief{Gaps: result.Gaps}, stale), p.NoticeList(result.Notices...))
 
 	layout := ui.Layout{
 		Top:  []any{cmp.Or[any](p.WayBack(), p.ExampleLinks(store.Examples())), top, v.pictures(p, log, offers(p, fixes, stale))},
@@ -71,30 +75,12 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	return layout
 }
 
-// pictures draws the log. Without a throughput, a question about the metadata of a tiered topic gets the lifetimes in its place,
-// because those need none. The illustration then returns only to show a change or a chosen moment.
-func (v *View) pictures(p *ui.Page, log store.Result[view.Log], offers any) any {
-	var check store.Result[view.Metadata]
-	if log.Data != nil && log.Data.Illustration && p.IsTiered() {
-		check = tiered.Metadata(p)
-	}
-	m := check.Data
-	if m == nil || m.Lifetimes.Height == 0 || m.Brief.Level != view.Error && !p.Settings.IsSet(view.MetadataRetention) {
-		return []any{ui.When(false, nil), v.figure(p, log, offers)}
-	}
-	lifetimes := ui.El("figure.log#lifetimes", ui.Attrs{"class", ui.If(check.Stale || !p.IsValid(), "outdated-part")}, ui.Chart(m.Lifetimes))
-	if p.ValidTry() != "" || p.Cursor != view.AutoCursor || p.Settings.IsSet("steps") || p.Settings.IsSet("restart.all") {
-		return []any{lifetimes, v.figure(p, log, offers)}
-	}
-	return []any{lifetimes, v.withoutLog(p, "Enter a write throughput to see the segments and their sizes.", offers)}
-}
-
 // topBrief returns the brief of the topic. A risk to its remote segments must not hide below a disk that fits, and an entered
 // metadata retention that is long enough is confirmed.
 func topBrief(p *ui.Page, r view.Result) (*view.Result, bool) {
 	result, stale := p.TopicBrief(r, link.Baseline)
 	if result.Age != nil { // the tab asks why data is still there, so the size comes second
-		size := slices.Concat(result.Headline, view.Plain("."))
+		size := asSentence(result.Headline)
 		result.Headline, result.Causes = result.Age, slices.Concat([]view.Words{size}, result.Causes)
 	}
 	if !p.IsTiered() {
@@ -104,7 +90,12 @@ func topBrief(p *ui.Page, r view.Result) (*view.Result, bool) {
 	switch {
 	case check.Data == nil:
 	case check.Data.Brief.Level == view.OK && result.Level != view.Error && p.Settings.IsSet(view.MetadataRetention):
-		result.Causes = slices.Concat([]view.Words{slices.Concat(check.Data.Brief.Headline, view.Plain("."))}, result.Causes)
+		second := check.Data.Brief.Headline
+		if !view.HasVolume(p.Valid) && !p.Settings.IsSet("disk") && result.Level != view.Warning { // there is no size to ask about
+			result.Headline, second = second, result.Headline
+			result.Level, result.Status = check.Data.Brief.Level, check.Data.Brief.Status
+		}
+		result.Causes = slices.Concat([]view.Words{asSentence(second)}, result.Causes)
 	case check.Data.Brief.Level != view.Error:
 	case tiered.YieldsToMetadata(p, &result.Brief):
 		result.Brief = check.Data.Brief
@@ -173,8 +164,8 @@ func commands(script string) (all []string) {
 	return all
 }
 
-// leading returns the brief for the headline: what a scan has found, or what the trial changes, or else today's. No change
-// is predicted for a log that its settings do not explain.
+// leading returns the brief for the headline: what a scan has found, or what the trial changes, or else today's. For a log that
+// its settings do not explain, only a loss of records is predicted.
 func leading(p *ui.Page, today *view.Brief, result store.Result[view.Log]) (_ *view.Brief, stale bool) {
 	log := cmp.Or(result.Data, &view.Log{})
 	switch trial := log.Try; {
@@ -184,6 +175,14 @@ func leading(p *ui.Page, today *view.Brief, result store.Result[view.Log]) (_ *v
 	case !log.Unexplained && trial.Figures != nil:
 		change, stale := trialBrief(p)
 		return cmp.Or(change, today), stale
+	case trial.LosesData:
+		loss := *cmp.Or(log.Finding, today)
+		loss.Causes = slices.Concat([]view.Words{asSentence(loss.Headline)}, loss.Causes)
+		loss.Headline = view.Plain("The change deletes records")
+		if loss.Level != view.Error {
+			loss.Level = view.Warning
+		}
+		return &loss, result.Stale
 	}
 	return cmp.Or(log.Finding, today), false
 }
@@ -196,9 +195,7 @@ func trialBrief(p *ui.Page) (_ *view.Brief, stale bool) {
 	if !p.IsTiered() {
 		return change.Data, change.Stale
 	}
-	r = p.Request(link.TieredTopics)
-	r.Item, r.Settings = view.TryItem, p.TriedSettings()
-	today, tried := tiered.Metadata(p), store.Use(p.Store, view.MetadataPanel, r)
+	today, tried := tiered.Metadata(p), triedMetadata(p)
 	switch {
 	case change.Stale || today.Stale || tried.Stale:
 		return change.Data, true
@@ -213,3 +210,12 @@ func trialBrief(p *ui.Page) (_ *view.Brief, stale bool) {
 	}
 	return change.Data, false
 }
+
+// triedMetadata returns the check of the metadata topic for the settings under Try.
+func triedMetadata(p *ui.Page) store.Result[view.Metadata] {
+	r := p.Request(link.TieredTopics)
+	r.Item, r.Settings = view.TryItem, p.TriedSettings()
+	return store.Use(p.Store, view.MetadataPanel, r)
+}
+
+func asSentence(headline view.Words) view.Words { return slices.Concat(headline, view.Plain(".")) }

@@ -46,7 +46,7 @@ func (v *View) instancePairs() (pairs []pair) {
 	case view.ReservedStorage:
 		pairs = []pair{v.pair(view.ClusterRow, "storage", "Instance storage", notSet)}
 	case view.InstanceStorage:
-		pairs = []pair{v.pair(view.ClusterRow, "disk", "Instance disk", notSet)}
+		pairs = []pair{v.pair(view.ClusterRow, "disk", view.InstanceDiskLabel, notSet)}
 	}
 	for _, key := range []string{"brokers", "disk", view.UsedKey} {
 		if v.isInUse(key) && !slices.Contains(keysOf(pairs), key) {

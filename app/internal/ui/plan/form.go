@@ -88,7 +88,7 @@ func (v *View) storageFields() (fields []field) {
 	if scope == view.ReservedStorage || v.page.Text(link.Service) == view.AllServices {
 		fields = append(fields, v.option("storage", "Instance storage", notSet))
 	}
-	disk := v.option("disk", cmp.Or(ui.If(scope == view.InstanceStorage, "Instance disk"), labels["disk"]), notSet)
+	disk := v.option("disk", cmp.Or(ui.If(scope == view.InstanceStorage, view.InstanceDiskLabel), labels["disk"]), notSet)
 	disk.Help = ui.If(scope == view.BrokerStorage, "For unequal brokers, list their disk sizes, such as 2TB, 2TB, 4TB.")
 	if total := view.ScaledSize(disk.value(), v.plan.DisksPerBroker(), 1); total != disk.value() {
 		disk.Hint = fmt.Sprintf("%s per broker", view.Clip(total))

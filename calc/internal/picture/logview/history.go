@@ -138,6 +138,8 @@ func (s *Stage) History(w report.Window) *History {
 		events = today.remoteEvents()
 		if s.hasEffect() && s.Try.Tiered() {
 			tried, _, _ = s.Try.remoteCurves()
+		} else if s.Try != nil {
+			h.Title = "Remote storage per partition, without the change"
 		}
 	} else {
 		curve, marks := today.usageCurve(w)

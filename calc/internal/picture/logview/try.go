@@ -22,7 +22,8 @@ func (s *Stage) try(t, changed *Topic) {
 	addsRisk := !isAtRisk && !today.source.Stored && len(report.DangerOf(changed.Metadata).Windows) > 0
 	isScheduled := after.Input().IsSet("steps") || t.Simulated.Scenario.Input().IsSet("steps")
 	at := s.opening
-	if isScheduled || addsRisk { // scheduled changes and the check of the metadata count from the start
+	keepsLosses := isAtRisk && after.Input().Get("steps") == t.Simulated.Scenario.Input().Get("steps")
+	if isScheduled && !keepsLosses || addsRisk { // scheduled changes and the check of the metadata count from the start
 		at = today.source.Now
 	}
 	// A later moment would hide the records that are deleted, or the segments that have lost their metadata.

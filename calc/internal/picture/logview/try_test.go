@@ -89,6 +89,17 @@ func TestNoChangeRestoresLostMetadata(t *testing.T) {
 	}
 }
 
+func TestLostMetadataStaysLostBesideScheduledChanges(t *testing.T) {
+	t.Parallel()
+	outage := "&steps=" + calc.WithOutage("", 0, calc.Outage{From: 2 * calc.Day, To: 3 * calc.Day})
+	for today, isLost := range map[string]bool{atRisk: true, tiered + "&" + metadataKey + "=100d": false} {
+		s := tried(t, today+outage, metadataKey+"=200d")
+		lost := s.Today.Row(s.Opening()).Remote.Count(AtRisk)
+		assert.Equal(t, isLost, lost > 0, today)
+		assert.Equal(t, lost, s.Try.Row(s.Opening()).Remote.Count(AtRisk), today)
+	}
+}
+
 func TestTryDrawsTheLocalDiskIfItChanges(t *testing.T) {
 	t.Parallel()
 	for change, isDrawn := range map[string]bool{"local.retention.ms=1d": true, metadataKey + "=40d": false} {

@@ -1,0 +1,69 @@
+package partition
+
+import (
+	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/ui"
+	"github.com/partsize/partsize/app/internal/ui/tiered"
+	"github.com/partsize/partsize/app/internal/view"
+)
+
+// This file chooses the pictures of the tab. A figure that explains the headline precedes the log.
+
+func (v *View) pictures(p *ui.Page, log store.Result[view.Log], offers any) any {
+	if log.Data != nil && log.Data.Instance != nil && v.player.frame.Parts[view.PartToday] == "" {
+		return []any{instance(p, log, offers), nil}
+	}
+	figure := lifetimes(p)
+	if figure == nil {
+		return []any{instance(p, log, nil), v.figure(p, log, offers)}
+	}
+	if p.Settings.IsSet("restart.all") && view.HasVolume(p.Valid) { // as in a card, the question is what that restart orphans
+		return []any{nil, v.figure(p, log, offers), figure}
+	}
+	// The lifetimes need no throughput, so an illustration appears only to show a change or a chosen moment.
+	hasMoment := p.ValidTry() != "" || p.Cursor != view.AutoCursor || p.Settings.IsSet("steps") || p.Settings.IsSet("restart.all")
+	if log.Data != nil && log.Data.Illustration && !hasMoment {
+		return []any{figure, v.withoutLog(p, "Enter a write throughput to see the segments and their sizes.", offers)}
+	}
+	return []any{figure, v.figure(p, log, offers)}
+}
+
+// lifetimes draws how long remote data and its metadata are kept. It returns nil unless that was asked, or is a risk.
+func lifetimes(p *ui.Page) any {
+	if !p.IsTiered() {
+		return nil
+	}
+	check, side := tiered.Metadata(p), ui.El("b.pill.today", "Today")
+	if p.ValidTry() != "" && check.Data != nil {
+		// As in the headline, a fix does not replace today's risk.
+		tried := triedMetadata(p)
+		if m := tried.Data; m != nil && m.Lifetimes.Height > 0 && (m.Brief.Level == view.Error || check.Data.Brief.Level != view.Error) {
+			check, side = tried, ui.El("b.pill", "Try")
+		}
+	}
+	m := check.Data
+	if m == nil || m.Lifetimes.Height == 0 || m.Brief.Level != view.Error && !p.Settings.IsSet(view.MetadataRetention) {
+		return nil
+	}
+	return ui.El("figure.log#lifetimes", ui.Attrs{"class", ui.If(check.Stale || !p.IsValid(), "outdated-part")},
+		ui.El("div.lane-head", ui.El("p", side, "The life of a remote segment, in the worst case")), ui.Chart(m.Lifetimes))
+}
+
+// instance draws the disk of a service that deletes by disk usage, or returns nil. offers is nil if a log follows, which has them.
+func instance(p *ui.Page, result store.Result[view.Log], offers any) any {
+	log := result.Data
+	if log == nil || log.Instance == nil {
+		return nil
+	}
+	var tried, loss any
+	if log.Try != nil && log.Try.Instance != nil && p.ValidTry() != "" {
+		tried = ui.El("div#instance-try", ui.Chart(*log.Try.Instance))
+		loss = caution(log.Try)
+	}
+	return ui.El("figure.log#instance", ui.Attrs{"class", ui.If(result.Stale || !p.IsValid(), "outdated-part")},
+		ui.El("div.lane-head", ui.El("p", ui.El("b.pill.today", "Today"), "Disk usage of the instance")),
+		ui.El("div#instance-today", ui.Chart(*log.Instance)),
+		ui.When(tried != nil || offers != nil,
+			ui.El("div.lane-head.tried", ui.El("p", ui.Attrs{"id", ui.If(offers != nil, "offers")}, ui.El("b.pill", "Try"), offers), loss)),
+		tried)
+}
