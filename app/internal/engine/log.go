@@ -27,6 +27,7 @@ func init() {
 // stage holds the players of the last request, so that a frame only advances them.
 type stage struct {
 	key           string
+	edition       view.Pairs // see [job.sharedEdition]
 	today         *run
 	shown         *run         // the log of the row; nil if it cannot be traced
 	tried         *calc.Answer // nil unless changes are tried
@@ -37,15 +38,18 @@ type stage struct {
 func (j *job) stage() *stage {
 	key := fmt.Sprint(j.Settings, j.Options.Without(link.Record), j.FilesID)
 	if j.logs != nil && j.logs.key == key {
+		j.Options = link.Override(j.Options, j.logs.edition)
 		return j.logs
 	}
+	edition := j.sharedEdition()
+	j.Options = link.Override(j.Options, edition)
 	today, err := j.runOf(j.input())
 	if err != nil {
 		panic(err) // the store sends only valid scenarios
 	}
 	ctx, scenario, changed := j.scenarios()
 	service := j.Options.Get(link.Service)
-	s := &stage{key: key, today: today, player: card.NewPlayer(polling{ctx, j}, scenario, &today.Answer, service)}
+	s := &stage{key: key, edition: edition, today: today, player: card.NewPlayer(polling{ctx, j}, scenario, &today.Answer, service)}
 	if topic := j.Options.Get(view.RunningTopic); topic != "" {
 		s.player.Observe(j.measuredCluster(), topic)
 	}

@@ -41,3 +41,21 @@ func instanceChart(check *answer.Answer) *view.Chart {
 	}
 	return new(chart.Thresholds(new(report.DiskLevels(check.Instance.Disk))))
 }
+
+// sharedEdition returns the edition that the headline assumes for Today and Try, or nil. Alone, each might assume another number of copies.
+func (j *job) sharedEdition() view.Pairs {
+	if len(view.Tried(j.Options)) == 0 || !view.InstanceOf(j.Options).Service.Cleans {
+		return nil
+	}
+	ctx, today, tried := j.scenarios()
+	compared, invalid := j.ask(ctx, today, answer.Compare{With: tried})
+	if invalid != nil {
+		return nil // the brief reports it
+	}
+	for _, assumed := range compared.Assumed {
+		if assumed.Key == "edition" {
+			return view.Pairs{{Key: assumed.Key, Value: assumed.Value}}
+		}
+	}
+	return nil
+}

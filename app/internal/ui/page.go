@@ -27,6 +27,7 @@ type View interface {
 // Layout is the content of a view. On a phone, the form is between Top and Rest. Without a form, Top has the whole width.
 type Layout struct {
 	Result    *view.Result // nil until there is one
+	Leading   *view.Result // what the headline shows, if that can differ from Result
 	Top, Rest []any
 	Form      Node
 }

@@ -177,6 +177,9 @@ func TestFigureOfApsaraMQOnPartition(t *testing.T) {
 	p.waitText("#instance-try", "Full: 23.2 TB")
 	p.assertAsFigure("#instance-try", run("render check"+topic+"23.2TB"))
 	p.assertPicture(axe, "instance")
+
+	p.typeOver(tryField("disk"), "19TB")
+	p.waitText(headline, "advises against this")
 }
 
 func TestTheLifetimesFollowTheHeadline(t *testing.T) {
@@ -192,6 +195,7 @@ func TestTheLifetimesFollowTheHeadline(t *testing.T) {
 	p.waitText("#lifetimes", "at risk for up to 25 d")
 	assert.Equal(t, "Try", p.text("#lifetimes .pill"))
 	p.assertAsFigure("#lifetimes", run(check+"20d"))
+	p.resize(390, 844).until(`$(".pinned").textContent.includes("At risk")`)
 }
 
 func TestALossLeadsAlsoForAnUnexplainedLog(t *testing.T) {

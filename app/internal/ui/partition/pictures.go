@@ -46,7 +46,7 @@ func lifetimes(p *ui.Page) any {
 		return nil
 	}
 	return ui.El("figure.log#lifetimes", ui.Attrs{"class", ui.If(check.Stale || !p.IsValid(), "outdated-part")},
-		ui.El("div.lane-head", ui.El("p", side, "The life of a remote segment, in the worst case")), ui.Chart(m.Lifetimes))
+		ui.El("div.lane-head", ui.El("p", side, "One segment, in the worst case")), ui.Chart(m.Lifetimes))
 }
 
 // instance draws the disk of a service that deletes by disk usage, or returns nil. offers is nil if a log follows, which has them.

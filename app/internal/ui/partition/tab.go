@@ -66,6 +66,7 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	}
 	if answer.Data != nil && log.Data != nil {
 		layout.Result = result
+		layout.Leading = &view.Result{Brief: *shown}
 		layout.Rest = []any{
 			ui.El("div.answer", ui.Attrs{"class", ui.If(outdated, "old")}, p.Advice("findings", &rest, stale)),
 			v.folds(p, a, log.Data, ui.El("ul.lines", ui.Each(folded, func(cause view.Words) ui.Node { return ui.El("li", cause) }))),
@@ -91,7 +92,7 @@ func topBrief(p *ui.Page, r view.Result) (*view.Result, bool) {
 	case check.Data == nil:
 	case check.Data.Brief.Level == view.OK && result.Level != view.Error && p.Settings.IsSet(view.MetadataRetention):
 		second := check.Data.Brief.Headline
-		if !view.HasVolume(p.Valid) && !p.Settings.IsSet("disk") && result.Level != view.Warning { // there is no size to ask about
+		if asksOnlyAboutMetadata(p) && result.Level != view.Warning {
 			result.Headline, second = second, result.Headline
 			result.Level, result.Status = check.Data.Brief.Level, check.Data.Brief.Status
 		}
@@ -103,6 +104,11 @@ func topBrief(p *ui.Page, r view.Result) (*view.Result, bool) {
 		result.Fixes = slices.Concat(check.Data.Brief.Fixes, result.Fixes)
 	}
 	return result, stale || check.Stale
+}
+
+// asksOnlyAboutMetadata reports whether the input has no size, age or outage, any of which may be the real concern.
+func asksOnlyAboutMetadata(p *ui.Page) bool {
+	return p.Embed == nil && !view.HasVolume(p.Valid) && len(p.Valid.Only("disk", store.OldestRecord, "steps")) == 0
 }
 
 // results draws the figures of both columns.
@@ -172,7 +178,7 @@ func leading(p *ui.Page, today *view.Brief, result store.Result[view.Log]) (_ *v
 	case trial == nil || trial.Problem != "" || p.ValidTry() == "":
 	case trial.Rejection != nil:
 		return trial.Rejection, result.Stale
-	case !log.Unexplained && trial.Figures != nil:
+	case !log.Unexplained && (trial.Figures != nil || trial.Instance != nil):
 		change, stale := trialBrief(p)
 		return cmp.Or(change, today), stale
 	case trial.LosesData:

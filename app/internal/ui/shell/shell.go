@@ -3,6 +3,7 @@
 package shell
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -286,7 +287,7 @@ func (sh *Shell) Render() ui.Node {
 		return sh.root("div.frame", app.Raw(view.Patterns), main, sh.helpPopover(), embed.OpenLink(p))
 	}
 	return sh.root("div.app",
-		skipLink("Skip to the result"), sh.header(), sh.menu.Render(p, tab.Heading, layout.Result), updateNotice(), app.Raw(view.Patterns), ui.When(sh.IsValid() && !sh.HasInvalidTry(), pinned(layout.Result)), main,
+		skipLink("Skip to the result"), sh.header(), sh.menu.Render(p, tab.Heading, layout.Result), updateNotice(), app.Raw(view.Patterns), ui.When(sh.IsValid() && !sh.HasInvalidTry(), pinned(cmp.Or(layout.Leading, layout.Result))), main,
 		ui.Memo(sh.KafkaVersion(), footer), sh.helpPopover(), sh.paste.Render(), sh.share.Render(p, tab.Heading, layout.Result),
 		ui.When(sh.ShowsPlan(), plan.RenderDiscardDialog(p)))
 }
