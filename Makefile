@@ -6,7 +6,7 @@
 #   make lint          gofmt, go vet, staticcheck, eslint, tsc and ShellCheck; installs Node.js, npm and ShellCheck with apt-get if they are missing
 #
 #   make dist          release archives of the site and the CLI, with checksums, in build/release/
-#   make test-quick    the everyday screens, and the tests of what decides a status, a finding or a fix
+#   make test-quick    the everyday screens, the safeguards, and the tests of what decides a status, a finding or a fix
 #   make test-native   the native tests of all packages; needs only Go, and installs dash and BusyBox with apt-get if it can
 #   make test-e2e      the browser tests only; RUN=TestName selects some
 #   make test-wasm     the engine's tests in WebAssembly
@@ -110,9 +110,9 @@ fuzz:
 
 test-quick:
 	@go $(TEST) -run '^TestEverydayScreens$$' ./cmd/partsize
-	@go $(TEST) -run '^Test(Decisions|Guards)' ./calc/answer
+	@go $(TEST) -run '^Test(Decisions|Guards)' ./calc/answer ./calc/internal/cluster
 	@go $(TEST) $(addprefix ./calc/internal/,question/scan question/why question/remedy question/fit question/solver question/diff \
-	  load/observe load/scenario model/permit parse/shell wording/brief)
+	  load/observe load/scenario markup/advice model/effect model/permit parse/shell wording/brief wording/rollout)
 
 # The tests of collect.sh and of the printed commands also use dash and BusyBox, on Linux.
 test-native:
