@@ -74,11 +74,33 @@ func ConfigOf(in calc.Input) Config {
 		if row.scope == Scenario || row.scope == Hardware {
 			continue
 		}
-		if value, valid := in.KafkaValue(key); valid {
+		if value, valid := valueOf(&in, key); valid {
 			c[key] = value
 		}
 	}
 	return c
+}
+
+// valueOf returns the value of a setting in the one form that all its spellings share.
+func valueOf(in *calc.Input, key string) (value string, valid bool) {
+	if key == "kafka.version" { // it may lack the patch
+		version, err := calc.ParseVersion(in.Get(key))
+		return version.String(), err == nil
+	}
+	return in.KafkaValue(key)
+}
+
+// Normalized returns a setting with that form of its value, so that equal values compare equal. The key may have the prefix TOPIC:.
+// An invalid setting stays as it is.
+func Normalized(p calc.Pair) calc.Pair {
+	var in calc.Input
+	key := withoutTopic(p.Key)
+	if row, _, known := calc.SettingOf(key); known && in.Set(key, p.Value) == nil {
+		if value, valid := valueOf(&in, row.Key); valid {
+			p.Value = value
+		}
+	}
+	return p
 }
 
 // SetIn is [ConfigOf] without Kafka's defaults, which count as unknown because the brokers may have others.
