@@ -100,14 +100,15 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 		if o.leavesToService(c.After, topic) {
 			return o, nil
 		}
-		var order exportOrder
+		r := &resolvedPlan{source: c.After, today: c.today(), order: newExportOrder(false)}
+		r.findNeeds()
 		if format != export.JSON {
-			order.postponeMinInSync(topic, c.Before != nil && isCommand)
+			r.order.postponeMinInSync(topic, c.Before != nil && isCommand)
 		}
 		o.join(write(topic), format)
-		order.add(topic)
-		o.fail(order.postponedWarning())
-		o.warn(order.warning(c.After))
+		r.order.add(topic)
+		o.fail(r.order.postponedWarning())
+		o.warn(r.orderWarning())
 		o.addUndo(topic, format)
 		changed := topic.settings()
 		if format == export.Properties {
@@ -118,8 +119,10 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 			warnings = append(warnings, c.applied(topic.Name, changed).fullDisk(ctx, c.After.in.BeforeChange())...)
 		}
 		c.nameOtherTopics(&o, topic.Name, format)
+		r.warnOfBrokers(&o)
+		r.warnOfDisks(&o.Output)
 		if isCommand && c.After.link == nil {
-			c.addMoves(ctx, &o, topic)
+			r.addMoves(ctx, &o, topic)
 		}
 		if isResource && c.After.isBalanced() {
 			o.Incomplete = true
@@ -142,10 +145,7 @@ func (c Change) nameOtherTopics(e *Exported, topic string, format export.Format)
 }
 
 // addMoves adds what the commands for one topic leave to a reassignment.
-func (c Change) addMoves(ctx context.Context, e *Exported, t *TopicChange) {
-	r := &resolvedPlan{source: c.After, today: c.today()}
-	r.findNeeds()
-	r.warnOfDisks(&e.Output)
+func (r *resolvedPlan) addMoves(ctx context.Context, e *Exported, t *TopicChange) {
 	before, after := t.factors()
 	switch {
 	case 0 < after && after < before:

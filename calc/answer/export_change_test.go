@@ -163,7 +163,7 @@ func stopBroker(id int32) func(*movingCluster) {
 	}
 }
 
-func TestSafeguardsOfAnExportedChange(t *testing.T) {
+func TestGuardsOfAnExportedChange(t *testing.T) {
 	t.Parallel()
 	const emptied, waits = "Check that no replica is left", "check that the space is free"
 	smallDisks := func(c *movingCluster) {
@@ -171,6 +171,17 @@ func TestSafeguardsOfAnExportedChange(t *testing.T) {
 			*b.LogDirs[0].Total = terabyte
 		}
 	}
+	// Topic logs has one replica. These patterns are the commands before and after its move.
+	const lowers, then = "insync.replicas of logs exceeds.*logs --add-config min.insync.replicas=1 .*--execute", ".*--verify.*--entity-name logs "
+	minimum := func(inherited, own string) func(*movingCluster) {
+		return func(c *movingCluster) {
+			c.TopicDefaults = map[string]string{"min.insync.replicas": inherited}
+			if own != "" {
+				c.Topics[0].Config["min.insync.replicas"] = own
+			}
+		}
+	}
+	lagging := func(c *movingCluster) { p := c.partition("orders", 4); p.ISR = p.Replicas[:2] }
 	for name, c := range map[string]struct {
 		edit          func(*movingCluster)
 		today, change string
@@ -212,6 +223,41 @@ func TestSafeguardsOfAnExportedChange(t *testing.T) {
 		"no room":                       {edit: smallDisks, change: "brokers=3", says: "would fill a disk.*Do not remove brokers 104 and 105"},
 		"room after a deletion":         {edit: smallDisks, change: "brokers=3 orders:retention=1d clicks:retention=1d", hasMoves: true, says: "must be down to"},
 		"the last broker of a rack":     {edit: func(c *movingCluster) { c.broker(105).Rack = "other" }, change: "brokers=4", says: "share a rack"},
+		"a drain stops the writes of a single replica": {
+			edit: minimum("2", ""), change: "brokers=4", hasMoves: true, says: lowers + then + "--delete-config min.insync.replicas", neverSays: "name clicks|name orders",
+		},
+		"an override of the minimum is lost": {
+			edit: minimum("1", "3"), change: "logs:replicas=3", hasMoves: true, says: lowers + then + "--add-config min.insync.replicas=3",
+		},
+		"the requested minimum is lost": {
+			edit: minimum("2", ""), change: "logs:replicas=3 logs:min.insync.replicas=3", notInScript: "insync", hasMoves: true,
+			says: lowers + then + "--add-config min.insync.replicas=3", neverSays: "--delete-config",
+		},
+		"the script's own minimum stops writes": {
+			change: "brokers=4 logs:min.insync.replicas=2", script: "insync", hasMoves: true, says: lowers + then + "--add-config min.insync.replicas=2",
+		},
+		"a typed minimum stops writes":       {today: "min.insync.replicas=2", change: "brokers=4", hasMoves: true, says: lowers},
+		"a typed minimum hides the real one": {edit: minimum("2", ""), today: "min.insync.replicas=1", change: "brokers=4", hasMoves: true, says: lowers},
+		"an unread minimum stops writes": {
+			edit: func(c *movingCluster) { c.Topics[0].Config = nil }, change: "brokers=4", hasMoves: true, says: "Check the min.insync.replicas of logs", neverSays: "--alter",
+		},
+		"the script has lowered the minimum":        {edit: minimum("2", ""), change: "logs:replicas=2 logs:min.insync.replicas=1", script: "insync", hasMoves: true, neverSays: "insync"},
+		"an override of 1 needs no step":            {edit: minimum("2", "1"), change: "brokers=4", hasMoves: true, neverSays: "insync"},
+		"a single replica that stays needs no step": {edit: minimum("2", ""), change: "clicks:replicas=3", hasMoves: true, neverSays: "insync"},
+		"a partition that is left out cannot meet the minimum": {
+			edit:   func(c *movingCluster) { p := c.partition("clicks", 4); p.Adding = p.Replicas[1:] },
+			change: "clicks:replicas=3 clicks:min.insync.replicas=2", notInScript: "insync", hasMoves: true, isPartial: true, says: "insync.*not included", neverSays: "--add-config",
+		},
+		"moves copy what compaction is about to delete": {change: "orders:cleanup.policy=compact brokers=4", hasMoves: true, says: waits + ".*--execute"},
+		"a typed baseline hides a loss": {
+			today: "retention=1d", change: "orders:retention=3d clicks:retention=8d brokers=4", script: `delete records of topic orders\.`, hasMoves: true, says: waits,
+		},
+		"a lagging replica blocks a drain":  {edit: lagging, change: "brokers=4", hasMoves: true, says: emptied, neverSays: "out of sync"},
+		"balancing moves a lagging replica": {edit: lagging, change: "clicks:replicas=3 placement=balanced", hasMoves: true, says: "out of sync: orders-4"},
+		"removing the smallest broker enlarges no disk": {
+			edit: func(c *movingCluster) { *c.broker(105).LogDirs[0].Total = terabyte }, change: "brokers=4", hasMoves: true, neverSays: "Enlarge",
+		},
+		"the moves need larger disks": {change: "brokers=4 disk=3TB", hasMoves: true, says: "Enlarge the disks first"},
 		"a running reassignment": {
 			edit:   func(c *movingCluster) { p := c.partition("orders", 4); p.Adding = p.Replicas[2:] },
 			change: "brokers=4", hasMoves: true, isPartial: true, says: "Do not remove broker 105.*orders-4.*--additional", neverSays: emptied,
@@ -240,7 +286,7 @@ func TestSafeguardsOfAnExportedChange(t *testing.T) {
 	}
 }
 
-func TestChangesThatNeitherExportAccepts(t *testing.T) {
+func TestGuardsChangesThatNeitherExportAccepts(t *testing.T) {
 	t.Parallel()
 	today := load(steadyShop, shopCluster(rand.New(rand.NewPCG(1, 1)), 5, 1, 1).file())
 	for settings, problem := range map[string]string{

@@ -36,7 +36,7 @@ func snapshotOf(names ...string) inventory.Source {
 		"log_dirs":[{"path":"/a","total_bytes":1000000000000,"usable_bytes":990000000000}]}],"topics":[%s]}`, now, strings.Join(topics, ","))}
 }
 
-func TestASettingForAllTopicsSparesKafkasOwn(t *testing.T) {
+func TestGuardsASettingForAllTopicsSparesKafkasOwn(t *testing.T) {
 	t.Parallel()
 	running := snapshotOf("__consumer_offsets", "__remote_log_metadata", "__share_group_state", "__transaction_state", "orders")
 	started, err := scenarioOf("", running).NewDocument()
@@ -81,7 +81,7 @@ func TestNoAnswerCountsOnAlteringKafkasOwnTopics(t *testing.T) {
 	}
 }
 
-func TestItsNameAltersOneOfKafkasOwnTopics(t *testing.T) {
+func TestGuardsItsNameAltersOneOfKafkasOwnTopics(t *testing.T) {
 	t.Parallel()
 	const altered = `--entity-name __consumer_offsets \\\n  --add-config segment.ms=3600000`
 	load := func(selected, settings string) *answer.Scenario {

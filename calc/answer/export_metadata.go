@@ -88,6 +88,6 @@ func (c Change) changesMoreThanMetadata() bool {
 // added returns the settings that are new, changed or restated. prefix is what their keys lack.
 func (c Change) added(prefix string, before, after []calc.Pair) link.Pairs {
 	return slices.DeleteFunc(slices.Clone(after), func(p calc.Pair) bool {
-		return slices.Contains(before, p) && !slices.Contains(c.Restated, calc.Pair{Key: prefix + p.Key, Value: p.Value})
+		return scenario.HasValue(before, p) && !slices.Contains(c.Restated, calc.Pair{Key: prefix + p.Key, Value: p.Value})
 	})
 }

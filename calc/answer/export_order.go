@@ -3,12 +3,15 @@ package answer
 import (
 	"cmp"
 	"fmt"
-	"strconv"
+	"maps"
+	"slices"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/wording/rollout"
 )
 
 // This file has what an export must know beyond its own commands.
@@ -19,16 +22,26 @@ type exportOrder struct {
 	repairs         bool // the moves replace the replicas of a broker that is down
 
 	postponed []string // the topics whose min.insync.replicas must wait for the moves
-	later     string   // the commands that set it
-	unmet     bool     // a value is too high even then, and has no command
+	// sets and later have the min.insync.replicas that a topic gets before the moves, and after them.
+	sets, later map[string]int
+	unmet       bool // a value is too high even then, and has no command
+}
+
+const minInSync = "min.insync.replicas"
+
+func newExportOrder(repairs bool) exportOrder {
+	return exportOrder{repairs: repairs, sets: map[string]int{}, later: map[string]int{}}
 }
 
 func (o *exportOrder) add(t *TopicChange) {
-	for _, c := range effect.Of(effect.ConfigOf(t.Before), effect.ConfigOf(t.After)).Changes {
+	for _, c := range t.effectOf(t.After, effect.ConfigOf).Changes {
 		o.deletes = o.deletes || c.Loss == effect.Retained || c.Side == effect.RemoteReads
 	}
 	before, after := t.factors()
 	o.copies = o.copies || before > 0 && after > before
+	if minimum := countIn(t.After, minInSync); minimum != countIn(t.Before, minInSync) {
+		o.sets[t.Name] = minimum
+	}
 }
 
 // factors returns the replication factor on both sides, or 0 where it is unknown. The running topic outranks the baseline.
@@ -45,23 +58,22 @@ func (t *TopicChange) factors() (before, after int) {
 // postponeMinInSync takes a higher min.insync.replicas out of the change of a topic that gains replicas. Even if today's can meet it,
 // one lagging follower would stop writes during the copy. With isCompared, a factor that the baseline lacks is a change too.
 func (o *exportOrder) postponeMinInSync(t *TopicChange, isCompared bool) {
-	const key = "min.insync.replicas"
 	before, after := t.factors()
 	if before == 0 && isCompared {
 		before = 1
 	}
 	gainsReplicas := before > 0 && after > before || o.repairs && t.Read != nil && len(t.Read.OutOfSync) > 0
-	needed := countIn(t.After, key)
-	if !gainsReplicas || needed <= max(countIn(t.Before, key), 1) {
+	needed := countIn(t.After, minInSync)
+	if !gainsReplicas || needed <= max(countIn(t.Before, minInSync), 1) {
 		return
 	}
 	o.postponed = append(o.postponed, cmp.Or(t.Name, cluster.DefaultTopic))
 	if needed <= after {
-		o.later += advice.Export(cmp.Or(t.Name, advice.PlaceholderTopic), []advice.Setting{{Key: key, After: strconv.Itoa(needed)}})
+		o.later[t.Name] = needed
 	} else {
 		o.unmet = true
 	}
-	copySetting(&t.After, t.Before, key)
+	copySetting(&t.After, t.Before, minInSync)
 }
 
 // postponedWarning names what [exportOrder.postponeMinInSync] has left out, or is "".
@@ -76,12 +88,36 @@ func (o exportOrder) postponedWarning() string {
 	return fmt.Sprintf("The min.insync.replicas of %s is not included, because it can stop writes with acks=all. %s", cluster.TopicList(o.postponed), remedy)
 }
 
-// warning names the order if the changed scenario does both, and is "" otherwise.
-func (o exportOrder) warning(s *Scenario) string {
-	if o.deletes && (o.copies || s.isBalanced() || s.in.ChangesBrokers()) {
+// orderWarning names the order if the changed scenario does both, and is "" otherwise.
+func (r *resolvedPlan) orderWarning() string {
+	if r.order.deletes && (r.order.copies || r.source.isBalanced() || r.needs.ChangesDirs) {
 		return "Reassign after the old records are deleted. Otherwise Kafka copies them too, and a disk can fill up."
 	}
 	return ""
+}
+
+// warnOfBrokers starts the warnings with the added brokers, if there is something to apply.
+func (r *resolvedPlan) warnOfBrokers(e *Exported) {
+	if r.needs.AddsBrokers && e.Text != "" {
+		e.Warnings = slices.Insert(slices.Clip(e.Warnings), 0, rollout.BrokersFirst(r.order.deletes))
+	}
+}
+
+// minimums returns the min.insync.replicas that the topics which move between brokers have when the moves start.
+func (r *resolvedPlan) minimums() (all []advice.Minimum) {
+	var stated []calc.Pair
+	if r.today != nil {
+		stated = r.today.Settings
+	}
+	for _, name := range slices.Sorted(maps.Keys(r.guide.FewestReplicas)) {
+		m := r.source.in.MinInSyncOf(name, r.read[name], stated)
+		// Without a baseline, the steps lack the command that sets it, and that may or may not be run.
+		if set := r.order.sets[name]; set > m.Value || set > 0 && r.isChange() {
+			m = scenario.MinInSync{Value: set}
+		}
+		all = append(all, advice.Minimum{Topic: name, Replicas: r.guide.FewestReplicas[name], Value: m.Value, Inherited: m.Inherited})
+	}
+	return all
 }
 
 // changesCounts reports whether the topic gets other partitions or replicas than it is known to have.

@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/wording/rollout"
@@ -85,6 +86,7 @@ func ExportPlacement(ctx context.Context, s *Scenario, a *Answer, scan ...invent
 		return p, err
 	}
 	configs := r.configs(topics)
+	p.Warnings = append(p.Warnings, g.ConfigWarnings(configs)...)
 	if len(g.Created) > 0 || r.isChange() && (topics.Text != "" || topics.Incomplete) {
 		p.Incomplete = p.Incomplete || topics.Incomplete
 		if r.isChange() {
@@ -137,12 +139,16 @@ func (r *resolvedPlan) configs(topics Exported) rollout.Configs {
 	if r.isChange() {
 		c.Script, c.Deletes = topics.Text, r.order.deletes
 	}
+	if r.guide != nil {
+		c.Minimums = r.minimums()
+		c.Owners = observe.Owners(cluster.Sources(r.source.in.Files), r.source.Inventory())
+	}
 	return c
 }
 
 // unsetMinInSync warns of a postponed min.insync.replicas that the steps do not set either.
 func (r *resolvedPlan) unsetMinInSync() []string {
-	if r.order.unmet || r.guide.Incomplete() && r.guide.HasFile() {
+	if r.order.unmet || r.guide.Incomplete() || !r.guide.HasFile() {
 		return nonEmpty(r.order.postponedWarning())
 	}
 	return nil
@@ -277,6 +283,7 @@ func (r *resolvedPlan) addPlacement(e *Exported, format export.Format) {
 	}
 	if needs != nil {
 		e.Moves = new(r.movesAfter(*e))
+		e.warn(g.OwnerWarnings(r.configs(*e))...)
 	}
 	e.Incomplete = e.Incomplete || needs != nil || g.Stranded != nil
 	e.Warnings = slices.Concat(nonEmpty(rollout.Outage(g.Down)), needs, e.Warnings, g.Warnings())

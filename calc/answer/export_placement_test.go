@@ -211,7 +211,7 @@ func twoListings(running string, partitions ...string) []string {
 	return []string{topics, `{"version":1,"brokers":[` + strings.Join(brokers, ",") + "]}"}
 }
 
-func TestMovesNeedProof(t *testing.T) {
+func TestGuardsMovesNeedProof(t *testing.T) {
 	t.Parallel()
 	uneven := twoListings("1,2,3", slices.Repeat([]string{"1,2 1,2"}, 6)...)
 	down := twoListings("1,2", "1,3 1", "1,3 1", "1,3 1", "2,3 2", "2,3 2", "1,2 1,2")
@@ -262,7 +262,7 @@ func TestMovesNeedProof(t *testing.T) {
 	}
 }
 
-func TestAPlanIsCreatedOnTheScannedBrokers(t *testing.T) {
+func TestGuardsAPlanIsCreatedOnTheScannedBrokers(t *testing.T) {
 	t.Parallel()
 	s := answer.LoadDocument(answer.Document{
 		Question: "brokers", Cluster: pairs("brokers=12 disk=1TB placement=balanced"),

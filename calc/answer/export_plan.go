@@ -65,6 +65,7 @@ func (r *resolvedPlan) export(ctx context.Context, format export.Format) (Export
 	if err == nil && r.guide == nil && format == KafkaTopics {
 		r.addUnplanned(&e)
 	}
+	r.warnOfBrokers(&e)
 	r.warnOfDisks(&e.Output)
 	r.warnOfUnbalanced(ctx, &e, format)
 	return e, err
@@ -89,11 +90,15 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	if err != nil {
 		return Exported{}, s.invalid(ctx, err, warnings)
 	}
-	p := planExport{resolvedPlan: r, format: format, read: map[string]*inventory.Topic{}}
+	p := planExport{resolvedPlan: r, format: format, current: func(string) effect.Config { return nil }}
+	if r.today != nil {
+		p.current = r.baseline().CurrentConfigs()
+	}
+	r.read = map[string]*inventory.Topic{}
 	for i, t := range s.Inventory().Topics {
 		p.read[t.Name] = &s.Inventory().Topics[i]
 	}
-	r.order = exportOrder{repairs: r.guide != nil && r.guide.Down != nil}
+	r.order = newExportOrder(r.guide != nil && r.guide.Down != nil)
 	if !r.describesToday {
 		p.typedToday = s.in.ExistingTopics()
 	} else if err := p.readBaseline(ctx); err != nil {
@@ -211,7 +216,7 @@ type planExport struct {
 	format     export.Format
 	typedToday map[string]scenario.TypedToday
 	compared   comparedTopics
-	read       map[string]*inventory.Topic
+	current    func(topic string) effect.Config // see [TopicChange.startFrom]
 
 	// Names of topics, for the warnings.
 	created, existing, losing, assumedPartitions, assumedReplicas, defaultRetention, unread []string
@@ -252,7 +257,7 @@ func (p *planExport) addMetadata() {
 	switch {
 	case t == nil:
 	case p.format != KafkaTopics || p.describesToday || p.source.in.Today(t.Name).Complete:
-		p.alterExisting(t, t.Before)
+		p.alterExisting(t)
 	default:
 		p.unread = append(p.unread, t.Name)
 		if retention, _ := t.After.KafkaValue("retention.ms"); t.After.IsSet("retention.ms") {
@@ -334,7 +339,8 @@ func (p *planExport) addExisting(t scenario.StatedTopic, own link.Pairs) {
 	switch settings := change.settings(); {
 	case t.Today.Complete:
 		p.altered = append(p.altered, settings...)
-		p.alterExisting(change, t.Today.Input())
+		change.startFrom(p.current(t.Name))
+		p.alterExisting(change)
 	case settings != nil && !cluster.IsCreatedByKafka(t.Name):
 		p.unread = append(p.unread, t.Name)
 	}
@@ -349,11 +355,16 @@ func changeFromToday(t scenario.StatedTopic, own link.Pairs) *TopicChange {
 	}
 }
 
-// alterExisting adds the change of a topic that exists, and notes what it does to the topic's config of today.
-func (p *planExport) alterExisting(t *TopicChange, today calc.Input) {
-	if effect.Of(effect.SetIn(today), effect.SetIn(t.After)).Loss == effect.Retained {
+// noteLoss notes a topic that exists if its change deletes records. read is as in [TopicChange.effectOf].
+func (p *planExport) noteLoss(t *TopicChange, read func(calc.Input) effect.Config) {
+	if t.effectOf(t.After, read).Loss == effect.Retained {
 		p.losing = append(p.losing, t.Name)
 	}
+}
+
+// alterExisting adds the change of a topic that exists.
+func (p *planExport) alterExisting(t *TopicChange) {
+	p.noteLoss(t, effect.SetIn)
 	if t.Diff(t.Before).Write(export.KafkaConfigs).Text != "" { // a resource is also written without a change
 		p.existing = append(p.existing, t.Name)
 	}
@@ -466,7 +477,7 @@ func (p *planExport) review() {
 		first = append(first, "Changes to the existing topics are not included, because the plan has only their disk usage.")
 		p.Incomplete = true
 	}
-	deletions := append(p.source.deletions(p.altered), nonEmpty(p.order.warning(p.source))...)
+	deletions := append(p.source.deletions(p.altered), nonEmpty(p.orderWarning())...)
 	p.Warnings = slices.Concat(deletions, first, p.Warnings)
 	isExpected := p.describesToday && p.losing == nil // a change is meant to alter topics
 	if p.existing != nil && p.Text != "" && p.format != export.Properties && !isExpected {

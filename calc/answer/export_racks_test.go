@@ -14,7 +14,7 @@ import (
 )
 
 // After a repair, all partitions are in two racks. The third has a broker again, with a disk of some size.
-func TestBalancingRestoresTheRacksAndCountsTheRest(t *testing.T) {
+func TestGuardsBalancingRestoresTheRacksAndCountsTheRest(t *testing.T) {
 	t.Parallel()
 	for size, remaining := range map[calc.Bytes]int{2 * terabyte: 0, terabyte: 4} {
 		c := newMovingCluster(4, 1, 1, func() calc.Bytes { return 2 * terabyte })
@@ -35,7 +35,7 @@ func TestBalancingRestoresTheRacksAndCountsTheRest(t *testing.T) {
 	}
 }
 
-func TestAPlanDoesNotCountOnACordonedBroker(t *testing.T) {
+func TestGuardsAPlanDoesNotCountOnACordonedBroker(t *testing.T) {
 	t.Parallel()
 	const table = "name,partitions,replication.factor,topic.produce,retention.ms\nplanned,12,2,1MB/s,1d\n"
 	c := newMovingCluster(4, 1, 1, func() calc.Bytes { return terabyte })
@@ -48,7 +48,7 @@ func TestAPlanDoesNotCountOnACordonedBroker(t *testing.T) {
 	}
 }
 
-func TestABrokerConfigCordonsOnlyTheBrokerThatItNames(t *testing.T) {
+func TestGuardsABrokerConfigCordonsOnlyTheBrokerThatItNames(t *testing.T) {
 	t.Parallel()
 	listings := twoListings("1,2,3,4", slices.Repeat([]string{"1,2 1,2"}, 8)...)
 	export := func(config string) answer.Moves {

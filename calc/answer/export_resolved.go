@@ -34,6 +34,7 @@ type resolvedPlan struct {
 	creates bool // a command creates a topic
 	extends bool // a command adds partitions
 	order   exportOrder
+	read    map[string]*inventory.Topic
 
 	// These are set if the simulation places replicas.
 	simulated *Answer
@@ -86,11 +87,23 @@ func (r *resolvedPlan) resolve(ctx context.Context, s *Scenario, a *Answer) (err
 
 // findNeeds notes what the scenario does to the replicas that exist.
 func (r *resolvedPlan) findNeeds() {
-	today := r.today
-	if today != nil {
-		today = (&Scenario{in: today}).forSelected().in
-	}
+	today := r.baseline()
 	r.needs = r.source.forSelected().in.ReassignmentFrom(today)
+	if today == nil || r.answer == nil {
+		return
+	}
+	if _, isSolved := r.answer.Detail.(*sizing.Result); isSolved {
+		solved := r.solved().in.ReassignmentFrom(today)
+		r.needs.AddsBrokers, r.needs.GrowsDisks = solved.AddsBrokers, solved.GrowsDisks
+	}
+}
+
+// baseline returns today's cluster as [Scenario.forSelected] does, or nil.
+func (r *resolvedPlan) baseline() *scenario.Scenario {
+	if r.today == nil {
+		return nil
+	}
+	return (&Scenario{in: r.today}).forSelected().in
 }
 
 // solveBrokers returns the answer of [Size] for a scenario with a disk size and no broker count, or nil if it has none.

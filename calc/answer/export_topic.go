@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,8 +26,45 @@ type TopicChange struct {
 	Read          *inventory.Topic // what the files say about it; may be nil
 	Typed         []calc.Pair      // the user's settings for it, without its name
 
-	today    scenario.Today // only this says what the change deletes, and how to undo it
+	today    scenario.Today // the values that were read or stated; only they permit an undo, or rule out a loss
+	current  effect.Config  // what a comparison measures a loss against; may be nil
 	warnings []string       // about the input
+}
+
+// startFrom gives the topic the config that a comparison finds for today. It replaces the known values that keep fewer records.
+func (t *TopicChange) startFrom(current effect.Config) {
+	t.current = current
+	for key, value := range t.keptBeyond(effect.SetIn(t.today.Input())) {
+		row, _, _ := calc.SettingOf(key)
+		if _, isOwn := t.Before.Given(key); !isOwn && t.today.Overrides.Get(key) == "" && len(row.Inherits) > 0 {
+			key = row.Inherits[0].Key
+		}
+		t.today.Add(key, value)
+	}
+}
+
+// keptBeyond returns the current values that keep more records than those of a config.
+func (t *TopicChange) keptBeyond(config effect.Config) effect.Config {
+	kept := effect.Config{}
+	for _, c := range effect.Of(t.current, config).Changes {
+		if c.Loss == effect.Retained && c.Before != effect.Unknown {
+			kept[c.Key] = c.Before
+		}
+	}
+	return kept
+}
+
+// effectOf returns what the values that differ from Before do to the topic as it is today. read is [effect.SetIn] for all that they can do,
+// or [effect.ConfigOf] for what they do if the unknown values are Kafka's defaults, as a comparison assumes.
+func (t *TopicChange) effectOf(changed calc.Input, read func(calc.Input) effect.Config) effect.Effect {
+	baseline, after := effect.SetIn(t.Before), read(changed)
+	maps.DeleteFunc(after, func(key, value string) bool {
+		return baseline[key] == value || !t.Before.IsSet(key) && !changed.IsSet(key)
+	})
+	before := read(t.Before)
+	maps.Copy(before, effect.SetIn(t.today.Input()))
+	maps.Copy(before, t.keptBeyond(before))
+	return effect.Of(before, after)
 }
 
 // Overrides reports whether the user, or the topic in the files, sets a topic config itself.
@@ -106,8 +144,8 @@ func (t *TopicChange) settings() (changed []calc.Pair) {
 	return changed
 }
 
-// todayOf returns what a topic has before the change. stated are the user's settings of the baseline. They count unless the running
-// cluster shows otherwise. Those of a link never do, because they may be an example's or a plan's.
+// todayOf returns what a topic has before the change. stated are the user's settings of the baseline. They stand in for a
+// listing of the running topic, except for those of a link, which may be an example's or a plan's. See also [TopicChange.startFrom].
 func (c Change) todayOf(topic string, stated []calc.Pair) scenario.Today {
 	today := cmp.Or(c.Before, c.After).in.Today(topic)
 	if c.After.link == nil && !today.Complete {
@@ -123,7 +161,7 @@ func (c Change) todayOf(topic string, stated []calc.Pair) scenario.Today {
 // ofTopic returns the change of the selected topic. isResource is true for a format that declares the whole topic.
 func (c Change) ofTopic(ctx context.Context, isResource bool) (*TopicChange, error) {
 	if c.After.link != nil {
-		return c.ofLink(), nil
+		return c.ofLink(ctx), nil
 	}
 	changed, err := c.After.edited(scenario.WithoutMetadataSettings).Topic(ctx)
 	if err != nil {
@@ -149,6 +187,7 @@ func (c Change) ofTopic(ctx context.Context, isResource bool) (*TopicChange, err
 		t.today = c.todayOf(t.Name, c.Before.in.Settings)
 		old, invalid := c.Before.edited(scenario.WithoutMetadataSettings).Topic(ctx)
 		t.Before = old.topic.Exportable()
+		t.startFrom(old.topic.CurrentConfig())
 		err = invalid
 	case len(c.After.in.Files) > 0:
 		files, invalid := c.After.edited(func(in *scenario.Input) { in.Settings = nil }).Topic(ctx)
@@ -183,7 +222,7 @@ func revertToFiles(in, files calc.Input, invalid error) calc.Input {
 }
 
 // ofLink returns the change of a link's main topic. A value that a plan has solved is no part of it.
-func (c Change) ofLink() *TopicChange {
+func (c Change) ofLink(ctx context.Context) *TopicChange {
 	l := c.After.link
 	topic := c.After.in.LinkTopic(c.After.in.Selected)
 	var before link.Pairs
@@ -203,7 +242,10 @@ func (c Change) ofLink() *TopicChange {
 		Name: cmp.Or(l.settings.Get("topic.name"), topic.Today.Name), Typed: after.Without(inherited...), today: topic.Today,
 		Before: link.Input(before), After: link.Input(after),
 	}
-	if !hasBaseline && !c.FromDefaults {
+	if hasBaseline {
+		old, _ := c.Before.Topic(ctx) // the page reports its problems beside the fields
+		t.startFrom(old.topic.CurrentConfig())
+	} else if !c.FromDefaults {
 		for _, key := range inherited {
 			copySetting(&t.Before, t.After, key)
 		}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -103,7 +102,7 @@ type comparedTopics struct {
 
 // readBaseline notes the topics of today. The error is an [*Invalid].
 func (p *planExport) readBaseline(ctx context.Context) error {
-	topics, warnings, err := (&Scenario{in: p.today}).forSelected().in.StatedTopics()
+	topics, warnings, err := p.baseline().StatedTopics()
 	if err != nil {
 		return p.source.invalid(ctx, err, warnings)
 	}
@@ -123,7 +122,7 @@ func (p *planExport) readBaseline(ctx context.Context) error {
 // addCompared adds the difference between the two sides of a topic. own are its settings after the change.
 func (p *planExport) addCompared(was, t scenario.StatedTopic, own link.Pairs) {
 	had := was.With(scenario.Typed, scenario.Read, scenario.Solved)
-	changed := slices.DeleteFunc(own, func(s calc.Pair) bool { return slices.Contains(had, s) })
+	changed := slices.DeleteFunc(own, func(s calc.Pair) bool { return scenario.HasValue(had, s) })
 	var shared link.Pairs
 	var ofBrokers []string
 	for _, s := range t.Shared {
@@ -146,13 +145,13 @@ func (p *planExport) addCompared(was, t scenario.StatedTopic, own link.Pairs) {
 		change.today.Add("remote.storage.enable", "false") // no default of the brokers turns it on
 	}
 	unnamed := slices.DeleteFunc(slices.Concat(shared, changed), func(s calc.Pair) bool { return p.compared.named[t.Name+":"+s.Key] })
-	if cut, deletes := change.deletesWith(before, unnamed); deletes {
+	change.startFrom(p.current(t.Name))
+	if e := change.effectOf(link.Input(slices.Concat(before, unnamed)), effect.SetIn); e.Loss == effect.Retained {
+		worst := e.Changes[0]
 		p.compared.unnamed = append(p.compared.unnamed, t.Name)
-		p.compared.cutBy = cut
+		p.compared.cutBy = calc.Pair{Key: worst.Key, Value: cmp.Or(unnamed.Get(worst.Key), worst.After)}
 	}
-	if _, deletes := change.deletesWith(before, changed); deletes {
-		p.losing = append(p.losing, t.Name)
-	}
+	p.noteLoss(change, effect.SetIn)
 	if t.Name == cluster.DefaultTopic && !t.Runs && change.Read == nil {
 		change.Name = ""
 	}
@@ -162,21 +161,6 @@ func (p *planExport) addCompared(was, t scenario.StatedTopic, own link.Pairs) {
 	if len(p.Text) > written {
 		p.existing = append(p.existing, t.Name)
 	}
-}
-
-// deletesWith returns a config with which some settings can delete records that the topic keeps today. What the running cluster
-// shows outranks the baseline's settings.
-func (t *TopicChange) deletesWith(baseline, settings link.Pairs) (config calc.Pair, deletes bool) {
-	before := effect.SetIn(t.Before)
-	after := effect.SetIn(link.Input(slices.Concat(baseline, settings)))
-	maps.DeleteFunc(after, func(key, value string) bool { return before[key] == value })
-	maps.Copy(before, effect.SetIn(t.today.Input()))
-	for _, c := range effect.Of(before, after).Changes {
-		if c.Loss == effect.Retained {
-			return calc.Pair{Key: c.Key, Value: cmp.Or(settings.Get(c.Key), c.After)}, true
-		}
-	}
-	return config, false
 }
 
 // unnamedLoss returns an error if a setting for all topics can delete records of one of several.

@@ -79,7 +79,7 @@ func withBrokerDown(g *guardedMove) {
 	p.ISR, p.Logs = p.ISR[:1], p.Logs[:1]
 }
 
-func TestWhatTheFilesMustShowForAMove(t *testing.T) {
+func TestGuardsWhatTheFilesMustShowForAMove(t *testing.T) {
 	t.Parallel()
 	const toReceiver = `"replicas":\[[\d,]*102`
 	for command, text := range newGuardedMove().commands(t) {
@@ -116,7 +116,22 @@ func TestWhatTheFilesMustShowForAMove(t *testing.T) {
 	}
 }
 
-func TestANearlyFullNeighbourIsProtected(t *testing.T) {
+func TestGuardsAMoveDoesNotStopWrites(t *testing.T) {
+	t.Parallel()
+	for _, minimum := range []string{"2", "3"} {
+		g := newGuardedMove()
+		g.TopicDefaults = map[string]string{"min.insync.replicas": minimum}
+		for command, text := range g.commands(t) {
+			if minimum == "2" {
+				assert.NotContains(t, text, "insync", command)
+			} else {
+				assert.Regexp(t, `(?s)orders --add-config min.insync.replicas=2\n.*--execute.*--verify.*orders --delete-config min.insync.replicas`, text, command)
+			}
+		}
+	}
+}
+
+func TestGuardsANearlyFullNeighbourIsProtected(t *testing.T) {
 	t.Parallel()
 	const cordon = `(?s)--entity-name 102 --add-config cordoned.log.dirs=/kafka/0\n.*--execute.*--verify.*--delete-config cordoned.log.dirs`
 	const throttle = `(?s)--execute [^\n]*--throttle 50000000.*--verify --reassignment-json-file \S+\s*$`
@@ -143,7 +158,7 @@ func TestANearlyFullNeighbourIsProtected(t *testing.T) {
 	}
 }
 
-func TestARepairChoosesAReceiverThatNeedsNoThrottle(t *testing.T) {
+func TestGuardsARepairChoosesAReceiverThatNeedsNoThrottle(t *testing.T) {
 	t.Parallel()
 	g := newGuardedMove()
 	g.settings = "kafka.version=4.1"
@@ -152,7 +167,7 @@ func TestARepairChoosesAReceiverThatNeedsNoThrottle(t *testing.T) {
 	assert.Regexp(t, `"topic":"other","partition":0,"replicas":\[10[13],10[13]\]`, g.commands(t)["export"])
 }
 
-func TestSizesOfSomeTopicsPermitNoMove(t *testing.T) {
+func TestGuardsSizesOfSomeTopicsPermitNoMove(t *testing.T) {
 	t.Parallel()
 	listings := twoListings("1,2,3", slices.Repeat([]string{"1,2 1,2"}, 6)...)
 	const other = "Topic: other\tPartitionCount: 1\tReplicationFactor: 1\tConfigs:\n\tTopic: other\tPartition: 0\tLeader: 3\tReplicas: 3\tIsr: 3\n"
@@ -170,7 +185,7 @@ func TestSizesOfSomeTopicsPermitNoMove(t *testing.T) {
 	}
 }
 
-func TestTheTitleNamesTheDisk(t *testing.T) {
+func TestGuardsTheTitleNamesTheDisk(t *testing.T) {
 	t.Parallel()
 	for title, files := range map[string][]string{
 		"Move 2 replicas between the log directories of brokers 1 and 2": twoListings("1,2", "1,2 1,2", "1,2 1,2"),

@@ -32,6 +32,7 @@ const (
 // loadedCluster is real brokers with a producer for each partition.
 type loadedCluster struct {
 	balancedCluster
+	backlog time.Duration // a producer starts with the records of this time
 	topics  []string
 	writers []*partitionWriter
 	running sync.WaitGroup
@@ -100,6 +101,53 @@ func TestRealBrokersCarryOutAComparison(t *testing.T) {
 	}
 }
 
+func TestRealBrokersMoveASingleReplicaWithoutStoppingWrites(t *testing.T) {
+	const removed, server = 3, ` --bootstrap-server "$BOOTSTRAP_SERVER" `
+	brokers := kafkatest.Start(t, kafkatest.Options{Brokers: removed, Racks: 1, Defaults: true, Properties: []string{
+		"min.insync.replicas=2", "auto.create.topics.enable=false", "log.cleaner.dedupe.buffer.size=8388608",
+		"broker.session.timeout.ms=30000", "initial.broker.registration.timeout.ms=180000",
+	}})
+	c := &loadedCluster{balancedCluster: balancedCluster{plannedCluster: plannedCluster{brokers}}, backlog: 10 * time.Minute}
+	defer c.stopWriters()
+	for topic, configs := range map[string][]string{"inherits": nil, "overrides": {"min.insync.replicas=2"}, "raised": nil} {
+		kafkatest.CreateTopic(t, c.Client, topic, [][]int32{{removed}}, configs...)
+		c.startWriters(t, topic, 1, 2000) // 6 MB, and 10 kB/s
+	}
+	c.awaitWrites(t)
+
+	exit, file, steps := runIn(t, strings.Fields("export "+c.snapshot(t)+
+		" disk=2GB horizon=10min --with brokers=2 raised:replicas=2 raised:min.insync.replicas=2 --format reassignment")...)
+	t.Log(steps, file)
+	require.Zero(t, exit)
+	prepare := "cp " + fileWith(t, "moves.json", file) + " moves.json"
+	dynamicConfigs := func() string {
+		return c.shell(t, "for kind in brokers topics; do kafka-configs.sh"+server+"--describe --entity-type $kind; done")
+	}
+	for _, command := range printedCommands(steps) {
+		if !strings.Contains(command, "--execute") {
+			c.follow(t, prepare, []string{command})
+			continue
+		}
+		c.follow(t, prepare, []string{command + " --throttle 200000"})
+		c.awaitWrites(t)
+		require.Contains(t, c.partitions(t)["inherits-0"].Replicas, int32(removed), "writes have waited for the end of the copy")
+		require.Contains(t, dynamicConfigs(), "throttled")
+	}
+
+	c.awaitWrites(t)
+	for id := 1; id <= removed; id++ { // the producers would retry
+		assert.False(t, c.Logged(id, "NotEnoughReplicas"), "broker %d has rejected a write", id)
+	}
+	assert.NotContains(t, dynamicConfigs(), "throttled")
+	for _, w := range c.writers {
+		assert.NotContains(t, c.partitions(t)[w.topic+"-0"].Replicas, int32(removed))
+		c.checkRecords(t, w)
+		configs := c.shell(t, "kafka-configs.sh"+server+"--describe --all --topic "+w.topic)
+		assert.Contains(t, configs, " min.insync.replicas=2 ")
+		assert.Equal(t, w.topic != "inherits", strings.Contains(configs, "DYNAMIC_TOPIC_CONFIG:min.insync.replicas"), w.topic)
+	}
+}
+
 // carryOut compares a change, and runs only the commands that its exports print. It returns the compared peak of the fullest disk.
 func (c *loadedCluster) carryOut(t *testing.T, moves bool, change string) calc.Bytes {
 	args := c.snapshot(t) + " disk=2GB horizon=10min --with " + change
@@ -134,7 +182,7 @@ func (c *loadedCluster) startWriters(t *testing.T, topic string, partitions, siz
 	t.Cleanup(client.Close)
 	c.topics = append(c.topics, topic)
 	for partition := range int32(partitions) {
-		w := &partitionWriter{topic: topic, partition: partition, began: time.Now()}
+		w := &partitionWriter{topic: topic, partition: partition, began: time.Now().Add(-c.backlog)}
 		c.writers = append(c.writers, w)
 		c.running.Go(func() {
 			for n := int64(0); !c.stopped.Load(); n++ {

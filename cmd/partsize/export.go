@@ -55,7 +55,7 @@ Formats:
                     those whose config the files show on a running cluster
   properties        Lines for server.properties
   strimzi           A Strimzi KafkaTopic
-  terraform         A Terraform resource (a new one is a kafka_topic)
+  terraform         A Terraform resource (a new one is for Mongey/kafka)
   json              The changed settings, with their old and new values
   md                A Markdown report with figures, assumptions and a link
   cluster-md        A Markdown report for the input of "partsize cluster"
@@ -77,7 +77,9 @@ Flags:
 
 Warnings go to standard error; read them before you apply a change. The exit
 code is 0 if the output is complete, 1 if applying it would not lead to the
-simulated result, and 2 for invalid input.
+simulated result, and 2 for invalid input. There is one exception: no command
+adds disks, or changes the brokers of a typed cluster or a table. A warning then
+says what must come first, and the exit code can be 0.
 `
 
 func exportCommand(t *terminal, args []string) error {

@@ -50,6 +50,10 @@ type Rollout struct {
 	Receivers []int32
 	Targets   []permit.Place // the log directories that receive copies, in order
 
+	// FewestReplicas has the topics that get replicas on other brokers, with the fewest that such a partition has today.
+	FewestReplicas map[string]int
+	Raised         map[string]int // the new replication factors
+
 	CrossesBrokers bool
 	Precautions    permit.Precautions
 
@@ -161,6 +165,7 @@ func (o *rollout) withOtherReceivers(replan func(func(*usage.Today)) *rollout) *
 func newRollout(run *runner, today *usage.Workload, planned []usage.Topic) *rollout {
 	o := &rollout{Permits: newPermits(run), sized: run.cluster.Disk() > 0, dirCounts: map[int32]int{}}
 	o.Created, o.LeftOut = map[string][][]int32{}, map[permit.Obstacle][]placement.Partition{}
+	o.FewestReplicas, o.Raised = map[string]int{}, map[string]int{}
 	o.Partial, o.Limit, o.ListedTopics = o.realCluster.partial, o.realCluster.limit, o.realCluster.listedTopics
 	o.Balances, o.Removed, o.Freed, o.Extended = run.d.balanced, RemovedBrokers(run.d), o.freed, map[string][][]int32{}
 	for _, b := range run.d.withRemovedBrokers() {
@@ -399,10 +404,15 @@ func (o *rollout) add(m permit.Move) {
 		o.Copies++
 		o.Copied += r.Bytes
 		o.Targets = append(o.Targets, r.Place)
-		o.CrossesBrokers = o.CrossesBrokers || !slices.ContainsFunc(m.From, func(old permit.Replica) bool { return old.Broker == r.Broker })
+		if !slices.ContainsFunc(m.From, func(old permit.Replica) bool { return old.Broker == r.Broker }) {
+			o.CrossesBrokers = true
+			o.FewestReplicas[m.Topic] = min(cmp.Or(o.FewestReplicas[m.Topic], len(m.From)), len(m.From))
+		}
 	}
 	o.ledger.Add(m)
-	o.RaisesFactor = o.RaisesFactor || len(m.To) > len(m.From)
+	if len(m.To) > len(m.From) {
+		o.RaisesFactor, o.Raised[m.Topic] = true, len(m.To)
+	}
 	o.Reorders = o.Reorders || m.From[0].Broker != m.To[0].Broker
 	o.Moves = append(o.Moves, o.rowOf(m))
 }

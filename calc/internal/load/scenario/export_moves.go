@@ -1,12 +1,19 @@
 package scenario
 
 import (
+	"cmp"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/provider"
+	"slices"
+	"strconv"
 )
 
-// This file tells an export whether a change needs a reassignment. Nothing is simulated.
+// This file tells an export whether a change needs a reassignment, and what that starts from. Nothing is simulated.
 
 // Reassignment is what a scenario does to the replicas that exist.
 type Reassignment struct {
@@ -17,6 +24,8 @@ type Reassignment struct {
 	AddsDirs   bool     // the change has brokers or log directories that the files lack
 	DropsDirs  bool     // it lacks log directories of the brokers in the files
 	GrowsDisks bool     // it gives the brokers more space, or another log directory
+	// AddsBrokers and ChangesDirs report more brokers, and another number of log directories in the cluster, than it is known to have.
+	AddsBrokers, ChangesDirs bool
 	// EditsLogDirs reports that the change adds a path to log.dirs, which no exported command does.
 	EditsLogDirs bool
 }
@@ -32,13 +41,14 @@ func (s *Scenario) ReassignmentFrom(today *Scenario) (r Reassignment) {
 	}
 	old := today.mergeAll(false).Description
 	was, is := cluster.BrokersOf(old), cluster.BrokersOf(now)
-	if !old.BrokersAssumed() {
+	if !old.BrokersAssumed() && len(was.Brokers) > 0 { // a manifest of topics has none
+		r.AddsBrokers, r.ChangesDirs = len(is.Brokers) > len(was.Brokers), is.DirCount() != was.DirCount()
 		r.AddsDirs = isReal && is.DirCount() > was.DirCount()
 		r.DropsDirs = isReal && is.DirCount() < was.DirCount() && len(is.Brokers) >= len(was.Brokers)
-		r.Needed = len(is.Brokers) < len(was.Brokers) || is.DirCount() != was.DirCount() && !r.AddsDirs
+		r.Needed = len(is.Brokers) < len(was.Brokers) || r.ChangesDirs && !r.AddsDirs
 	}
 	r.EditsLogDirs = s.AddDir != today.AddDir
-	r.GrowsDisks = 0 < was.Disk() && was.Disk() < is.Disk() || r.EditsLogDirs
+	r.GrowsDisks = growsDisks(was, is) || r.EditsLogDirs
 	r.Needed = r.Needed || is.Balanced && !was.Balanced
 	factors := make(map[string]int, len(old.Topics))
 	for i := range old.Topics {
@@ -56,6 +66,25 @@ func (s *Scenario) ReassignmentFrom(today *Scenario) (r Reassignment) {
 	return r
 }
 
+// growsDisks reports whether a broker that stays gets more space, or a log directory does.
+func growsDisks(was, is usage.Cluster) bool {
+	old := make(map[int32]placement.BrokerSpec, len(was.Brokers))
+	for _, b := range was.Brokers {
+		old[b.ID] = b
+	}
+	total := func(b placement.BrokerSpec) calc.Bytes {
+		return usage.Cluster{Brokers: []placement.BrokerSpec{b}}.Disk()
+	}
+	grows := func(from, to calc.Bytes) bool { return 0 < from && from < to }
+	return slices.ContainsFunc(is.Brokers, func(b placement.BrokerSpec) bool {
+		sizes := map[string]calc.Bytes{}
+		for _, d := range old[b.ID].Dirs {
+			sizes[d.Path] = d.Size
+		}
+		return grows(total(old[b.ID]), total(b)) || slices.ContainsFunc(b.Dirs, func(d placement.DirSpec) bool { return grows(sizes[d.Path], d.Size) })
+	})
+}
+
 // HasBrokerDisks reports whether the customer of the scenario's service, if it has one, chooses the disks of each broker.
 // Any other service also places the replicas itself.
 func (s *Scenario) HasBrokerDisks() bool {
@@ -67,11 +96,38 @@ func (s *Scenario) HasBrokerDisks() bool {
 	return request.Limits().Scope == provider.BrokerStorage && !offer.AlwaysTiered
 }
 
-// SettingsSince returns the settings that today's cluster lacks, or has with another value.
-func (s *Scenario) SettingsSince(today *Scenario) []calc.Pair {
-	had := make(map[calc.Pair]bool, len(today.Settings))
-	for _, p := range today.Settings {
-		had[p] = true
+// MinInSync is what is known about the min.insync.replicas of a topic that exists.
+type MinInSync struct {
+	Value     int  // 0 if it is unknown
+	Inherited bool // the topic is known to have no override
+}
+
+// MinInSyncOf returns what the files show of a topic's min.insync.replicas. read may be nil. stated are the settings that describe today's
+// cluster. They may correct an outdated file, so the higher value counts.
+func (s *Scenario) MinInSyncOf(name string, read *inventory.Topic, stated []calc.Pair) MinInSync {
+	const key = "min.insync.replicas"
+	count := func(text string) int {
+		n, _ := strconv.Atoi(text) // 0 if it is not set
+		return n
 	}
-	return without(s.Settings, func(p calc.Pair) bool { return had[p] })
+	today := s.Today(name)
+	if own := count(today.Overrides.Get(key)); own > 0 {
+		return MinInSync{Value: max(own, count(valueOf(stated, name+":"+key)))}
+	}
+	inherited := max(count(valueOf(stated, key)), 1)
+	for _, setting := range s.Inventory.Broker {
+		if setting.Key == key {
+			inherited = max(inherited, count(setting.Value))
+		}
+	}
+	if setting, _ := cmp.Or(read, &inventory.Topic{}).Setting(key); setting.Origin == kafkaconf.OriginInherited {
+		inherited = max(inherited, count(setting.Value))
+	}
+	if c := cluster.Observed(s.Inventory); c != nil { // a manifest's value hides the inherited one above
+		inherited = max(inherited, count(c.TopicDefaults[key]))
+	}
+	if own := count(valueOf(stated, name+":"+key)); own > inherited || !today.Complete {
+		return MinInSync{Value: own}
+	}
+	return MinInSync{Value: inherited, Inherited: true}
 }

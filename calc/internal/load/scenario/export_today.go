@@ -2,7 +2,9 @@ package scenario
 
 import (
 	"maps"
+	"slices"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 )
@@ -65,12 +67,41 @@ func (s *Scenario) configOfRemainder() effect.Config {
 	return effect.SetIn(in)
 }
 
-// ChangesBrokers reports whether a change has another number of brokers or log directories.
-func (s *Scenario) ChangesBrokers() bool {
-	before := s.BeforeChange()
-	if before == nil {
-		return false
+// CurrentConfigs returns the look-up of [cluster.CurrentInBaseline] by topic name, without Kafka's defaults. The scenario is the
+// baseline of a change. The result is nil for a topic that it lacks.
+func (s *Scenario) CurrentConfigs() func(topic string) effect.Config {
+	d, topics := s.mergeAll(false).Description, map[string]*cluster.Topic{}
+	for i := range d.Topics {
+		topics[d.Topics[i].Name] = &d.Topics[i]
 	}
-	old, now := before.mergeAll(false).Description, s.mergeAll(false).Description
-	return !old.BrokersAssumed() && cluster.BrokersOf(old).DirCount() != cluster.BrokersOf(now).DirCount()
+	return func(name string) effect.Config {
+		if topics[name] == nil {
+			return nil
+		}
+		return effect.SetIn(cluster.CurrentInBaseline(d, topics[name]))
+	}
+}
+
+// CurrentConfig is [Scenario.CurrentConfigs] for the selected topic of a baseline.
+func (t *Topic) CurrentConfig() effect.Config {
+	if t.merged == nil || t.merged.Selected < 0 {
+		return nil
+	}
+	return effect.SetIn(cluster.CurrentInBaseline(t.merged.Description, &t.merged.Topics[t.merged.Selected]))
+}
+
+// SettingsSince returns the settings that today's cluster lacks, or has with another value.
+func (s *Scenario) SettingsSince(today *Scenario) []calc.Pair {
+	had := make(map[string][]calc.Pair, len(today.Settings))
+	for _, p := range today.Settings {
+		had[p.Key] = append(had[p.Key], p)
+	}
+	return without(s.Settings, func(p calc.Pair) bool { return HasValue(had[p.Key], p) })
+}
+
+// HasValue reports whether some settings include another, in any spelling of its value.
+func HasValue(settings []calc.Pair, p calc.Pair) bool {
+	return slices.ContainsFunc(settings, func(old calc.Pair) bool {
+		return old == p || old.Key == p.Key && effect.Normalized(old) == effect.Normalized(p)
+	})
 }

@@ -56,7 +56,7 @@ func (t StatedTopic) Origin(key string) Origin {
 // IsPastedDefault reports whether one of the shared settings is known to be the brokers' value already.
 func (t StatedTopic) IsPastedDefault(p calc.Pair) bool {
 	row, _, _ := calc.SettingOf(p.Key)
-	return slices.Contains(t.Today.Brokers, p) || t.lists(link.Inherited, row.Key)
+	return HasValue(t.Today.Brokers, p) || t.lists(link.Inherited, row.Key)
 }
 
 func (t StatedTopic) lists(list, key string) bool {
@@ -98,7 +98,13 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 	l := LinkOf(c.Description)
 	l.addOrigins(s, "")
 	_, shared := link.SplitSettings(l.Shared)
-	shared = without(shared, func(p calc.Pair) bool { return slices.Contains(s.Today("").Brokers, p) })
+	// A baseline may have corrected the files. The value of the files is then a change.
+	var corrected []calc.Pair
+	if s.base != nil {
+		corrected = s.base.SettingsSince(s)
+	}
+	isUnchanged := func(today Today, p calc.Pair) bool { return HasValue(today.Brokers, p) && !hasKey(corrected, p.Key) }
+	shared = without(shared, func(p calc.Pair) bool { return isUnchanged(s.Today(""), p) })
 	assumed := cluster.ChoicesOf(c.Description).Partitions
 	for _, t := range l.Topics {
 		if s.IsDiskUsage(t.Name) {
@@ -113,7 +119,7 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 		}
 		today := s.Today(t.Name)
 		_, typed := link.SplitSettings(t.Settings) // the merge gives each topic the user's broker settings
-		typed = without(typed, func(p calc.Pair) bool { return slices.Contains(today.Brokers, p) })
+		typed = without(typed, func(p calc.Pair) bool { return isUnchanged(today, p) })
 		topics = append(topics, StatedTopic{FurtherTopic: t, Shared: slices.Concat(shared, typed), Today: today, Runs: runs[t.Name]})
 	}
 	return topics, c.Warnings, nil

@@ -2,7 +2,6 @@ package advice
 
 import (
 	"fmt"
-	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
@@ -25,15 +24,6 @@ func AwaitDeletion(level string) Step {
 		Code: "kafka-log-dirs.sh" + exportedServer + " --describe", //text:no
 		Note: textfmt.Sentences("Repeat the command until the sizes have dropped, and confirm with df on the brokers.", expected,
 			"Otherwise Kafka copies those records too, and a disk can fill up."),
-	}
-}
-
-// RaiseMinInSync is the step that runs some commands of [Export] once the new replicas exist.
-func RaiseMinInSync(commands string) Step {
-	return Step{
-		Text: "Only when every move is completed, raise min.insync.replicas.",
-		Code: strings.TrimSpace(strings.ReplaceAll(commands, nextLine, " ")),
-		Note: "Until the new replicas are in sync, it can stop writes with acks=all.",
 	}
 }
 

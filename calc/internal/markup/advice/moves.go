@@ -19,6 +19,12 @@ type Moves struct {
 	Others   Reassignments
 	Version  calc.Version // of the brokers, if they are to refuse a file that changes a replication factor
 	Reorders bool         // a preferred leader changes
+	Minimums []Minimum
+	// Requested has the min.insync.replicas that some topics get once their new replicas exist.
+	Requested map[string]int
+
+	// isNumbered reports that each command stands beside its condition. A scan lists them together, so it has no optional one.
+	isNumbered bool
 }
 
 // Reassignments is what is known about reassignments in progress.
@@ -50,11 +56,12 @@ func (m Moves) Warnings(units format.Units) (all []string) {
 		all = append(all, fmt.Sprintf("All log directories of broker %d are cordoned, so it receives nothing. "+
 			"If Kafka refuses a replica list that keeps this broker, first move its replicas off it.", id))
 	}
-	return all
+	return append(all, MinimumWarnings(m.Minimums)...)
 }
 
 // Steps returns the steps that run [MovesFile], and wait for its end.
 func (m Moves) Steps() (steps []Step) {
+	m.isNumbered = true
 	exported := func(program string, args ...string) string { return Command(program+exportedServer, args...) }
 	for _, s := range (reassignment{m, MovesFile, exported}).steps() {
 		if s.starts && !m.BrokerDown {
@@ -105,11 +112,14 @@ func (r reassignment) steps() (steps []moveStep) {
 			commands: r.setCordons(func(c permit.Cordon) []string { return c.During }),
 		})
 	}
+	lower, raise := r.minimumSteps()
+	steps = append(steps, lower...)
 	steps = append(steps, r.start(), moveStep{
 		text:     `Repeat the --verify command until no line says "still in progress".`,
-		note:     `Every line must then say "completed". The exit code does not tell you.`,
+		note:     `Every line must then say "complete" or "completed". The exit code does not tell you.`,
 		commands: []string{r.reassign("--verify", "--preserve-throttles")}, //text:no
 	})
+	steps = append(steps, raise...)
 	if r.Cordons != nil {
 		steps = append(steps, moveStep{
 			text:     "Once nothing is in progress, restore the earlier cordon settings.",
@@ -122,9 +132,13 @@ func (r reassignment) steps() (steps []moveStep) {
 			commands: []string{r.tool("kafka-leader-election.sh", "--election-type", "preferred", "--path-to-json-file", r.file)}, //text:no
 		})
 	}
-	if r.Throttle > 0 {
+	if r.Throttle > 0 || r.isNumbered && r.mayThrottle() {
+		text := "Finally, remove the throttle with the last command."
+		if r.Throttle == 0 {
+			text = "If you added a throttle, remove it."
+		}
 		steps = append(steps, moveStep{
-			text:     "Finally, remove the throttle with the last command.",
+			text:     text,
 			note:     "It removes the throttles of all brokers, also earlier ones, but only when no reassignment is running.",
 			commands: []string{r.reassign("--verify")}, //text:no
 		})
@@ -173,6 +187,9 @@ func (r reassignment) start() moveStep {
 	return moveStep{text: "Start the move.", note: textfmt.Sentences(notes...), commands: []string{command}, starts: true}
 }
 
+// mayThrottle reports whether the user can limit some copy.
+func (r reassignment) mayThrottle() bool { return r.Between && !r.BrokerDown || r.Within }
+
 // speedNotes explains the throttle, or says how to set one. Each of the two flags limits only one kind of copy.
 func (r reassignment) speedNotes() (notes []string) {
 	switch {
@@ -195,7 +212,7 @@ func (r reassignment) speedNotes() (notes []string) {
 	case r.Within:
 		notes = append(notes, fmt.Sprintf("To limit the copies between log directories, add %s with bytes per second.", withinThrottle))
 	}
-	if limitsBetween || r.Within {
+	if r.mayThrottle() && !r.isNumbered {
 		notes = append(notes, "Then omit --preserve-throttles, so that --verify removes all throttles at the end.")
 	}
 	if r.Between && r.BrokerDown {

@@ -1,6 +1,10 @@
 package advice
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+)
 
 // Owner is a tool that manages a topic, and so reverts a change that is made with Kafka's tools. The zero Owner is none.
 type Owner struct {
@@ -45,4 +49,23 @@ func (o Owner) RevertsReplicas() string {
 		return "Until then, pause the reconciliation of the KafkaTopic."
 	}
 	return fmt.Sprintf("Until then, do not apply %s, which can restore the replicas or recreate the topic.", o.Resource)
+}
+
+// RevertsMoves warns that the owner undoes the steps of a reassignment. values are those that the steps leave changed, and may be "".
+func (o Owner) RevertsMoves(values string) string {
+	warning := fmt.Sprintf("The tool that applies %s can revert these steps, so do not run it during the move.", o.Resource)
+	switch o.Tool {
+	case Strimzi:
+		warning = fmt.Sprintf("Strimzi's Topic Operator reverts the configs and throttles of these steps. "+
+			"Annotate %s with strimzi.io/pause-reconciliation=true until the last step.", o.Resource)
+	case Terraform:
+		warning = fmt.Sprintf("The next terraform apply reverts the configs and throttles of these steps, so do not apply %s during the move.", o.Resource)
+	}
+	switch {
+	case values == "":
+		return warning
+	case o.Tool == Strimzi:
+		return textfmt.Sentences(warning, fmt.Sprintf("Before you remove the annotation, set %s there.", values))
+	}
+	return textfmt.Sentences(warning, fmt.Sprintf("Afterwards, set %s there, and check that the tool does not plan to recreate the topic.", values))
 }

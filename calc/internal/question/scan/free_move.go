@@ -285,7 +285,33 @@ func (m *model) reassign(printer advice.Printer, moves []move, ledger *permit.Le
 		plan.Partitions = append(plan.Partitions, mv.assignedAt(mv.to.Broker.ID, mv.to.Path))
 		back.Partitions = append(back.Partitions, mv.assignedAt(mv.Broker, m.observedPath(mv.replica)))
 	}
-	return printer.Reassign(plan, back, m.units)
+	plan.Minimums = m.minimumsOf(moves)
+	back.Minimums = plan.Minimums
+	a := printer.Reassign(plan, back, m.units)
+	for _, minimum := range plan.Minimums {
+		if reverts := m.ownerOf(minimum.Topic).Reverts(minimum.Topic); reverts != "" && minimum.StopsWrites() {
+			a.Notes = append(a.Notes, sentences("Another tool may manage min.insync.replicas.", reverts))
+		}
+	}
+	return a
+}
+
+// minimumsOf returns the min.insync.replicas of the topics that move between brokers.
+func (m *model) minimumsOf(moves []move) (all []advice.Minimum) {
+	const key = "min.insync.replicas"
+	for _, mv := range moves {
+		t, replicas := mv.partition.topic, len(mv.partition.Replicas)
+		switch i := slices.IndexFunc(all, func(other advice.Minimum) bool { return other.Topic == t.Name }); {
+		case mv.to.Broker.ID == mv.Broker:
+		case i >= 0:
+			all[i].Replicas = min(all[i].Replicas, replicas)
+		case t.KnowsConfig(key):
+			all = append(all, advice.Minimum{Topic: t.Name, Replicas: replicas, Value: m.minInSync(t), Inherited: t.Config[key] == ""})
+		default:
+			all = append(all, advice.Minimum{Topic: t.Name, Replicas: replicas})
+		}
+	}
+	return all
 }
 
 // moveOption describes some moves. Their time is that of one copy after the other, plus the delay until the old files are deleted.

@@ -28,6 +28,16 @@ const (
 const DisksFirst = "The change includes more disk space, which no command adds. Enlarge the disks first, or add them to log.dirs and restart each broker. " +
 	"Then export again, with those disks as today's."
 
+// BrokersFirst is for a change whose figures need brokers that the cluster does not have yet. frees reports that a part of it frees space.
+func BrokersFirst(frees bool) string {
+	if frees {
+		return "The change includes more brokers, which no command adds. Apply only what frees space first. " +
+			"Add the brokers and reassign replicas to them before you apply anything that needs more space."
+	}
+	return "The change includes more brokers, which no command adds. Add the brokers first, and reassign replicas to them. " +
+		"If you apply this export before that has ended, today's disks can fill up."
+}
+
 // LowerFactor is the way to fewer replicas of some topics, or "" without any.
 func LowerFactor(topics []string) string {
 	if topics == nil {

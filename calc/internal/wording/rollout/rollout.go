@@ -4,6 +4,7 @@ package rollout
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 
@@ -244,7 +245,53 @@ func (g *Guide) Level(l cluster.Level) string {
 type Configs struct {
 	Script  string // the commands that come before the moves
 	Deletes bool   // they free space
-	Later   string // the commands that need the new replicas
+
+	Minimums []advice.Minimum        // after the script
+	Later    map[string]int          // the values of min.insync.replicas that need the new replicas, by topic
+	Owners   map[string]advice.Owner // by topic
+}
+
+// ConfigWarnings returns what the configs of the moved topics add to [Guide.Warnings].
+func (g *Guide) ConfigWarnings(c Configs) []string {
+	if !g.HasFile() {
+		return nil
+	}
+	return append(advice.MinimumWarnings(c.Minimums), g.OwnerWarnings(c)...)
+}
+
+// OwnerWarnings names the resources that declare the topics which move between brokers, and the values to set in them.
+func (g *Guide) OwnerWarnings(c Configs) (all []string) {
+	unchanged := map[advice.Manager][]string{}
+	for _, topic := range slices.Sorted(maps.Keys(g.FewestReplicas)) {
+		owner, isDeclared := c.Owners[topic]
+		if !isDeclared || !g.HasFile() {
+			continue
+		}
+		var values []string
+		if factor := g.Raised[topic]; factor > 0 {
+			values = append(values, fmt.Sprintf("the replication factor to %d", factor))
+		}
+		if minimum := g.requested(c)[topic]; minimum > 0 {
+			values = append(values, fmt.Sprintf("min.insync.replicas to %d", minimum))
+		}
+		if values != nil {
+			all = append(all, owner.RevertsMoves(textfmt.And(values)))
+		} else {
+			unchanged[owner.Tool] = append(unchanged[owner.Tool], owner.Resource)
+		}
+	}
+	for _, tool := range slices.Sorted(maps.Keys(unchanged)) {
+		all = append(all, advice.Owner{Tool: tool, Resource: textfmt.And(textfmt.First(unchanged[tool], mostLeftOut))}.RevertsMoves(""))
+	}
+	return all
+}
+
+// requested returns the values of min.insync.replicas to set after the moves. A partition that is left out could not meet them.
+func (g *Guide) requested(c Configs) map[string]int {
+	if g.Incomplete() {
+		return nil
+	}
+	return c.Later
 }
 
 // Steps returns the steps of a change in their safe order, or nil if there are none. With moves, the first has their file.
@@ -263,10 +310,9 @@ func (g *Guide) Steps(c Configs) (steps []advice.Step) {
 		steps = append(steps, advice.AwaitDeletion(""))
 	}
 	if g.HasFile() {
-		steps = append(steps, g.moves().Steps()...)
-	}
-	if c.Later != "" && !g.Incomplete() {
-		steps = append(steps, advice.RaiseMinInSync(c.Later))
+		m := g.moves()
+		m.Minimums, m.Requested = c.Minimums, g.requested(c)
+		steps = append(steps, m.Steps()...)
 	}
 	if g.isEmptied() {
 		steps = append(steps, advice.CheckEmptied(brokerNames(g.Removed), g.Removed, g.Down != nil))
@@ -345,7 +391,7 @@ func (g *Guide) levels() string {
 // Reassignment returns the export of the moves.
 func (g *Guide) Reassignment(c Configs) Reassignment {
 	r := Reassignment{Steps: g.Steps(c), Summary: textfmt.Sentences(g.Removal(), g.levels()), Incomplete: g.Incomplete()}
-	r.Warnings = append([]string{Outage(g.Down), g.Missing()}, g.Warnings()...)
+	r.Warnings = slices.Concat([]string{Outage(g.Down), g.Missing()}, g.Warnings(), g.ConfigWarnings(c))
 	if len(g.Created) > 0 && c.Script == "" && g.Missing() == "" {
 		r.Warnings = append(r.Warnings, "First create the new topics: export the same input with --format kafka-topics.")
 	}

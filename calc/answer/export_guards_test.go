@@ -1,0 +1,209 @@
+package answer_test
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/export"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// described returns the output of kafka-topics.sh --describe for a topic with two partitions and two replicas.
+func described(name, configs string) string {
+	return fmt.Sprintf("Topic: %s\tPartitionCount: 2\tReplicationFactor: 2\tConfigs: %s\n", name, configs) +
+		fmt.Sprintf("\tTopic: %s\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 1,2\n\tTopic: %[1]s\tPartition: 1\tLeader: 2\tReplicas: 2,3\tIsr: 2,3\n", name)
+}
+
+// exportedFiles are the files that an [exportCase] can name.
+var exportedFiles = map[string]string{
+	"orders":   described("orders", "retention.ms=604800000"),
+	"clicks":   described("clicks", "retention.ms=604800000"),
+	"plain":    described("plain", ""),
+	"offsets":  described("__consumer_offsets", "cleanup.policy=compact"),
+	"metadata": described("__remote_log_metadata", "retention.ms=-1"),
+	"broker":   "node.id=1\nlog.retention.hours=168\nlog.retention.check.interval.ms=600000\n",
+	"sizes":    twoListings("1,2", "1,2 1,2")[1],
+	"table":    "name,partitions,replication.factor,retention.ms\nfraud,6,2,2d\n",
+	"shorter":  "name,retention.ms\norders,1d\n",
+	"measured": "name,partitions,size,retention.ms\norders,1,1GB,30d\n",
+}
+
+// exportCase is a command line, with patterns for all that its export prints. That starts with the exit code of the CLI.
+type exportCase struct{ line, says, neverSays string }
+
+func (c exportCase) check(t *testing.T) {
+	today, changes, _ := strings.Cut(c.line, "--with")
+	var in answer.Input
+	var format export.Format
+	var fromDefaults bool
+	for word := range strings.FieldsSeq(today) {
+		switch key, value, isPair := strings.Cut(word, "="); {
+		case key == "--format":
+			format = export.Format(value)
+		case key == "--topic":
+			in.Topic = value
+		case key == "--service":
+			in.Service = value
+		case key == "--from-defaults":
+			fromDefaults = true
+		case isPair:
+			in.Settings = append(in.Settings, pairs(word)...)
+		default:
+			require.Contains(t, exportedFiles, word)
+			in.Files = append(in.Files, inventory.Source{Name: word, Data: []byte(exportedFiles[word])})
+		}
+	}
+	resource, isPlan := strings.CutPrefix(string(format), "all-")
+	in.KafkaDefaults = !isPlan
+	change := answer.Change{After: answer.Load(in), FromDefaults: fromDefaults}
+	if changes != "" {
+		change = changeTo(change.After, changes)
+	}
+	var e answer.Exported
+	var err error
+	switch {
+	case isPlan:
+		e, err = answer.ExportTopics(t.Context(), change.After, nil, export.Format(resource))
+	case format == "reassignment":
+		var m answer.Moves
+		m, err = change.Moves(t.Context())
+		e.Output = m.Output
+		e.Text += m.Script + m.Instructions()
+	default:
+		e, err = change.Export(t.Context(), cmp.Or(format, export.KafkaConfigs))
+	}
+	said := fmt.Sprintf("%d %s WARNINGS %s UNDO %v", map[bool]int{true: 1}[e.Incomplete], e.Text, strings.Join(e.Warnings, " "), e.Undo)
+	if err != nil {
+		said = fmt.Sprint("2 ", err)
+	}
+	said = strings.Join(strings.Fields(strings.ReplaceAll(said, "\\\n", "")), " ")
+	assert.Regexp(t, c.says, said)
+	if c.neverSays != "" {
+		assert.NotRegexp(t, c.neverSays, said)
+	}
+}
+
+func checkExports(t *testing.T, cases map[string]exportCase) {
+	t.Parallel()
+	for name, c := range cases {
+		t.Run(name, c.check)
+	}
+}
+
+const (
+	anyLoss = "permanently deletes|can delete records"
+	// asPlan is --format kafka-topics. The prefix selects [answer.ExportTopics] for any format.
+	asPlan = "--format=all-kafka-configs "
+)
+
+func TestGuardsAnExportNamesItsLosses(t *testing.T) {
+	checkExports(t, map[string]exportCase{
+		"an unnamed loss of two topics":             {"orders clicks --with retention=3d", "^2 .*delete records of (orders and clicks|clicks and orders)", ""},
+		"an unnamed loss beside a new topic":        {"orders --with retention=3d new:throughput=1kB/s new:partitions=1", "^2 .*delete records of orders", ""},
+		"an outdated file hides an unnamed loss":    {"orders clicks retention=30d --with retention=10d", "^2 .*delete records", ""},
+		"a typed baseline hides an unnamed loss":    {"orders clicks retention=1d --with retention=3d", "^2 .*delete records", ""},
+		"an assumed default hides an unnamed loss":  {"orders plain --with retention=10d", "^2 .*delete records of plain", "orders"},
+		"a broker default cuts a topic":             {"orders plain broker --with log.retention.hours=24", "^2 .*delete records of plain", "orders"},
+		"an outdated broker config hides a loss":    {"orders plain broker log.retention.hours=720 --with log.retention.hours=168", "^2 .*delete records of plain", ""},
+		"a longer retention loses nothing":          {"orders clicks --with retention=10d", "^0 kafka-configs", anyLoss},
+		"a saved script hides its loss":             {"orders clicks --with orders:retention=3d clicks:retention=9d", `^0 # This script alters.*delete records of topic orders\..*WARNINGS.*of topic orders\.`, "remote"},
+		"an outdated file hides a loss":             {"orders retention=30d --with retention=10d", "^0 .*permanently deletes.*UNDO.*retention.ms=2592000000", ""},
+		"a typed baseline hides measured records":   {"measured retention=1d --with retention=10d", "^0 .*permanently deletes", ""},
+		"the retention of a measurement is ignored": {"topic.size=1GB retention=2d measured.retention.ms=30d --with retention=10d", "^0 .*permanently deletes", ""},
+		"a topic's own typed value is ignored":      {"a:retention=30d retention=1d a:throughput=1kB/s b:throughput=1kB/s --with a:retention=9d b:retention=9d", `delete records of topic a\..*UNDO.*name a --add-config retention.ms=2592000000`, ""},
+		"an assumed default counts as today's":      {"throughput=1kB/s --with retention=7d", "^0 .*retention.ms=604800000.*If the topic has a higher.*UNDO.*--describe", ""},
+		"a typed retention rules out a loss":        {"retention=3d --with retention=7d", "^0 ", anyLoss},
+		"a table cuts a running topic":              {asPlan + "orders shorter", "^0 # This script alters.*delete records of topic orders.*--alter", "--create"},
+		"a resource cuts a running topic":           {"--format=all-strimzi orders shorter table", "^0 # Applying this file.*delete records of topic orders.* --- ", ""},
+		"a plan alters a topic that was not read":   {asPlan + "sizes shorter", "^1 WARNINGS.*not read: topic orders", ""},
+		"a selected topic's change reaches another": {"orders clicks --topic=orders --with retention=3d", "^0 .*name orders.*permanently deletes", "clicks"},
+		"a shorter metadata retention":              {asPlan + "orders metadata __remote_log_metadata:retention.ms=1d", "delete records of topic __remote_log_metadata", "--create"},
+	})
+}
+
+func TestGuardsAnUndoRestoresWhatWasThere(t *testing.T) {
+	checkExports(t, map[string]exportCase{
+		"an override is removed":                {"orders --with retention=3d", "UNDO.*do not return.*--add-config retention.ms=604800000", "--delete-config"},
+		"an inherited value is pinned":          {"plain broker --with retention=3d", "UNDO.*--delete-config retention.ms", ""},
+		"a typed default is pinned":             {"plain broker log.retention.hours=720 --with retention=10d", "permanently deletes.*UNDO.*--delete-config retention.ms", ""},
+		"a typed override is removed":           {"plain broker retention=30d --with retention=10d", "UNDO.*--add-config retention.ms=2592000000", ""},
+		"an unknown override is removed":        {"broker retention=3d", "UNDO.*--describe", "--delete-config"},
+		"the undo deletes records":              {"orders --with retention=9d", "UNDO.*deletes any records", "WARNINGS.*Restoring"},
+		"one of two topics has no undo":         {"orders clicks --with retention=9d", `UNDO \[\{[^{]*--alter[^{]*--alter[^{]*$`, ""},
+		"a broker setting is undone on a topic": {"orders --with log.cleaner.threads=2", `^1 .*UNDO \[\]`, ""},
+		"Strimzi reverts an undo command":       {"orders --format=strimzi --with retention=9d", `Restoring the old setting later deletes.*UNDO \[\]`, ""},
+		"Terraform reverts an undo command":     {"orders --format=terraform --with retention=3d", advice.RevertFile + `.*UNDO \[\]`, "later deletes"},
+		"a broker default is undone on a topic": {"broker --format=properties --with log.retention.hours=200", advice.RevertFile + `.*later deletes.*UNDO \[\]`, ""},
+		"a new resource has no earlier file":    {"--format=strimzi retention=9d", "^0 .*later deletes", advice.RevertFile},
+		"JSON changes nothing":                  {"orders --format=json --with retention=9d", `UNDO \[\]`, ""},
+	})
+}
+
+func TestGuardsAnExportSaysWhatComesFirst(t *testing.T) {
+	const (
+		typed                          = "throughput=1kB/s retention=2d partitions=6 replicas=2 brokers=3 "
+		tiered                         = typed + "remote.storage.enable=true local.retention.ms=1d "
+		brokersFirst, waits, postponed = "Add the brokers first", "Reassign after the old records are deleted", "min.insync.replicas of .* is not included"
+	)
+	checkExports(t, map[string]exportCase{
+		"a longer retention fills today's brokers": {typed + "--with retention=4d brokers=6", "^0 kafka-configs.*" + brokersFirst, waits},
+		"so does a resource":                       {typed + "--format=strimzi --with retention=4d brokers=6", brokersFirst, ""},
+		"so does a new topic":                      {"table brokers=3 --with new:throughput=1kB/s new:partitions=6 brokers=6", "^0 .*--create.*" + brokersFirst, ""},
+		"a deletion need not wait for brokers":     {typed + "--with retention=1d brokers=6", "frees space first.*" + waits, brokersFirst},
+		"the same brokers need nothing":            {typed + "--with retention=1d brokers=3", "^0 ", "brokers|eassign"},
+		"brokers alone have no command":            {typed + "--with brokers=6", "^1 .*needs a reassignment", "this export"},
+		"a longer retention fills today's disks":   {typed + "disk=1TB --format=terraform --with retention=4d disk=2TB", "^0 .*Enlarge the disks first", ""},
+		"the same disks need nothing":              {typed + "disk=1TB --with retention=4d disk=1000GB", "^0 ", "Enlarge"},
+		"new replicas copy deleted records":        {typed + "--with retention=1d replicas=3", "^1 .*" + waits, ""},
+		"new replicas copy uploaded segments":      {tiered + "--with local.retention.ms=1h replicas=3", waits, ""},
+		"balancing copies deleted records":         {typed + "--with retention=1d placement=balanced", waits, ""},
+		"one topic's copies need another's space":  {"table measured brokers=3 --with fraud:replicas=3 orders:retention=1d", waits, ""},
+		"a minimum precedes its replicas":          {typed + "--with replicas=3 min.insync.replicas=3", "^1 .*" + postponed + ".*Set it once", "--add-config"},
+		"so it does with an unknown factor":        {"retention=2d --with replicas=3 min.insync.replicas=2", "^1 .*" + postponed, "--add-config"},
+		"a factor only describes the topic":        {"replicas=3 min.insync.replicas=2 retention=1d", "^0 .*min.insync.replicas=2", postponed + "|" + waits},
+		"a lower minimum need not wait":            {typed + "min.insync.replicas=3 --with replicas=3 min.insync.replicas=2", "--add-config min.insync.replicas=2", postponed},
+		"the running topic has the replicas":       {"orders replicas=1 --with replicas=2 min.insync.replicas=2", "--add-config min.insync.replicas=2", postponed},
+		"a new topic has its replicas at once":     {"--format=all-strimzi table min.insync.replicas=2", `^0 .*min.insync.replicas: "2"`, "Restoring"},
+		"a service turns tiering off itself":       {tiered + "--service=amazon-msk --with remote.storage.enable=false", "^1 WARNINGS.*its own rule", "--alter"},
+		"tiering stays on at a service":            {tiered + "--service=amazon-msk --with retention=3d", "^0 kafka-configs", ""},
+		"a service's topic was never tiered":       {typed + "--service=amazon-msk --with retention=3d", "^0 kafka-configs", ""},
+	})
+}
+
+func TestGuardsAnExportHasOnlyWhatChanges(t *testing.T) {
+	checkExports(t, map[string]exportCase{
+		"another spelling is a change":          {"orders clicks log.segment.bytes=512MiB --with log.segment.bytes=536870912 orders:retention=168h clicks:retention=9d", "^0 .*name clicks", "name orders|on the brokers"},
+		"a file's value is a change":            {"orders clicks broker --with log.retention.check.interval.ms=10min clicks:retention=9d", "^0 ", "on the brokers"},
+		"a broker setting is dropped":           {"orders clicks --with log.cleaner.threads=2", "^1 WARNINGS Set log.cleaner.threads=2 on the brokers", ""},
+		"a plan drops a broker setting":         {asPlan + "orders log.cleaner.threads=2", "^1 .*Set log.cleaner.threads=2 on the brokers", ""},
+		"a plan drops a broker default":         {asPlan + "plain log.roll.hours=2", "^1 .*Set log.roll.hours=2 on the brokers", ""},
+		"a new topic drops a broker setting":    {asPlan + "table log.cleaner.threads=2 linger.ms=9", "^1 .*on the brokers.*linger.ms=9 in the producers", "--config l"},
+		"a new topic repeats today's brokers":   {"orders log.cleaner.threads=2 --with new:throughput=1kB/s new:partitions=3", "^0 .*--topic new --partitions 3", "on the brokers|--alter"},
+		"a resource pins the brokers' values":   {"plain broker --format=strimzi segment.ms=1d", "^0 .*segment.ms:", "retention.ms:"},
+		"a resource removes an override":        {"orders --format=strimzi segment.ms=1d", `partitions: 2 replicas: 2 .*retention.ms: "604800000"`, ""},
+		"the files are a change":                {"orders broker segment.ms=1d", "^0 .*--add-config segment.ms=86400000 WARNINGS", ""},
+		"the defaults are no baseline":          {"orders --from-defaults", "--add-config retention.ms=604800000 WARNINGS", ""},
+		"added partitions are dropped":          {"orders partitions=4", "^0 .*--topic orders --partitions 4", ""},
+		"partitions are removed":                {"orders --with partitions=1", "^[12] ", "--partitions"},
+		"an internal topic has its own value":   {"broker topic.name=__consumer_offsets retention=7d", "name __consumer_offsets --add-config retention.ms=604800000", ""},
+		"a named internal topic is skipped":     {"orders clicks offsets --with __consumer_offsets:segment.ms=1d orders:retention=9d", "name __consumer_offsets --add-config segment.ms", "--create"},
+		"the metadata expires before its topic": {"orders clicks --with __remote_log_metadata:retention.ms=40d retention=30d", "name __remote_log_metadata.*name orders.*WARNINGS", "--create"},
+		"a plan alters unread metadata":         {asPlan + "table __remote_log_metadata:retention.ms=40d", "^1 .*not read.*before the brokers first start", "--alter|--topic __"},
+		"an unchanged topic is altered":         {asPlan + "orders table", "^0 kafka-topics.sh.*--topic fraud --partitions 6 --replication-factor 2 --config retention.ms=172800000 WARNINGS If a topic already exists[^.]*. UNDO", ""},
+		"another topic is created":              {asPlan + "table shorter --topic=fraud", "^0 .*--topic fraud", "orders"},
+		"a misspelled topic exports nothing":    {asPlan + "table shorter --topic=frau", "^2 ", ""},
+		"assumed values look specified":         {asPlan + "new:throughput=1kB/s", "count was assumed.*factor was assumed.*No retention time", ""},
+		"a compacted topic needs no retention":  {asPlan + "new:throughput=1kB/s cleanup.policy=compact keys=10", "^0 ", "No retention time"},
+		"a service's topic gets one replica":    {asPlan + "--service=confluent-cloud new:throughput=1kB/s", "--replication-factor 3", "factor was assumed"},
+		"Kafka refuses colliding names":         {asPlan + "a.b:throughput=1kB/s a_b:throughput=1kB/s", "^2 .*collide", ""},
+		"one resource replaces another":         {"--format=all-terraform a.b:throughput=1kB/s a-b:throughput=1kB/s", `"kafka_topic" "a_b" .*"kafka_topic" "a_b_\w{8}"`, ""},
+		"a plan fills a disk":                   {asPlan + "table throughput=1MB/s brokers=2 disk=10GB", "a disk is full", ""},
+	})
+}
