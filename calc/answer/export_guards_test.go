@@ -207,3 +207,25 @@ func TestGuardsAnExportHasOnlyWhatChanges(t *testing.T) {
 		"a plan fills a disk":                   {asPlan + "table throughput=1MB/s brokers=2 disk=10GB", "a disk is full", ""},
 	})
 }
+
+func TestGuardsAPlanSaysWhatComesFirst(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ question, cluster, orders, first string }{
+		{"fit", "brokers=12", "retention.ms=6d", "Add the brokers first"},
+		{"brokers", "", "retention.ms=6d", "Add the brokers first"},
+		{"disk", "", "retention.ms=6d", "Enlarge the disks first"},
+		{"brokers", "", "retention.ms=73h", ""},
+		{"disk", "", "retention.ms=73h", ""},
+		{"fit", "", "retention.ms=1d", "can delete records"},
+		{"fit", "", "partitions=48", ""},
+	} {
+		plan := changeOfOrders(c.cluster, c.orders)
+		plan.Question = c.question
+		e, err := answer.ExportTopics(t.Context(), answer.LoadDocument(plan, answer.Input{}), nil, answer.KafkaTopics)
+		require.NoError(t, err)
+		assert.Contains(t, e.Text, "--alter", c)
+		if assert.Contains(t, e.Warnings[0], c.first, c); c.first == "" {
+			assert.NotContains(t, strings.Join(e.Warnings, " "), "no command adds", c)
+		}
+	}
+}
