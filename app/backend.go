@@ -50,7 +50,10 @@ func newBackend(dispatch func(func()), render func()) *backend {
 			if !response.Canceled {
 				b.store.Receive(r, response)
 			}
-			more := c.Busy() || r.Batched && b.foreground.Busy()
+			more := c.Busy()
+			if r.Batched { // the headline waits for the picture, but not for a check in the background
+				more = b.foreground.Busy()
+			}
 			switch {
 			case r.Quiet && response.Data != "" && !b.undrawn:
 			case !more || response.Progress > 0 || !r.Batched && !response.Canceled:

@@ -38,7 +38,7 @@ func (j *job) answerMetadata(c *scenario.MetadataCheck) (*Answer, error) {
 	r := &render.Metadata{Warnings: c.Warnings}
 	disksOnly := j.link == nil && j.in.Given("disk") != nil && !mentionsTiering(j.in, c)
 	if c.Check != nil && !disksOnly {
-		finding, err := c.Run(func(permille int64) bool { return j.advance(permille, 1000) })
+		finding, err := c.RunFor(j.ctx, func(permille int64) bool { return j.advance(permille, 1000) })
 		if err != nil {
 			c.Arguments = append(c.Arguments, &calc.FieldError{Problem: err.Error()})
 		}

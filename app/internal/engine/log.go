@@ -104,7 +104,7 @@ func (j *job) triedSettings() view.Pairs {
 
 // reserved returns what a service reserves for each partition, or 0.
 func reserved(p *card.Player) calc.Bytes {
-	if _, account := p.Surroundings(); account != nil {
+	if _, account := p.DrawnSurroundings(); account != nil {
 		return account.Topics[0].Each
 	}
 	return 0
@@ -130,7 +130,7 @@ func (j *job) log() view.Log {
 		if track.Unexplained && setsALimit(view.Tried(j.Options)) { // today's settings do not tell what the log has kept
 			effect = answer.Effect{Caution: "deletes records beyond this limit", LosesData: true}
 		}
-		check, _ := s.player.Surroundings()
+		check, _ := s.player.DrawnSurroundings()
 		wasAtRisk := check != nil && check.Verdict == calc.VerdictAtRisk
 		v.Try = &view.Trial{Figures: logFigures(tried, s.trial, wasAtRisk), Caution: effect.Caution, LosesData: effect.LosesData, Command: j.exportTry(view.ExportCommand)}
 		if !s.player.DeletesByUsage() && !s.trial.DeletesByUsage() {
@@ -177,7 +177,7 @@ func logFigures(a *calc.Answer, player *card.Player, wasAtRisk bool) (figures []
 	if player.DeletesByUsage() {
 		return nil
 	}
-	check, account := player.Surroundings()
+	check, account := player.DrawnSurroundings()
 	_, tiered := a.Scenario.Remote()
 	units := answer.UnitsOf(a)
 	add := func(id, label, value, breakdown string) {

@@ -33,7 +33,7 @@ type Panel[T any] struct {
 	Name string
 	// Background panels run in a second worker, so that they never delay the result and the chart.
 	Background bool
-	// Batched panels are drawn together with the next response, if one is on its way.
+	// Batched panels are drawn together with the next response of the foreground worker, if one is on its way.
 	Batched bool
 	// Quiet panels do not render the page. Whoever asked for them draws them.
 	Quiet bool

@@ -83,22 +83,67 @@ func benchmarkGrowth(b *testing.B) {
 	})
 }
 
+// BenchmarkTieredEdit edits the throughput of a tiered partition whose metadata is never deleted. It reports the wall times until the
+// page shows the new headline and the new picture, and the CPU time of a worker for the picture. It needs Linux.
+func BenchmarkTieredEdit(b *testing.B) {
+	const edits = 7
+	settings := []workerPair{{"retention.ms", "30d"}, {"remote.storage.enable", "true"}, {"local.retention.ms", "1d"}}
+	link := "partition.html#v=1&produce=5MB/s"
+	for _, p := range settings {
+		link += "&" + p.Key + "=" + p.Value
+	}
+	rate := func(edit int) string { return fmt.Sprintf("5.%dMB/s", edit+1) }
+	reportMedians(b, 3, func(s *site, p *tab) map[string]float64 {
+		p.load(s.url + link).waitInstalled()
+		var headlines, pictures, cpu []float64
+		for i := range edits {
+			times := evalBody[[]float64](p, changeAndWait+`
+				await whenIdle();
+				const start = performance.now();
+				const shown = [`+quote(headline)+`, "#log-today"].map((css) => new Promise((done) => {
+					const old = $(css).textContent;
+					new MutationObserver((_, observer) => {
+						if (($(css)?.textContent || old) === old) return;
+						observer.disconnect();
+						done(performance.now() - start);
+					}).observe(document, {subtree: true, childList: true, characterData: true});
+				}));
+				setValue($("#f-produce"), `+quote(rate(i))+`);
+				const times = await Promise.all(shown);
+				await whenIdle();
+				return times`)
+			headlines, pictures = append(headlines, times[0]), append(pictures, times[1])
+		}
+		p.run(`window.measured = await partsize.worker()`)
+		for i := range edits {
+			request := workerObject{"Panel": "log", "Settings": append(settings, workerPair{"produce", rate(i)})}
+			cpu = append(cpu, requestMilliseconds(b, p, request, "Remote peak"))
+		}
+		return map[string]float64{"headline-ms": percentile(headlines, 50), "picture-ms": percentile(pictures, 50), "picture-cpu-ms": percentile(cpu, 50)}
+	})
+}
+
 // These are the parts of a worker's JSON.
 type (
 	workerObject = map[string]any
 	workerPair   struct{ Key, Value string }
 )
 
-// workerMilliseconds returns the CPU time in which the measured worker answers a request.
+// workerMilliseconds returns the CPU time in which the measured worker answers a request about a plan.
 func workerMilliseconds(b *testing.B, p *tab, panel string, plan workerObject) float64 {
-	message, err := json.Marshal(workerObject{"Seq": 1, "Request": workerObject{"Panel": panel, "Plan": plan}})
+	return requestMilliseconds(b, p, workerObject{"Panel": panel, "Plan": plan}, `"Cases":[`)
+}
+
+// requestMilliseconds returns that time for any request. Its response must contain want.
+func requestMilliseconds(b *testing.B, p *tab, request workerObject, want string) float64 {
+	message, err := json.Marshal(workerObject{"Seq": 1, "Request": request})
 	require.NoError(b, err)
 	before := workerTime(p)
 	response := evalBody[string](p, `return new Promise((done) => {
 		measured.onmessage = ({data}) => JSON.parse(data.split("\n")[0]).Progress || done(data);
 		measured.postMessage(`+quote(string(message))+`);
 	})`)
-	require.Contains(b, response, `"Cases":[`)
+	require.Contains(b, response, want)
 	return float64((workerTime(p) - before).Milliseconds())
 }
 
