@@ -37,6 +37,7 @@ func (s *solver) addPlacementNotes(d *brief.Draft, r *Solution, a *attempt) {
 	if !s.question.AnswerOnly { // the warning about a replaced broker needs another evaluation
 		fit.AddReplacement(d, s.evaluate(a), r.deciding().Fullest)
 	}
+	s.addEqualRacks(d, r, a)
 	if r.racks != "" {
 		d.Say(brief.Detail, format.Sentence(r.racks))
 	}
