@@ -64,7 +64,7 @@ func parseSkew(text string) (s Skew, err *FieldError) {
 			s.Keys = append(s.Keys, SkewKey{word[:colon], weight})
 		}
 	default:
-		err = bad(text, "is not a valid skew").WithHint("use even, zipf 1.2, weights 8 1 1 (one per partition) or keys a:5 b:1")
+		err = bad(text, "is not a valid skew").WithHint(`use even, "zipf 1.2", "weights 8 1 1" (one per partition) or "keys a:5 b:1"`)
 	}
 	return s, err
 }
@@ -85,7 +85,7 @@ func parseZipfExponent(text string, args []string) (int64, *FieldError) {
 	}
 	exponent, err := parseScaled(args[0], 100, false)
 	if err != nil || len(args) > 1 || exponent > maxZipfExponent {
-		return 0, bad(text, "has an invalid exponent").WithHint("use a number from 0 to 10 with at most two decimals, such as zipf 1.2")
+		return 0, bad(text, "has an invalid exponent").WithHint(`use a number from 0 to 10 with at most two decimals, such as "zipf 1.2"`)
 	}
 	return exponent, nil
 }
@@ -137,7 +137,7 @@ func parseKeyDistribution(text string) (name string, exponent int64, err *FieldE
 	case name == "zipf":
 		exponent, err = parseZipfExponent(text, args)
 	case len(args) > 0 || !isPlain:
-		err = bad(text, "is not a key distribution").WithHint("use uniform, zipf, zipf 1.2, cycle or unique")
+		err = bad(text, "is not a key distribution").WithHint(`use uniform, zipf, "zipf 1.2", cycle or unique`)
 	}
 	return name, exponent, err
 }

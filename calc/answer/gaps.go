@@ -93,6 +93,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	}
 	addCompressed(d, j, q, o.Description)
 	addDividedDisk(d, j, q, o.Description)
+	addSharedRate(d, j)
 	addToleratedOutage(d, j, q)
 	if _, isMetadata := q.(Metadata); !isMetadata {
 		fit.AddCleanerOff(d, o.Description, solved || disk.Size > 0)
@@ -107,7 +108,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	if isSized {
 		solver.AddStoredData(d, r, s, o.Description)
 	}
-	fit.AddUsedSpace(d, s, o.Description, isSized && r.SolvedFor == solver.Brokers)
+	fit.AddUsedSpace(d, s, o.Description, isSized && r.SolvedFor == solver.Brokers && (r.Brokers == nil || *r.Brokers != s.BrokersToday()))
 	addLostReplicas(d, survive, o.Description)
 	if a.Status != Fails {
 		j.doubtReplication(d, q, o.Description, disk)

@@ -107,7 +107,7 @@ var findingCases = []struct{ scenario, id, says, fix string }{
 	{"kafka.version=3.9 retention.bytes=1000 segment.bytes=300 produce=1B/s record.value=32 batch.records=1 horizon=1d", "retention-size-exceeded", `block of 4096 B`, ``},
 	{"remote.storage.enable=true retention.bytes=100GiB local.retention.bytes=2GiB horizon=3d", "retention-size-exceeded", `above local.retention.bytes`, `^segment.bytes=`},
 	{"produce=5MiB/s retention.bytes=50GiB horizon=1d", "disk-above-retention-size", `2.82 GiB \(6 %\)`, `^disk=67GiB$`},
-	{"retention.bytes=50GiB", "retention-time-not-reached", `needs about 591 GiB`, `^retention.bytes=600GiB$`},
+	{"retention.bytes=50GiB", "retention-time-not-reached", `needs at least 591 GiB`, `^retention.bytes=600GiB$`},
 	{"retention.ms=-1 retention.bytes=50GiB", "unlimited-retention-limited", `not forever`, ``},
 	{"cleanup.policy=compact,delete record.keys=1000", "compacted-keys-expire", `even the last value`, ``},
 	{"local.retention.ms=1d", "local-retention-ignored", `does nothing without`, `remote.storage.enable=true`},

@@ -157,8 +157,11 @@ func askCompare(today, changed *answer.Scenario, addsFiles bool) (*answer.Answer
 
 // suggestBefore adds the way to compare all topics to an error that asks for one.
 func suggestBefore(invalid *answer.Invalid) {
-	last := &invalid.Problems[len(invalid.Problems)-1]
+	last := invalid.Problems[len(invalid.Problems)-1]
+	// Both sides may ask for a topic, and once is enough.
+	others := slices.DeleteFunc(invalid.Problems, func(p answer.Problem) bool { return p.Key == last.Key && p.Hint == last.Hint })
 	last.Hint = "to compare all topics, or to add some, use: partsize compare ALL_NEW_FILES --before OLD_FILES"
+	invalid.Problems = append(others, last)
 }
 
 // splitAtFlag splits the arguments at the first use of a flag, and removes every use of it.

@@ -411,7 +411,11 @@ func (l *loader) override(settings []calc.Pair) {
 		case name == calc.MetadataTopicName:
 			l.checkMetadataLimits(own[name])
 		default:
-			l.rejectUnknownTopic(name, names)
+			known := names
+			if l.Select != nil && len(names) > 1 && names[l.Selected] == DefaultTopic { // it stands in for a selection that was not found
+				known = slices.Delete(slices.Clone(names), l.Selected, l.Selected+1)
+			}
+			l.rejectUnknownTopic(name, known)
 		}
 	}
 }

@@ -91,9 +91,12 @@ func (g *Goals) set(p calc.Pair) (err *calc.FieldError) {
 // parseUsage parses 80%, 80 or 0.8.
 func parseUsage(p calc.Pair, text string) (int64, *calc.FieldError) {
 	f, err := figure.Parse(text, figure.Context{Want: figure.Share})
+	_, notASize := figure.Parse(text, figure.Context{Want: figure.Size})
 	switch {
 	case err != nil && err.Readings != nil:
 		return 0, invalid(p, err.Problem, err.Readings.Hint(p.Key))
+	case err != nil && p.Key == UsedKey && notASize == nil:
+		return 0, invalid(p, "is not a single percentage", "use that of the fullest disk, such as 80%, or set topic.size to the total of all brokers instead")
 	case err != nil && p.Key == UsedKey:
 		return 0, invalid(p, "is not a single percentage", "use that of the fullest disk, such as 80%, or the average if you balance the replicas")
 	case err != nil || f.Value == 0 || f.Value > Whole:

@@ -59,6 +59,10 @@ func (s *Scenario) Topic(progress func(done, all int) bool) *Topic {
 	m := s.merge(s.withoutInstance(), o)
 	t.merged, t.Warnings = m, append(m.Warnings, svc.warnings...)
 	t.addMerge(m)
+	// If settings name the missing topic too, the merge has said how to add it, which helps more than to select another.
+	if s.Selected != "" && slices.ContainsFunc(t.Arguments, func(p *calc.FieldError) bool { return p.Key == "" && p.Value == s.Selected }) {
+		t.Arguments = without(t.Arguments, func(p *calc.FieldError) bool { return p.Key == "--topic" })
+	}
 	own := &m.Topics[m.Selected]
 	if i := slices.IndexFunc(s.Inventory.Topics, func(read inventory.Topic) bool {
 		return read.Name == own.Name || read.Name == "" && len(s.Inventory.Topics) == 1

@@ -55,7 +55,7 @@ func shareOf(c usage.Case) int64 {
 // mostOf returns the highest settings of a lever that fit. The usage is nearly linear in them, so interpolation needs few simulations.
 func (c changeSearch) mostOf(l lever) (best []brief.Fix) {
 	const mostProbes, margin = 8, 1500
-	if l == nil {
+	if l == nil || c.limit().Status(c.worst.Peak, c.worst.Size) == brief.OK { // the whole change fits, at least until the horizon
 		return nil
 	}
 	target := int64(c.limit())*100 - margin

@@ -133,7 +133,7 @@ func (t *Topic) draft(before *Topic, whole bool) brief.Draft {
 		}
 	}
 	answer := cmp.Or(why.Ask(given), &why.Answer{Finding: &why.Finding{}})
-	own, tells := answer.Lead(&d)
+	own, tells := answer.Lead(&d, t.input.Measured != nil)
 	if before == nil && t.asksForRoll(answer) {
 		roll, _ := t.roll()
 		own.Headline = brief.Finding{Fact: roll, Also: []brief.Part{own.Headline}}

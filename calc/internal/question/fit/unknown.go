@@ -80,7 +80,7 @@ func forAnyThroughput(d *brief.Draft, given *why.Cluster, several bool) (brief.E
 	if lacking == nil {
 		lacking = given.Unknown.Limited
 	}
-	found, tells := answer.Lead(d)
+	found, tells := answer.Lead(d, false)
 	return found.OnlyDespite(brief.Open{Gap: ThroughputGapOf(lacking, several), Tells: tells}), true
 }
 

@@ -145,7 +145,7 @@ func (r *Result) loggedDeletion(d *brief.Draft) *brief.Entry {
 	if answer == nil {
 		return nil
 	}
-	found, _ := answer.Lead(d)
+	found, _ := answer.Lead(d, false)
 	return &found
 }
 

@@ -8,6 +8,7 @@ package why
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -185,8 +186,8 @@ func FirstToFix(all []*Finding) (first *Finding) {
 }
 
 // Lead adds the figures of the answer to a draft. It returns the entry with the headline and its explanation, which
-// the caller completes and adds, and what a throughput would add.
-func (a *Answer) Lead(d *brief.Draft) (entry brief.Entry, tells string) {
+// the caller completes and adds, and what a throughput would add. hasSize reports that a measured size is known already.
+func (a *Answer) Lead(d *brief.Draft, hasSize bool) (entry brief.Entry, tells string) {
 	w := d.Words()
 	entry = brief.Entry{Rank: brief.Answer, Headline: a.Headline, Covers: a.Covers}
 	if a.Bars != nil {
@@ -207,6 +208,9 @@ func (a *Answer) Lead(d *brief.Draft) (entry brief.Entry, tells string) {
 	entry.Next = e.Next
 	if e.Figures != nil && len(d.Figures.Rows) == 0 {
 		d.Figures = layout.Table{Indented: true, Remarks: !e.Columns, Rows: e.Figures}
+	}
+	if e.OrSize && !hasSize {
+		return entry, fmt.Sprintf("or topic.size=SIZE, %s", e.Tells)
 	}
 	return entry, e.Tells
 }

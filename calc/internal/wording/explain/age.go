@@ -64,7 +64,7 @@ func (s Stay) most(w brief.Words) brief.Phrase {
 
 // Explain says why, and how much disk the records need.
 func (s Stay) Explain(w brief.Words) Explanation {
-	e := Explanation{Figures: [][]string{{"Disk usage", s.Disk.perRate(w).String()}}, Tells: "or topic.size=SIZE, for the disk usage"}
+	e := Explanation{Figures: [][]string{{"Disk usage", s.Disk.perRate(w).String()}}, Tells: "for the disk usage", OrSize: true}
 	if s.Disk.Cleaned {
 		e.Figures[0][0] = "Log size"
 		e.Figures = append(e.Figures, []string{"Disk usage", "up to as much again for each copy that the log cleaner makes"})
@@ -186,7 +186,7 @@ func (o OldRecord) sum(w brief.Words) brief.Phrase {
 
 // Explain names the rule and the highest age.
 func (o OldRecord) Explain(w brief.Words) Explanation {
-	e := Explanation{Causes: append([]brief.Part{o.sum(w)}, o.Delay.explain(w)...), Tells: "or topic.size=SIZE, for the disk usage"}
+	e := Explanation{Causes: append([]brief.Part{o.sum(w)}, o.Delay.explain(w)...), Tells: "for the disk usage", OrSize: true}
 	if o.Delay.Kind == outcome.WholeSegments && o.Most > 0 {
 		e.Causes = []brief.Part{o.sum(w), w.Say("Kafka deletes only whole segments, which roll at segment.bytes or segment.ms")}
 		if !o.Written {
@@ -245,7 +245,7 @@ func (o Overrides) Phrase(w brief.Words) brief.Phrase {
 
 // Explain names the order of precedence.
 func (o Overrides) Explain(w brief.Words) Explanation {
-	return Explanation{Tells: "or topic.size=SIZE, for the disk usage", Causes: []brief.Part{
+	return Explanation{Tells: "for the disk usage", OrSize: true, Causes: []brief.Part{
 		w.Say("Kafka uses the topic's retention.ms, or else the first of log.retention.ms, log.retention.minutes and log.retention.hours"),
 		w.Say("these settings delete nothing younger than %s", o.Retention),
 	}}
@@ -317,7 +317,7 @@ func (d DeletedEarly) Phrase(w brief.Words) brief.Phrase {
 
 // Explain says what the whole retention time needs.
 func (d DeletedEarly) Explain(w brief.Words) Explanation {
-	return Explanation{Causes: []brief.Part{w.Say("to keep %s, raise retention.bytes above %s. The topic then needs about %s", d.Retention, w.Units.Up(d.Replica), w.Units.Up(d.Topic))}}
+	return Explanation{Causes: []brief.Part{w.Say("to keep %s, raise retention.bytes above %s. The topic then needs at least %s", d.Retention, w.Units.Up(d.Replica), w.Units.Up(d.Topic))}}
 }
 
 // Describe implements [Fault].

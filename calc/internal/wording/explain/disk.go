@@ -91,7 +91,7 @@ func (h Holds) Phrase(w brief.Words) brief.Phrase {
 
 // Explain shows the size per throughput.
 func (h Holds) Explain(w brief.Words) Explanation {
-	e := Explanation{Tells: "or topic.size=SIZE, for a verdict"}
+	e := Explanation{Tells: "for a verdict", OrSize: true}
 	if h.Disk != nil {
 		e.Figures = [][]string{{"Disk usage", h.Disk.perRate(w).String()}}
 	}

@@ -23,6 +23,7 @@ type Explanation struct {
 	Detail     brief.Part // no first screen shows it; may be nil
 	Hypotheses []brief.Item
 	Tells      string       // what a throughput would add, if there is none
+	OrSize     bool         // a measured size would add that too
 	Add        []brief.Step // other input that would tell more
 	Next       []brief.Step
 }
