@@ -118,7 +118,9 @@ func (j *job) scanFinding(unexplained bool) *view.Brief {
 	}
 	s := j.measuredCluster()
 	for _, f := range s.Findings {
-		if f.Topic != nil && *f.Topic == topic && !f.Minor {
+		// The answer for the settings says why a segment rolls late too, and it has fixes to try. It lacks a disk that is too full.
+		followsFromSettings := f.ID == "segment-not-rolled" && !unexplained && s.Cause == nil
+		if f.Topic != nil && *f.Topic == topic && !f.Minor && !followsFromSettings {
 			return &view.Brief{Status: "tight", Level: view.Warning, Headline: withStrongFigures(calc.Printable(f.Title)),
 				Causes: []view.Words{markKeys(forPage(f.Evidence)), markKeys(forPage(f.Cause + " " + f.Next))}}
 		}

@@ -2,9 +2,12 @@ package e2e
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 const (
@@ -107,6 +110,19 @@ func TestHeadlinesLeadWithTheAnswer(t *testing.T) {
 	p.waitText(headline, "2.6")
 	p.follow("#v=1&view=service&service=apsaramq&partitions=12&disk=3TB&topic.produce=5MB/s")
 	p.waitText("main", "after 1 day 22 hours")
+}
+
+func TestAListingSaysWhyItsOldRecordsStay(t *testing.T) {
+	detail(t)
+	listing, err := os.ReadFile(filepath.Join(repo, "app/internal/engine/testdata/old-records.txt"))
+	require.NoError(t, err)
+	p := visit(t, "#v=1&view=running")
+	p.drop("ls.txt", string(listing))
+	p.waitText(sentence, "still being written") // a lone partition opens its log
+	p.waitText("main", "Kafka deletes only whole segments")
+	p.follow("#v=1&view=running")
+	p.waitText(headline, "its segments roll late")
+	p.waitText("main", "Kafka deletes only whole segments")
 }
 
 func TestAListingOfOnePartitionOpensItsLog(t *testing.T) {

@@ -272,11 +272,7 @@ func (p *partition) findOverdue(retention calc.Millis) {
 		return
 	}
 	if last == nil { // there is only a listing, and no offsets
-		// The records of the oldest segment count as evenly spaced: if they are 6 to 10 days old, 3/4 are past a retention of 7 days.
-		first := p.largest.Segments
-		if len(first) > 0 && oldest.High != calc.Never { // Never: the age of the segment's first record is unknown
-			p.expired = min(scaled(first[0].Bytes, oldest.High-retention, oldest.High-oldest.Low), first[0].Bytes)
-		}
+		p.expired = p.expiredInOldestSegment(retention)
 		return
 	}
 	// bytesOlder returns the bytes before the last look-up that is at least some age old. All records count as equally large.
@@ -308,6 +304,16 @@ func (p *partition) findOverdue(retention calc.Millis) {
 	if shouldBeEmpty || hasExpiredSegments {
 		p.overdue = max(p.overdue, ageOf(oldest)-retention)
 	}
+}
+
+// expiredInOldestSegment returns the expired bytes in the oldest listed segment of a partition with a known age and a healthy replica.
+// The records count as evenly spaced: if they are 6 to 10 days old, 3/4 are past a retention of 7 days.
+func (p *partition) expiredInOldestSegment(retention calc.Millis) calc.Bytes {
+	oldest, segments := p.estimate.Oldest, p.largest.Segments
+	if len(segments) == 0 || oldest.High == calc.Never { // Never: the age of the segment's first record is unknown
+		return 0
+	}
+	return min(scaled(segments[0].Bytes, oldest.High-retention, oldest.High-oldest.Low), segments[0].Bytes)
 }
 
 // scanDuration covers the time from the last reading of a scan to its look-ups.
@@ -370,10 +376,16 @@ const lastTieredSince calc.Version = 3_09_00
 
 // rollsLate reports whether a quarter of a topic is past retention because its segments span over twice the retention time.
 func (t *topic) rollsLate() bool {
+	return t.rollsLateWith(func(p *partition) calc.Bytes { return p.expired })
+}
+
+// rollsLateWith is [topic.rollsLate] for some measure of the expired bytes in a partition with a healthy replica.
+func (t *topic) rollsLateWith(expired func(*partition) calc.Bytes) bool {
 	c := &t.today
 	retention, _ := c.localTime()
 	var late, all calc.Bytes
-	for _, p := range t.partitions {
+	for i := range t.partitions {
+		p := &t.partitions[i]
 		hasOverdueSegments := p.blocked() || p.pending > 0
 		if hasOverdueSegments || p.expiresOnArrival || p.skipsRetention() { // each explains old records without a late roll
 			return false
@@ -382,7 +394,7 @@ func (t *topic) rollsLate() bool {
 			continue
 		}
 		all += p.largest.Bytes
-		if p.expired == 0 || p.isReplay() { // replayed records are old when they are written
+		if expired(p) == 0 || p.isReplay() { // replayed records are old when they are written
 			continue
 		}
 		// A segment spans the time until it rolls by age or by size. The oldest one may be from an earlier config: its newest record has
@@ -390,7 +402,7 @@ func (t *topic) rollsLate() bool {
 		span := min(c.log.SegmentMs, timeToWrite(c.log.SegmentBytes, p.estimate.Throughput.High))
 		span = max(span, ageOf(p.estimate.Oldest)-retention-limit.Patience(retention, c.broker.RetentionCheckInterval))
 		if span > sum(retention, retention) {
-			late += p.expired
+			late += expired(p)
 		}
 	}
 	return late > all/4

@@ -36,8 +36,9 @@ func (m *model) findings() []Finding {
 				f.Topic = &t.Name
 				f.subject = t.Name
 				f.bytes = t.bytes
-				// Size does not matter if data is at risk, if a broker's log shows the fault, or if retention does not run at all.
-				mayBeMinor := !f.risksData() && !f.logged && !f.isPause()
+				// Size does not matter if data is at risk, if a broker's log shows the fault, if retention does not run at all, or if
+				// the input is about nothing else.
+				mayBeMinor := !f.risksData() && !f.logged && !f.isPause() && !f.explainsListing
 				if own := m.weight(t); mayBeMinor && weight+own < minorBelow {
 					f.Minor = true
 					weight += own
@@ -280,8 +281,10 @@ func (t *topic) hasLocalLimit() bool {
 }
 
 func (m *model) segmentNotRolled(t *topic) *Finding {
+	isOnlyListed := m.isOnlyListed(t)
+	isLate := t.rollsLate() || isOnlyListed && t.rollsLateWith((*partition).expiredByDefault)
 	// Segments that await their upload stay however soon they roll.
-	if !t.rollsLate() || t.any(func(p *partition) bool { return p.notUploaded > 0 }) {
+	if !isLate || t.any(func(p *partition) bool { return p.notUploaded > 0 }) {
 		return nil
 	}
 	retention, _ := t.today.localTime()
@@ -294,6 +297,12 @@ func (m *model) segmentNotRolled(t *topic) *Finding {
 		Evidence: fmt.Sprintf("The oldest record is %s old; %s is %s.", format.Duration(ageOf(t.estimate.Oldest)), key,
 			format.Duration(retention)),
 		Next: fmt.Sprintf("With a segment.ms of %s, Kafka deletes them sooner; --free SIZE prints the command.", format.Duration(t.fasterRoll())),
+
+		explainsListing: isOnlyListed,
+	}
+	if !t.today.policyKnown { // the brokers' defaults are unknown, and --free deletes nothing without the policy
+		f.Cause = "Kafka deletes only whole segments, which roll at segment.bytes or after segment.ms."
+		f.Next = fmt.Sprintf("With a segment.ms of %s, Kafka deletes them sooner, if cleanup.policy includes delete.", format.Duration(t.fasterRoll()))
 	}
 	if t.today.log.SegmentMs <= retention { // today's config cannot be the reason, so a lower one would not help
 		f.Cause = "The oldest segment was written with a larger segment.ms, or it has records with old timestamps."

@@ -266,6 +266,8 @@ type Finding struct {
 	// usualCause, if not "", is the one sentence of Cause that a first screen shows.
 	usualCause string
 	logged     bool // a broker's log shows it, so it is never minor
+	// explainsListing reports that it says why the only listed topic has old records. It is then never minor.
+	explainsListing bool
 }
 
 // The IDs of findings. They are permanent. The problems that the metadata check lists have its IDs.

@@ -439,6 +439,8 @@ func (r *Result) explanation(f *Finding) []brief.Part {
 		return []brief.Part{brief.Text(f.Cause), brief.Text(f.Evidence)}
 	case f.ID == RetentionBlocked && r.Cause == nil: // there is no first step, which would name the reason
 		return []brief.Part{brief.Text(f.Evidence), brief.Text(cmp.Or(f.usualCause, f.Cause))}
+	case f.explainsListing && r.Cause == nil: // the table has the age and the retention
+		return []brief.Part{brief.Text(f.Cause), brief.Text(f.Next)}
 	case f.isOfPlacement(), f.ID == NotInReplicas && !isBlamed:
 		return nil
 	case f.ID == UnlimitedGrowth && isBlamed: // the table has its size in the whole cluster
