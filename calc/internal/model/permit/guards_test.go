@@ -67,6 +67,14 @@ func earlier(from, to Replica) change {
 	return func(g *guarded) { g.earlier = append(g.earlier, Move{From: []Replica{from}, To: []Replica{to}}) }
 }
 
+// onVolumes puts the neighbour and the target on some volumes, and copies 100 GB into the neighbour. Each had room for 180 GB.
+func onVolumes(neighbour, target int) change {
+	return all(earlier(on(1, "/a"), on(4, "/a")), func(g *guarded) {
+		g.neighbour().Volume, g.target().Volume = neighbour, target
+		g.neighbour().Used, g.target().Used = 800*gb, 800*gb
+	})
+}
+
 func nothing(*guarded)          {}
 func withinBroker(g *guarded)   { g.To[0] = on(1, "/b") }
 func toOtherRack(g *guarded)    { g.To[0] = on(5, "/b") }
@@ -130,6 +138,17 @@ func TestWhatPermitsAMove(t *testing.T) {
 		"an earlier move took it":  {all(func(g *guarded) { g.target().Used = 800 * gb }, earlier(on(1, "/a"), on(4, "/b"))), NoRoom},
 		"another move frees it":    {all(func(g *guarded) { g.target().Used = 900 * gb }, earlier(on(4, "/b"), on(1, "/b"))), NoRoom},
 
+		"a copy beside it fills their volume": {onVolumes(1, 1), NoRoom},
+		"that copy is on another volume":      {onVolumes(1, 2), None},
+		"no volume is known to be shared":     {onVolumes(0, 0), None},
+		"a copy counts once on its volume": {
+			all(func(g *guarded) { g.target().Volume, g.target().Used = 1, 750*gb }, earlier(on(1, "/a"), on(4, "/b"))), None,
+		},
+
+		"a replica stays in an unknown log directory": {func(g *guarded) { g.To[1].Path = "" }, None},
+		"a replica may be in the full one already":    {func(g *guarded) { g.From[1].Path, g.broker(2).Dirs[0].Used = "", 990*gb }, None},
+		"a replica stays on a broker without files":   {func(g *guarded) { g.From[1].Broker, g.To[1].Broker = 9, 9 }, None},
+
 		"a cordon, with a broker down":   {all(tightNeighbour, state(5, Down)), None},
 		"a throttle":                     {all(tightNeighbour, withoutCordons), None},
 		"a throttle, with a broker down": {all(tightNeighbour, withoutCordons, state(5, Down)), Exposes},
@@ -168,6 +187,12 @@ func TestWhatProtectsAnotherLogDirectory(t *testing.T) {
 		"a path that breaks lists": {all(tightNeighbour, func(g *guarded) { g.neighbour().Path = "/a[1]" }), nil, 50e6},
 		"a path with a line break": {all(tightNeighbour, func(g *guarded) { g.neighbour().Path = "/a\n" }), nil, 50e6},
 		"very little room":         {all(withoutCordons, func(g *guarded) { g.neighbour().Used = 1000*gb - 25e6 }), nil, 2e6},
+		"the tighter of two sets the throttle": {
+			all(withoutCordons, func(g *guarded) {
+				g.neighbour().Used = 1000*gb - 25e6
+				g.broker(4).Dirs = append(g.broker(4).Dirs, Dir{Path: "/c", Size: 1000 * gb, Used: 950 * gb})
+			}), nil, 2e6,
+		},
 		"an earlier cordon": {
 			all(tightNeighbour, func(g *guarded) { g.broker(4).Dirs = append(g.broker(4).Dirs, Dir{Path: "/c", Cordoned: true}) }),
 			[]Cordon{{4, []string{"/c"}, []string{"/c", "/a"}}}, 0,
@@ -180,6 +205,51 @@ func TestWhatProtectsAnotherLogDirectory(t *testing.T) {
 		l.Add(g.Move)
 		assert.Equal(t, c.cordons, l.Precautions().Cordons, name)
 		assert.Equal(t, c.throttle, l.Precautions().Throttle, name)
+	}
+}
+
+// Copies between brokers and within one have separate throttles. A new replica starts in any open log directory of its broker.
+func TestNoCopyLacksItsPrecaution(t *testing.T) {
+	ordinary := Precautions{Between: true, Detours: true, Awaits: true}
+	both := Precautions{Between: true, Within: true, Detours: true, Awaits: true}
+	empty := func(g *guarded) { g.To[0].Bytes = 0 }
+	retires := func(id int32) change {
+		return func(g *guarded) { g.broker(id).Dirs[0].Cordoned, g.broker(id).Dirs[1].Cordoned = true, true }
+	}
+	for name, c := range map[string]struct {
+		change
+		want Precautions
+	}{
+		"to another broker":                  {nothing, ordinary},
+		"within a broker":                    {withinBroker, Precautions{Within: true}},
+		"within one, and then to another":    {earlier(on(2, "/a"), on(2, "/b")), both},
+		"to another, and then within one":    {all(earlier(on(2, "/a"), on(5, "/b")), withinBroker), both},
+		"an empty replica":                   {empty, Precautions{Awaits: true}},
+		"an empty replica within a broker":   {all(withinBroker, empty), Precautions{}},
+		"a new partition":                    {func(g *guarded) { g.From, g.To = nil, []Replica{{Place: Place{4, "/b"}}} }, Precautions{}},
+		"to a broker with one log directory": {func(g *guarded) { g.broker(4).Dirs = g.broker(4).Dirs[1:] }, Precautions{Between: true}},
+		"to a broker without files":          {func(g *guarded) { g.To[0].Broker = 9 }, Precautions{Between: true}},
+		"to the only open log directory":     {func(g *guarded) { g.neighbour().Cordoned = true }, Precautions{Between: true, Awaits: true}},
+
+		"a replica stays on a retiring broker":  {all(withinBroker, retires(2)), Precautions{Within: true, Retiring: []int32{2}}},
+		"a replica leaves a retiring broker":    {retires(1), ordinary},
+		"no log directory of a broker is known": {func(g *guarded) { g.broker(2).Dirs = nil }, ordinary},
+	} {
+		g := newGuarded()
+		c.change(g)
+		l := g.ledger()
+		assert.Empty(t, l.Exposing(g.Move), name)
+		l.Add(g.Move)
+		assert.Equal(t, c.want, l.Precautions(), name)
+	}
+}
+
+func TestNoReplicaIsPlannedForABrokerThatRefusesIt(t *testing.T) {
+	g := newGuarded()
+	g.broker(1).State = Impaired
+	g.broker(2).Dirs[0].Cordoned, g.broker(2).Dirs[1].Cordoned, g.broker(3).Dirs[0].Cordoned = true, true, true
+	for id, want := range map[int32]bool{1: false, 2: false, 3: true, 9: false} {
+		assert.Equal(t, want, g.ledger().Receives(id), id)
 	}
 }
 
@@ -214,6 +284,7 @@ func TestACopyAvoidsALogDirectoryAboveTheLimit(t *testing.T) {
 		assert.Equal(t, []Replica{c.want, on(2, "/a"), on(3, "/a")}, g.ledger().Redirect(g.Move).To, name)
 		assert.Equal(t, on(4, "/b"), g.To[0], "%s: the given move is unchanged", name)
 	}
+	assert.False(t, newGuarded().ledger().Crowds(Move{To: []Replica{on(9, "/a")}}), "a broker that is yet to be added")
 }
 
 func TestTheWayBackIsProtectedToo(t *testing.T) {
@@ -223,6 +294,7 @@ func TestTheWayBackIsProtectedToo(t *testing.T) {
 	l.Add(g.Move)
 	assert.Empty(t, l.Precautions().Cordons)
 	assert.Equal(t, []Cordon{{Broker: 1, During: []string{"/b"}}}, l.Back().Precautions().Cordons)
+	assert.Equal(t, 850*gb, l.Back().Dir(Place{1, "/a"}).Used, "Kafka has deleted the old copy by then")
 }
 
 func TestCopiesAreCheckedAgainstTheSmallerKnownSize(t *testing.T) {
