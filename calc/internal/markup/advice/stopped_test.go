@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 )
@@ -100,7 +101,10 @@ func (h *host) run(command string) string {
 func (h *host) paste(text string, flags ...string) (string, error) {
 	shell := exec.Command(h.shell[0], slices.Concat(h.shell[1:], flags)...)
 	shell.Env = []string{"PATH=" + h.path, "first=inherited", "HOME=/nonexistent"}
-	shell.Dir = "/"
+	shell.Dir = h.root // a faulty command must change nothing else
+	if h.user != nil { // who may not enter it
+		shell.Dir = "/"
+	}
 	shell.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Credential: h.user} // an interactive shell must not take the terminal
 	shell.Stdin = strings.NewReader(text)
 	out, err := shell.CombinedOutput()
@@ -144,7 +148,7 @@ func TestOnlyTheRightStoppedBrokerChanges(t *testing.T) {
 			h := newHost()
 			for meta, reason := range map[string]string{
 				"node.id=1\ncluster.id=prod\n": "Not broker 2", "node.id=21\n": "Not broker 2", "": "Not broker 2",
-				"node.id=2\ncluster.id=production\n": "Another cluster",
+				"#node.id=2\nnode.id=1\n": "Not broker 2", "node.id=2\ncluster.id=production\n": "Another cluster",
 			} {
 				h.write(h.a+"/meta.properties", meta)
 				h.assertRefuses(command(h, second), reason)
@@ -172,6 +176,7 @@ func TestOnlyALockCountsInTheOtherLogDirs(t *testing.T) {
 		withAll.LogDirs = []string{h.a, h.b + "/", h.root + "/c", dead, h.root + "/unmounted"}
 		h.assertChanges(fileCommands[1](h, withAll))
 
+		require.NoError(h, os.Remove(h.a+"/.lock")) // as Kafka does when it fails
 		h.lock(h.root + "/c")
 		for _, command := range fileCommands {
 			h.assertRefuses(command(h, withAll), "The broker is running")
@@ -296,7 +301,9 @@ func TestRemoveSegmentsRemovesOnlyThose(t *testing.T) {
 	inEveryShell(t, func(newHost func() *host) {
 		h := newHost()
 		dir := h.a + "/orders-0"
-		kept := []string{"00000000000000000100.index", "00000000000000000100.log", "00000000000000001000.log", "leader-epoch-checkpoint", "partition.metadata"}
+		kept := []string{
+			"#notes-1#", "00000000000000000100.index", "00000000000000000100.log", "00000000000000001000.log", "leader-epoch-checkpoint", "partition.metadata",
+		}
 		for _, name := range append([]string{"00000000000000000000.log", "00000000000000000099.log", "00000000000000000099.snapshot"}, kept...) {
 			h.write(dir+"/"+name, "")
 		}
@@ -313,9 +320,79 @@ func TestRemoveDeletedRemovesOnlyThose(t *testing.T) {
 	inEveryShell(t, func(newHost func() *host) {
 		h := newHost()
 		h.write(h.a+"/t-0/notes.deleted", "")
+		h.write(h.a+"/t-0/00000000000000000000.log.deleted.saved", "")
+		h.write(h.a+"/01.deleted/00000000000000000000.log", "")
+		h.write(h.a+"/soft-delete/00000000000000000000.log", "")
+		h.write(h.b+"/v-0/00000000000000000000.log.deleted", "")
+		link := filepath.Join(h.TempDir(), "data") // as log.dirs names it
+		require.NoError(h, os.Symlink(h.a, link))
 		h.write(h.a+"/backup/t-0/00000000000000000000.log.deleted", "")
 		before := h.files()
-		h.assertChanges(RemoveDeleted(second, h.a, true, []string{"old-0.1f-delete"}).Commands[0])
+		h.assertChanges(RemoveDeleted(second, link, true, []string{"old-0.1f-delete"}).Commands[0])
 		assert.ElementsMatch(h, before, append(h.files(), "a/t-0/00000000000000000000.log.deleted", "a/old-0.1f-delete/00000000000000000000.log"))
+	})
+}
+
+func TestRemoveReplicasRemovesOnlyThose(t *testing.T) {
+	inEveryShell(t, func(newHost func() *host) {
+		h := newHost()
+		h.write(h.a+"/u-0-1/00000000000000000000.log", "") // of the topic u-0
+		before := h.files()
+		h.assertChanges(Printer{MayDelete: true}.RemoveReplicas(second, []string{h.a + "/u-0"}).Commands[0])
+		assert.ElementsMatch(h, before, append(h.files(), "a/u-0/00000000000000000000.log", "a/u-0/00000000000000000100.log"))
+	})
+}
+
+// A listing of a host may show the log directories of two brokers as one's.
+func TestNoCommandReachesIntoAnotherBrokersLogDir(t *testing.T) {
+	inEveryShell(t, func(newHost func() *host) {
+		h, asked := newHost(), Printer{MayDelete: true}
+		own, foreign := h.a+"/u-0", h.root+"/c/v-0"
+		h.write(foreign+"/00000000000000000000.log", "")
+		h.write(h.root+"/c/meta.properties", "node.id=1\ncluster.id=prod\n")
+		withAll := Broker{second.ID, second.Cluster, []string{h.a, h.b, h.root + "/d"}}
+		for _, paths := range [][]string{{own, foreign}, {foreign, own}} {
+			cut, _ := asked.RemoveSegments(withAll, []Cut{{orders, paths[0], 100}, {orders, paths[1], 100}}, "old records")
+			for _, a := range []Advice{cut, asked.RemoveReplicas(withAll, paths), MoveReplicas(withAll, [][2]string{{paths[0], h.b}, {paths[1], h.b}})} {
+				h.assertRefuses(a.Commands[0], "Not broker 2")
+			}
+		}
+	})
+}
+
+// Beside the marker of a clean shutdown, Kafka does not recover a replica, and retention then deletes its active segment.
+func TestNoReplicaIsMovedBesideACleanShutdownMarker(t *testing.T) {
+	inEveryShell(t, func(newHost func() *host) {
+		h := newHost()
+		c := h.root + "/c"
+		h.write(c+"/meta.properties", ofSecond)
+		h.write(c+"/.kafka_cleanshutdown/busy", "") // not even root can remove this marker
+		assert.NotContains(h, h.run(MoveReplicas(second, [][2]string{{h.a + "/t-0", h.b}, {h.a + "/u-0", c}}).Commands[0]), "status 0")
+		assert.NoFileExists(h, h.b+"/.kafka_cleanshutdown")
+		assert.DirExists(h, h.b+"/t-0")
+		assert.DirExists(h, h.a+"/u-0")
+		assert.NoDirExists(h, h.a+"/t-0", "Kafka does not start with two directories of a partition")
+	})
+}
+
+func TestAMoveOverwritesNoOtherCopy(t *testing.T) {
+	inEveryShell(t, func(newHost func() *host) {
+		h := newHost()
+		h.write(h.b+"/t-0/00000000000000000100.log", "")
+		before := h.files()
+		assert.NotContains(h, h.run(h.move(second)), "status 0")
+		assert.ElementsMatch(h, before, append(h.files(), "b/.kafka_cleanshutdown"))
+	})
+}
+
+// A start on a full volume empties segments. Only df's available space counts, because Kafka cannot use the blocks that are reserved for root.
+func TestNoStartIsPermittedWithoutAvailableRoom(t *testing.T) {
+	const df = "df() { [ $1 = -Pk ] && echo Filesystem 1024-blocks Used Available Capacity Mounted on && echo /dev/sdb 9000 8000 500 95% /data; }; "
+	inEveryShell(t, func(newHost func() *host) {
+		h := newHost()
+		for size, want := range map[calc.Bytes]string{500 * calc.KiB: "status 0", 1000 * calc.KiB: "status 1"} {
+			assert.Contains(h, h.run(df+CheckRoom(h.a, size)), want)
+			assert.Contains(h, h.run(df+CheckRoomUnlessKept(h.a, calc.KiB, []string{h.a + "/t-0"}, size)), want)
+		}
 	})
 }

@@ -149,6 +149,40 @@ func TestGuardsOfALowerRetention(t *testing.T) {
 	})
 }
 
+// The replica has 60.5 GB. If Kafka does not apply today's limit to it, a lower one would delete only the records of other replicas.
+func TestGuardsNoLimitIsLoweredThatMayNotWork(t *testing.T) {
+	t.Parallel()
+	for limit, offers := range map[string]bool{"60000000000": true, "58000000000": false} {
+		g := runningTopic()
+		g.topic.Config["retention.bytes"] = limit
+		g.partition.Readings, g.partition.Lookups, g.partition.Newest = nil, nil, nil
+		r := g.ask(t, 10*GiB, "orders:topic.produce=100kB/s")
+		assert.Equal(t, offers, len(r.Free) > 0, "%s: %s", limit, r.Target.Notes)
+	}
+}
+
+// These resemble an obstacle. Without a command, the disk would fill up.
+func TestGuardsWithholdNoSafeCommand(t *testing.T) {
+	t.Parallel()
+	for name, apply := range (obstacles{
+		"df confirms a listing that may be shortened": withShortenedListing,
+		"another topic's listing is shortened": func(g *guarded) {
+			withShortenedListing(g)
+			g.Gaps[0].Topics, g.outside[[2]int32{1, 0}] = []string{"clicks"}, 100*GiB
+		},
+		"uploads are disabled without tiered storage": withConfig("remote.log.copy.disable", "true"),
+		"the topic overrides a default that differs": func(g *guarded) {
+			g.topic.Config["retention.ms"] = "604800000"
+			g.Brokers = append(g.Brokers, snapshot.Broker{ID: 2, State: snapshot.Running, Config: map[string]string{"log.retention.hours": "720"}})
+			g.Brokers[0].Config = map[string]string{"log.retention.hours": "168"}
+		},
+	}) {
+		g := runningTopic()
+		apply(g)
+		assert.True(t, offersACommand(t, g), name)
+	}
+}
+
 // A topic is a candidate only if a lower retention would shrink one of its replicas here. The notes name the rejected candidates.
 func TestGuardsOfACandidate(t *testing.T) {
 	checkGuards(t, runningTopic, func(t *testing.T, g *guarded) bool {
