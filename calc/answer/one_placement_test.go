@@ -223,14 +223,15 @@ func TestABalancedRepairChoosesTheLogDirectories(t *testing.T) {
 	assert.InEpsilon(t, diskOf("brokers=3"), diskOf("brokers=4 survive=broker"), 0.01)
 }
 
+// Of 150 parts, each broker can hold 75, but only if one has seven of the eight small partitions.
 func TestBalancingGathersATopicOnlyAboveTheLimit(t *testing.T) {
 	t.Parallel()
-	for scale, want := range map[calc.Bytes]calc.Bytes{100: 75, 200: 85} {
+	for scale, want := range map[calc.Bytes]calc.Bytes{100: 75, 200: 80} {
 		c := idleCluster(2, 1, 1)
 		c.addKept("large", terabyte/scale*70, []int32{101})
 		c.addKept("small", terabyte/scale*5, slices.Repeat([][]int32{{101}, {102}}, 4)...)
 		c.addKept("medium", terabyte/scale*40, []int32{102})
 		a, _ := rolloutAfter(t, c.idle(), "placement=balanced")
-		assert.InEpsilon(t, int64(terabyte/scale*want), int64(a.Fullest.Peak), 0.07, scale)
+		assert.InEpsilon(t, int64(terabyte/scale*want), int64(a.Fullest.Peak), 0.01, scale)
 	}
 }
