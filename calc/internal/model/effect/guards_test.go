@@ -137,6 +137,18 @@ func TestGuardsKafkasDefaultIsNotTodaysValue(t *testing.T) {
 	assert.Subset(t, DeletingKeys(), []string{"cleanup.policy", "retention.ms", "retention.bytes", "remote.storage.enable"})
 }
 
+func TestGuardsNoChangeIsTakenForAnotherSpelling(t *testing.T) {
+	for both, isSame := range map[string]bool{
+		"orders:retention.ms=1d orders:retention.ms=86400000":    true,
+		"kafka.version=3.9 kafka.version=4.0":                    false,
+		"retention.bytes=1GiB retention.bytes=1GB":               false,
+		"retention.ms=7d retention.ms=soon":                      false,
+		"confluent.tier.enable=true confluent.tier.enable=false": false,
+	} {
+		assert.Equal(t, isSame, Normalized(pairs(both)[0]) == Normalized(pairs(both)[1]), both)
+	}
+}
+
 func TestGuardsTheDefaultThatKeepsLessIsRecognized(t *testing.T) {
 	for _, c := range []struct {
 		key, more, less string

@@ -95,6 +95,8 @@ func TestGuardsASolvedValueDeletesNoRecordUnannounced(t *testing.T) {
 
 		"a partition holds more than a week of writes": {askAbout(SizeLimit, slow, week, hot), deletes},
 		"it holds less than one segment more":          {askAbout(SizeLimit, slow, week, sizesOfOrders(16e9, 15e9, 15e9, 15e9)), mayDelete},
+		"the throughput follows from the sizes":        {askAbout(SizeLimit, "", hourly, sizesOfOrders(16e9, 15e9, 15e9, 15e9)), mayDelete},
+		"the throughput follows from a typed size":     {askAbout(SizeLimit, "topic.size=1GB partitions=4 retention.ms=7d segment.ms=1h"), mayDelete},
 		"it holds eight hourly segments more":          {askAbout(SizeLimit, slow, hourly, sizesOfOrders(16e9, 15e9, 15e9, 15e9)), deletes},
 		"it holds less than an hourly segment more":    {askAbout(SizeLimit, slow, hourly, sizesOfOrders(15.21e9, 15e9, 15e9, 15e9)), mayDelete},
 
