@@ -235,7 +235,8 @@ func TestGuardsOnlyASimulatedDeletionShowsAChangeToBeHarmless(t *testing.T) {
 		"only the new side deletes within the horizon": {sized + "horizon=2d", "segment.bytes=100MiB", Expired, false, false},
 		"neither side deletes within the horizon":      {timed + "horizon=12h", "segment.ms=1h", Expired, false, false},
 		"nobody has specified the throughput":          {"retention.ms=1d", "segment.ms=1h", Expired, false, false},
-		"the cleaner reaches records sooner":           {timed + "cleanup.policy=compact,delete record.keys=100", "segment.ms=6h", Expired, false, false},
+		"the cleaner reaches records sooner":           {timed + "cleanup.policy=compact,delete record.keys=100000000", "segment.ms=6h", Expired, false, false},
+		"no throughput, and a retention of 0":          {"retention.ms=0", "segment.ms=1h", Expired, false, false},
 		"nothing is deleted any more":                  {timed + "horizon=20d", "retention.ms=-1", NoLoss, false, false},
 		"only the throughput changes":                  {timed, "produce=100KiB/s", NoLoss, false, true},
 	} {

@@ -158,6 +158,9 @@ func TestGuardsNoLimitIsLoweredThatMayNotWork(t *testing.T) {
 		g.partition.Readings, g.partition.Lookups, g.partition.Newest = nil, nil, nil
 		r := g.ask(t, 10*GiB, "orders:topic.produce=100kB/s")
 		assert.Equal(t, offers, len(r.Free) > 0, "%s: %s", limit, r.Target.Notes)
+
+		notes := strings.Join(g.ask(t, 10*GiB).Target.Notes, " ")
+		assert.Equal(t, !offers, strings.Contains(notes, "exceeds its size limit"), "without a throughput: %s", notes)
 	}
 }
 

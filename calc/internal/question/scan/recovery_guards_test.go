@@ -114,8 +114,11 @@ func TestGuardsNoMoreFollowersAreGivenUpThanNeeded(t *testing.T) {
 	assert.Contains(t, stepOf(t, r, scan.StepDropFollowers).Text, "falls to 1")
 
 	deleted := withLines(listing, "/data/a/orders-0", map[string]calc.Bytes{"00000000000000000000.log.deleted": 6e9})
+	deleted.Data = []byte(strings.Replace(string(deleted.Data), "8000004096 8000000000", "14000004096 14000000000", 1))
 	c, _ = manyReplicas(3, 4, "")
-	assert.NotContains(t, kinds(askToFree(t, 1e9, c, deleted)), "remove-replicas", "the deleted files free enough")
+	r = askToFree(t, 1e9, c, deleted)
+	assert.Contains(t, stepOf(t, r, scan.StepRemoveDeleted).Text, "6 GB")
+	assert.NotContains(t, kinds(r), "remove-replicas", "the deleted files free enough")
 }
 
 // /data/b has room for one replica. If that were given up too, the step would free nothing, and Kafka would delete the moved copy.
@@ -130,11 +133,11 @@ func TestGuardsAMovedReplicaIsNotAlsoGivenUp(t *testing.T) {
 	assert.ElementsMatch(t, []string{"orders-0", "orders-1"}, append(moved, removed...))
 }
 
-func TestGuardsAFollowerThatFreesNothingStays(t *testing.T) {
+func TestGuardsOnlyAFollowerThatFreesSpaceIsGivenUp(t *testing.T) {
 	t.Parallel()
-	c, _ := manyReplicas(2, 3, "")
-	r := askToFree(t, 3e9, c, fullOf([]calc.Bytes{1e9, 1e9}, []calc.Bytes{1000}, []calc.Bytes{0}))
-	assert.Contains(t, stepOf(t, r, scan.StepRemoveReplicas).Commands[0], "rm -r /data/a/orders-0)")
+	c, _ := manyReplicas(2, 4, "")
+	r := askToFree(t, 3e9, c, fullOf([]calc.Bytes{1e9, 1e9}, []calc.Bytes{2e8}, []calc.Bytes{1000}, []calc.Bytes{0}))
+	assert.Contains(t, stepOf(t, r, scan.StepRemoveReplicas).Commands[0], "rm -r /data/a/orders-0 /data/a/orders-1)")
 }
 
 func TestGuardsTwoFullVolumesShareNoDestination(t *testing.T) {
@@ -148,6 +151,12 @@ func TestGuardsTwoFullVolumesShareNoDestination(t *testing.T) {
 	r := free(full + "\n" + listed("/data/c", "events-0", 1, 15e9)) // it has room for one of them
 	assert.Equal(t, 1, strings.Count(commandsOf(r), " mv "), commandsOf(r))
 	assert.Empty(t, cutsOf(r))
+
+	for name, capacity := range map[string]calc.Bytes{"the second has not failed": 9.08e9, "nothing shows its free space": 0} {
+		r = free(listed("/data/a", "orders-0", 9, 9e9) + "\n" + listed("/data/b", "orders-1", 9, capacity))
+		assert.Equal(t, []string{"/data/a/orders-0 3000000"}, cutsOf(r), name)
+		assert.Equal(t, "/data/a on broker 1", r.Target.Name, name)
+	}
 }
 
 func TestGuardsAVolumeWithTwoLogDirsLosesSegmentsOnce(t *testing.T) {

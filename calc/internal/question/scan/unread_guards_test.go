@@ -29,16 +29,21 @@ func TestGuardsNoQuestionHidesTheLossOfUnreadRecords(t *testing.T) {
 		require.NoError(t, err)
 		return oneLine(append(a.Brief().Findings, a.Brief().Cause)...)
 	}
+	ofOrders := func(settings ...calc.Pair) *answer.Scenario {
+		return answer.Load(answer.Input{Files: files, Topic: "orders", Settings: settings})
+	}
 	for retention, isUnread := range map[string]bool{"1d": true, "6d": false} {
 		plain, named := calc.Pair{Key: "retention.ms", Value: retention}, calc.Pair{Key: "orders:retention.ms", Value: retention}
-		selected := answer.Load(answer.Input{Files: files, Topic: "orders", Settings: []calc.Pair{plain}})
+		selected, typedToday := ofOrders(plain), ofOrders(calc.Pair{Key: "retention.ms", Value: "7d"})
 		exported, err := answer.Export(t.Context(), answer.Change{After: selected}, export.KafkaConfigs)
 		require.NoError(t, err)
 		for name, text := range map[string]string{
-			"simulate": said(selected, answer.Partition{}),
-			"compare":  said(load(files), answer.Compare{With: load(files).With(nil, named)}),
-			"cluster":  said(load(files, "orders:retention.ms="+retention), answer.Cluster{AnswerOnly: true}),
-			"export":   oneLine(exported.Warnings...),
+			"simulate":                        said(selected, answer.Partition{}),
+			"compare":                         said(load(files), answer.Compare{With: load(files).With(nil, named)}),
+			"simulate, with the topic's name": said(ofOrders(named), answer.Partition{}),
+			"compare, with a typed baseline":  said(typedToday, answer.Compare{With: typedToday.With(nil, plain)}),
+			"cluster":                         said(load(files, "orders:retention.ms="+retention), answer.Cluster{AnswerOnly: true}),
+			"export":                          oneLine(exported.Warnings...),
 		} {
 			assert.Equal(t, isUnread, strings.Contains(text, "orders-reader"), "%s with %s: %s", name, retention, text)
 			assert.NotContains(t, text, "clicks-reader", name)

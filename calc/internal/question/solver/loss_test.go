@@ -89,9 +89,10 @@ func TestGuardsASolvedValueDeletesNoRecordUnannounced(t *testing.T) {
 		"a week of writes exceeds the limit":       {askAbout(SizeLimit, disk+fast, week), deletes},
 		"a week of writes stays below the limit":   {askAbout(SizeLimit, disk+slow, week), mayDelete},
 		"only the busiest partition reaches it":    {askAbout(SizeLimit, disk+"topic.produce=500kB/s skew=zipf", week), deletes},
-		"only a backlog reaches it":                {askAbout(SizeLimit, disk+"topic.produce=100kB/s backlog=150GB", week), deletes},
+		"it does so only with a backlog":           {askAbout(SizeLimit, disk+slow+"skew=zipf backlog=80GB", week), deletes},
+		"only the age of the records is known":     {askAbout(SizeLimit, disk+slow+"oldest.record=3d", week), mayDelete},
 		"nobody knows the throughput":              {askAbout(SizeLimit, disk, week), deletes},
-		"an endless log reaches the limit one day": {askAbout(SizeLimit, disk+slow+"horizon=30d", orders("retention.ms=-1")), deletes},
+		"an endless log reaches the limit one day": {askAbout(SizeLimit, disk+"topic.produce=100B/s", orders("retention.ms=-1")), deletes},
 
 		"a partition holds more than a week of writes": {askAbout(SizeLimit, slow, week, hot), deletes},
 		"it holds less than one segment more":          {askAbout(SizeLimit, slow, week, sizesOfOrders(16e9, 15e9, 15e9, 15e9)), mayDelete},
@@ -101,6 +102,7 @@ func TestGuardsASolvedValueDeletesNoRecordUnannounced(t *testing.T) {
 		"it holds less than an hourly segment more":    {askAbout(SizeLimit, slow, hourly, sizesOfOrders(15.21e9, 15e9, 15e9, 15e9)), mayDelete},
 
 		"the time is below today's":          {askAbout(Retention, disk+fast, week), deletes},
+		"a description has Kafka's week":     {askAbout(Retention, disk+fast, `{"format": "partsize-cluster/1", "topics": [{"name": "orders"}]}`), deletes},
 		"the time is above today's":          {askAbout(Retention, disk+slow, week), keeps},
 		"the brokers' default may be longer": {askAbout(Retention, disk+slow, orders("")), mayDelete},
 		"a typed topic may exist":            {askAbout(Retention, disk+fast), mayDelete},
@@ -124,11 +126,12 @@ func TestGuardsASolvedValueDeletesNoRecordUnannounced(t *testing.T) {
 	}
 }
 
-// Each partition may have 50 GB. In a week, one of audit receives 151 MB, and one of orders 151 GB.
+// Each partition may have about 30 GB. In a week, one of audit receives 1.5 GB, and one of orders 151 GB.
 func TestGuardsAQuietTopicHidesNoLossOfABusyOne(t *testing.T) {
 	t.Parallel()
-	topics := describedTopic("audit", "retention.ms=604800000") + describedTopic("orders", "retention.ms=604800000")
-	r := solutionOf(t, askAbout(SizeLimit, "brokers=1 disk=500GB audit:topic.produce=1kB/s orders:topic.produce=1MB/s", topics))
+	const topics = `{"format": "partsize-cluster/1", "topics": [
+		{"name": "audit", "count": 2, "partitions": 4, "produce": "10kB/s"}, {"name": "orders", "partitions": 4, "produce": "1MB/s"}]}`
+	r := solutionOf(t, askAbout(SizeLimit, "brokers=1 disk=500GB", topics))
 	assert.Equal(t, []calc.Pair{{Key: "orders:retention.bytes", Value: "-1"}}, r.Shortened)
 }
 
