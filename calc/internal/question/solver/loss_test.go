@@ -84,6 +84,7 @@ func TestGuardsASolvedValueDeletesNoRecordUnannounced(t *testing.T) {
 		want string
 	}{
 		"one hot partition is above the limit":     {askAbout(SizeLimit, disk+slow, hot), deletes},
+		"its retention time is unknown":            {askAbout(SizeLimit, disk+slow, orders(""), hot), deletes},
 		"all partitions are below the limit":       {askAbout(SizeLimit, disk+slow, even), mayDelete},
 		"the average partition is above the limit": {askAbout(SizeLimit, disk+slow+"topic.size=600GB", week), deletes},
 		"a week of writes exceeds the limit":       {askAbout(SizeLimit, disk+fast, week), deletes},
