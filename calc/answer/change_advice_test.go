@@ -90,7 +90,7 @@ func TestConfirmingASteadyUsageChangesNoFigure(t *testing.T) {
 			open, confirmed := comparedClusters(t, today, change), comparedClusters(t, today+" today=steady-state", change)
 			assert.Equal(t, "unknown", open.Status, today)
 			assert.Equal(t, status, confirmed.Status, today)
-			assert.Equal(t, confirmed.Headline+", if today's usage is steady", open.Headline)
+			assert.Equal(t, confirmed.Headline+", if no topic is still filling up", open.Headline)
 			assert.Equal(t, open.Bars, confirmed.Bars, today)
 			assert.Equal(t, open.Fixes, confirmed.Fixes, today)
 		}

@@ -268,7 +268,7 @@ func TestTheVerdictLeadsWithoutTheAgeOfALog(t *testing.T) {
 	const topics = "orders:topic.size=700GB users:topic.size=20GB users:cleanup.policy=compact retention=7d partitions=6 replicas=3 brokers=3 disk=500GB"
 	b := comparedWith(t, answer.Input{Settings: pairs(topics)}, "orders:retention=14d").Brief()
 	assert.Equal(t, answer.StatusUnknown, b.Status)
-	assert.Contains(t, b.Headline, "reaches 95 %, if today's usage is steady")
+	assert.Contains(t, b.Headline, "reaches 95 %, if no topic is still filling up")
 	assert.True(t, slices.ContainsFunc(b.Gaps, func(g answer.Gap) bool { return strings.HasSuffix(g.Setting, "oldest.record") }), b.Gaps)
 }
 

@@ -103,7 +103,7 @@ func TestFixesAndSolutionsLeaveRoomForObservedGrowth(t *testing.T) {
 		}
 		for _, q := range []answer.Size{{For: sizing.Retention}, {For: sizing.Brokers}, {For: "throughput"}} {
 			a := solvedFromToday(t, today, changes, q)
-			assert.Contains(t, sentencesOfBrief(a.Brief()), "365 days of the observed growth")
+			assert.Contains(t, sentencesOfBrief(a.Brief()), "1 year of the observed growth")
 			solved := a.Plan().Solved[0]
 			holds(solved.Key + "=" + solved.Value)
 		}
@@ -119,7 +119,7 @@ func TestASolvedRetentionWithObservedGrowth(t *testing.T) {
 		assert.Equal(t, days < 7, strings.Contains(a.Brief().Headline, "deletes"), a.Brief().Headline)
 	}
 	b := solvedFromToday(t, today+"10GB/d", "retention=8d", answer.Size{For: sizing.Retention, AnswerOnly: true}).Brief()
-	assert.Contains(t, sentencesOfBrief(b), "365 days of the observed growth need 3.65 TB")
+	assert.Contains(t, sentencesOfBrief(b), "1 year of the observed growth need 3.65 TB")
 }
 
 func TestObservedGrowthHasNoDateBeyondLogsThatStillGrow(t *testing.T) {

@@ -114,7 +114,7 @@ func TestMeasuredSizeWithoutAnAgeHasTwoCases(t *testing.T) {
 
 	sized := ask(t, load(topic), answer.Size{}).Brief()
 	assert.Equal(t, "unknown", sized.Status)
-	assert.Contains(t, sized.Headline, "if today's usage is steady")
+	assert.Contains(t, sized.Headline, "if no topic is still filling up")
 	assert.Equal(t, "ok", ask(t, load(topic+"oldest.record=1d"), answer.Size{}).Brief().Status)
 	assert.Equal(t, "ok", ask(t, load(topic), answer.Partition{}).Brief().Status, "without a disk")
 }

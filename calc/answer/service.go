@@ -277,7 +277,7 @@ func (j *job) addTimeOfPeak(d *brief.Draft, a *Answer) {
 		return
 	}
 	own := disks.disks.Draft()
-	var when brief.Part = d.Words().Say("that is the peak within %s", disks.disks.Horizon())
+	var when brief.Part = d.Words().Say("that is the peak within %s", brief.Horizon(disks.disks.Horizon()))
 	if full, fills := own.Answer().Headline.Fact.(brief.FillsUp); fills && service.Fills { // other services join the disks of a broker
 		when = full
 	}

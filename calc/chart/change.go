@@ -26,17 +26,18 @@ type changeChart struct {
 	intervals          int
 	changed, unchanged curve
 	summary            []string
+	isNew              bool // the cluster does not run yet, so it has no today
 }
 
 const (
-	withoutIt = "Without it"
-	changeTop = 22.0
+	withoutIt               = "Without it"
+	changeTop               = 22.0
+	usualWidth, usualHeight = 320, 288
 	// From the width besideFrom on, the names of the curves are right of the plot.
 	besideFrom, besideWidth = 600.0, 132.0
 )
 
-func (o Outlook) changeChart(units format.Units) Chart {
-	c := o.drawChange(units)
+func (c *changeChart) finish() Chart {
 	if !c.IsStill {
 		c.writeReadings()
 	}
@@ -46,7 +47,6 @@ func (o Outlook) changeChart(units format.Units) Chart {
 }
 
 func (o Outlook) drawChange(units format.Units) *changeChart {
-	const usualWidth, usualHeight = 320, 288
 	c := &changeChart{Course: usage.CourseOf(o.Change), units: units}
 	height := cmp.Or(o.Height, usualHeight)
 	c.width, c.bottom = cmp.Or(o.Width, usualWidth), max(height-timeAxisHeight, 2*changeTop)
@@ -162,6 +162,9 @@ func (c *changeChart) drawTimes() {
 		ticks = append(ticks, report.Tick{At: 100 * c.x(c.SettlesAt) / c.right, Label: "One retention time"})
 	}
 	ticks[0].Label = "Today"
+	if c.isNew {
+		ticks[0].Label = "Start"
+	}
 	c.level("axis", c.bottom)
 	for _, t := range ticks {
 		x := c.share(t.At * c.right / 100)
@@ -190,7 +193,7 @@ func (c *changeChart) drawLimits(o Outlook) {
 		text := c.Full
 		if c.Undated && c.FullAt > 0 {
 			text = "Full from here"
-		} else if date := brief.DistantDate(c.FullAt, c.AboveAt); date != "" {
+		} else if date := brief.DistantDate(c.FullAt, c.AboveAt); date != "" && !c.isNew { // the headline of a new cluster has one unit for both dates
 			text = fmt.Sprintf("Full after %s", date)
 		}
 		flags = append(flags, flag{point{c.x(c.FullAt), c.y(c.Size)}, "at-size", text})
@@ -250,6 +253,9 @@ func (c *changeChart) markRenewal() {
 		return
 	}
 	mark, text := point{c.x(at), c.y(c.Changed[i])}, fmt.Sprintf("%s after %s", level, format.Duration(at))
+	if c.IsRough {
+		text = fmt.Sprintf("%s at first", level)
+	}
 	start, underToday := point{max(mark.x-6, 6), mark.y}, point{6, c.y(c.Today.Used) + labelHeight}
 	const class = "strong.try-text"
 	spots := []spot{{start, "start", below}, {start, "start", above}, {underToday, "start", below}}

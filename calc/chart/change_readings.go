@@ -41,7 +41,9 @@ func (c *changeChart) readings() (all []reading) {
 		if at > 0 && c.hasOther() && x <= c.unchanged[len(c.unchanged)-1].x {
 			r.WithoutY, r.Without = math.Round(c.unchanged.at(x)), withoutIt+": "+c.shareOf(unchanged(at), c.Today.Size)
 		}
-		all = append(all, r)
+		if at > 0 || !c.isNew {
+			all = append(all, r)
+		}
 	}
 	return all
 }

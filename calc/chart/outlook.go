@@ -23,6 +23,7 @@ type Outlook struct {
 	// Change is the field of that name in answer.PlanCase, or nil. With it, the chart starts today, and also has the usage without the change.
 	Change *usage.Change
 	// Width and Height are the room in pixels that the chart of a Change is laid out for. It may be shown wider. 0 suits a phone.
+	// With a Width, any other timed chart also has labels on its lines, in place of a legend and a size axis.
 	Width, Height float64
 }
 
@@ -37,7 +38,10 @@ func (o Outlook) Chart() Chart {
 		units = format.Binary
 	}
 	if o.Change != nil {
-		return o.changeChart(units)
+		return o.drawChange(units).finish()
+	}
+	if o.Width > 0 && !o.Untimed {
+		return o.drawGrowth(units).finish()
 	}
 	horizon, peak := o.Span*calc.Millis(len(o.Usage)), slices.Max(o.Usage)
 	high := max(peak, o.Size, 1)

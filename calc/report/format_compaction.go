@@ -61,13 +61,13 @@ func writeCompaction(l layout.Writer, a *calc.Answer) {
 		facts.Add("Keys", "every key is unique")
 	}
 	if c.Cleanings == 0 {
-		facts.Add("Cleanings", "none in "+format.Duration(a.Timeline.Until()))
+		facts.Add("Cleanings", "none in "+format.Horizon(a.Timeline.Until()))
 		l.Table(facts)
 		return
 	}
 	facts.Add("Cleanings", Number(c.Cleanings)+"; the first after "+format.Duration(*c.First)+", up to about "+format.Duration(c.LongestGap)+" apart")
 	facts.Add("Maximum sizes", sizeText(a, c.Clean)+" clean, "+sizeText(a, c.Dirty)+" dirty")
-	facts.Add("Cleaner I/O", sizeText(a, c.Read)+" read, "+sizeText(a, c.Written)+" written in "+format.Duration(a.Timeline.Until()))
+	facts.Add("Cleaner I/O", sizeText(a, c.Read)+" read, "+sizeText(a, c.Written)+" written in "+format.Horizon(a.Timeline.Until()))
 	if c.OldestTombstone > 0 {
 		facts.Add("Oldest tombstone", format.Duration(c.OldestTombstone))
 	}

@@ -58,7 +58,7 @@ func writeScope(l layout.Writer, a *calc.Answer) {
 		t.Add("Rules of:", "Kafka "+a.Scenario.Version().String())
 	} else {
 		t.Add("Limited by:", limitedBy(a).String())
-		t.Add("Simulated:", format.Duration(a.Timeline.Until())+", Kafka "+a.Scenario.Version().String())
+		t.Add("Simulated:", format.Horizon(a.Timeline.Until())+", Kafka "+a.Scenario.Version().String())
 	}
 	l.Table(t)
 }

@@ -162,7 +162,7 @@ func tally(n int64, by calc.Tally) string {
 func writeWorstCase(l layout.Writer, a *calc.Answer) {
 	bound, t := worstCaseBound(a), layout.Table{Title: "Worst case per partition", Remarks: true}
 	if outcome.KeepsGrowing(a) && bound.OK {
-		t.Title = fmt.Sprintf("Worst case per partition within the simulated %s", format.Duration(a.Timeline.Until()))
+		t.Title = fmt.Sprintf("Worst case per partition within the simulated %s", format.Horizon(a.Timeline.Until()))
 	}
 	if total, ok := WorstCase(a); ok {
 		for _, term := range bound.Terms {

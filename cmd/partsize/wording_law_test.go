@@ -63,7 +63,7 @@ var (
 	leadingShare     = regexp.MustCompile(`peaks at (\d+ %)`)
 	leadingTime      = regexp.MustCompile(`full after (\d+ [a-z]+(?: \d+ [a-z]+)?)`)
 	timePart         = regexp.MustCompile(`\d+ (?:d|h|min)`)
-	leadingCondition = regexp.MustCompile(`(?i)a lost (?:broker|rack)|created together|after balancing|assuming [\w.]+=\w+|for the next \d+ \w+`)
+	leadingCondition = regexp.MustCompile(`(?i)a lost (?:broker|rack)|created together|after balancing|assuming [\w.]+=\w+|for the next \d+ \w+|for \d+ years?`)
 	reportHeadline   = regexp.MustCompile(`\*\*(.*?)\*\*`)
 )
 

@@ -41,7 +41,7 @@ func writeTables(l output.Writer, r *Result) {
 	isCounted := !HasDivisible(r.layout.d)
 	if isCounted {
 		l.Paragraph(fmt.Sprintf("%s, %s; %s simulated for %s", textfmt.Count(topics, "topic", "topics"), textfmt.Count(replicas, "replica", "replicas"),
-			textfmt.Count(r.Classes, "distinct partition", "distinct partitions"), format.Duration(r.Horizon)))
+			textfmt.Count(r.Classes, "distinct partition", "distinct partitions"), format.Horizon(r.Horizon)))
 	}
 	shared, order := Tables{r, UnitsOf(r)}, ByUrgency(r)
 	dirs := shared.LogDirs(order[:min(len(order), maxRows)])

@@ -283,9 +283,9 @@ func (r *Result) growingText() string {
 	case r.Growing == nil:
 		return ""
 	case slices.Equal(r.Growing, []string{DefaultTopic}):
-		return fmt.Sprintf("Disk usage is still growing after %s.", format.Duration(r.Horizon))
+		return fmt.Sprintf("Disk usage is still growing after %s.", format.Horizon(r.Horizon))
 	}
-	return fmt.Sprintf("Disk usage is still growing after %s (%s).", format.Duration(r.Horizon), InWords(r.layout.d, r.Growing...))
+	return fmt.Sprintf("Disk usage is still growing after %s (%s).", format.Horizon(r.Horizon), InWords(r.layout.d, r.Growing...))
 }
 
 // UnevenPlacement returns a sentence if Kafka's placement puts more replicas on a broker than an even

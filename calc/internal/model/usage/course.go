@@ -31,6 +31,8 @@ type Course struct {
 	IsStill bool
 	// Undated reports that the times rest on an assumed retention, so none may be printed.
 	Undated bool
+	// IsRough reports that only RenewedAt rests on one, because growth decides the other times.
+	IsRough bool
 	// ChangesNothing reports that both sides have the same settings.
 	ChangesNothing bool
 	RatesToday     map[string]units.ByteRate // by topic
@@ -46,6 +48,12 @@ type Change struct {
 // ChangeOf and CourseOf convert between the two.
 func ChangeOf(c *Course, today string) *Change { return &Change{today, c.RatesToday, c} }
 func CourseOf(c *Change) *Course               { return c.course }
+
+// HasRoughDates reports whether a longer retention than the assumed one would delay the dates of the chart.
+func (c *Change) HasRoughDates() bool { return c.course.IsRough }
+
+// Horizon returns the simulated time.
+func (t *Transition) Horizon() units.Millis { return t.evaluation.Horizon }
 
 // Fullest returns the usage of whichever disk is the fullest in each interval. The disks count by their share, in bytes of one with a size.
 func (t *Transition) Fullest(size units.Bytes) []units.Bytes {

@@ -25,7 +25,7 @@ func (t *Topic) figures(answer *why.Answer) layout.Table {
 	log := a.Scenario.Log()
 	table := layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"One partition", size(replica), "at its peak"}}}
 	if _, steady := a.Timeline.Band(); !steady && a.Timeline.Counts().Deletions == 0 {
-		table.Rows[0][2] = fmt.Sprintf("after %s", format.Duration(a.Timeline.Until()))
+		table.Rows[0][2] = fmt.Sprintf("after %s", format.Horizon(a.Timeline.Until()))
 	}
 	said, isSaid := answer.Headline.Fact.(explain.Peak)
 	isSaid = isSaid && said.Growth != explain.Endless && said.Growth != explain.StillGrowing
@@ -131,5 +131,5 @@ func chart(a *calc.Answer, units format.Units) string {
 		}
 		text += strings.TrimRight(line, " ") + "\n"
 	}
-	return text + fmt.Sprintf("  %*s  0%*s\n", len(top), "", columns-1, fmt.Sprintf("one partition, until %s", format.Duration(until)))
+	return text + fmt.Sprintf("  %*s  0%*s\n", len(top), "", columns-1, fmt.Sprintf("one partition, until %s", format.Horizon(until)))
 }

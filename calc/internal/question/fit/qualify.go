@@ -74,7 +74,7 @@ func CompleteQuestion(d *brief.Draft, s *scenario.Scenario, all *cluster.Descrip
 		if slices.Min(growths) < slices.Max(growths) {
 			growth = fmt.Sprintf("up to %s", growth)
 		}
-		d.Question += "; " + fmt.Sprintf("growing by %s per month for %s", growth, format.Duration(horizonOf(d, all.Horizon)))
+		d.Question += "; " + fmt.Sprintf("growing by %s per month for %s", growth, format.Horizon(horizonOf(d, all.Horizon)))
 	}
 	if s.Goals.MaxUsage > 0 && !slices.Contains(d.Unused, "max.disk.usage") {
 		d.Question += "; " + fmt.Sprintf("disks at most %s full", brief.Limit(s.Goals.MaxUsage))

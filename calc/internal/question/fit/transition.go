@@ -110,7 +110,7 @@ func (f FromToday) startsEmpty() brief.IfStartsEmpty {
 // AddTo turns a draft into that of a change. sides is nil unless both have a fullest disk.
 func (f FromToday) AddTo(d *brief.Draft, sides *Sides) {
 	f.addDelta(d)
-	d.Change = &brief.Change{HasDates: f.hasDates(), NamesDisks: f.NamesDisks}
+	d.Change = &brief.Change{HasDates: f.hasDates(), HasRoughDates: f.hasRoughDates(), Growth: f.growth(), NamesDisks: f.NamesDisks}
 	full, fills := d.Answer().Headline.Fact.(brief.FillsUp)
 	if !full.Reassigning {
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: f.reassignment()})

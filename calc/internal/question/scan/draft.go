@@ -332,6 +332,6 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 	needsLargerDisk := tooFull && !hasFault && !isGuess
 	hasOtherAdvice := r.Failure != nil || r.Target != nil // the recovery steps, or the options of --free
 	if needsLargerDisk && !hasOtherAdvice {
-		own.Fixes = []brief.Fix{{Settings: []string{r.diskFix()}, Effect: fmt.Sprintf("per broker; stays within %s for %s", d.Limit, format.Duration(r.Horizon))}}
+		own.Fixes = []brief.Fix{{Settings: []string{r.diskFix()}, Effect: fmt.Sprintf("per broker; stays within %s for %s", d.Limit, format.Horizon(r.Horizon))}}
 	}
 }

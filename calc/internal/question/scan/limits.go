@@ -113,7 +113,7 @@ func (m *model) assumptions() []calc.Assumption {
 		return all
 	}
 	add("horizon", m.horizon.Text(), fmt.Sprintf("Traffic follows its history for %s. Configs, faults and the space that is not in replicas stay as they are.",
-		format.Duration(m.horizon)))
+		format.Horizon(m.horizon)))
 	changes, dips := m.observations()
 	for _, text := range append(changes, dips...) {
 		add("topic.produce", "", text)

@@ -231,7 +231,7 @@ func (a *adviser) enlarge() *FirstStep {
 	limit := a.model.limit()
 	step.Text = fmt.Sprintf("Enlarge %s, which brings the usage to %s.", a.largerDisks(), limit)
 	if a.peakToHold(a.d) > a.d.used() { // the size is for a future peak, and not for today's usage
-		step.Text = format.SpellOut(fmt.Sprintf("Enlarge %s, which keeps the usage within %s for %s.", a.largerDisks(), limit, format.Duration(a.Horizon)))
+		step.Text = format.SpellOut(fmt.Sprintf("Enlarge %s, which keeps the usage within %s for %s.", a.largerDisks(), limit, format.Horizon(a.Horizon)))
 	}
 	step.Note = "Nothing is lost."
 	// A blocked topic whose growth is over half of the missing space would make the user buy disks for a fault that can be repaired.

@@ -49,7 +49,7 @@ func (s *solver) measuredLines(r *Solution, a *attempt, sum *format.Sum) []Line 
 			most = share
 		}
 	}
-	horizon := format.Duration(a.workload.Horizon)
+	horizon := format.Horizon(a.workload.Horizon)
 	label, note := "Growth and indexes", fmt.Sprintf("within %s", horizon)
 	if r.diskCases[0].Fullest.Peak < m.used { // the peak in normal operation is below today's usage
 		label = "Deleted records"
@@ -84,5 +84,5 @@ func (s *solver) growthNote(a *attempt, share cluster.Share, today calc.Bytes) s
 		}
 		return fmt.Sprintf("grows from %s to %s", s.size(today), s.size(share.Bytes))
 	}
-	return fmt.Sprintf("grows from %s to %s in %s", s.size(today), s.size(share.Bytes), format.Duration(w.Horizon))
+	return fmt.Sprintf("grows from %s to %s in %s", s.size(today), s.size(share.Bytes), format.Horizon(w.Horizon))
 }

@@ -22,7 +22,7 @@ func (a AboveLimit) Phrase(w Words) Phrase {
 		return w.Say("above the %s limit only on the first day: %s, and then its usage falls", a.Limit, reaches)
 	}
 	if a.Until > 0 {
-		reaches = w.Say("%s within %s", reaches, a.Until)
+		reaches = w.Say("%s within %s", reaches, Horizon(a.Until))
 	}
 	if a.At == 0 || a.At == calc.Never {
 		return w.Say("above the %s limit: %s", a.Limit, reaches)

@@ -19,6 +19,10 @@ type Change struct {
 	BeforeFull AlsoAbove
 	// HasDates is false if the times rest on an assumed retention.
 	HasDates bool
+	// HasRoughDates reports that growth decides when a disk passes its limit, so that an assumed retention only shifts the dates.
+	HasRoughDates bool
+	// Growth is the time for which After includes a growing throughput, or 0.
+	Growth calc.Millis
 	// NamesDisks reports that the replicas were measured where they are, or that a disk is added, so that its name means something.
 	NamesDisks bool
 	// IsEmpty reports that nothing has been changed yet.
@@ -39,11 +43,11 @@ func (h *headline) sayAsChange(c Change) {
 	}
 	switch known := fact.(type) {
 	case FillsUp:
-		known.distant = DistantDate(known.At, c.AboveFrom)
-		c.BeforeFull.distant = DistantDate(c.BeforeFull.At, known.At)
+		known.distant = c.date(known.At, c.AboveFrom)
+		c.BeforeFull.distant = c.date(c.BeforeFull.At, known.At)
 		f.Verdict, fact = c.full(h.Words, known)
 		f.Also = slices.DeleteFunc(slices.Clone(f.Also), is[MoreFillUp])
-		if c.HasDates {
+		if c.showsDates() {
 			f.Only = append(c.BeforeFull.Beside(known.At), f.Only...)
 		}
 	case Usage:
@@ -69,6 +73,28 @@ func (h *headline) sayAsChange(c Change) {
 		growing.Fact = f.Fact
 		f.Fact = growing
 	}
+}
+
+func (c Change) showsDates() bool { return c.HasDates || c.HasRoughDates }
+
+// date is [DistantDate], unless the dates are rough. Those never have hours.
+func (c Change) date(at, other calc.Millis) string {
+	if c.HasRoughDates {
+		return Words{}.Say("about %s", cmp.Or(DistantDate(at, other), format.RoundedDown(at))).String()
+	}
+	return DistantDate(at, other)
+}
+
+// needs returns the level of a disk without a date. It names any growth, which would otherwise pass for the effect of the change.
+func (c Change) needs(w Words, share string) Phrase {
+	needs := w.Say("the fullest disk needs %s", share)
+	switch c.Growth {
+	case 0:
+		return needs
+	case format.Year:
+		return w.Say("%s, including a year's growth", needs)
+	}
+	return w.Say("%s, including %s of growth", needs, Horizon(c.Growth))
 }
 
 // AlsoAbove continues the date of a full disk with that of the limit, by which a growing cluster needs more room.
@@ -102,10 +128,10 @@ func (c Change) full(w Words, full FillsUp) (verdict, fact Part) {
 	if !c.NamesDisks {
 		full.Disk = w.Say("a disk")
 	}
-	if full.Now || full.Reassigning || full.At > 0 && c.HasDates || c.After.Size == 0 {
+	if full.Now || full.Reassigning || full.At > 0 && c.showsDates() || c.After.Size == 0 {
 		return nil, full
 	}
-	return w.Say("the change does not fit:"), w.Say("the fullest disk needs %s", format.Share(c.After.Bytes, c.After.Size))
+	return w.Say("the change does not fit:"), c.needs(w, format.Share(c.After.Bytes, c.After.Size))
 }
 
 // level returns the words for a disk without a time at which it is full. followsAlert reports that a sentence about the change precedes them.
@@ -122,17 +148,19 @@ func (c Change) level(w Words, f Fit, u Usage, followsAlert bool) (verdict, fact
 			fact = w.Say("and settles at %s", share)
 		}
 		if f.Until > 0 {
-			fact = w.Say("%s for the next %s", fact, f.Until)
+			fact = w.Say("%s %s", fact, ForNext(f.Until))
 		}
 		return verdict, fact
 	case f.Status != Tight && lost:
-		return w.Say("the change does not fit after %s:", Lost(f.Lost)), w.Say("the fullest disk needs %s", share)
+		return w.Say("the change does not fit after %s:", Lost(f.Lost)), c.needs(w, share)
 	case f.Status != Tight:
-		return w.Say("the change does not fit:"), w.Say("the fullest disk needs %s", share)
+		return w.Say("the change does not fit:"), c.needs(w, share)
 	case lost:
 		verdict = w.Say("above the %s limit after %s:", f.Limit, Lost(f.Lost))
 	case c.AboveFrom > 0 && c.HasDates:
 		verdict = w.Say("above the %s limit after %s:", f.Limit, Outgrown{At: c.AboveFrom}.Text(c.AboveFrom))
+	case c.AboveFrom > 0 && c.HasRoughDates:
+		verdict = w.Say("above the %s limit after %s:", f.Limit, c.date(c.AboveFrom, 0))
 	default:
 		verdict = w.Say("above the %s limit:", f.Limit)
 	}
@@ -141,7 +169,7 @@ func (c Change) level(w Words, f Fit, u Usage, followsAlert bool) (verdict, fact
 		fact = w.Say("a disk settles at %s", share)
 	}
 	if f.Until > 0 {
-		fact = w.Say("%s within %s", fact, f.Until)
+		fact = w.Say("%s within %s", fact, Horizon(f.Until))
 	}
 	return verdict, fact
 }

@@ -38,7 +38,7 @@ type GrownTo struct {
 
 // Phrase returns the sentence.
 func (g GrownTo) Phrase(w Words) Phrase {
-	needs := w.Say("with %s of the observed growth, a disk needs %s", g.Within, format.Share(g.Bytes, g.Size))
+	needs := w.Say("with %s of the observed growth, a disk needs %s", Horizon(g.Within), format.Share(g.Bytes, g.Size))
 	if g.Lost == usage.NoFailure {
 		return needs
 	}
@@ -61,5 +61,5 @@ type IncludesGrowth calc.Millis
 
 // Phrase returns the clause.
 func (t IncludesGrowth) Phrase(w Words) Phrase {
-	return w.Say("the figures include %s of the observed growth", calc.Millis(t))
+	return w.Say("the figures include %s of the observed growth", Horizon(t))
 }

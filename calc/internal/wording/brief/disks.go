@@ -26,7 +26,7 @@ func (f Fit) Phrase(w Words) Phrase {
 	lost := f.Lost != usage.NoFailure
 	fits := w.Say("the data fits")
 	if f.Until > 0 {
-		fits = w.Say("the data fits for the next %s", f.Until)
+		fits = w.Say("the data fits %s", ForNext(f.Until))
 	}
 	switch {
 	case f.Status == OK && f.OrBroker:
@@ -176,7 +176,7 @@ type FullAt struct {
 	Now         bool // it was full when it was measured
 	Reassigning bool // At is 0, because the disk receives replicas
 
-	distant string // the [DistantDate], if a chart shows that
+	distant string // the [DistantDate], if a chart shows that, or a rough date
 }
 
 // Phrase returns words such as "full after 22 h".
@@ -274,9 +274,9 @@ func (g StillGrowing) Phrase(w Words) Phrase {
 		return w.Say("%s, and is still growing", g.Fact)
 	}
 	if g.Tight {
-		return w.Say("%s, and is still growing after %s", g.Fact, g.After)
+		return w.Say("%s, and is still growing after %s", g.Fact, Horizon(g.After))
 	}
-	return w.Say("%s, but is still growing after %s", g.Fact, g.After)
+	return w.Say("%s, but is still growing after %s", g.Fact, Horizon(g.After))
 }
 
 // CleanerKeepsUp qualifies the highest throughput of a compacted topic.

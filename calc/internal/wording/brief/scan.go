@@ -70,7 +70,7 @@ func (u InReplicas) Phrase(w Words) Phrase {
 	case u.Partial:
 		return w.Say("%s uses at least %s in replicas", u.Name, u.Used)
 	case u.Horizon > 0:
-		return w.Say("%s uses %s in replicas, and peaks at up to %s within %s", u.Name, u.Used, u.Peak, u.Horizon)
+		return w.Say("%s uses %s in replicas, and peaks at up to %s within %s", u.Name, u.Used, u.Peak, Horizon(u.Horizon))
 	}
 	return w.Say("%s uses %s in replicas", u.Name, u.Used)
 }
@@ -130,7 +130,7 @@ type Outlook struct {
 func (o Outlook) Phrase(w Words) Phrase {
 	switch {
 	case o.Chance == RuledOut:
-		return w.Say("does not fill up within %s", o.Horizon)
+		return w.Say("does not fill up within %s", Horizon(o.Horizon))
 	case o.About:
 		return w.Say("fills up in about %s", format.RoundedDown(*o.Earliest))
 	case o.Chance == Certain && o.Earliest != nil:
@@ -140,7 +140,7 @@ func (o Outlook) Phrase(w Words) Phrase {
 	case o.Chance == Possible && o.Earliest != nil:
 		return w.Say("may fill up in %s or later", format.RoundedDown(*o.Earliest))
 	case o.Chance == Possible:
-		return w.Say("may fill up within %s", o.Horizon)
+		return w.Say("may fill up within %s", Horizon(o.Horizon))
 	case o.Earliest != nil:
 		return w.Say("has room for at least %s", format.RoundedDown(*o.Earliest))
 	}
@@ -216,9 +216,9 @@ func (n NoneFillsUp) Phrase(w Words) Phrase {
 		fullest = Name(n.Fullest).Phrase(w)
 	}
 	if expected != highest {
-		return w.Say("%s fills up within %s; %s peaks at %s, or at most %s", subject, n.Horizon, fullest, expected, highest)
+		return w.Say("%s fills up within %s; %s peaks at %s, or at most %s", subject, Horizon(n.Horizon), fullest, expected, highest)
 	}
-	return w.Say("%s fills up within %s; %s peaks at %s", subject, n.Horizon, fullest, highest)
+	return w.Say("%s fills up within %s; %s peaks at %s", subject, Horizon(n.Horizon), fullest, highest)
 }
 
 // WithoutForecast is the number of other log directories that have no forecast.
@@ -241,7 +241,7 @@ func (o OthersAtRisk) Phrase(w Words) Phrase {
 	if o.Date != "" {
 		return w.Say("%s at risk until %s", textfmt.Count(o.Count, "other log directory was", "other log directories were"), o.Date)
 	}
-	return w.Say("%s at risk within %s", textfmt.Count(o.Count, "other log directory is", "other log directories are"), o.Horizon)
+	return w.Say("%s at risk within %s", textfmt.Count(o.Count, "other log directory is", "other log directories are"), Horizon(o.Horizon))
 }
 
 // UnseenBrokers is the brokers whose log directories are unknown. Without any, the input is that of a single broker.

@@ -171,7 +171,7 @@ type PeaksAt struct {
 
 // Phrase returns words such as "usage peaks at up to 1.31 TiB within 30 d".
 func (p PeaksAt) Phrase(w Words) Phrase {
-	return w.Say("usage peaks at up to %s within %s", p.Bytes, p.Horizon)
+	return w.Say("usage peaks at up to %s within %s", p.Bytes, Horizon(p.Horizon))
 }
 
 // Shift is the usage of a disk before and after a change.
@@ -189,7 +189,7 @@ func (s Shift) Shows(w Words) bool { return s.From.Phrase(w) != s.To.Phrase(w) }
 // Phrase returns words such as "each broker drops from 1.28 TiB to about 749 GiB".
 func (s Shift) Phrase(w Words) Phrase {
 	if s.Within > 0 {
-		return w.Say("%s grows from %s to about %s within %s", s.Disk, s.From, s.To, s.Within)
+		return w.Say("%s grows from %s to about %s within %s", s.Disk, s.From, s.To, Horizon(s.Within))
 	}
 	drops := w.Say("%s drops from %s to about %s", s.Disk, s.From, s.To)
 	if s.Exact {
@@ -220,7 +220,7 @@ type NoneFullWithin calc.Millis
 
 // Phrase returns the sentence.
 func (n NoneFullWithin) Phrase(w Words) Phrase {
-	return w.Say("no log directory fills up within %s", calc.Millis(n))
+	return w.Say("no log directory fills up within %s", Horizon(n))
 }
 
 // MayStillFill says why a fact does not show that the disks are safe.

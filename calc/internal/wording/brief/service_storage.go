@@ -67,14 +67,15 @@ type DeletedAfter struct {
 	Percent        int64
 }
 
-// Phrase returns words such as "after 1 d 23 h instead of 3 d, at 85 % disk usage".
+// Phrase returns words such as "it keeps records for only 1 d 23 h, not 3 d, at 85 % disk usage".
+// "After" would read as the time at which the deletions start, which the chart shows.
 func (d DeletedAfter) Phrase(w Words) Phrase {
-	when := w.Say("after %s", d.Age)
-	if d.Retention >= 0 {
-		when = w.Say("%s instead of %s", when, d.Retention)
-	}
+	when := w.Say("it keeps records for only %s", d.Age)
 	if d.Topic != "" {
-		when = w.Say("records of %s %s", d.Topic, when)
+		when = w.Say("%s keeps records for only %s", d.Topic, d.Age)
+	}
+	if d.Retention >= 0 {
+		when = w.Say("%s, not %s", when, d.Retention)
 	}
 	return w.Say("%s, at %d %% disk usage", when, d.Percent)
 }

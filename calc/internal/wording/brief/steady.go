@@ -10,7 +10,7 @@ import (
 
 type ifSteady struct{}
 
-func (ifSteady) Phrase(w Words) Phrase { return w.Say("if today's usage is steady") }
+func (ifSteady) Phrase(w Words) Phrase { return w.Say("if no topic is still filling up") }
 
 // confirmSteady is the step that closes those gaps.
 var confirmSteady = Step{Type: "today=steady-state", For: "confirm that no topic is still filling up"}

@@ -136,7 +136,7 @@ type AfterTime calc.Millis
 
 // Phrase returns the condition.
 func (t AfterTime) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("after %s of growth", about(calc.Millis(t)))
+	return w.Say("after %s of growth", brief.Horizon(about(calc.Millis(t))))
 }
 
 // DeletesAnyOlder is [DeletesOlder] for data whose age nobody knows.

@@ -93,13 +93,13 @@ type DiskFullLater struct {
 // Phrase implements [brief.Part].
 func (f DiskFullLater) Phrase(w brief.Words) brief.Phrase {
 	if f.At == 0 {
-		return w.Say("%s is still filling up when the simulation ends after %s (horizon)", f.Disk, about(f.Until))
+		return w.Say("%s is still filling up when the simulation ends after %s (horizon)", f.Disk, brief.Horizon(about(f.Until)))
 	}
 	at := w.Say("%s", format.Date(f.At))
 	if f.Estimated {
 		at = w.Say("about %s", about(f.At))
 	}
-	return w.Say("%s is full after %s, but the simulation ends after %s (horizon)", f.Disk, at, about(f.Until))
+	return w.Say("%s is full after %s, but the simulation ends after %s (horizon)", f.Disk, at, brief.Horizon(about(f.Until)))
 }
 
 // Describe implements [Fault].
@@ -140,7 +140,7 @@ type ShortHorizon struct {
 
 // Phrase implements [brief.Part].
 func (f ShortHorizon) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("the figures cover only the first %s (horizon)", about(f.Until))
+	return w.Say("the figures cover only the first %s (horizon)", brief.Horizon(about(f.Until)))
 }
 
 // Describe implements [Fault].

@@ -130,7 +130,7 @@ type TooManyMaps struct {
 // Phrase implements [brief.Part].
 func (f TooManyMaps) Phrase(w brief.Words) brief.Phrase {
 	if f.GrowsAfter > 0 {
-		return w.Say("a broker with %s of this topic maps %s index files after %s, and more later", replicas(f.Replicas), textfmt.Number(f.Maps), f.GrowsAfter)
+		return w.Say("a broker with %s of this topic maps %s index files after %s, and more later", replicas(f.Replicas), textfmt.Number(f.Maps), brief.Horizon(f.GrowsAfter))
 	}
 	return w.Say("a broker with %s of this topic maps up to %s index files", replicas(f.Replicas), textfmt.Number(f.Maps))
 }

@@ -11,7 +11,7 @@ import (
 // RemoteLabel names a size in remote storage, with its time unless it has settled.
 func RemoteLabel(size usage.RemoteSize) string {
 	if size.Until > 0 {
-		return format.SpellOut(fmt.Sprintf("Remote storage after %s", format.Duration(size.Until)))
+		return format.SpellOut(fmt.Sprintf("Remote storage after %s", format.Horizon(size.Until)))
 	}
 	return "Remote storage" //text:yes
 }
@@ -20,7 +20,7 @@ func RemoteLabel(size usage.RemoteSize) string {
 func remoteRows(w brief.Words, before, after usage.RemoteSize) [][]string {
 	from, to := cell(w, before.Bytes), cell(w, after.Bytes)
 	if before.Until > 0 && before.Until != after.Until {
-		from = format.SpellOut(fmt.Sprintf("%s after %s", from, format.Duration(before.Until)))
+		from = format.SpellOut(fmt.Sprintf("%s after %s", from, format.Horizon(before.Until)))
 	}
 	if from == to {
 		return nil

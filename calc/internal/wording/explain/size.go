@@ -267,9 +267,9 @@ func (p Peak) Phrase(w brief.Words) brief.Phrase {
 	case p.Empty && !several:
 		return w.Say("an empty partition uses %s of disk space", p.Replica)
 	case p.Growth == Endless:
-		return w.Say("disk usage never stops growing: %s after %s", p.reaches(w), about(p.Until))
+		return w.Say("disk usage never stops growing: %s after %s", p.reaches(w), brief.Horizon(about(p.Until)))
 	case p.Growth == StillGrowing:
-		return w.Say("%s after %s, and is still growing", p.reaches(w), about(p.Until))
+		return w.Say("%s after %s, and is still growing", p.reaches(w), brief.Horizon(about(p.Until)))
 	case p.Topic == outcome.MaxBytes:
 		return w.Say("the topic needs more than %s with all replicas, and one partition peaks at %s", p.Topic, p.Replica)
 	case brokers:

@@ -164,7 +164,7 @@ func (c *Service) addHeadline(own *brief.Entry, limit brief.Limit, disk brief.Fi
 		own.Headline.Verdict = serviceVerdict{effect: provider.Accepted, service: name}
 		own.Headline.Fact = cmp.Or(figure, brief.Part(brief.NoLimitExceeded{}))
 		if u := c.Usage; u != nil && u.GrowsAfter > 0 {
-			own.Headline.Verdict = brief.Words{}.Say("%s accepts this input for the next %s:", name, u.GrowsAfter)
+			own.Headline.Verdict = brief.Words{}.Say("%s accepts this input %s:", name, brief.ForNext(u.GrowsAfter))
 		}
 	}
 	switch {
