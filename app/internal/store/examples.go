@@ -14,9 +14,18 @@ type Example struct {
 	view, link string
 }
 
-var examples = slices.Concat(PlanExamples, partitionExamples)
+var examples = slices.Concat(planExamples, partitionExamples)
 
-var partitionExamples = []Example{
+// Two examples are in no menu. Only the start page links to them.
+var (
+	planExamples      = append(slices.Clip(PlanExamples), CountedDirsExample)
+	partitionExamples = append(slices.Clip(partitionMenu), MetadataAtRiskExample)
+)
+
+// MetadataAtRiskExample is that of KAFKA-15682 without its restart, so that the picture of the lifetimes leads.
+var MetadataAtRiskExample = Example{view: link.TieredView, link: tieredTopic + view.MetadataRetention + "=7d"}
+
+var partitionMenu = []Example{
 	{Name: "Quiet topic", link: "produce=1KiB/s&retention.ms=1d"},
 	{Name: "Retention size", link: "produce=2MiB/s&retention.bytes=4GiB"},
 	{Name: "Compacted", link: "cleanup.policy=compact&record.key=16&record.keys=600000&produce=20KiB/s&segment.bytes=256MiB"},
@@ -31,7 +40,7 @@ var partitionExamples = []Example{
 const tieredTopic = "remote.storage.enable=true&produce=6KiB/s&retention.ms=30d&local.retention.ms=4d&" //text:no
 
 // Examples returns the examples of the Partition tab.
-func Examples() []Example { return partitionExamples }
+func Examples() []Example { return partitionMenu }
 
 // State returns the example as a scenario.
 func (e Example) State() link.State {

@@ -22,6 +22,9 @@ var PlanExamples = []Example{
 // AddedDiskExample shows what Kafka puts into a directory that is added to log.dirs.
 var AddedDiskExample = Example{Name: "New disk, new topic", view: link.ClusterView, link: addedDisk}
 
+// CountedDirsExample is the same without throughputs, so that the picture counts the replicas of each log directory.
+var CountedDirsExample = Example{view: link.ClusterView, link: countedDirs}
+
 // ChangeExample overflows on its way between two states that both fit. docs/how-kafka-uses-your-disk.md has its card.
 var ChangeExample = Example{Name: "Change to a running cluster", view: link.ClusterView,
 	link: link.Encode(link.Decode(changedCluster).With("baseline.plan", "v=1&view=cluster&c-source=scenario&"+clusterToday))}
@@ -34,8 +37,9 @@ const (
 	severalDisks = "topic.name=orders&topic.produce=10MB/s&retention.ms=7d&partitions=8&replication.factor=3&brokers=6&racks=3&log.dirs=3&spread=even&disk=15TB" +
 		"&more.topics=clicks,12,3,20000/s,,retention.ms=3d record.value=1kB compression.ratio=4:1;app-logs,12,2,400GB/d,,retention.ms=3d;" +
 		"payments,6,3,400kB/s,,retention.ms=14d;audit,3,3,15GB/d,,retention.ms=30d"
-	addedDisk = "topic.name=orders&topic.produce=2MB/s&log.retention.hours=72&partitions=12&replication.factor=1&brokers=1&log.dirs=2&spread=even&disk=2TB" +
-		"&c-source=scenario&c-if=dir,5,,all,,;create,5,,clicks,4,1,2MB/s"
+	countedDirs = "topic.name=orders&log.retention.hours=72&partitions=12&replication.factor=1&brokers=1&log.dirs=2&spread=even&disk=2TB" +
+		"&c-source=scenario&c-if=dir,5,,all,,;create,5,,clicks,4,1,"
+	addedDisk    = "topic.produce=2MB/s&" + countedDirs + "2MB/s"
 	sixtyBrokers = "topic.name=prod.web.page-events.v2&topic.produce=300MB/s&retention.ms=3d&partitions=256&replication.factor=3&brokers=60&racks=3&survive=rack&spread=even" +
 		"&more.topics=otel.traces,100,2,20TB/d,,retention.ms=2d;prod.shop.orders.v1,48,3,30MB/s,,retention.ms=7d"
 	reservedStorage = "service=ibm-event-streams&storage=2TB&topic.name=orders&topic.produce=400kB/s&retention.ms=7d&partitions=12&replication.factor=3&retention.bytes=50GB&spread=even" +

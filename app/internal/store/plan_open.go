@@ -25,7 +25,7 @@ func sameValues(a, b *view.Document) bool {
 // isSample reports whether a plan has the values of the new plan, or of an example.
 func isSample(plan *view.Document) bool {
 	isExample := func(e Example) bool { return sameValues(plan, new(openedExamples()[e].plan)) }
-	return sameValues(plan, new(NewPlan())) || sameValues(plan, new(EmptyChange())) || slices.ContainsFunc(PlanExamples, isExample)
+	return sameValues(plan, new(NewPlan())) || sameValues(plan, new(EmptyChange())) || slices.ContainsFunc(planExamples, isExample)
 }
 
 // HasSampleTopics reports whether nobody has entered the topics, so that pasted ones replace them.

@@ -43,8 +43,8 @@ func Render(p *ui.Page) ui.Node {
 			linkTo(link.ClusterView, store.EmptyChangeLink(), "Change a running cluster"),
 			ui.Anchor("docs/how-kafka-uses-your-disk.html", "How Kafka uses your disk"),
 			exampleLink(link.ServiceView, "Managed service limits"),
-			linkTo(link.ClusterView, store.AddedDiskExample.Link(), "Adding a disk to log.dirs"),
-			exampleLink(link.TieredView, "Tiered storage (KAFKA-15682)"),
+			linkTo(link.ClusterView, store.CountedDirsExample.Link(), "Adding a disk to log.dirs"),
+			linkTo(link.TieredView, store.MetadataAtRiskExample.Link(), "Tiered storage (KAFKA-15682)"),
 			// Until the program runs, web/host.js keeps a click on this button, and dropped files in this field.
 			ui.Button(".bare#paste-open", view.Action{Label: "Paste or drop files", Act: ui.ActPaste}, "aria-haspopup", "dialog", "data-early", "true"),
 			ui.El("input#dropped", ui.Attrs{"type", "file", "name", ui.FileField, "multiple", "true", "hidden", "true"})),
