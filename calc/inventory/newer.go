@@ -178,13 +178,18 @@ func showsInherited(t *kafkaconf.Topic) bool {
 	return false
 }
 
+// noteReplaced warns of a replaced output. The command is the Subject only if nothing of that output still counts.
 func (m *merger) noteReplaced(older, next Place, command string, partly bool) {
 	name := older.File
 	if name == next.File {
 		name = "the same file"
 	}
-	m.inv.Warnings = append(m.inv.Warnings, Notice{
+	n := Notice{
 		Text:  newer.Replaces(command, name, partly),
 		Place: Place{File: next.File}, Other: older, Effect: kafkaconf.Harmless, Kind: kafkaconf.Replaced,
-	})
+	}
+	if !partly {
+		n.Subject = command
+	}
+	m.inv.Warnings = append(m.inv.Warnings, n)
 }

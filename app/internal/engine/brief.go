@@ -115,6 +115,11 @@ func (j *job) fixAction(fix answer.Fix) (action view.Action, ok bool) {
 		return action, false
 	}
 	action.Key, action.Value = pairs[0].Key, link.Encode(pairs)
+	keepsMetadata := len(pairs) == 1 && action.Key == calc.MetadataTopicName+":retention.ms" // that key fills a phone's line
+	if time, err := calc.ParseMillis(pairs[0].Value); keepsMetadata && err == nil && time > 0 {
+		action.Figure = spelledOut(time)
+		action.Label = fmt.Sprintf("Keep metadata for %s", action.Figure)
+	}
 	return action, true
 }
 

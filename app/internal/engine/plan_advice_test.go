@@ -38,7 +38,7 @@ func TestUnlimitedRetentionAsksForTheTimeToPlan(t *testing.T) {
 	assert.Equal(t, "horizon", plan.Gaps[0].Actions[0].Key)
 
 	p.SetFields("", link.Decode(plan.Fixes[0].Value)...)
-	assert.Regexp(t, `fits for the next 365.days.*grows without limit`, p.headline())
+	assert.Regexp(t, `fits for 1.year.*grows without limit`, p.headline())
 }
 
 func TestThePlanFollowsTheFigureThatLeads(t *testing.T) {

@@ -29,7 +29,7 @@ var courseHeights = []float64{212, 320, 396}
 
 // addCourse adds the deciding case of a change over time, and today's throughputs.
 func (j *job) addCourse(v *view.Plan, p *planned, c answer.PlanCase) {
-	v.Course = &view.Course{Label: courseLabels[c.Kind]}
+	v.Course = &view.Course{Label: courseLabels[c.Kind], IsRough: c.Change.HasRoughDates()}
 	if j.Plan.Grows() || j.Plan.Cluster.Get("horizon") != "" {
 		v.Course.Period = plannedTime(c)
 	}
@@ -192,6 +192,9 @@ func (j *job) fixInWords(setting, value string) (label, figure string) {
 	case key == "retention.ms" && err == nil && time > 0:
 		figure = spelledOut(time)
 		label = fmt.Sprintf("Keep %s for %s", name, figure)
+	case key == "retention.bytes" && strings.HasSuffix(value, "B"):
+		figure = withSpacedUnit(value)
+		label = fmt.Sprintf("Retention size of %s for %s", figure, name)
 	case key == "throughput" || key == "topic.produce":
 		figure = withSpacedUnit(value)
 		label = fmt.Sprintf("Limit %s to %s", name, figure)

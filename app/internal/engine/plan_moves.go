@@ -7,6 +7,8 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -32,6 +34,19 @@ func (j *job) balancing() (v view.Balancing) {
 		return view.Balancing{Missing: []string{reason}, NeedsScan: true, Incomplete: true}
 	}
 	return v
+}
+
+// withoutExpectedWarnings lets the output that the export has asked for replace earlier output silently. If some of that
+// still counts, the warning stays.
+func (j *job) withoutExpectedWarnings(read *inventory.Inventory) *inventory.Inventory {
+	if read == nil || j.Options.Get(view.RequestedOutput) == "" {
+		return read
+	}
+	quiet := *read
+	quiet.Warnings = slices.DeleteFunc(slices.Clone(read.Warnings), func(n inventory.Notice) bool {
+		return n.Kind == kafkaconf.Replaced && n.Subject != ""
+	})
+	return &quiet
 }
 
 // addMoves says what must move in a running cluster before its answer holds.

@@ -47,6 +47,6 @@ func (s *scanned) raiseDiskFix(fixes []view.Action) {
 		fix.Figure = s.size(size)
 		fix.Label = fmt.Sprintf("Disks of %s", fix.Figure)
 		fix.Value = link.Encode(fields.With("disk", sizeSetting(fix.Figure)))
-		fix.Effect = fmt.Sprintf("for the next %s only, at the upper end of the measured throughput", view.Span(s.Horizon))
+		fix.Effect = fmt.Sprintf("for %s only, at the upper end of the measured throughput", view.Horizon(s.Horizon))
 	}
 }

@@ -271,7 +271,7 @@ func (s *scanned) when(d *answer.ScanLogDir) string {
 	case d.Verdict == "fits" && old:
 		return fmt.Sprintf("Not full before %s", s.date(s.Horizon))
 	case d.Verdict == "fits":
-		return fmt.Sprintf("Not full within %s", view.Span(s.Horizon))
+		return fmt.Sprintf("Not full within %s", view.Horizon(s.Horizon))
 	case full.Earliest == nil && full.Latest == nil && d.Verdict == "unknown":
 		return ""
 	case full.Earliest == nil && full.Latest == nil:

@@ -77,7 +77,7 @@ func (j *job) freeSpace() (v view.FreeSpace) {
 	}
 	// The options are in the order of their risk, so the one that lasts may be far down.
 	if i := slices.IndexFunc(s.Free, func(o answer.ScanOption) bool { return o.Verdict == "fits" }); i > 0 {
-		v.Lasting = fmt.Sprintf("The safest option comes first, but the disk can still fill up after it. The first that lasts for %s is “%s”.", view.Span(s.Horizon), s.Free[i].Title)
+		v.Lasting = fmt.Sprintf("The safest option comes first, but the disk can still fill up after it. The first that lasts for %s is “%s”.", view.Horizon(s.Horizon), s.Free[i].Title)
 	}
 	if v.Notes = s.Target.Notes; !reflect.DeepEqual(s.wayOut(), tried.measured.wayOut()) {
 		v.Steps = s.wayOut()

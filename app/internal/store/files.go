@@ -135,6 +135,9 @@ func (s *Store) AddToPlan(files []view.File, done func(problems []string)) {
 	})
 }
 
+// MarkFilesRequested notes that the export has asked for the latest files of the open plan, so they are meant to replace earlier output.
+func (s *Store) MarkFilesRequested() { s.requestedID = s.planFilesID }
+
 // BalancingRequest returns the request for the steps of a balanced plan; see [view.BalancingPanel].
 func (s *Store) BalancingRequest() view.Request {
 	r := s.PlanRequest()

@@ -18,7 +18,11 @@ func (s *Store) ShowsPlan() bool { return s.tab == planTab }
 
 // PlanRequest returns the request for the panels of the Plan tab.
 func (s *Store) PlanRequest() view.Request {
-	return view.Request{Plan: s.Plan, Files: s.Plan.Files, FilesID: s.planFilesID}
+	r := view.Request{Plan: s.Plan, Files: s.Plan.Files, FilesID: s.planFilesID}
+	if r.FilesID != 0 && r.FilesID == s.requestedID {
+		r.Options = view.Pairs{{Key: view.RequestedOutput, Value: "true"}}
+	}
+	return r
 }
 
 // ShowsBalanced reports whether the answer on screen is for balanced replicas.

@@ -34,6 +34,7 @@ type input struct {
 	notes       planNotes
 	PlanID      string // stays while the plan is edited
 	planFilesID int
+	requestedID int            // see [Store.MarkFilesRequested]
 	savedPlan   *view.Document // the version that was last opened or saved as a file
 	lookedAt    *view.Document // a version that gets no entry among the kept plans, as that of a link; may be nil
 

@@ -11,6 +11,9 @@ var (
 	ConfigPanel = Panel[Export]{Name: "export-config"} // Item is a format of package export, or ExportMoves
 )
 
+// RequestedOutput is the option of a plan's request whose latest files the export has asked for.
+const RequestedOutput = "requested-output"
+
 // BalancingPanel is the steps that carry out the placement of a plan. If Index is not 0, the plan is for a new cluster,
 // and its request has that many files of the running cluster, which show the real brokers.
 var BalancingPanel = Panel[Balancing]{Name: "plan-balancing"}

@@ -212,6 +212,7 @@ type Course struct {
 	Period  string  `json:",omitempty"` // of the forecast, if it was entered or the throughput grows
 	Scanned *Chart  `json:",omitempty"` // the forecast of a scan, in place of Charts
 	Undated string  `json:",omitempty"` // the field for today's retention, if that would date the curve
+	IsRough bool    `json:",omitempty"` // the curve has dates even so, which that retention can delay
 }
 
 // CourseWidths are the widths in pixels from which the style sheet shows each chart of a [Course].

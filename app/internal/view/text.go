@@ -124,5 +124,14 @@ func Count[N ~int | ~int64](n N, singular, plural string) string {
 // Span formats a duration.
 func Span(m Millis) string { return report.Span(m) }
 
+// Horizon is [Span] for the time that a forecast covers, which may be whole years.
+func Horizon(m Millis) string {
+	const year Millis = 365 * 24 * 60 * 60 * 1000
+	if m > 0 && m%year == 0 {
+		return Count(int(m/year), "%s year", "%s years")
+	}
+	return Span(m)
+}
+
 // FieldID returns the element ID of a setting's field.
 func FieldID(key string) string { return "f-" + strings.ReplaceAll(key, ".", "-") }

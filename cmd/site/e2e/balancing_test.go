@@ -75,6 +75,7 @@ func TestFromAnEmptyBrokerToItsMoves(t *testing.T) {
 	p.waitText("#placed", "no racks")
 	p.click(".acts [data-act=export-open]")
 	p.waitText("#balancing .figures", "65 %")
+	p.click(noRacks)
 	p.waitText("#export-collect", "kafka-topics.sh")
 	assert.NotContains(t, p.text("#exporting"), "--execute", "this listing does not prove the replicas of a partition")
 	assert.Zero(t, p.count("#start-brokers"))

@@ -48,7 +48,7 @@ func TestExamples(t *testing.T) {
 	p.waitText("#sentence .summary", "Remote data is safe")
 	p.click(`.examples a[href*="restart.all"]`)
 	p.waitText(sentence, "lost its metadata")
-	p.click("#offers button")
+	p.click("#fixes button")
 	p.waitText("#sentence", "already lost their metadata stay at risk")
 
 	p.run(`scrollTo(0, 0)`)
@@ -64,8 +64,8 @@ func TestExamplesInEveryLook(t *testing.T) {
 	p := visit(t, quietLink)
 	for _, link := range eval[[]string](p, `$$(".examples a").map((a) => a.hash)`) {
 		p.follow(link)
-		if p.waitIdle(); p.count("#offers button") > 0 {
-			p.activate("#offers button")
+		if p.waitIdle(); p.count("#offers button, #fixes button") > 0 {
+			p.activate("#offers button, #fixes button")
 		}
 		for width, theme := range map[int64]string{390: "dark", 1440: "light"} {
 			p.assertAccessible(axe, theme, width)

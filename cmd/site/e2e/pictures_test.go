@@ -116,7 +116,7 @@ func TestFigureOfTheMetadata(t *testing.T) {
 	p.typeAll("produce=20kB/s")
 	p.waitFor("#log-today .is-risk")
 	p.assertAsFigure("#lifetimes", run("render check produce=20kB/s remote.storage.enable=true retention=90d __remote_log_metadata:retention=14d"))
-	p.click("#offers " + metadataFix)
+	p.click("#fixes " + metadataFix)
 	p.waitText(tryTotal, "still at risk")
 	assert.Equal(t, p.text("#log-today .harm-text"), p.text("#log-try .harm-text"))
 	p.assertPicture(axe, "lost metadata")

@@ -136,7 +136,7 @@ func TestAnOutdatedHeadlineFades(t *testing.T) {
 func TestAFixForEarlierInputIsIgnored(t *testing.T) {
 	detail(t)
 	p := visitSmallDisks(t)
-	p.run(`setValue($("[data-column='topic.produce'] input"), "900MB/s"); $("#findings [data-key=disk]").click()`)
+	p.run(`setValue($("[data-column='topic.produce'] input"), "900MB/s"); $("#fixes [data-key=disk]").click()`)
 	p.waitLink("900MB", "disk=6TB")
 	assert.Equal(t, "2TB", p.value(field("disk")), "each of three disks")
 }
@@ -151,7 +151,7 @@ func visitSmallDisks(t *testing.T) *tab {
 
 func TestFixAndItsUndo(t *testing.T) {
 	journey(t)
-	const balance, enlarge = "#findings [data-key=placement]", "#findings [data-key=disk]"
+	const balance, enlarge = "#fixes [data-key=placement]", "#fixes [data-key=disk]"
 	p := visitSmallDisks(t)
 	p.pressOn(balance, kb.Enter)
 	p.waitText(fullest, "78 %")
@@ -166,7 +166,7 @@ func TestFixAndItsUndo(t *testing.T) {
 
 	p.follow(ibmLink)
 	p.waitText(".plan-topic", "takes the reserved total above the limit")
-	p.click("#findings [data-key=storage]")
+	p.click("#fixes [data-key=storage]")
 	p.waitFor(accepted)
 	p.click("#undo")
 	p.waitFor(refused)

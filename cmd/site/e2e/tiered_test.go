@@ -35,7 +35,7 @@ func TestTieredFromTheDefaults(t *testing.T) {
 	p.set("#meta [name$='metadata.topic.retention.ms']", "1d")
 	p.waitVerdict(atRisk)
 	p.waitText("#sentence", "unreadable")
-	p.click("#offers " + metadataFix)
+	p.click("#fixes " + metadataFix)
 	p.waitText("#risk-try", "as today")
 	p.waitFor("#sentence[data-verdict=ok]")
 	p.waitText("#apply .cmd", "--entity-name __remote_log_metadata --add-config retention.ms=777600000")

@@ -91,10 +91,8 @@ func (b *balancing) notices(p *ui.Page) ui.Node {
 	if out.NeedsScan && len(p.ClusterFiles()) == 0 && out.Figures == nil { // nothing is wrong yet
 		missing = func(text string) ui.Node { return ui.El("p", text) }
 	}
-	noRacks := view.Action{Label: "The brokers have no racks", Act: view.ActSet, Key: link.Racks, Value: "1"}
 	return ui.El("div.export-notices#export-notices", ui.Attrs{"role", "status"},
-		ui.Each(p.FilesNotices(), ui.Notice), ui.Each(out.Warnings, warning), ui.Each(out.Missing, missing),
-		ui.When(out.NeedsRacks, ui.El("p", ui.Button("#no-racks", noRacks, "data-focus-after", dialogID))))
+		ui.Each(p.FilesNotices(), ui.Notice), ui.Each(out.Warnings, warning), ui.When(!awaitsNewBrokers(p.Plan, out), ui.Each(out.Missing, missing)))
 }
 
 // step draws a step. Of a script it shows the first command, and of any other file the name.

@@ -87,22 +87,35 @@ func caution(t *view.Trial) any {
 		ui.Icon(cmp.Or(view.Level(ui.If(t.LosesData, string(view.Error))), view.Warning)), view.Capitalize(t.Caution)))
 }
 
-// offers draws a button for each fix. Those of a stale brief were verified for other input.
-// While something else is tried, that replaces them, because they stand above its row.
+// showsFixes reports whether there are fixes, and nothing else is tried. Beside another trial, they would seem to be that.
+func showsFixes(p *ui.Page, fixes []view.Action) bool {
+	return slices.ContainsFunc(fixes, func(fix view.Action) bool { return p.ValidTry() == "" || p.IsTried(link.Decode(fix.Value)) })
+}
+
+// offers draws the head of the tried row: a button for each fix, or else what is tried.
 func offers(p *ui.Page, fixes []view.Action, stale bool) any {
-	isTried := func(fix view.Action) bool { return p.IsTried(link.Decode(fix.Value)) }
-	if p.ValidTry() != "" && !slices.ContainsFunc(fixes, isTried) {
-		return ui.Each(p.Tried(), func(change view.Pair) ui.Node {
-			return ui.El("code", view.EscapeBidi(change.Key+"="+view.Clip(cmp.Or(change.Value, "Not set"))))
-		})
-	}
-	if len(fixes) == 0 {
+	switch {
+	case showsFixes(p, fixes):
+		return ui.Each(fixes, func(fix view.Action) ui.Node { return fixButton(p, fix, stale) })
+	case p.ValidTry() == "":
 		return ui.El("span.cap", "Enter a value under Try to compare it with today.")
 	}
-	return ui.Each(fixes, func(fix view.Action) ui.Node {
-		return ui.Button("", fix, "aria-pressed", ui.Bool(isTried(fix)), "aria-disabled", ui.If(stale, "true"),
-			"aria-label", view.EscapeBidi(fmt.Sprintf("Try %s", fix.Label)), "title", fix.Effect)
+	return ui.Each(p.Tried(), func(change view.Pair) ui.Node {
+		return ui.El("code", view.EscapeBidi(change.Key+"="+view.Clip(cmp.Or(change.Value, "Not set"))))
 	})
+}
+
+// fixButton disables the fix of a stale brief, which was verified for other input.
+func fixButton(p *ui.Page, fix view.Action, stale bool) ui.Node {
+	return ui.Button("", fix, "aria-pressed", ui.Bool(p.IsTried(link.Decode(fix.Value))), "aria-disabled", ui.If(stale, "true"),
+		"aria-label", view.EscapeBidi(fmt.Sprintf("Try %s", fix.Label)), "title", fix.Effect)
+}
+
+// fixRow draws the fixes below the headline, each with its effect and its caution.
+func fixRow(p *ui.Page, fixes []view.Action, stale bool) ui.Node {
+	return ui.El("div.plan-fixes", ui.El("div#fixes", ui.El("b.pill", "Try"), ui.El("ul", ui.Each(fixes, func(fix view.Action) ui.Node {
+		return ui.El("li.fix", fixButton(p, fix, stale), ui.Text("span", fix.Effect))
+	}))))
 }
 
 func (v *View) transport(log *view.Log) any {

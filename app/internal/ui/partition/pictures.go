@@ -9,11 +9,11 @@ import (
 
 // This file chooses the pictures of the tab. A figure that explains the headline precedes the log.
 
-func (v *View) pictures(p *ui.Page, log store.Result[view.Log], offers any) any {
+// pictures draws the log with the disk of an instance, or with figure, which is the [lifetimes] or nil.
+func (v *View) pictures(p *ui.Page, log store.Result[view.Log], figure, offers any) any {
 	if log.Data != nil && log.Data.Instance != nil && v.player.frame.Parts[view.PartToday] == "" {
 		return []any{instance(p, log, offers), nil}
 	}
-	figure := lifetimes(p)
 	if figure == nil {
 		return []any{instance(p, log, nil), v.figure(p, log, offers)}
 	}

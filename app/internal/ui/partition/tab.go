@@ -54,14 +54,19 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	if log.Data != nil && log.Data.Instance != nil { // its chart has the level, with the limit of the service
 		bars = nil
 	}
+	lives := lifetimes(p)
+	var leadingFixes any
+	if lives != nil && showsFixes(p, fixes) { // below two pictures, they would be off the first screen
+		leadingFixes, fixes = fixRow(p, fixes, stale), nil
+	}
 	top := ui.El("section.answer.lead", ui.Attrs{"class", ui.If(outdated, "old"), "aria-label", "Result"},
 		ui.El("div.headline#sentence", ui.Attrs{"data-verdict", shown.Status},
 			ui.El("p.title", ui.Icon(shown.Level), shown.Headline),
 			ui.El("p.summary", lead)),
-		ui.Bars(bars), p.Advice("gaps", &view.Brief{Gaps: result.Gaps}, stale), p.NoticeList(result.Notices...))
+		ui.Bars(bars), p.Advice("gaps", &view.Brief{Gaps: result.Gaps}, stale), p.NoticeList(result.Notices...), ui.When(leadingFixes != nil, leadingFixes))
 
 	layout := ui.Layout{
-		Top:  []any{cmp.Or[any](p.WayBack(), p.ExampleLinks(store.Examples())), top, v.pictures(p, log, offers(p, fixes, stale))},
+		Top:  []any{cmp.Or[any](p.WayBack(), p.ExampleLinks(store.Examples())), top, v.pictures(p, log, lives, offers(p, fixes, stale))},
 		Form: p.TrialForm(results(p, log), apply(p, log)),
 	}
 	if answer.Data != nil && log.Data != nil {

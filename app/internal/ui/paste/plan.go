@@ -83,12 +83,16 @@ func (d *Dialog) joinsPlan() bool {
 // addToPlan adds files to the cluster of the open plan.
 func (d *Dialog) addToPlan(files []view.File) {
 	p := d.Page
+	isRequested := p.IsOpen(ui.WantsCluster)
 	p.AddToPlan(files, func(problems []string) {
 		if problems != nil {
 			d.failPlan(problems)
-		} else {
-			d.finish()
+			return
 		}
+		if isRequested {
+			p.MarkFilesRequested()
+		}
+		d.finish()
 	})
 }
 

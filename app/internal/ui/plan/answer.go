@@ -57,19 +57,33 @@ func (v *View) toggleFix(value string) {
 	}
 }
 
-// fixes draws the fixes, the first findings and what is missing.
+func (v *View) offeredFixes() []view.Action {
+	if v.isTrying() {
+		return v.tried.alternatives
+	}
+	return v.answer.Fixes
+}
+
+// fixButtons draws the fixes with their effects and cautions.
+func (v *View) fixButtons() any {
+	fixes, trying := v.offeredFixes(), v.isTrying()
+	return ui.When(len(fixes) > 0, ui.El("div#fixes", ui.El("b.pill", "Try"), ui.El("ul", ui.Each(fixes, func(fix view.Action) ui.Node {
+		return ui.El("li.fix", ui.Button("", fix, "aria-pressed", ui.Bool(trying && fix.Value == v.tried.value), "aria-disabled", ui.If(!v.canFix(), "true")),
+			ui.El("span", strings.ReplaceAll(fix.Effect, " %", "\u00a0%"), " ", ui.When(fix.Caution != "", ui.El("span.caution", ui.Icon(view.Warning), fix.Caution))))
+	}))))
+}
+
+// leadingFixes draws the fixes of a new cluster, whose sum would push them off the first screen if they followed the picture.
+func (v *View) leadingFixes() any {
+	return ui.When(v.change == nil && len(v.offeredFixes()) > 0, ui.El("div.plan-fixes", v.fixButtons()))
+}
+
+// fixes draws what follows the picture: the fixes of a change, the first findings and what is missing.
 func (v *View) fixes() ui.Node {
 	const shownFindings = 2
-	fixes, trying := v.answer.Fixes, v.isTrying()
-	if trying {
-		fixes = v.tried.alternatives
-	}
 	_, findings := v.causes()
 	return ui.El("section.plan-fixes#findings", v.dimmed("Fixes and warnings"), ui.Attrs{"tabindex", ui.If(v.change != nil, "-1")}, v.ways(),
-		ui.When(len(fixes) > 0, ui.El("div", ui.El("b.pill", "Try"), ui.El("ul", ui.Each(fixes, func(fix view.Action) ui.Node {
-			return ui.El("li.fix", ui.Button("", fix, "aria-pressed", ui.Bool(trying && fix.Value == v.tried.value), "aria-disabled", ui.If(!v.canFix(), "true")),
-				ui.El("span", strings.ReplaceAll(fix.Effect, " %", "\u00a0%"), " ", ui.When(fix.Caution != "", ui.El("span.caution", ui.Icon(view.Warning), fix.Caution))))
-		})))),
+		ui.When(v.change != nil, v.fixButtons()),
 		ui.Each(findings[:min(len(findings), shownFindings)], func(w view.Words) ui.Node {
 			return ui.El("div.warning", ui.Icon(view.Warning), ui.El("p", w))
 		}),

@@ -32,11 +32,14 @@ func (v *View) summary() []any {
 		text = ui.When(canEdit, "Enter a value under Try, or add a topic.")
 	case v.course().Undated != "" && canEdit:
 		enter := view.Action{Label: "Enter today's retention to see on which day", Act: view.ActGo, Key: v.course().Undated}
+		if v.course().IsRough {
+			text, enter.Label = "A long retention delays this.", "Enter today's retention"
+		}
 		button = ui.Button(".bare#undated", enter, "aria-label", "")
 	case v.page.Text(view.SteadyKey) != "":
-		text, button = "You confirmed that usage is steady.", steady(".bare", "Undo", "")
+		text, button = "You confirmed that no topic is still filling up.", steady(".bare", "Undo", "")
 	case a.IfSteady && a.Level != view.Error && len(a.Fixes) == 0:
-		text, button = "Topics that are still filling up need more disk space.", steady(".solid", "Yes, usage is steady", view.SteadyState)
+		text, button = "Topics that are still filling up need more disk space.", steady(".solid", "No topic is filling up", view.SteadyState)
 	}
 	toFixes := view.Action{Label: view.Count(len(a.Fixes), "See %s fix", "See %s fixes"), Act: actToFixes}
 	if v.change == nil {

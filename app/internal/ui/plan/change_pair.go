@@ -169,10 +169,11 @@ func changesIn(pairs []pair) (changes []string) {
 	return changes
 }
 
-func (f field) cell() ui.Node {
+// cell draws a field of a column. name is what a phone shows above it.
+func (f field) cell(name ...any) ui.Node {
 	if f.IsOutput {
 		text := cmp.Or(f.Text, f.Placeholder)
-		return ui.El("div", ui.El("span.derived", ui.Attrs{"id", f.ID, "class", f.Look}, ui.When(text != "", ui.El("span.vh", f.Label+": ")), text))
+		return ui.El("div", boxName(name, text != ""), ui.El("span.derived", ui.Attrs{"id", f.ID, "class", f.Look}, ui.When(text != "", ui.El("span.vh", f.Label+": ")), text))
 	}
 	const inSmallFont = 3 // more characters fit
 	fitting := 8
@@ -186,7 +187,17 @@ func (f field) cell() ui.Node {
 	if f.Text != "" && f.Choices == nil && f.length() > fitting+inSmallFont { // the field cuts it off
 		f.Note = strings.TrimSpace(view.Clip(f.Text) + " " + f.Note)
 	}
-	return ui.El("div", f.control(), ui.Text("small", f.Note))
+	return ui.El("div", boxName(name, true), f.control(), ui.Text("small", f.Note))
+}
+
+// boxName draws the name of a field in the table of topics, whose headings a phone has no room for. The field has its own label.
+func boxName(name []any, hasContent bool) any {
+	return ui.When(name != nil, ui.El("span.box-name", ui.Attrs{"aria-hidden", "true", "class", ui.If(!hasContent, "blank")}, name))
+}
+
+// namedCells draws both fields with their names. setting is "" if the line names it.
+func (p pair) namedCells(setting string) []any {
+	return []any{p.Today.cell(setting, ui.El("span", "Today")), p.Try.cell(setting, ui.El("span.tried", "Try"))}
 }
 
 // restoreButton draws the button that takes back the removal of a setting, or nil.
@@ -199,8 +210,10 @@ func drawPairs(pairs []pair) ui.Node {
 	return ui.El("div", ui.Each(pairs, func(p pair) ui.Node { return ui.Memo(p, drawPair) }))
 }
 
-func drawPair(p pair) ui.Node {
-	return ui.El("div.line", ui.El("span", p.Label), p.Today.cell(), p.Try.cell(),
+func drawPair(p pair) ui.Node { return p.line(p.Today.cell(), p.Try.cell()) }
+
+func (p pair) line(cells ...any) ui.Node {
+	return ui.El("div.line", ui.El("span", p.Label), cells,
 		ui.El("span.aside", cmp.Or(p.restoreButton(), any(p.Hint))), drawProblems([]field{p.Today, p.Try}))
 }
 

@@ -247,11 +247,11 @@ func drawChangedRow(d changedRow) ui.Node {
 	}
 	open := ui.Button(".bare", view.Action{Label: d.Facts, Act: actOpenTopic, Value: index}, "aria-expanded", ui.Bool(isOpen))
 	return ui.El("div.changed-topic"+kind, ui.Attrs{"role", "group", "aria-label", name, "data-topic", ui.If(kind == "", d.Name.value())},
-		ui.El("div.line.topic", ui.El("div", title, open), d.Rate.Today.cell(), d.Rate.Try.cell(), ui.El("i"), d.Retention.Today.cell(), d.Retention.Try.cell()),
+		ui.El("div.line.topic", ui.El("div", title, open), d.Rate.namedCells("Throughput"), ui.El("i"), d.Retention.namedCells("Retention")),
 		ui.El("p.folded-changes", d.Changes, d.Rate.restoreButton(), d.Retention.restoreButton()),
 		drawProblems([]field{d.Name, d.Rate.Today, d.Rate.Try, d.Retention.Today, d.Retention.Try}),
-		ui.When(d.Index == view.ClusterRow, ui.Memo(d.Growth, drawPair)),
-		ui.When(isOpen, ui.El("div.opened", drawPairs(d.Details), ui.When(d.Menu != nil, drawSettingMenu(d.Index, d.Menu)), actions)),
+		ui.When(d.Index == view.ClusterRow, d.Growth.line(d.Growth.namedCells(""))),
+		ui.When(isOpen, ui.El("div.opened", drawHead(ui.El("i"), 1), drawPairs(d.Details), ui.When(d.Menu != nil, drawSettingMenu(d.Index, d.Menu)), actions)),
 		ui.When(d.Rejection != "", ui.El("p.err", ui.Verdict(view.Error, d.Rejection))))
 }
 

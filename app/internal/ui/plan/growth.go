@@ -9,7 +9,7 @@ import (
 
 // This file has the growth of the throughput of all topics, for both kinds of plan.
 
-const growthKey, growthHint = "produce.growth", "or 30% per year"
+const growthKey = "produce.growth"
 
 // growthFallback returns what applies to some topics while the field is empty.
 func growthFallback(topics []view.Row) string {
@@ -26,7 +26,7 @@ func (v *View) allowsGrowth() bool {
 
 func (v *View) growthField() field {
 	f := v.field(view.ClusterRow, growthKey, labels[growthKey], growthFallback(v.plan.Topics))
-	if f.Hint = growthHint; !v.allowsGrowth() {
+	if !v.allowsGrowth() {
 		f.Hint = "not with these changes"
 	}
 	return f.enabledIf(v.allowsGrowth())

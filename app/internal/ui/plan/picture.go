@@ -28,13 +28,9 @@ func (v *View) picture() any {
 		return nil
 	}
 	shown := v.selectedCase()
-	legend := shown.Legend
-	if shown.Chart != nil {
-		legend = shown.Chart.Legend
-	}
 	return ui.El("section.plan-picture#picture", v.dimmed("Disks at their peak"), alone, v.tabs(shown.ID),
 		ui.El("p#case-why", ui.Attrs{"aria-live", "polite"}, shown.Sentence, " ", ui.El("span#placed", drawn.Placement)),
-		ui.Memo(shown, drawing), ui.When(len(legend) > 0, ui.Legend(legend)))
+		ui.Memo(shown, drawing), ui.When(len(shown.Legend) > 0, ui.Legend(shown.Legend)))
 }
 
 // tabs draws the choice of the picture.
@@ -70,7 +66,7 @@ func drawing(c *view.Case) ui.Node {
 	case c.Pending:
 		return ui.El("div.outlook", ui.Working())
 	case c.Chart != nil:
-		return ui.El("div.outlook", ui.El("figure", ui.Chart(*c.Chart)))
+		return ui.El("div.outlook.growing", readableChart(*c.Chart))
 	}
 	label := cmp.Or(ui.If(len(c.Sentence) > 0, "case-why"), "sentence") // without a sentence of its own, the headline describes it
 	return ui.El("div.disk-plot", ui.Attrs{"role", "img", "aria-labelledby", label}, app.Raw(c.Drawing))

@@ -15,7 +15,7 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 )
 
-// This file reads the curve of a change with a pointer, a finger or the arrow keys. It writes to the element itself, because
+// This file reads the curve of a change, or of growth, with a pointer, a finger or the arrow keys. It writes to the element itself, because
 // a render of the page for each move would be slow.
 
 // reading is one moment of a chart, as package chart writes it into the attribute data-readings.

@@ -27,7 +27,7 @@ func (s *state) logDirs(isPlain bool) any {
 	if s.Frees {
 		caption = "Solid: after the change. Dashed: freed."
 	} else if s.Chart.Height > 0 {
-		caption += " " + fmt.Sprintf("Dashed: highest peak within %s.", view.Span(s.Horizon))
+		caption += " " + fmt.Sprintf("Dashed: highest peak within %s.", view.Horizon(s.Horizon))
 	}
 	return ui.El("section.rows#running-dirs", ui.Attrs{"aria-labelledby", "h-dirs"},
 		ui.El("div.row.split", ui.Attrs{"class", ui.If(isPlain, "vh")},
@@ -59,7 +59,7 @@ func (s *state) chart() any {
 	}
 	return ui.El("section.rows#running-chart", ui.Attrs{"aria-labelledby", "h-time"},
 		ui.El("div.row.split", ui.El("h2#h-time", fmt.Sprintf("%s over time", s.Selected)),
-			ui.El("label.horizon", "Forecast for ", editable{Field: s.field("horizon", "Forecast for", view.Span(s.Horizon))}.draw())),
+			ui.El("label.horizon", "Forecast for ", editable{Field: s.field("horizon", "Forecast for", view.Horizon(s.Horizon))}.draw())),
 		ui.Chart(s.Chart),
 		ui.El("div.twins", p.Disclosure("running-chart-twin", "Chart as a table", func() any { return ui.Table(&s.ChartTable) }), ui.Legend(s.Chart.Legend)))
 }

@@ -42,12 +42,12 @@ func TestPlanOfAScanKeepsItsForecast(t *testing.T) {
 	const dates = "3 to 6 days"
 	require.Contains(t, v.text("sentence"), dates)
 	const size = "6.10 TiB"
-	require.Contains(t, v.text("findings"), size)
+	require.Contains(t, v.text("fixes"), size)
 	v.click(view.PlanLink)
 	assert.Contains(t, v.text("sentence"), dates)
 	assert.Contains(t, v.text("picture"), "Full in 3 to 6 d")
 	assert.Equal(t, "30d", v.Text("horizon"))
-	assert.Contains(t, v.text("findings"), "Disks of "+size)
+	assert.Contains(t, v.text("fixes"), "Disks of "+size)
 	v.click("Disks of")
 	assert.NotContains(t, v.text("sentence"), dates)
 	assert.Equal(t, "71 %", v.usage(), "at the mean throughput")
@@ -69,13 +69,13 @@ func TestChangeAtAServiceKeepsItsFields(t *testing.T) {
 func TestBothKindsOfPlanNameTheirFixesAlike(t *testing.T) {
 	t.Parallel()
 	v := visit(t, "view=cluster&c-source=scenario&brokers=6&disk=4TB&topic.produce=12MB/s&partitions=84&replication.factor=3&retention.ms=7d")
-	assert.NotContains(t, v.text("findings"), "existing topics")
+	assert.NotContains(t, v.text("fixes"), "existing topics")
 	for _, kind := range []string{"New cluster", "Change a running cluster"} {
 		for _, words := range []string{`Disks of [\d.]+ TB`, `\d brokers`, `Keep topic for \d`, "Deletes records"} {
-			assert.Regexp(t, words, v.click(kind).text("findings"), kind)
+			assert.Regexp(t, words, v.click(kind).text("fixes"), kind)
 		}
 	}
-	assert.Contains(t, v.text("findings"), "existing topics need a reassignment")
+	assert.Contains(t, v.text("fixes"), "existing topics need a reassignment")
 	measured := visit(t, "view=cluster&c-source=scenario&brokers=6&disk=4TB&topic.size=22TB&partitions=84&replication.factor=3&retention.ms=7d")
-	assert.Contains(t, measured.text("findings"), "existing topics need a reassignment")
+	assert.Contains(t, measured.text("fixes"), "existing topics need a reassignment")
 }
