@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
 )
 
 // described returns the output of kafka-topics.sh --describe for a topic with two partitions and two replicas.
@@ -23,16 +24,38 @@ func described(name, configs string) string {
 
 // exportedFiles are the files that an [exportCase] can name.
 var exportedFiles = map[string]string{
-	"orders":   described("orders", "retention.ms=604800000"),
-	"clicks":   described("clicks", "retention.ms=604800000"),
-	"plain":    described("plain", ""),
-	"offsets":  described("__consumer_offsets", "cleanup.policy=compact"),
-	"metadata": described("__remote_log_metadata", "retention.ms=-1"),
-	"broker":   "node.id=1\nlog.retention.hours=168\nlog.retention.check.interval.ms=600000\n",
-	"sizes":    twoListings("1,2", "1,2 1,2")[1],
-	"table":    "name,partitions,replication.factor,retention.ms\nfraud,6,2,2d\n",
-	"shorter":  "name,retention.ms\norders,1d\n",
-	"measured": "name,partitions,size,retention.ms\norders,1,1GB,30d\n",
+	"orders":     described("orders", "retention.ms=604800000"),
+	"clicks":     described("clicks", "retention.ms=604800000"),
+	"plain":      described("plain", ""),
+	"offsets":    described("__consumer_offsets", "cleanup.policy=compact"),
+	"metadata":   described("__remote_log_metadata", "retention.ms=-1"),
+	"broker":     "node.id=1\nlog.retention.hours=168\nlog.retention.check.interval.ms=600000\n",
+	"sizes":      twoListings("1,2", "1,2 1,2")[1],
+	"table":      "name,partitions,replication.factor,retention.ms\nfraud,6,2,2d\n",
+	"shorter":    "name,retention.ms\norders,1d\n",
+	"measured":   "name,partitions,size,retention.ms\norders,1,1GB,30d\n",
+	"unread":     "name,partitions,Desired retention\nfraud,6,90d\n",
+	"dotted":     described("a.b", ""),
+	"colliding":  "name,partitions\na_b,1\n",
+	"more":       "name,partitions\norders,4\n",
+	"fewer":      "name,partitions\norders,1\n",
+	"assigned":   description(`"assignment":[[1,2]]`, ""),
+	"everywhere": description(`"assignment":[[1,2,3]]`, ""),
+	"scheduled":  description(`"partitions":1`, `{"at":"1d","settings":{"retention.ms":"3d"}}`),
+
+	// These are pairs of listings. Each broker has all its replicas in one of two log directories.
+	"uneven":  strings.Join(twoListings("1,2,3", "1,2 1,2", "1,2 1,2", "1,2 1,2", "2,3 2,3"), nextFile),
+	"spare":   strings.Join(twoListings("1,2,3", "1,2 1,2"), nextFile),
+	"lagging": strings.Join(twoListings("1,2,3", "1,2 1", "2,3 2,3"), nextFile),
+	"down":    strings.Join(twoListings("1,2", "1,3 1", "1,2 1,2"), nextFile),
+}
+
+const nextFile = "\f"
+
+// description returns a cluster description with three brokers and one topic.
+func description(topic, step string) string {
+	return `{"format":"partsize-cluster/1","brokers":[{"id":1,"count":3,"log.dirs":["/a"]}],` +
+		`"topics":[{"name":"a","produce":"1kB/s",` + topic + `}],"steps":[` + step + `]}`
 }
 
 // exportCase is a command line, with patterns for all that its export prints. That starts with the exit code of the CLI.
@@ -57,7 +80,9 @@ func (c exportCase) check(t *testing.T) {
 			in.Settings = append(in.Settings, pairs(word)...)
 		default:
 			require.Contains(t, exportedFiles, word)
-			in.Files = append(in.Files, inventory.Source{Name: word, Data: []byte(exportedFiles[word])})
+			for i, text := range strings.Split(exportedFiles[word], nextFile) {
+				in.Files = append(in.Files, inventory.Source{Name: fmt.Sprint(word, i), Data: []byte(text)})
+			}
 		}
 	}
 	resource, isPlan := strings.CutPrefix(string(format), "all-")
@@ -79,6 +104,10 @@ func (c exportCase) check(t *testing.T) {
 	default:
 		e, err = change.Export(t.Context(), cmp.Or(format, export.KafkaConfigs))
 	}
+	c.checkOutput(t, e, err)
+}
+
+func (c exportCase) checkOutput(t *testing.T, e answer.Exported, err error) {
 	said := fmt.Sprintf("%d %s WARNINGS %s UNDO %v", map[bool]int{true: 1}[e.Incomplete], e.Text, strings.Join(e.Warnings, " "), e.Undo)
 	if err != nil {
 		said = fmt.Sprint("2 ", err)
@@ -206,6 +235,142 @@ func TestGuardsAnExportHasOnlyWhatChanges(t *testing.T) {
 		"one resource replaces another":         {"--format=all-terraform a.b:throughput=1kB/s a-b:throughput=1kB/s", `"kafka_topic" "a_b" .*"kafka_topic" "a_b_\w{8}"`, ""},
 		"a plan fills a disk":                   {asPlan + "table throughput=1MB/s brokers=2 disk=10GB", "a disk is full", ""},
 	})
+}
+
+func TestGuardsAnExportNamesWhatItLeavesOut(t *testing.T) {
+	const metadata, added = "rlmm.config.remote.log.metadata.topic.retention.ms=40d ", " new:throughput=1kB/s new:partitions=3"
+	checkExports(t, map[string]exportCase{
+		"an unread retention":                   {asPlan + "unread", "^1 WARNINGS No topic is exported", ""},
+		"an assignment":                         {asPlan + "assigned", "^1 .*assignment of topic a is not included", ""},
+		"an assignment without a choice":        {asPlan + "everywhere", "^0 ", "assignment"},
+		"an assignment beside broker lines":     {"--format=all-properties assigned", "", "assignment"},
+		"a scheduled change":                    {asPlan + "scheduled", "^1 .*scheduled changes are not included", "assignment"},
+		"the topics behind a disk usage":        {asPlan + "brokers=3 disk=1TB disk.used=50% retention=3d --with retention=4d" + added, "^1 .*only their disk usage", ""},
+		"the moves of typed topics":             {"table measured brokers=3 --with brokers=2", "^1 .*needs a reassignment", ""},
+		"a broker setting beside a new topic":   {"broker brokers=3 disk=1TB disk.used=50% --with log.cleaner.threads=2" + added, "^1 .*log.cleaner.threads=2", ""},
+		"a name that a running topic rules out": {asPlan + "dotted colliding", "^2 .*collide", ""},
+		"the metadata of a new cluster":         {asPlan + "table orders " + metadata, "before the brokers first start", "Broker settings are not"},
+		"the metadata in the brokers' file":     {"--format=all-properties table " + metadata, "metadata.topic.retention.ms=3456000000.*WARNINGS.*" + advice.RevertFile, ""},
+		"the metadata as a resource":            {"--format=all-strimzi table " + metadata, "^1 .*--alter", "not read"},
+		"today's metadata is no change":         {"orders clicks " + metadata + "--with retention=9d", "^0 ", "name __remote"},
+		"the metadata has its own command":      {"orders clicks --with retention=9d " + metadata, "^0 .*name __remote", "Broker settings are not"},
+		"only the metadata changes":             {"orders clicks --with " + metadata, "^0 kafka-configs.*name __remote", "name orders"},
+		"an invalid metadata retention":         {"orders clicks --with retention=9d __remote_log_metadata:retention.ms=soon", "^2 ", ""},
+		"another topic than the selected one":   {"uneven racks=1 --topic=orders --with brokers=2 new:retention=1d" + added, "^1 .*export is for orders", "--create"},
+		"a plan's added partitions":             {asPlan + "orders more", "^0 # This script alters.*--partitions 4", ""},
+		"the running count is no reduction":     {"orders fewer --with partitions=2 retention=9d", "^0 ", "reduce"},
+		"sizes suggest no change":               {asPlan + "sizes table", "^0 ", "orders"},
+		"a workload is no broker setting":       {asPlan + "orders broker throughput=1kB/s linger.ms=5 horizon=9d", "^0 ", "on the brokers"},
+		"a service keeps a typed factor":        {asPlan + "--service=amazon-msk table brokers=3", "--replication-factor 2", ""},
+		"a default retention is specified":      {asPlan + "broker colliding", "^0 ", "No retention time"},
+		"the consent to end tiering":            {"remote.storage.enable=true --with remote.storage.enable=false", "^1 .*remote.log.delete.on.disable", ""},
+		"a deletion beside another config":      {"orders --with retention=1d segment.ms=1h replicas=3", "Reassign after", ""},
+		"a larger segment deletes nothing":      {"segment.ms=1h --with segment.ms=2h", "^0 ", "sooner"},
+		"a resource has the service's factor":   {"--format=strimzi --service=confluent-cloud retention=1d", "replicas: 3", ""},
+		"a typed topic keeps its name":          {"a:throughput=1kB/s a:retention=1d", "--entity-name a ", ""},
+		"an unnamed topic gets a placeholder":   {"throughput=1kB/s retention=1d --with retention=2d" + added, "--entity-name my-topic", ""},
+		"an invalid value":                      {"orders retention=soon", "^2 ", ""},
+	})
+}
+
+func TestGuardsMovesStartFromTheRealCluster(t *testing.T) {
+	const moves, added = "--format=reassignment disk=2TB ", " new:throughput=1kB/s new:partitions=2 new:replicas=2"
+	checkExports(t, map[string]exportCase{
+		"suggested moves stay on their broker":   {moves + "uneven", `^0 .*"/b".*--execute`, "No moves are suggested|do not apply them|election"},
+		"suggested moves apply no config":        {moves + "uneven retention=4d", "--execute.*do not apply them", ""},
+		"nothing is suggested":                   {moves + "spare retention=4d", "^0 WARNINGS.*No moves are suggested", "do not apply them"},
+		"a stopped broker is no all-clear":       {moves + "down", "^1 .*is down", "No moves are suggested"},
+		"a service places the replicas":          {"--format=reassignment --service=confluent-cloud table throughput=1kB/s", "^1 WARNINGS.*places the replicas itself", ""},
+		"replica lists alone permit no drain":    {moves + "orders throughput=1kB/s brokers=2", "^1 WARNINGS", "--execute"},
+		"nor do they permit more replicas":       {moves + "orders throughput=1kB/s --with replicas=3", "^1 WARNINGS", "--execute"},
+		"a typed drain has no moves":             {moves + "table brokers=3 --with brokers=2", "^1 WARNINGS.*needs a reassignment", ""},
+		"a broker setting is no move":            {moves + "spare --with log.cleaner.threads=2", "^1 ", "--execute"},
+		"a throughput needs no command":          {moves + "spare --with throughput=2x", "^0 ", "--execute"},
+		"a level cluster still needs its script": {moves + "spare racks=1 --with placement=balanced retention=4d", "^1 kafka-configs", "--execute"},
+		"a level cluster needs nothing":          {moves + "spare racks=1 --with placement=balanced", "^0 No replica needs", ""},
+		"today's placement is balanced":          {moves + "uneven racks=1 placement=balanced --with retention=4d", "^0 .*--execute", ""},
+		"a drain without racks":                  {moves + "uneven --with brokers=2", "^1 .*racks=1.*Do not remove broker 3", "--execute|Check that no"},
+		"more replicas without racks":            {moves + "uneven --with replicas=3", "^1 .*racks=1", "--execute"},
+		"a new topic without racks":              {asPlan + "spare placement=balanced table throughput=1kB/s", "^1 WARNINGS.*racks=1", ""},
+		"added partitions without racks":         {"uneven --with brokers=2 partitions=6", "^1 WARNINGS.*racks=1", ""},
+		"a config needs no racks":                {"uneven --with brokers=2 retention=4d", "^1 kafka-configs", "does not show where"},
+		"an empty broker needs only its check":   {moves + "spare --with brokers=2", "^0 .*--broker-list 3", "--execute"},
+		"a drain with sizes of some topics":      {moves + "spare clicks racks=1 --with brokers=2", "^1 .*Do not remove broker 3", "Check that no"},
+		"a drain with other log directories":     {moves + "uneven racks=1 --with brokers=2 volumes=3", "^1 .*other brokers", "--execute|Check that no"},
+		"a table changes the partitions":         {moves + "spare more racks=1 placement=balanced", "^1 .*partitions or the replication factor of topic orders", "--execute"},
+		"a new topic needs a stopped broker":     {moves + "down racks=1 --with placement=balanced" + added + " new:replicas=3", "^[12] ", "--execute"},
+		"a new topic gets its log directories":   {moves + "spare racks=1 --with placement=balanced" + added, `^0 .*"topic":"new".*"/[ab]".*--disallow-replication`, "is unknown"},
+		"a new topic has no throughput":          {moves + "spare table racks=1 placement=balanced", "throughput of topic fraud is unknown", ""},
+		"Kafka places a new topic":               {"uneven racks=1 --with orders:replicas=3" + added, "--topic new --", "needs a partition reassignment|assignment (WARN|--)"},
+		"added partitions get the new factor":    {moves + "spare racks=1 --with replicas=3 partitions=2", `"partition":1,"replicas":\[\d,\d,\d\].*--replica-assignment 1:2,\d:\d `, "--disallow"},
+		"a resource cannot add replicas":         {"--format=all-strimzi spare racks=1 --with replicas=3 retention=4d", "^1 .*replicas: 2", ""},
+		"a follower's move elects nobody":        {moves + "uneven racks=1 --with brokers=2", `"replicas":\[2,1\],"log_dirs":\["any","/[ab]"\]`, "election|rack fails"},
+		"a lagging replica postpones no minimum": {"lagging racks=1 --with brokers=2 min.insync.replicas=2", "--add-config min.insync.replicas=2 WARNINGS", ""},
+		"an unapplied minimum stops writes":      {moves + "uneven racks=1 brokers=2 min.insync.replicas=3", "min.insync.replicas=2 .*--execute", ""},
+		"a lone topic needs no name":             {"uneven racks=1 --with brokers=2 retention=1d", "^1 # .*delete records of topic orders", ""},
+	})
+}
+
+func TestGuardsAPlanIsExportedAsItWasAnswered(t *testing.T) {
+	t.Parallel()
+	const cluster = "brokers=3 disk=1TB "
+	for name, c := range map[string]struct {
+		question, cluster, row string
+		format                 export.Format
+		says, neverSays        string
+	}{
+		"one partition is assumed":   {"fit", cluster, "replication.factor=3", "", "^1 WARNINGS Set the number of partitions", ""},
+		"one partition is specified": {"fit", cluster, "replication.factor=3 partitions=1", "", "^0 .*--partitions 1 ", "scheduled"},
+		"one broker has no choice":   {"fit", "brokers=1 disk=1TB", "replication.factor=1", "", "^0 .*--partitions 1 ", ""},
+		"several are assumed":        {"fit", "brokers=6 disk=1TB", "replication.factor=3", "", "^0 .*--create", ""},
+		"the brokers need no count":  {"fit", cluster, "replication.factor=3 retention.ms=1d", export.Properties, "log.retention.ms=86400000", "Set the number"},
+		"a solved retention":         {"retention", cluster, "partitions=3", "", `^0 .*--config retention.ms=\d+`, "retention.bytes"},
+		"a full disk":                {"fit", "brokers=3 disk=5GB", "partitions=3", "", "a disk is full", ""},
+		"a scheduled change":         {"fit", cluster + link.ClusterSteps + "=dir,10,,all,,", "partitions=3", "", "scheduled changes are not included", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			plan := typedPlan(c.cluster, "orders topic.produce=1MB/s "+c.row)
+			plan.Question = c.question
+			e, err := answer.ExportTopics(t.Context(), answer.LoadDocument(plan, answer.Input{}), nil, cmp.Or(c.format, answer.KafkaTopics))
+			exportCase{says: c.says, neverSays: c.neverSays}.checkOutput(t, e, err)
+		})
+	}
+}
+
+func TestGuardsALinkExportsOnlyWhatWasEntered(t *testing.T) {
+	t.Parallel()
+	const pasted = "today=complete,topic.name:orders,retention.ms:604800000"
+	for name, c := range map[string]struct{ options, before, after, says, neverSays string }{
+		"an example rules out a loss":     {"", "retention.ms=1d", "retention.ms=3d", "permanently deletes.*--describe", ""},
+		"a paste rules out a loss":        {pasted, "retention.ms=7d", "retention.ms=9d", "name orders.*UNDO.*retention.ms=604800000", anyLoss},
+		"an outdated paste hides a loss":  {pasted, "retention.ms=30d", "retention.ms=9d", "permanently deletes", ""},
+		"a solved value is applied":       {"solved=retention.ms", "", "retention.ms=1d segment.ms=1h", "--add-config segment.ms", "retention.ms="},
+		"so it is beside a change":        {"solved=retention.ms", "retention.ms=1d", "retention.ms=1d segment.ms=1h", "--add-config segment.ms", "retention.ms="},
+		"an edited solution is dropped":   {"solved=retention.ms", "retention.ms=1d", "retention.ms=2d", "--add-config retention.ms=172800000", ""},
+		"an inherited value is pinned":    {"inherited=retention.ms", "", "retention.ms=1d segment.ms=1h", "--add-config segment.ms", "retention.ms="},
+		"a cleared field hides a loss":    {"", "retention.ms=30d", "segment.ms=1h", "permanently deletes", ""},
+		"a larger segment deletes sooner": {"", "segment.ms=1h", "segment.ms=2h", "--add-config segment.ms", "sooner"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			side := func(settings string) *answer.Scenario { return answer.LoadLink(pairs(settings), pairs(c.options), nil) }
+			change := answer.Change{After: side(c.after)}
+			if c.before != "" {
+				change.Before = side(c.before)
+			}
+			e, err := change.Export(t.Context(), export.KafkaConfigs)
+			exportCase{says: c.says, neverSays: c.neverSays}.checkOutput(t, e, err)
+		})
+	}
+}
+
+func TestGuardsEachDeclaredTopicReachesItsWriter(t *testing.T) {
+	t.Parallel()
+	change := changeTo(load("", exportedFiles["orders"], exportedFiles["clicks"]), "retention=9d")
+	change.Write = func(t *answer.TopicChange) export.Output {
+		return export.Output{Text: t.Name + " ", Incomplete: t.Name == "orders"}
+	}
+	e, err := change.Export(t.Context(), export.KafkaConfigs)
+	exportCase{says: "^1 (orders clicks|clicks orders) WARNINGS"}.checkOutput(t, e, err)
 }
 
 func TestGuardsAPlanSaysWhatComesFirst(t *testing.T) {
