@@ -35,6 +35,11 @@ var exportedFiles = map[string]string{
 	"shorter":    "name,retention.ms\norders,1d\n",
 	"measured":   "name,partitions,size,retention.ms\norders,1,1GB,30d\n",
 	"unread":     "name,partitions,Desired retention\nfraud,6,90d\n",
+	"inherited":  "All configs for topic plain are:\n  retention.ms=86400000 sensitive=false synonyms={STATIC_BROKER_CONFIG:log.retention.ms=86400000}\n",
+	"rolling":    described("orders", "segment.ms=86400000"),
+	"tuned":      "node.id=1\ncompression.type=lz4\nnum.partitions=3\n",
+	"underlined": described("a_b", ""),
+	"wide":       strings.ReplaceAll(twoListings("1,2", "1,2 1,2", "1,2 1,2", "1,2 1,2")[0], "259200000", "604800000"),
 	"dotted":     described("a.b", ""),
 	"colliding":  "name,partitions\na_b,1\n",
 	"more":       "name,partitions\norders,4\n",
@@ -271,6 +276,61 @@ func TestGuardsAnExportNamesWhatItLeavesOut(t *testing.T) {
 		"an unnamed topic gets a placeholder":   {"throughput=1kB/s retention=1d --with retention=2d" + added, "--entity-name my-topic", ""},
 		"an invalid value":                      {"orders retention=soon", "^2 ", ""},
 	})
+}
+
+func TestGuardsAnExportKnowsWhereEachValueIsFrom(t *testing.T) {
+	const metadata, added = "__remote_log_metadata:retention.ms=40d", " new:throughput=1kB/s new:partitions=3"
+	checkExports(t, map[string]exportCase{
+		"a resource pins a broker's codec":        {"plain tuned --format=strimzi segment.ms=1d", "segment.ms:", "compression.type"},
+		"a resource pins an inherited value":      {"inherited --format=strimzi segment.ms=1d", "segment.ms:", "retention.ms:"},
+		"a resource drops a typed override":       {"--format=strimzi retention=30d --with segment.ms=1d", `retention.ms: "2592000000"`, ""},
+		"a changed default is dropped":            {"plain broker --format=properties log.retention.hours=200", "^0 log.retention.ms=720000000", ""},
+		"the brokers' value is a change":          {"broker topic.name=a retention=7d", "^0 WARNINGS", ""},
+		"a listed internal topic has its value":   {"offsets --topic=__consumer_offsets cleanup.policy=compact", "^0 WARNINGS", ""},
+		"an internal topic repeats the brokers":   {"broker topic.name=__consumer_offsets segment.ms=1d log.retention.check.interval.ms=10min", "^0 .*--add-config segment.ms=86400000 WARN", ""},
+		"a typed segment time hides a real one":   {"rolling segment.ms=1h --with segment.ms=2h", "sooner", ""},
+		"so it does for an inherited one":         {"orders segment.ms=1h --with segment.ms=2h", "sooner", ""},
+		"a typed count hides the running one":     {"wide fewer --with partitions=2", "^[12] ", "--partitions 2"},
+		"an unchanged count is no reduction":      {"wide fewer --with retention=9d", "^0 ", "reduce"},
+		"a table's count is raised":               {"table --with partitions=8", "--partitions 8", ""},
+		"a service replaces a typed factor":       {"--service=amazon-msk --format=strimzi replicas=2 retention=1d", "replicas: 2", ""},
+		"a resource invents a factor":             {"--format=strimzi retention=1d", "^0 ", "replicas:"},
+		"a service changes a running factor":      {"inherited --service=confluent-cloud --format=strimzi retention=2d", "retention.ms:", "replicas:"},
+		"the metadata has no file to restore":     {"metadata orders --format=strimzi " + metadata, "UNDO.*retention.ms=-1", ""},
+		"an unchanged resource needs no undo":     {"orders --format=strimzi --with retention=7d", "^0 WARNINGS", advice.RevertFile},
+		"added partitions have no undo":           {"orders --format=strimzi --with partitions=4", "partitions: 4", advice.RevertFile},
+		"a resource starts with a separator":      {"--format=all-strimzi table orders", "^0 ", "---"},
+		"a postponed minimum looks complete":      {"retention=2d replicas=2 --format=properties --with replicas=3 min.insync.replicas=3", "^1 ", ""},
+		"another topic's change looks exported":   {"orders clicks --topic=orders --with retention=9d clicks:retention=9d", "^1 .*clicks:retention", ""},
+		"a workload needs no topic's name":        {"orders clicks --with horizon=9d", "^0 WARNINGS", ""},
+		"a warning is repeated for each topic":    {"orders clicks --with log.cleaner.threads=2", "^1 ", "on the brokers.*on the brokers"},
+		"a producer's setting needs no listing":   {asPlan + "sizes linger.ms=5", "^0 ", "not read"},
+		"running topics may collide":              {asPlan + "dotted underlined", "^0 ", ""},
+		"a new name collides in any order":        {asPlan + "underlined --with a.b:throughput=1kB/s a.b:partitions=1", "^2 .*collide", ""},
+		"broker lines claim to alter one topic":   {"--format=all-properties orders shorter", "log.retention.ms", "alters existing"},
+		"an existing topic keeps its assignment":  {"assigned --with" + added, "^0 ", "assignment"},
+		"a new topic is placed as today's are":    {"spare racks=1 placement=balanced --with" + added, "--topic new --replica-assignment", ""},
+		"a config alone plans no balancing":       {"uneven racks=1 placement=balanced --with retention=4d", "^0 ", ""},
+		"a new topic with a size is created":      {"spare racks=1 --with placement=balanced new:topic.size=1GB" + added, "--topic new --replica-assignment", ""},
+		"a measured topic is created again":       {asPlan + "sizes racks=1 placement=balanced", "^1 .*whole replica list", "--create"},
+		"a table's missing topic is only altered": {"spare table throughput=1kB/s racks=1 --with placement=balanced", "--create.*--topic fraud", ""},
+		"Kafka's own topics need no name":         {"orders offsets --with retention=1d brokers=2", "^[01] .*name orders", "name __"},
+	})
+}
+
+func TestGuardsALevelClusterIsOfferedNoMoves(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		files, change string
+		moves         bool
+	}{{"spare", "placement=balanced", false}, {"uneven", "placement=balanced", true}, {"down", "placement=balanced", true}, {"spare", "replicas=3 placement=balanced", true}} {
+		change := changeTo(load("racks=1 disk=2TB", strings.Split(exportedFiles[c.files], nextFile)...), c.change)
+		a, err := answer.CompareClusters(t.Context(), change.Before, change.After)
+		require.NoError(t, err)
+		var text strings.Builder
+		require.NoError(t, a.Write(&text, answer.Text))
+		assert.Equal(t, c.moves, strings.Contains(text.String(), "the moves for this change"), "%v: %s", c, &text)
+	}
 }
 
 func TestGuardsMovesStartFromTheRealCluster(t *testing.T) {

@@ -107,7 +107,7 @@ func TestNoCopyGoesAboveTheLimitWhileItsBrokerHasRoom(t *testing.T) {
 }
 
 // The only receiver has a disk that is nearly full, and one that the lost replicas make fuller still.
-func TestARepairKeepsItsCordon(t *testing.T) {
+func TestGuardsARepairKeepsItsCordon(t *testing.T) {
 	t.Parallel()
 	c := newMovingCluster(3, 1, 2, func() calc.Bytes { return terabyte })
 	lost := []int32{source, source + 2}
@@ -184,7 +184,7 @@ func offeredRetentions(t *testing.T, settings, file string) map[string]string {
 	return offers
 }
 
-func TestNoLowerRetentionIsOfferedDuringAMove(t *testing.T) {
+func TestGuardsNoLowerRetentionIsOfferedDuringAMove(t *testing.T) {
 	t.Parallel()
 	offered := map[string]bool{}
 	for seed := range testsize.Pick(4, 30) {
