@@ -40,6 +40,10 @@ var exportedFiles = map[string]string{
 	"tuned":      "node.id=1\ncompression.type=lz4\nnum.partitions=3\n",
 	"underlined": described("a_b", ""),
 	"wide":       strings.ReplaceAll(twoListings("1,2", "1,2 1,2", "1,2 1,2", "1,2 1,2")[0], "259200000", "604800000"),
+	"invalid":    "node.id=1\nlog.retention.ms=soon\n",
+	"named":      "name,partitions,retention.ms\ntopic,1,1d\nother,1,1d\n",
+	"tiered":     described("tiered", "remote.storage.enable=true,retention.ms=604800000"),
+	"internal":   "name,partitions,cleanup.policy\n__consumer_offsets,50,compact\nother,1,delete\n",
 	"dotted":     described("a.b", ""),
 	"colliding":  "name,partitions\na_b,1\n",
 	"more":       "name,partitions\norders,4\n",
@@ -305,6 +309,16 @@ func TestGuardsAnExportKnowsWhereEachValueIsFrom(t *testing.T) {
 		"a workload needs no topic's name":        {"orders clicks --with horizon=9d", "^0 WARNINGS", ""},
 		"a warning is repeated for each topic":    {"orders clicks --with log.cleaner.threads=2", "^1 ", "on the brokers.*on the brokers"},
 		"a producer's setting needs no listing":   {asPlan + "sizes linger.ms=5", "^0 ", "not read"},
+		"an invalid value counts as the default":  {"invalid --format=json log.retention.ms=3d", `"before": ""`, ""},
+		"a real name becomes the placeholder":     {"named --with retention=2d", "--entity-name topic ", "my-topic"},
+		"a listed topic may be tiered":            {"orders clicks --with remote.storage.enable=false", "^0 ", anyLoss},
+		"a tiered topic loses its remote records": {"orders tiered --with remote.storage.enable=false", "^2 .*delete records of tiered", ""},
+		"a tiered topic's loss looks local":       {"orders tiered --with tiered:retention=1d orders:retention=9d", "permanently deletes.*remote", ""},
+		"an unread topic may be tiered":           {"named --with remote.storage.enable=false", "^2 .*delete records", ""},
+		"a plan creates one of Kafka's topics":    {asPlan + "internal", "--topic other", "--topic __"},
+		"a table's internal topic is skipped":     {"internal table --with __consumer_offsets:segment.ms=1d fraud:retention=3d", "name __consumer_offsets", "--create"},
+		"a selected topic loses without a name":   {"uneven clicks racks=1 --topic=orders --with retention=1d brokers=2", "^1 .*name orders", "name clicks"},
+		"configs wait for a balancing of today":   {"uneven clicks racks=1 placement=balanced --with retention=9d", "^0 ", ""},
 		"running topics may collide":              {asPlan + "dotted underlined", "^0 ", ""},
 		"a new name collides in any order":        {asPlan + "underlined --with a.b:throughput=1kB/s a.b:partitions=1", "^2 .*collide", ""},
 		"broker lines claim to alter one topic":   {"--format=all-properties orders shorter", "log.retention.ms", "alters existing"},
@@ -385,6 +399,7 @@ func TestGuardsAPlanIsExportedAsItWasAnswered(t *testing.T) {
 		"several are assumed":        {"fit", "brokers=6 disk=1TB", "replication.factor=3", "", "^0 .*--create", ""},
 		"the brokers need no count":  {"fit", cluster, "replication.factor=3 retention.ms=1d", export.Properties, "log.retention.ms=86400000", "Set the number"},
 		"a solved retention":         {"retention", cluster, "partitions=3", "", `^0 .*--config retention.ms=\d+`, "retention.bytes"},
+		"no retention fits":          {"retention", "brokers=3 disk=10MB", "partitions=3", "", "", "--config retention.ms"},
 		"a full disk":                {"fit", "brokers=3 disk=5GB", "partitions=3", "", "a disk is full", ""},
 		"a scheduled change":         {"fit", cluster + link.ClusterSteps + "=dir,10,,all,,", "partitions=3", "", "scheduled changes are not included", ""},
 	} {
@@ -395,6 +410,21 @@ func TestGuardsAPlanIsExportedAsItWasAnswered(t *testing.T) {
 			exportCase{says: c.says, neverSays: c.neverSays}.checkOutput(t, e, err)
 		})
 	}
+}
+
+func TestGuardsAServicesTopicGetsTheCheckedCounts(t *testing.T) {
+	t.Parallel()
+	s := answer.Load(answer.Input{Service: "confluent-cloud", Settings: pairs("orders:throughput=1kB/s")})
+	e, err := answer.ExportTopics(t.Context(), s, ask(t, s, answer.Service{}), answer.KafkaTopics)
+	exportCase{says: `--topic orders --partitions \d+ --replication-factor 3`}.checkOutput(t, e, err)
+}
+
+func TestGuardsAnAnswerForKafkasPlacementIsNotExportedAsBalanced(t *testing.T) {
+	t.Parallel()
+	s := load("racks=1 disk=2TB", strings.Split(exportedFiles["uneven"], nextFile)...)
+	p, err := answer.ExportPlacement(t.Context(), s, ask(t, s, answer.Cluster{AnswerOnly: true}))
+	require.NoError(t, err)
+	assert.Contains(t, fmt.Sprint(p.Steps), "--execute")
 }
 
 func TestGuardsALinkExportsOnlyWhatWasEntered(t *testing.T) {

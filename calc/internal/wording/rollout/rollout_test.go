@@ -120,6 +120,7 @@ func TestTheStepsAreInASafeOrder(t *testing.T) {
 			i := slices.IndexFunc(kinds, func(kind [2]string) bool { return strings.Contains(step.Code, kind[0]) })
 			steps = append(steps, kinds[i][1])
 		}
+		assert.Equal(t, r.File != "", g.OwnerWarnings(Configs{Owners: map[string]advice.Owner{"orders": {}}}) != nil, harm)
 		assert.Equal(t, c.steps, strings.Join(steps, " "), harm)
 		assert.Equal(t, strings.HasPrefix(c.steps, "save"), r.File != "", harm)
 	}
