@@ -244,6 +244,9 @@ func (a *Answer) decide(j *job, q Question) *brief.Brief {
 	if _, isScan := q.(Scan); !isScan && !d.UsesGrowth {
 		d.Unused = append(d.Unused, asked.Given(scenario.GrowthKey)...)
 	}
+	if reading := asked.LimitReading(); reading != "" {
+		d.Reading = d.Words().Say("%s", reading)
+	}
 	a.addIgnoredKeys(&d, s.in, q)
 	a.weighRunningGaps(&d, j, q)
 	addMetadataRisk(&d, j, q)

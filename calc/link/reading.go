@@ -40,7 +40,7 @@ func ReadSetting(name, text string) (Reading, error) {
 // its key follows as further pairs.
 func WithKeys(pairs Pairs) Pairs {
 	service, read := pairs.Get(Service), slices.Clone(pairs)
-	var ignored []string
+	var misleading []string
 	isAverage := false
 	for i, p := range pairs {
 		name := provider.KafkasName(p.Key)
@@ -61,15 +61,15 @@ func WithKeys(pairs Pairs) Pairs {
 			read[i] = r.Pair
 		}
 		isAverage = isAverage || r.IsAverageThroughput() && name != r.Key
-		if notation.RealKey(name, r.Key) != "" {
-			ignored = append(ignored, name+":"+read[i].Value)
+		if notation.RealKey(name, r.Key) != "" || notation.MayMeanToday(name, r.Key) {
+			misleading = append(misleading, name+":"+read[i].Value)
 		}
 	}
 	if isAverage && read.Get("topic.peak") != "" && read.Get(notation.PeakIncluded.Key) == "" {
 		read = append(read, notation.PeakIncluded)
 	}
-	if ignored != nil {
-		read = read.With(notation.WrittenOption, strings.Join(ignored, "/"))
+	if misleading != nil {
+		read = read.With(notation.WrittenOption, strings.Join(misleading, "/"))
 	}
 	return withPeakRate(read)
 }

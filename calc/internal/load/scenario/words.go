@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/units"
 
 	usual "github.com/partsize/partsize/calc/internal/base/names"
@@ -27,6 +28,7 @@ type words struct {
 	averages    []string // "TOPIC:", or "" for all topics, if the throughput includes the daily peak
 	equalTopics int64    // topics=N, or 0
 	factors     []peakFactor
+	limit       calc.Pair // a name with two meanings, and the usage limit that it has set
 }
 
 // peakFactor is a daily peak that was typed as a multiple of the throughput, such as 3x.
@@ -61,6 +63,10 @@ func (in *Input) noteWords(p calc.Pair, topic string, r notation.Reading, servic
 	if name != r.Key && r.Key == "topic.produce" && r.Figure.Scope == "" && strings.HasPrefix(usual.Dotted(name)+".", "produce.") {
 		in.warn("%s is read as the throughput of the whole topic; the key produce is per partition", textfmt.Shown(p.Key))
 	}
+	if notation.MayMeanToday(name, r.Key) {
+		in.words.limit = calc.Pair{Key: name, Value: r.Value}
+		in.warn("%s", limitReading(in.words.limit))
+	}
 	isOfService := service != "" && KafkaKey(name) != name
 	if key := notation.RealKey(name, r.Key); key != "" && !isOfService {
 		in.words.ignored = append(slices.Clip(in.words.ignored), IgnoredKey{name, key, true})
@@ -94,15 +100,21 @@ func (s *Scenario) ignoredInLink() (all []IgnoredKey) {
 		return nil
 	}
 	for _, t := range s.link.topics {
-		for written := range strings.SplitSeq(t.Origins.Get(notation.WrittenOption), "/") {
-			name, value, isPair := strings.Cut(written, ":")
-			if !isPair {
-				continue
+		for _, p := range writtenNames(t) {
+			r, _ := notation.Read(p.Key, p.Value)
+			if key := notation.RealKey(p.Key, r.Key); key != "" && t.Settings.Get(r.Key) == p.Value {
+				all = append(all, IgnoredKey{p.Key, key, true})
 			}
-			r, _ := notation.Read(name, value)
-			if key := notation.RealKey(name, r.Key); key != "" && t.Settings.Get(r.Key) == value {
-				all = append(all, IgnoredKey{name, key, true})
-			}
+		}
+	}
+	return all
+}
+
+// writtenNames returns the names of [notation.WrittenOption], with the values that they gave their keys.
+func writtenNames(t link.FurtherTopic) (all []calc.Pair) {
+	for written := range strings.SplitSeq(t.Origins.Get(notation.WrittenOption), "/") {
+		if name, value, isPair := strings.Cut(written, ":"); isPair {
+			all = append(all, calc.Pair{Key: name, Value: value})
 		}
 	}
 	return all

@@ -16,6 +16,9 @@ type Draft struct {
 	Premise Part // the assumptions of a favourable answer
 	Price   Part // it ends any headline, or else the cause
 
+	// Reading says how a name with two meanings was read. It follows the headline, and only a loss of records comes before it.
+	Reading Part
+
 	Question string
 	Gist     string   // sentences for a card that has neither a cause nor a finding to show; "" if those of the summary will do
 	WhatIf   []string // settings that replace measured ones, as key=value

@@ -78,16 +78,16 @@ func (b *Brief) writeHeadline(causes []Part) {
 		b.Lead = plain(format.SpellOut(h.lead()))
 	}
 	caveats := b.gapSentences()
-	sentences := slices.Concat(h.below, caveats, causes)
+	sentences, ofLoss := slices.Concat(h.below, caveats, causes), 0
 	if slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Rank == Loss && e.Alerts != nil && e.Causes != nil }) {
-		sentences = slices.Concat(causes, h.below, caveats) // the cause continues the alert
+		sentences, ofLoss = slices.Concat(causes, h.below, caveats), len(causes) // the cause continues the alert
 	}
 	caveat = cmp.Or(b.Answer().Caveat, caveat)
 	if _, isPartial := caveat.(Partial); !isPartial || len(caveats) == 0 { // the sentence of a gap says that already
 		sentences = append(sentences, caveat)
 	}
 	b.causes = append(sentences, h.costLeftOut(b.Price))
-	b.Cause = format.SpellOut(b.Words().Sentences(b.causes...))
+	b.Cause = format.SpellOut(b.Words().Sentences(slices.Insert(slices.Clone(b.causes), ofLoss, b.Reading)...))
 	if isAlone := len(causes) == 1 && len(h.below)+len(caveats) == 0 && caveat == nil && b.Price == nil; isAlone {
 		largest, _ := causes[0].(LargestTopic)
 		b.causeIsInSum = largest.OnEveryDisk

@@ -1,0 +1,19 @@
+package notation
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/names"
+)
+
+// limitWords show that a name of the usage limit is no measurement.
+//
+//text:no
+var limitWords = strings.Fields("max maximum min minimum target limit threshold headroom margin buffer safety factor")
+
+// MayMeanToday reports whether a name that is read as some key is that of the usage limit, and could also be today's level, as disk.usage
+// and disk.free can.
+func MayMeanToday(name, key string) bool {
+	return key == maxUsage && !slices.ContainsFunc(strings.Split(names.Dotted(name), "."), func(word string) bool { return slices.Contains(limitWords, word) })
+}
