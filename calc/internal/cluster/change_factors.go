@@ -50,6 +50,26 @@ func (l *loader) scaleThroughputs() {
 	}
 }
 
+// keepShares gives the topics their shares of today's total throughput, unless that total changes. A topic that gets its own throughput
+// would otherwise leave its share to the others.
+func (l *loader) keepShares() {
+	if l.Baseline == nil || !isSameRate(l.Baseline.d.total, l.total) {
+		return
+	}
+	for i := range l.Topics {
+		t := &l.Topics[i]
+		if past := l.Baseline.of(t); past != nil && t.shared && past.shared && !past.rescaled {
+			t.Produce = past.Produce
+		}
+	}
+}
+
+// isSameRate reports whether two throughputs are equal, whatever their periods.
+func isSameRate(a, b calc.Rate) bool {
+	perDay := func(r calc.Rate) int64 { return intmath.MulDiv(r.Amount(), int64(calc.Day), int64(max(r.Per(), 1))) }
+	return a.Records() == b.Records() && perDay(a) == perDay(b)
+}
+
 // RateKeys are the settings with a throughput, apart from that of the topic itself.
 var RateKeys = []string{"burst.rate", "topic.peak", "produce.series"}
 

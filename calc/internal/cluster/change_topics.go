@@ -65,6 +65,14 @@ func (d *Description) assumesRetention(t *Topic) bool {
 // Input returns the settings of the topic after the change.
 func (c TopicChange) Input() calc.Input { return c.d.TopicInput(c.Topic) }
 
+// ChangesThroughput reports whether the producers of an existing topic write more or less. Another compression alone does not count.
+func (c TopicChange) ChangesThroughput() bool {
+	if c.factor.Num != c.factor.Den {
+		return true
+	}
+	return !c.rescaled && !isSameRate(c.Produce, c.Was.Produce)
+}
+
 // HasAssumedPace reports whether the time that the change takes for this topic rests on an assumed retention. A size needs one to tell
 // its throughput, and a throughput to tell what is stored today.
 func (c TopicChange) HasAssumedPace() bool {

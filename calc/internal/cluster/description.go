@@ -59,6 +59,10 @@ type Description struct {
 	cache           *infer.Cache            // may be nil
 	units           format.Choice           // of the answer
 	dirSizes        map[string]calc.Bytes   // by path, from the setting log.dirs
+	namesDirs       bool                    // see [NamesDirs]
+	keepsSizes      bool                    // [Edits.Disks] has replaced the size of a log directory
+	assumesNewDisk  bool                    // see [AssumesNewDisk]
+	total           calc.Rate               // the value of [TotalKey], if topics share it
 	products        map[usage.DirID]dirSize // see [DescribedProduct]
 	series          SeriesEnd
 	racked          bool // the racks were specified, even as one

@@ -175,6 +175,7 @@ func (l *loader) defineBrokers(settings []calc.Pair) {
 	if dirs == nil && len(d.Brokers) > 0 {
 		dirs = l.addConfiguredDirs(described)
 	}
+	d.namesDirs = dirs != nil || o.volumes > 0 || l.hasListedDirs()
 	l.addVolumes(dirs, o, described)
 	if len(d.Brokers) == 0 {
 		return
@@ -191,6 +192,7 @@ func (l *loader) defineBrokers(settings []calc.Pair) {
 		l.Use.Parts |= inventory.Volumes
 	}
 	l.applyDirSizes(o)
+	l.keepDisks(o)
 }
 
 // hasListedDirs reports whether the files show the log directories of all brokers, and the replicas in them.

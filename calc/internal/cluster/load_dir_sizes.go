@@ -90,8 +90,8 @@ func SizeTypedDirs(d *Description) {
 	}
 }
 
-// HasTypedSizes reports whether log.dirs has the size of some log directory.
-func HasTypedSizes(d *Description) bool { return d.dirSizes != nil }
+// HasTypedSizes reports whether log.dirs has the size of some log directory, or a change has kept one. Those win over the setting disk.
+func HasTypedSizes(d *Description) bool { return d.dirSizes != nil || d.keepsSizes }
 
 // applyDirSizes applies the sizes in log.dirs. The other paths share what those leave of a broker's disk.
 func (l *loader) applyDirSizes(o brokerOverrides) {

@@ -19,6 +19,9 @@ type Edits struct {
 	Dirs   int               // log directories per broker; 0 keeps them
 	AddDir string            // the value of [AddDirKey], or ""
 
+	// Disks are the brokers before a change, if their log directories keep their sizes.
+	Disks []placement.BrokerSpec
+
 	// Later are topics that are created after the others, if the brokers have several log directories to choose from.
 	Later []string
 

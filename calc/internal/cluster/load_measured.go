@@ -190,6 +190,8 @@ func (l *loader) addMeasured(settings []calc.Pair) {
 		l.reject("", err)
 	case slices.ContainsFunc(l.Topics, func(t Topic) bool { return t.sharesTotal(false) }):
 		l.problems.join(l.FeedPresent(total))
+		l.total = total
+		l.keepShares()
 	case len(l.Topics) == 1 && l.Topics[0].Count <= 1 && !l.Topics[0].HasThroughput():
 		l.Topics[0].Produce, l.Topics[0].unset.produce = total, false
 	default:

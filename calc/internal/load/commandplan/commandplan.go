@@ -36,6 +36,9 @@ func Of(in scenario.Input, change cluster.Input, keepsToday bool) *Plan {
 	saved := takeSavedPlan(&in)
 	today := scenario.Load(in)
 	changed := today.With(change.Files, change.Settings)
+	if keepsToday {
+		changed = changed.KeepingDisks()
+	}
 	if keepsToday && in.Selected == "" && used == nil { // the data of disk.used has no values of its own
 		changed = changed.ReachingSomeTopic(today)
 	}
@@ -48,6 +51,9 @@ func Of(in scenario.Input, change cluster.Input, keepsToday bool) *Plan {
 	}
 	if keepsToday && p.Baseline == nil { // a saved plan may have its own
 		p.Baseline = new(c.convert(today))
+	}
+	if changed.KeepsDisks() { // the disk of a plan is that of one log directory
+		p.Cluster = p.Cluster.With("disk", c.convert(today).Cluster.Get("disk"))
 	}
 	p.Typed = slices.DeleteFunc(slices.Concat(c.withPeriods(changed.Settings), used, changed.Factors()), func(p calc.Pair) bool { return !isKnown(p.Key) })
 	if changed.AddDir != "" {
@@ -112,6 +118,9 @@ func (c converter) withPeriods(settings link.Pairs) link.Pairs {
 func (c converter) convert(s *scenario.Scenario) planfile.Document {
 	d := c.ofFiles(s)
 	d.Question = planfile.Fit
+	if s.KeepsDisks() && s.Given("volumes") != nil { // it replaces the count of the files
+		d.Cluster = d.Cluster.Without("log.dirs")
+	}
 	d.Cluster = link.Override(d.Cluster, c.used.With(link.Service, s.ServiceID))
 	for _, name := range s.Topics {
 		if !slices.Contains(c.added, name) {

@@ -16,6 +16,11 @@ func sharingDirs(d planfile.Document) int {
 	return d.DisksPerBroker()
 }
 
+// keepsDisks reports whether a plan is a change that leaves each of today's log directories its size, however many it has.
+func keepsDisks(d planfile.Document) bool {
+	return d.Baseline != nil && len(d.Baseline.Cluster.Only("log.dirs", "volumes")) > 0 && d.Baseline.Cluster.Get("disk") == d.Cluster.Get("disk")
+}
+
 // WithDiskPerDir returns the plan for one whose disk is that of a broker.
 func WithDiskPerDir(d planfile.Document) planfile.Document {
 	d.Cluster = d.Cluster.With("disk", planlink.ScaledSize(d.Cluster.Get("disk"), 1, sharingDirs(d)))

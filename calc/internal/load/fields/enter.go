@@ -54,7 +54,7 @@ func Enter(d planfile.Document, f Field) planfile.Document {
 		d.Topics[row].Settings = link.Override(d.Topics[row].Settings, value)
 	case f.Key == throughput && d.Baseline != nil && (isFactor(f.Key, f.Value) || d.Cluster.Get(throughput) == ""):
 		d.Cluster = d.Cluster.With(throughput, d.Baseline.Cluster.Get(throughput)).With(planfile.FactorKey, f.Value)
-	case f.Key == "disk" || f.Key == "log.dirs":
+	case f.Key == "disk" || f.Key == "log.dirs" && !keepsDisks(d):
 		d = WithDiskPerBroker(d)
 		d.Cluster = d.Cluster.With(f.Key, f.Value)
 		d = WithDiskPerDir(d)

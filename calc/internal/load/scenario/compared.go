@@ -91,6 +91,7 @@ func Compared(before, after *Scenario, oneTopic bool, progress func(done, all in
 	if before.comparison != nil {
 		before = before.Edited(func(in *Input) { in.comparison = nil })
 	}
+	after = after.KeepingDisks()
 	if facts := after.factsOfToday(before.Goals.Growth > 0); len(facts) > 0 {
 		before = before.Supposing(facts)
 		after = after.Edited(func(in *Input) {
@@ -194,6 +195,7 @@ func (s *Scenario) WithOpenThroughput(baseline *Scenario, topic string) *Scenari
 func (s *Scenario) ForSolving(target, topic string) *Scenario {
 	return s.Edited(func(in *Input) {
 		if target == "throughput" && topic == "" { // the solution is that factor
+			_, in.solvesFactor = in.factors[""]
 			in.factors = maps.Clone(in.factors)
 			delete(in.factors, "")
 		}

@@ -90,7 +90,11 @@ func (s *Scenario) PlannedChange() (before, after *Scenario) {
 	in = in.WithDocument(p.before)
 	in.plan = nil
 	in.Document.Topics = append(in.Document.Topics, deletedFromFiles(in)...)
-	return Load(in), s.Edited(func(in *Input) { in.newRows = p.newRows })
+	before = Load(in)
+	return before, s.Edited(func(in *Input) {
+		in.newRows = p.newRows
+		in.notePlannedDirs(before)
+	}).KeepingDisks()
 }
 
 // deletedFromFiles returns rows for the topics of a plan's files that it has removed. They are still there today.

@@ -66,6 +66,9 @@ type Input struct {
 	// added and factors are the new topics and the multiples of today's throughput among all changes; see [Input.readChanges].
 	added   []string
 	factors map[string]cluster.Factor
+	// solvesFactor reports that the change had a factor for all topics, which a solution replaces.
+	solvesFactor bool
+	dirs         changedDirs
 	// plan is nil unless Document starts from a running cluster. newRows are the topics that it adds, once it is compared.
 	plan        *plannedChange
 	newRows     []string
@@ -246,6 +249,7 @@ func (s *Scenario) With(files []cluster.File, settings []calc.Pair) *Scenario {
 	settings = in.readSettings(settings, s.Inventory.Service, true)
 	settings = in.withPeakFactors(settings)
 	in.readChanges(s, settings, factors)
+	in.noteChangedDirs(s, files, settings)
 	in.Settings = append(slices.DeleteFunc(slices.Clone(in.Settings), s.replacedBy(settings)), settings...)
 	in.changes = settings
 	if len(files) > 0 || valueOf(settings, "kafka.version") != "" && s.Read != nil {
@@ -346,6 +350,7 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 	}
 	o.Forecast = s.Forecast
 	o.Edits.AddDir = s.AddDir
+	o.Edits.Disks = s.dirs.kept
 	o.Edits.Later = s.createdLater
 	o.Edits.New, o.Edits.Factors = s.added, s.factors
 	if ofTopic := o.OfTopic; ofTopic != nil {

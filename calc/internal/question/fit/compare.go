@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
@@ -36,7 +37,7 @@ func Compare(before, after *Topic) brief.Draft {
 	}
 	for _, s := range outcome.ChangedSettings(before.answer, after.answer) {
 		// The topic has the disk of a whole broker, and the throughput that results from a factor or from another compression.
-		isDerived := s.Key == "disk" && hasTypedDisks ||
+		isDerived := s.Key == "disk" && (hasTypedDisks || after.KeepsDisks()) ||
 			after.input.IsRescaled() && (s.Key == "topic.produce" || s.Key == "produce" || slices.Contains(cluster.RateKeys, s.Key))
 		if !isDerived {
 			question.Settings = append(question.Settings, [3]string{s.Key, withUnit(s.Key, s.Before), withUnit(s.Key, s.After)})
@@ -65,6 +66,7 @@ func Compare(before, after *Topic) brief.Draft {
 	after.changeFrom(before)
 	after.Cut().AddTo(&d, 0, 0)
 	addSharedEdition(&d, after.Scenario)
+	addAssumedDisk(&d, after.Scenario)
 	if cost, priced := d.Price.(brief.Cost); priced && after.Worst.Size == 0 && before.input.HasThroughput() {
 		old, _ := before.storage().Price(cmp.Or(before.Goals.Price, after.Goals.Price), before.service()).(brief.Cost)
 		cost.Before = old.Cents
@@ -177,6 +179,13 @@ func repeatsComparison(sentence brief.Part) bool {
 		return true
 	}
 	return false
+}
+
+// addAssumedDisk says that an added log directory counts as more space. On a disk that exists, it would add none.
+func addAssumedDisk(d *brief.Draft, s *scenario.Scenario) {
+	if size := s.AssumedDisk(); size > 0 {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: d.Words().Say("this assumes a new disk of %s for each added log directory", format.Disk(d.Units, size))})
+	}
 }
 
 // addSharedEdition explains an edition that one side would not assume by itself.

@@ -1,0 +1,98 @@
+package scenario
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// This file keeps the size of each disk through a change of the log directories. The setting disk may be a broker's total or one volume,
+// so its text would mean other disks afterwards.
+
+// changedDirs is what a change says about the log directories.
+type changedDirs struct {
+	// from is the scenario whose log directories may have changed. It is nil once [Scenario.KeepingDisks] has set the last two fields.
+	from      *Scenario
+	givesSize bool
+
+	kept    []placement.BrokerSpec // see [cluster.Edits.Disks]
+	newDisk calc.Bytes             // see [Scenario.AssumedDisk]
+}
+
+// noteChangedDirs records what the files and the settings of a change do to the disks of its baseline.
+func (in *Input) noteChangedDirs(baseline *Scenario, files []cluster.File, settings []calc.Pair) {
+	if len(files) > 0 || hasKey(settings, "log.dirs", "volumes") {
+		in.dirs = changedDirs{from: baseline}
+	}
+	if hasKey(settings, "disk") {
+		in.dirs = changedDirs{from: in.dirs.from, givesSize: true}
+	}
+}
+
+// notePlannedDirs is [Input.noteChangedDirs] for a plan, whose disk is the size of each log directory on both sides.
+func (in *Input) notePlannedDirs(baseline *Scenario) {
+	old, now := baseline.Document.Cluster, in.Document.Cluster
+	if in.dirs.from != nil || slices.Equal(old.Only("log.dirs", "volumes"), now.Only("log.dirs", "volumes")) {
+		return
+	}
+	disk := now.Get("disk")
+	isTodays := disk == old.Get("disk") || disk == in.plan.before.Cluster.Get("disk") // the latter is as typed, such as 3x1TB
+	in.dirs.from = baseline
+	in.dirs.givesSize = in.dirs.givesSize || !isTodays || planfile.DiskSizes(disk) != nil || hasKey(in.arguments, "disk")
+}
+
+// KeepingDisks returns the scenario as a change of running brokers: each disk keeps its size, unless the change gives one.
+func (s *Scenario) KeepingDisks() *Scenario {
+	if s.dirs.from == nil {
+		return s
+	}
+	before := s.dirs.from.KeepingDisks()
+	changed := s.Edited(func(in *Input) { in.dirs.from, in.Settings = nil, s.withOneDirCount(before) })
+	offer := s.Offer()
+	joinsDirs := offer != nil && !offer.Fills && !hasKey(changed.Settings, "volumes") // a managed broker has one disk
+	if s.dirs.givesSize || joinsDirs || s.addsFileWithSizes(before) {
+		return changed
+	}
+	old := before.mergeAll(false).Description
+	was := cluster.BrokersOf(old)
+	if cluster.NamesDirs(old) {
+		changed.dirs.kept = old.Brokers
+	}
+	now := changed.mergeAll(false).Description
+	is := cluster.BrokersOf(now)
+	repeatsTotal := changed.dirs.kept == nil && !cluster.HasTypedSizes(now) && is.FewestDirs() > was.FewestDirs() && is.SmallestDir() == was.SmallestDir()
+	if cluster.AssumesNewDisk(now) || repeatsTotal {
+		changed.dirs.newDisk = was.SmallestDir()
+	}
+	return changed
+}
+
+// withOneDirCount returns the settings without today's log.dirs or volumes, if the change has another count under the other key.
+func (s *Scenario) withOneDirCount(before *Scenario) []calc.Pair {
+	all := link.Pairs(s.Settings)
+	count := func(key string) int { return planfile.Document{Cluster: all.Only(key)}.DisksPerBroker() }
+	unchanged := without(all.Only("log.dirs", "volumes"), func(p calc.Pair) bool { return !slices.Contains(before.Settings, p) })
+	if all.Get("log.dirs") == "" || all.Get("volumes") == "" || len(unchanged) != 1 || count("log.dirs") == count("volumes") {
+		return all
+	}
+	return all.Without(unchanged[0].Key)
+}
+
+// addsFileWithSizes reports whether a file of the change has disk sizes, as a manifest does.
+func (s *Scenario) addsFileWithSizes(before *Scenario) bool {
+	if len(s.Files) <= len(before.Files) {
+		return false
+	}
+	added := Load(Input{Input: cluster.Input{Files: s.Files[len(before.Files):]}, Read: s.Read})
+	return cluster.BrokersOf(added.mergeAll(false).Description).SmallestDir() > 0
+}
+
+// AssumedDisk returns the size that [Scenario.KeepingDisks] has assumed for an added log directory, or 0.
+func (s *Scenario) AssumedDisk() calc.Bytes { return s.dirs.newDisk }
+
+// KeepsDisks reports whether [Scenario.KeepingDisks] has taken the sizes from the baseline.
+func (s *Scenario) KeepsDisks() bool { return s.dirs.kept != nil }
