@@ -4,10 +4,8 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 
 	"github.com/partsize/partsize/calc/internal/question/solver"
@@ -35,29 +33,8 @@ func (q Size) solveChange(ctx context.Context, changed *Scenario) (*Answer, erro
 	if added := changed.in.AddedTopics(); q.Topic == "" && len(added) == 1 { // the existing topics are not in question
 		q.Topic = added[0]
 	}
-	if q.Topic == "" && q.For == solver.Retention {
-		q.Topic = topicWithNewRetention(changed.in.SettingsSince(today.in))
-	}
 	changed = &Scenario{in: changed.in.ReachingSomeTopic(today.in).ForSolving(string(q.For), q.Topic), progress: changed.progress}
 	return change{ctx: ctx, before: today, after: changed}.solve(q)
-}
-
-// topicWithNewRetention returns the one topic whose retention some changes set, or "". A value for all would delete records of the others.
-func topicWithNewRetention(changes []calc.Pair) (topic string) {
-	for _, p := range changes {
-		name, key, isNamed := strings.Cut(p.Key, ":")
-		if !isNamed {
-			name, key = "", name
-		}
-		if row, _, _ := calc.SettingOf(key); row.Key != "retention.ms" && row.Key != "local.retention.ms" || cluster.IsCreatedByKafka(name) {
-			continue
-		}
-		if !isNamed || topic != "" && topic != name {
-			return ""
-		}
-		topic = name
-	}
-	return topic
 }
 
 // shortest returns the settings of a solution, or one factor if that says the same as a throughput for each topic.

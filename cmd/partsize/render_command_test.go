@@ -40,6 +40,12 @@ var figureForms = []string{
 	"simulate *produce=RATE *retention=DAYS *segment.ms=DAYS",
 	"check --service msk *throughput=RATE *retention=DAYS partitions=12 brokers=6 *disk=DISK",
 	"check throughput=1MB/s remote.storage.enable=true local.retention.ms=1d *retention=DAYS *__remote_log_metadata:retention.ms=DAYS",
+	"compare throughput=13MB/s retention=2d partitions=24 replicas=3 brokers=3 log.dirs=/a,/b,/c disk=3x1TB --with log.dirs=/a,/b *brokers=COUNT",
+	"compare throughput=13MB/s retention=2d partitions=72 replicas=3 brokers=3 log.dirs=3 disk=3TB --with *log.dirs=COUNT",
+	"compare two-disks.properties throughput=13MB/s partitions=24 replicas=3 brokers=3 disk=4TB --with volumes=3 *retention=DAYS",
+	"compare throughput=13MB/s retention=3d partitions=72 replicas=3 brokers=3 log.dirs=2 disk=4TB --with *volumes=COUNT",
+	"compare a:throughput=2MB/s b:throughput=6MB/s c:throughput=1MB/s c:retention=20d retention=1d partitions=12 replicas=3 brokers=6 disk=3TB " +
+		"--with a:retention=7d b:retention=7d *brokers=COUNT --for retention",
 }
 
 func drawValues(random *rand.Rand, text string) string {
@@ -54,9 +60,10 @@ func drawValues(random *rand.Rand, text string) string {
 func figureFolder(t *testing.T) *terminal {
 	dir := t.TempDir()
 	for name, text := range map[string]string{
-		"topics.csv":        "topic,partitions,replicas,throughput,retention\norders,24,3,10MB/s,3d\nclicks,18,3,4MB/s,1d\n",
-		"sizes.csv":         "topic,partitions,replicas,topic.size,retention\norders,24,3,9TB,3d\nclicks,18,3,2TB,1d\n",
-		"server.properties": "log.retention.hours=48\nlog.segment.bytes=536870912\n",
+		"topics.csv":           "topic,partitions,replicas,throughput,retention\norders,24,3,10MB/s,3d\nclicks,18,3,4MB/s,1d\n",
+		"sizes.csv":            "topic,partitions,replicas,topic.size,retention\norders,24,3,9TB,3d\nclicks,18,3,2TB,1d\n",
+		"two-disks.properties": "log.retention.hours=72\nlog.dirs=/a,/b\n",
+		"server.properties":    "log.retention.hours=48\nlog.segment.bytes=536870912\n",
 	} {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644))
 	}

@@ -11,7 +11,7 @@ import (
 
 // This file selects the topic whose retention or throughput is solved for.
 
-// ChooseTopic makes the question solve for one row, or for all with -1.
+// ChooseTopic makes the question solve for one row, or with -1 for all those that a change is about.
 func (s *Store) ChooseTopic(row int) {
 	s.editPlan("", func(plan *view.Document) { choose(plan, row) })
 }
@@ -42,27 +42,48 @@ func updateChoice(plan, before *view.Document) {
 	}
 }
 
-// triedRow returns the topic for which a change tries the value that is solved for, or -1 if it tries that for all topics.
-func triedRow(change *view.Change) (row int, found bool) {
-	own := "retention.ms"
+// triedRows returns the topics for which a change tries the value that is solved for, and its new topics. forAll reports that it tries
+// that value for all topics.
+func triedRows(change *view.Change) (tried, added []int, forAll bool) {
+	keys, shared := []string{"retention.ms", "local.retention.ms"}, false
 	if change.Plan.Question == "throughput" {
-		own = PerTopic
+		keys, shared = []string{PerTopic, PerPartition}, change.Plan.Cluster.Get(view.FactorKey) != ""
+	}
+	isTried := func(row int) bool {
+		return slices.ContainsFunc(keys, func(key string) bool { return change.Entry(row, key).Try != "" })
 	}
 	for row := range change.Plan.Topics {
-		if change.Entry(row, own).Try != "" || !change.Exists(row) {
-			return row, true
+		if isTried(row) {
+			tried = append(tried, row)
+		}
+		if !change.Exists(row) {
+			added = append(added, row)
 		}
 	}
-	return -1, own == PerTopic || change.Entry(view.ClusterRow, own).Try != ""
+	return tried, added, shared || isTried(view.ClusterRow)
 }
 
-// preselectedRow returns the topic that a change is about, or else the largest. It is -1 for all, and if all are only compacted.
+// SolvesChangedTopics reports whether a question without a chosen topic is only about those that a change names.
+func SolvesChangedTopics(change *view.Change) bool {
+	if change == nil {
+		return false
+	}
+	tried, added, forAll := triedRows(change)
+	return !forAll && len(tried)+len(added) > 0
+}
+
+// preselectedRow returns the topic that a change is about, or else the largest. It is -1 for several, and if all are only compacted.
 func preselectedRow(plan *view.Document) int {
 	defaults := TopicDefaults(plan)
 	best, most, change := -1, -1.0, view.ChangeOf(plan)
 	if change != nil {
-		if row, found := triedRow(change); found {
-			return row
+		switch tried, added, forAll := triedRows(change); {
+		case len(added) == 1:
+			return added[0]
+		case len(tried) == 1 && !forAll:
+			return tried[0]
+		case forAll || len(tried)+len(added) > 0 || plan.Question == "throughput":
+			return -1
 		}
 	}
 	for i, row := range plan.Topics {

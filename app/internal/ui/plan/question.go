@@ -65,7 +65,11 @@ func (v *View) topicChoice() any {
 			choices = append(choices, view.Choice{Value: ui.Int(row), Label: view.Clip(topic.Label())})
 		}
 	}
-	choices = append(choices, view.Choice{Value: ui.Int(view.ClusterRow), Label: "All topics"})
+	several := "All topics"
+	if store.SolvesChangedTopics(v.change) {
+		several = "Changed topics"
+	}
+	choices = append(choices, view.Choice{Value: ui.Int(view.ClusterRow), Label: several})
 	return ui.El("label", "Topic", ui.Select(topicField, topicField, choices, ui.Int(v.plan.ChosenRow())))
 }
 

@@ -269,7 +269,7 @@ func (s *Scenario) ForSizing(target string) *Scenario {
 			in.factors = maps.Clone(in.factors)
 			delete(in.factors, "")
 		}
-		if target == "retention" {
+		if target == "retention" && (d.ChosenRow() >= 0 || !s.NamedFor(target).Any()) { // the other topics of a change need their values
 			in.Settings = link.Pairs(in.Settings).Without(solvedRetentions(d)...)
 		}
 		if target == "brokers" || hasKey(in.Settings, "brokers") || len(in.Files) > 0 {

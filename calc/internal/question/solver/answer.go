@@ -170,6 +170,7 @@ func sharedRetention(w *workload) (shared *calc.Millis) {
 // addTopics adds each topic's size and, for a solved retention, its settings.
 func (s *solver) addTopics(r *Solution, a *attempt) {
 	w := a.workload
+	r.Varied = []string{}
 	next := 0 // index in w.Topics, where a described topic with a Count has that many entries
 	for i, described := range a.topics.Topics {
 		// s.varied lists the topics whose retention or size limit is solved for. If nothing fits, their values are only those of the last
@@ -197,6 +198,9 @@ func (s *solver) addTopics(r *Solution, a *attempt) {
 				row.Config = withNeededLimit(r, row.Config, size)
 			}
 			r.Topics = append(r.Topics, row)
+			if slices.Contains(s.varied, i) || s.isScaled(&described) && s.written(&described) {
+				r.Varied = append(r.Varied, t.Name)
+			}
 			if cluster.IsDiskUsage(&described) {
 				r.usageTopic = t.Name
 			}

@@ -36,26 +36,33 @@ func (s *solver) chooseTopic() error {
 	if _, typed := typedValue(s.scenario.Settings, name+":"+key); typed && !s.question.IgnoreSolved && !s.inferred() {
 		return scenario.InputError(key, "%s:%s is specified and is also the value to solve for; remove it, or choose another topic", name, key)
 	}
-	s.varied = []int{i}
+	return s.vary([]int{i})
+}
+
+// vary makes some topics the only ones whose retention time or size limit is solved for.
+func (s *solver) vary(topics []int) error {
+	s.varied = topics
 	if s.limitsByTime() { // without a disk, the size limit follows from the retention time
 		return s.chooseTimed()
 	}
 	if s.target == Retention { // for a size limit, [solver.withSizeLimits] does the same in each attempt
-		t.Present = nil // the answer is for the steady state, not for today's data
+		for _, i := range topics {
+			s.topics.Topics[i].Present = nil // the answer is for the steady state, not for today's data
+		}
 	}
 	return nil
 }
 
 // solvesOneOfSeveral reports whether a chosen topic shares the disks with topics that keep their retention time.
 func (s *solver) solvesOneOfSeveral() bool {
-	return s.target == Retention && s.question.Topic != "" && len(s.topics.Topics) > 1
+	return s.target == Retention && s.chosenName() != "" && len(s.topics.Topics) > 1
 }
 
 func (s *solver) chosenIndex() (int, error) {
 	var names []string
 	for i := range s.topics.Topics {
 		t := &s.topics.Topics[i]
-		if t.Name == s.question.Topic {
+		if t.Name == s.chosenName() {
 			return i, nil
 		}
 		if !cluster.IsDiskUsage(t) {
@@ -68,8 +75,10 @@ func (s *solver) chosenIndex() (int, error) {
 	return 0, scenario.InputError("topic", "unknown topic %q; the input has %s", s.question.Topic, cluster.TopicList(names))
 }
 
-// scalesOneTopic reports whether only the throughput of the question's topic is solved for.
-func (s *solver) scalesOneTopic() bool { return s.target == Throughput && s.question.Topic != "" }
+// scalesSome reports whether only the throughput of the question's topic is solved for, or that of the topics which a change names.
+func (s *solver) scalesSome() bool {
+	return s.target == Throughput && (s.question.Topic != "" || s.named != nil)
+}
 
 // checkScaledTopic requires a throughput that the search can start from.
 func (s *solver) checkScaledTopic() error {
@@ -82,28 +91,34 @@ func (s *solver) checkScaledTopic() error {
 
 // isScaled reports whether the throughput of a topic is solved for.
 func (s *solver) isScaled(t *cluster.Topic) bool {
-	return s.target == Throughput && (!s.scalesOneTopic() || t.Name == s.question.Topic)
+	isNamed := func(i int) bool { return s.topics.Topics[i].Name == t.Name }
+	return s.target == Throughput && (!s.scalesSome() || t.Name == s.question.Topic || slices.ContainsFunc(s.named, isNamed))
 }
 
 // withFactor multiplies the throughputs that are solved for.
 func (s *solver) withFactor(x int64) *cluster.Description {
 	scaled := cluster.WithFactor(s.topics, x, factorOne)
-	if !s.scalesOneTopic() {
+	if !s.scalesSome() {
 		return scaled
 	}
-	i, _ := s.chosenIndex() // the question is valid
-	own := scaled.Topics[i]
 	rates := slices.DeleteFunc(scaled.Settings, func(p calc.Pair) bool { return !slices.Contains(cluster.RateKeys, p.Key) })
-	own.Settings = append(rates, own.Settings...)
-	one := *s.topics
-	one.Topics = slices.Clone(one.Topics)
-	one.Topics[i] = own
-	return &one
+	some := *s.topics
+	some.Topics = slices.Clone(some.Topics)
+	for i, own := range scaled.Topics {
+		if s.isScaled(&own) {
+			own.Settings = slices.Concat(rates, own.Settings)
+			some.Topics[i] = own
+		}
+	}
+	return &some
 }
 
-// chosenRate returns the solved throughput of the question's topic in words.
+// chosenRate returns the solved throughput of those topics in words. Several share a factor, and a series has no single rate.
 func (s *solver) chosenRate(a *attempt) string {
-	i, _ := s.chosenIndex() // the question is valid
+	i, err := s.chosenIndex()
+	if err != nil || a.topics.Topics[i].Produce.Zero() {
+		return fmt.Sprintf("%s times the requested throughput of %s", factorText(a.traffic), cluster.TopicList(s.namesAt(s.named)))
+	}
 	t := &a.topics.Topics[i]
 	rate := s.topicRate(a).Down(s.units).Text(s.units)
 	if t.Produce.Records() {

@@ -12,7 +12,8 @@
 //
 // Start at [SolveScenario] in solve.go. request.go and result.go have the input and the output.
 //
-//   - Question: target.go decides what to solve for, and question.go validates it. chosen_topic.go narrows it to one topic.
+//   - Question: target.go decides what to solve for, and question.go validates it. chosen_topic.go narrows it to one topic,
+//     and named_topics.go to those of a change.
 //   - Search: attempt.go simulates and places one candidate, and answer.go describes the one that was found. retention.go, throughput.go
 //     and size_limit*.go search for those values.
 //   - Placement: placements.go solves for Kafka's placement and the balanced one, and leading.go chooses the figure that leads.

@@ -171,9 +171,9 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	// The next step sets the solved configs. They must be those of one topic, which it names beside others. An unlimited retention means that
 	// the user's size limits fit as they are, which leaves nothing to set.
 	solved := slices.IndexFunc(r.Topics, func(t TopicResult) bool {
-		return t.Config != nil && (a.neededLimits == nil || len(r.Topics) == 1 || t.Name == s.question.Topic) // others may need a limit too
+		return t.Config != nil && (a.neededLimits == nil || len(r.Topics) == 1 || t.Name == s.chosenName()) // others may need a limit too
 	})
-	ofOneTopic := solved >= 0 && (len(r.Topics) == 1 || s.question.Topic != "")
+	ofOneTopic := solved >= 0 && (len(r.Topics) == 1 || s.chosenName() != "")
 	isGuessed := s.scenario.IsCompared() && s.mayLose(a) // it rests on an assumed retention
 	isOfUsage := ofOneTopic && s.scenario.IsDiskUsage(r.Topics[solved].Name)
 	if ofOneTopic && !isGuessed && !isOfUsage && a.retention != calc.Unlimited && r.Paused == nil {
@@ -189,7 +189,8 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		}
 		own.Next = append(own.Next, step)
 	}
-	if s.target == Retention && len(s.varied) > 1 { // --topic works for a size limit too, but is suggested only for a shared time
+	changesAll := s.scenario.IsCompared() && s.named == nil && s.question.Topic == "" && len(r.Varied) > 1
+	if s.target == Retention && len(s.varied) > 1 || changesAll {
 		own.Next = append(own.Next, brief.Step{Type: "--topic NAME", For: "solve one topic, and keep the others as they are"})
 	}
 

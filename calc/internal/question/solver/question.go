@@ -36,6 +36,7 @@ type solver struct {
 	billedBy *provider.Service // also one whose limits do not apply; may be nil
 
 	varied        []int  // the topics whose retention is solved for
+	named         []int  // those that a change narrows the question to, or nil
 	running       []bool // by topic: it may exist already
 	unknownRates  cluster.UnknownRates
 	held, keyless []string      // see [solver.weighKeys]

@@ -106,6 +106,7 @@ type Solution struct {
 	// TopicProduce is the solved throughput, if all topics have the same. Factor is that by which known throughputs can grow.
 	TopicProduce *measured.PerDay      `json:"topic_produce_bytes_per_second"`
 	Factor       *json.Number          `json:"throughput_factor"`
+	Varied       []string              `json:"varied_topics"` // those whose retention, size limit or throughput is solved for
 	Inferred     []measured.Throughput `json:"inferred"`
 	Unknown      []string              `json:"unknown_throughput"` // topics
 

@@ -68,6 +68,9 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	}
 	r.Sentence = strings.TrimSpace(r.order+" "+r.Sentence) + cluster.Premise(r.Assumed, len(r.Topics)) + "."
 	r.gist = r.Sentence
+	if spared := s.question.spared; spared != nil {
+		r.say(fmt.Sprintf("The requested retention stays for %s, because a shared value would keep fewer records.", cluster.TopicList(spared)))
+	}
 	s.explainQuota(r, a)
 
 	// The notes say what the figure includes, and what it assumes.
@@ -92,9 +95,9 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	s.warnOfRacks(r, a)
 	switch {
 	case remoteSize(a.workload).Expires:
-		r.Notes = append(r.Notes, fmt.Sprintf("Remote storage has %s after %s, and has not settled.", s.size(r.RemoteBytes), format.Duration(r.Horizon)))
+		r.Notes = append(r.Notes, fmt.Sprintf("Remote storage has %s after %s, and has not settled.", s.size(r.RemoteBytes), format.Horizon(r.Horizon)))
 	case remoteSize(a.workload).Until > 0:
-		r.Notes = append(r.Notes, fmt.Sprintf("Remote storage reaches %s after %s and is still growing.", s.size(r.RemoteBytes), format.Duration(r.Horizon)))
+		r.Notes = append(r.Notes, fmt.Sprintf("Remote storage reaches %s after %s and is still growing.", s.size(r.RemoteBytes), format.Horizon(r.Horizon)))
 	case r.RemoteBytes > 0:
 		r.Notes = append(r.Notes, fmt.Sprintf("Remote storage peaks at %s. Kafka stores one copy there.", s.size(r.RemoteBytes)))
 	}
@@ -183,6 +186,9 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 		if kept := s.keptBySize(a); kept.Time != calc.Never {
 			r.only = append(r.only, brief.KeptBySize(kept))
 		}
+		if s.scenario.IsCompared() {
+			r.value.Topics = s.variedNames()
+		}
 		r.Notes = append(r.Notes, "The size limit (retention.bytes) keeps the topics within the disk.")
 		return
 	case longestRetention:
@@ -194,7 +200,7 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 	}
 	if len(s.topics.Topics) > 1 { // the headline says which topics the time is for
 		r.value.Topics = cmp.Or(s.variedNames(), "every topic")
-		r.value.Chosen = textfmt.Clip(s.question.Topic, longestTopicName)
+		r.value.Chosen = textfmt.Clip(s.chosenName(), longestTopicName)
 	}
 	set := fmt.Sprintf("Set %s=%d.", timeKey, a.retention)
 	if tiered != nil && len(tiered) < len(s.varied) {
@@ -269,9 +275,5 @@ func (s *solver) variedNames() string {
 	if len(s.varied) == len(s.topics.Topics) {
 		return ""
 	}
-	var names []string
-	for _, i := range s.varied {
-		names = append(names, s.topics.Topics[i].Name)
-	}
-	return cluster.TopicList(names)
+	return cluster.TopicList(s.namesAt(s.varied))
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
-	"github.com/partsize/partsize/calc/internal/model/estimate"
 )
 
 // This file decides what to solve for.
@@ -116,9 +115,12 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 	check(Brokers, s.brokers > 0, "brokers=3")
 
 	// Choose the topics whose retention or size limit is solved for.
-	if s.question.Topic != "" && solvesLimit {
+	s.chooseNamed()
+	if s.named != nil && solvesLimit {
+		errs = append(errs, s.vary(slices.Clone(s.named)))
+	} else if s.question.Topic != "" && solvesLimit {
 		errs = append(errs, s.chooseTopic())
-	} else if s.scalesOneTopic() {
+	} else if s.question.Topic != "" && s.target == Throughput {
 		errs = append(errs, s.checkScaledTopic())
 	} else if s.target == Retention && !idle { // [solver.checkThroughput] reports idle topics
 		errs = append(errs, s.chooseVaried())
@@ -168,9 +170,7 @@ func (s *solver) chooseVaried() error {
 		t := &s.topics.Topics[i]
 		in := s.topics.TopicInput(t)
 		key := retentionKey(in)
-		// Retention does not size a topic that is only compacted (no key), that is idle, or that Kafka Streams purges.
-		retentionMatters := key != "" && s.written(t) && !estimate.IsRepartition(t.Name)
-		if !retentionMatters || s.isSpared(t) {
+		if !s.mayVary(t) {
 			continue
 		}
 		deleting = append(deleting, i)

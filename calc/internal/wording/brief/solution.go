@@ -242,7 +242,7 @@ func (g IfNoGrowth) Phrase(w Words) Phrase {
 type OnlyUntil calc.Millis
 
 // Phrase returns the condition.
-func (t OnlyUntil) Phrase(w Words) Phrase { return w.Say("for the next %s only", calc.Millis(t)) }
+func (t OnlyUntil) Phrase(w Words) Phrase { return w.Say("%s only", ForNext(t)) }
 
 // ForUploads follows a number of brokers that the upload quota decides.
 type ForUploads struct{}

@@ -1,0 +1,72 @@
+package scenario
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+)
+
+// This file finds the topics that a change is about, so that solving it leaves the others alone.
+
+// Named are the topics of a change by what it says about one value, such as the retention.
+type Named struct {
+	Set      []string // they get a new value, or are new and have their own
+	New      []string
+	Repeated []string // the change names them with the value that they have today
+	// ForAll reports that the change also has the value without a topic's name.
+	ForAll bool
+}
+
+// Any reports whether the change singles out some topic.
+func (n Named) Any() bool { return len(n.Set)+len(n.New)+len(n.Repeated) > 0 }
+
+// NamedFor returns the topics for which the new side of a comparison sets the value that a question solves for.
+func (s *Scenario) NamedFor(target string) (n Named) {
+	keys := solvedKeys[target]
+	_, hasFactorOfAll := s.factors[""]
+	if !s.IsCompared() || keys == nil || cluster.IsBrokerKey(target) || target == "throughput" && (hasFactorOfAll || s.solvesFactor) {
+		return n
+	}
+	delta := cluster.DeltaOf(s.mergeAll(false).Description)
+	if delta == nil { // the question reports the problems
+		return n
+	}
+	isOther := func(p calc.Pair) bool { return !slices.Contains(keys, figureOf(withoutTopic(p.Key))) }
+	// A plan repeats its values for all topics in each row.
+	forAll := without(s.forAll, func(p calc.Pair) bool { return isOther(p) || slices.Contains(s.comparison.scenario.forAll, p) })
+	hasOwn := map[string]bool{}
+	for _, p := range without(slices.Concat(s.changes, s.SettingsSince(s.comparison.scenario)), isOther) {
+		if key := withoutTopic(p.Key); key == p.Key {
+			forAll = append(forAll, p)
+		} else if !slices.Contains(s.forAll, calc.Pair{Key: key, Value: p.Value}) {
+			hasOwn[p.Key[:len(p.Key)-len(key)-1]] = true
+		}
+	}
+	n.ForAll = len(forAll) > 0
+	for _, t := range delta.Topics() {
+		reaches := func(p calc.Pair) bool { return t.Input().Get(p.Key) == p.Value }
+		switch {
+		case t.Was == nil && hasOwn[t.Name], t.Was != nil && changesValue(t, target), slices.ContainsFunc(forAll, reaches):
+			n.Set = append(n.Set, t.Name)
+		case hasOwn[t.Name]:
+			n.Repeated = append(n.Repeated, t.Name)
+		}
+		if t.Was == nil {
+			n.New = append(n.New, t.Name)
+		}
+	}
+	return n
+}
+
+// changesValue reports whether a change gives an existing topic another value of those that a question solves for.
+func changesValue(t cluster.TopicChange, target string) bool {
+	switch target {
+	case "throughput":
+		return t.ChangesThroughput()
+	case "retention.bytes":
+		return t.Log.RetentionBytes != t.Old.RetentionBytes || t.Log.LocalRetentionBytes != t.Old.LocalRetentionBytes
+	}
+	replacesAssumed := t.RetentionAssumed && t.Input().IsSet("retention.ms")
+	return replacesAssumed || t.Log.RetentionMs != t.Old.RetentionMs || t.Log.LocalRetentionMs != t.Old.LocalRetentionMs
+}
