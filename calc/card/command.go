@@ -189,9 +189,7 @@ func (r *reply) ask() (err error) {
 	case [2]*calc.Answer: // one topic has no curve
 		r.drawn, err = compareClusters(r.scenario, r.today)
 	case *sizing.Result:
-		if baseline == nil {
-			r.drawn = r.leadingAnswer(detail)
-		}
+		r.drawn = r.leadingAnswer(detail, baseline)
 		if r.drawn.Brief().Headline == r.said.Brief().Headline { // the status must be that of the placement which it names
 			r.said = r.drawn
 		}
@@ -206,13 +204,15 @@ func (r *reply) sellsInstanceStorage() bool {
 }
 
 // leadingAnswer returns the answer that the headline of a solution starts with. That may be the one for balanced replicas, or whether
-// today's disks fit.
-func (r *reply) leadingAnswer(solution *sizing.Result) *answer.Answer {
-	fits, err := answer.Ask(context.Background(), r.scenario, answer.Cluster{SameBrokers: true})
-	if err == nil && fits.Brief().Headline == r.said.Brief().Headline {
-		return fits
+// today's disks fit. baseline is nil unless a change is solved.
+func (r *reply) leadingAnswer(solution *sizing.Result, baseline *answer.Scenario) *answer.Answer {
+	if baseline == nil {
+		fits, err := answer.Ask(context.Background(), r.scenario, answer.Cluster{SameBrokers: true})
+		if err == nil && fits.Brief().Headline == r.said.Brief().Headline {
+			return fits
+		}
 	}
-	q := answer.Size{For: solution.SolvedFor, Topic: solvedTopic(r.said), Leading: true, FirstScreen: true}
+	q := answer.Size{For: solution.SolvedFor, Topic: solvedTopic(r.said), Leading: true, FirstScreen: true, Baseline: baseline}
 	leading, err := answer.Ask(context.Background(), r.scenario, q)
 	if err == nil && isBalanced(leading) && !isBalanced(r.said) {
 		return leading

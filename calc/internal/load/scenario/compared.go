@@ -91,7 +91,6 @@ func Compared(before, after *Scenario, oneTopic bool, progress func(done, all in
 	if before.comparison != nil {
 		before = before.Edited(func(in *Input) { in.comparison = nil })
 	}
-	after = after.KeepingDisks()
 	if facts := after.factsOfToday(before.Goals.Growth > 0); len(facts) > 0 {
 		before = before.Supposing(facts)
 		after = after.Edited(func(in *Input) {

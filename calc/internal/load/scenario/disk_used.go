@@ -158,8 +158,9 @@ func (in *Input) addRemainder(size string, isAlone bool) {
 	in.Settings = append(slices.Clip(in.Settings), in.used.size)
 }
 
-// AsToday returns the scenario as a side of a comparison. Its topics then exist, so [UsedKey] includes them.
+// AsToday returns the scenario as a side of a comparison. Its disks then keep their sizes. Its topics exist, so [UsedKey] includes them.
 func (s *Scenario) AsToday() *Scenario {
+	s = s.KeepingDisks()
 	if s.used.mayBeNew == nil {
 		return s
 	}

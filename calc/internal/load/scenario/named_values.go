@@ -34,7 +34,7 @@ func (s *Scenario) NamedFor(target string) (n Named) {
 	}
 	isOther := func(p calc.Pair) bool { return !slices.Contains(keys, figureOf(withoutTopic(p.Key))) }
 	// A plan repeats its values for all topics in each row.
-	forAll := without(s.forAll, func(p calc.Pair) bool { return isOther(p) || slices.Contains(s.comparison.scenario.forAll, p) })
+	forAll := without(s.forAll, func(p calc.Pair) bool { return isOther(p) || HasValue(s.comparison.scenario.forAll, p) })
 	hasOwn := map[string]bool{}
 	for _, p := range without(slices.Concat(s.changes, s.SettingsSince(s.comparison.scenario)), isOther) {
 		if key := withoutTopic(p.Key); key == p.Key {

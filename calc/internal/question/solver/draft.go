@@ -127,7 +127,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		}
 		own.Next = append(own.Next, brief.Step{Type: command, For: "the commands that balance"})
 	}
-	if s.reassigns { // under any placement, so the headline needs no "if balanced" below
+	if s.reassigns && !s.staysOnTodaysDisks(leading) { // under any placement, so the headline needs no "if balanced" below
 		own.Clause = brief.NeedsReassignment{}
 	}
 	if r.both.isOnlyBalanced() {
