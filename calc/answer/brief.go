@@ -43,6 +43,8 @@ type Brief struct {
 	Gist string `json:"-"`
 	// Shortened has today's value, in Kafka's notation, of each setting whose planned value deletes records. Its keys are TOPIC:key.
 	Shortened []calc.Pair `json:"-"`
+	// Reading is the part of Cause that says how input with two meanings was read, or "". Show it wherever the headline is shown.
+	Reading string `json:"-"`
 	// LargeCauses is the number of leading Findings that name a large cause of a scanned disk. A first screen always shows them.
 	LargeCauses int `json:"-"`
 	// Folded is the number of trailing Findings that are true of most answers. A first screen leaves them out.
@@ -193,6 +195,7 @@ func (a *Answer) Brief() Brief {
 		Cause: b.Cause, Findings: append([]string{}, b.AllFindings()...), Fixes: []Fix{}, Gaps: []Gap{}, Unused: append([]string{}, b.Unused...),
 		Shortened:  b.Shortened,
 		WhatIfLead: b.WhatIfLead, Lead: b.Lead, Gist: cmp.Or(b.Gist, a.Summary), LargeCauses: b.LargeCauses, Folded: b.Folded,
+		Reading: b.Words().Sentences(b.Readings...),
 		Remarks: b.UnlistedFindings(), Transition: transitionOf(b.Transition),
 		IfSteady: b.IfSteady(), Undated: b.Change != nil && !b.Change.HasDates,
 	}
@@ -245,7 +248,7 @@ func (a *Answer) decide(j *job, q Question) *brief.Brief {
 		d.Unused = append(d.Unused, asked.Given(scenario.GrowthKey)...)
 	}
 	if reading := asked.LimitReading(); reading != "" {
-		d.Reading = d.Words().Say("%s", reading)
+		d.Readings = slices.Concat([]brief.Part{d.Words().Say("%s", reading)}, d.Readings)
 	}
 	a.addIgnoredKeys(&d, s.in, q)
 	a.weighRunningGaps(&d, j, q)

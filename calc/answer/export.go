@@ -124,6 +124,9 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 		if isCommand && c.After.link == nil {
 			r.addMoves(ctx, &o, topic)
 		}
+		if format == export.Properties && r.needs.ChangesDirs && c.After.in.KeepsDisks() {
+			o.warn("The new log.dirs is not included. Move the replicas out of a log directory before you remove it.")
+		}
 		if isResource && c.After.isBalanced() {
 			o.Incomplete = true
 			o.warn(cannotAssign)

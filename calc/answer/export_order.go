@@ -96,10 +96,18 @@ func (r *resolvedPlan) orderWarning() string {
 	return ""
 }
 
+// brokersWarning says that added brokers come first, or is "".
+func (r *resolvedPlan) brokersWarning() string {
+	if !r.needs.AddsBrokers {
+		return ""
+	}
+	return rollout.BrokersFirst(r.order.deletes)
+}
+
 // warnOfBrokers starts the warnings with the added brokers, if there is something to apply.
 func (r *resolvedPlan) warnOfBrokers(e *Exported) {
-	if r.needs.AddsBrokers && e.Text != "" {
-		e.Warnings = slices.Insert(slices.Clip(e.Warnings), 0, rollout.BrokersFirst(r.order.deletes))
+	if warning := r.brokersWarning(); warning != "" && e.Text != "" {
+		e.Warnings = slices.Insert(slices.Clip(e.Warnings), 0, warning)
 	}
 }
 

@@ -161,7 +161,7 @@ func TestWhichBrokersAreRemoved(t *testing.T) {
 	assert.Empty(t, o.Moves)
 }
 
-func TestAReplicaThatIsLeftOutKeepsItsBroker(t *testing.T) {
+func TestGuardsAReplicaThatIsLeftOutKeepsItsBroker(t *testing.T) {
 	t.Parallel()
 	for want, edit := range map[permit.Obstacle]func(*movingCluster){
 		permit.None:        func(*movingCluster) {},

@@ -53,7 +53,7 @@ func TestEachDiskKeepsItsSizeInAChange(t *testing.T) {
 		assert.EqualValues(t, each*1e12, barOf(t, b, "Before").Size, label)
 		assert.EqualValues(t, each*1e12, barOf(t, b, "After").Size, label)
 		assert.InEpsilon(t, 13e6*2*86400/float64(has), float64(barOf(t, b, "After").Peak), 0.02, label)
-		assert.Equal(t, has > had, strings.Contains(fmt.Sprint(b.Findings), "new disk"), label)
+		assert.Equal(t, has > had, strings.Contains(b.Cause, "new disk"), label)
 	}
 }
 
@@ -76,7 +76,7 @@ func TestWhichDisksAChangeHas(t *testing.T) {
 	} {
 		b := change(t, onThreeBrokers+c.today, c.change)
 		assert.Equal(t, c.size, barOf(t, b, "After").Size, c)
-		assert.Equal(t, c.isAssumed, strings.Contains(fmt.Sprint(b.Findings), "new disk"), c)
+		assert.Equal(t, c.isAssumed, strings.Contains(b.Cause, "new disk"), c)
 	}
 
 	today := answer.Load(answer.Input{Files: propertiesWith(3), Settings: pairs(onThreeBrokers + "disk=3TB")})
@@ -153,6 +153,25 @@ func TestGuardsASharedRetentionCutsNoTopicNeedlessly(t *testing.T) {
 		assert.ElementsMatch(t, strings.Fields(c.varied), solved.Varied, c)
 		assert.InEpsilon(t, c.days, float64(solved.Retention)/float64(calc.Day), 0.05, c)
 		assert.Equal(t, c.deletes, strings.HasPrefix(a.Brief().Headline, "The change deletes"), a.Brief().Headline)
+	}
+}
+
+func TestASolutionThatCostsRecordsNamesItsTopics(t *testing.T) {
+	t.Parallel()
+	for days, loses := range map[string]bool{"120d": false, "200d": true, "300d": true} {
+		a, _ := solveChange(t, threeRunningTopics(false), "orders:retention=7d audit:retention="+days, sizing.Retention)
+		assert.Equal(t, loses, strings.Contains(fmt.Sprint(a.Brief().Findings), "leave topic audit at today's"), days)
+	}
+	a, _ := solveChange(t, threeRunningTopics(false), "clicks:throughput=5x audit:retention=60d", sizing.Retention)
+	assert.Regexp(t, "does not fit .* audit", a.Brief().Headline)
+}
+
+func TestALongerRemoteRetentionLeavesTheLocalOneAlone(t *testing.T) {
+	t.Parallel()
+	today := answer.Load(answer.Input{Settings: pairs(onThreeBrokers + "disk=8TB a:throughput=2MB/s b:throughput=1MB/s b:remote.storage.enable=true b:local.retention.ms=1d")})
+	for changes, varied := range map[string]string{"a:retention=90d b:retention=90d": "a", "retention=90d": "a", "a:retention=90d b:local.retention.ms=2d": "a b"} {
+		_, solved := solveChange(t, today, changes, sizing.Retention)
+		assert.ElementsMatch(t, strings.Fields(varied), solved.Varied, changes)
 	}
 }
 

@@ -51,7 +51,7 @@ func TestSizeOfAGrowingSnapshotNeedsAHorizon(t *testing.T) {
 	const idle = "idle:topic.produce=0 "  // otherwise it may only be pausing, which is another gap
 	open := ask(t, scenarioOf(idle, files...), answer.Size{FirstScreen: true}).Brief()
 	assert.Equal(t, "unknown", open.Status, open.Headline)
-	assert.Contains(t, open.Headline, "for the next 365 days only")
+	assert.Contains(t, open.Headline, "for 1 year only")
 	require.Len(t, open.Gaps, 1)
 	assert.Equal(t, "horizon=TIME", open.Gaps[0].Next)
 	assert.True(t, open.Gaps[0].Decides)

@@ -42,6 +42,10 @@ func (b *builder) top(a *answer.Answer) {
 	if b.varied { // like the sentences of the other values
 		brief.Headline = strings.TrimSuffix(brief.Headline, ".") + "."
 	}
+	if brief.Reading != "" { // a drawing may replace the cause, but not the caption
+		b.note(brief.Reading)
+		brief.Cause = strings.TrimSpace(strings.Replace(brief.Cause, brief.Reading, "", 1))
+	}
 	b.Headline, b.Summary = svgtext.StrongFigures(brief.Headline), plain(format.KeepUnits(brief.Cause))
 	if brief.IfSteady {
 		b.requests = append(b.requests, "if no topic is still filling up, add today=steady-state to remove that condition")

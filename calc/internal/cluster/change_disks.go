@@ -20,6 +20,25 @@ func NamesDirs(d *Description) bool {
 // AssumesNewDisk reports whether [Edits.Disks] lacks a log directory, and the change has no size for it.
 func AssumesNewDisk(d *Description) bool { return d.assumesNewDisk }
 
+// HasOtherDirs reports whether a change adds, removes or replaces a log directory.
+func HasOtherDirs(old, now usage.Cluster) bool {
+	if old.DirCount() != now.DirCount() {
+		return true
+	}
+	for i := range min(len(old.Brokers), len(now.Brokers)) {
+		was, b := old.Brokers[i], &now.Brokers[i]
+		if was.ID == b.ID && !isRenamed(was.Dirs, b) && slices.ContainsFunc(was.Dirs, func(d placement.DirSpec) bool { return !hasDir(b, d.Path) }) {
+			return true
+		}
+	}
+	return false
+}
+
+// isRenamed reports whether a broker only has other paths for its log directories, as when one side of a change is a count.
+func isRenamed(old []placement.DirSpec, b *placement.BrokerSpec) bool {
+	return len(b.Dirs) <= len(old) && !slices.ContainsFunc(old, func(d placement.DirSpec) bool { return hasDir(b, d.Path) })
+}
+
 // keepDisks applies [Edits.Disks]. A size in log.dirs wins, and an added log directory is like the smallest of today.
 func (l *loader) keepDisks(o brokerOverrides) {
 	today := usage.Cluster{Brokers: l.Edits.Disks}
@@ -36,7 +55,6 @@ func (l *loader) keepDisks(o brokerOverrides) {
 		b := &l.Brokers[i]
 		old := dirsOf[b.ID]
 		b.Dirs = slices.Clone(b.Dirs)
-		isRenamed := len(b.Dirs) <= len(old) && !slices.ContainsFunc(old, func(d placement.DirSpec) bool { return hasDir(b, d.Path) })
 		for k, dir := range b.Dirs {
 			if k < len(o.sizes) && o.sizes[k] > 0 {
 				continue
@@ -51,7 +69,7 @@ func (l *loader) keepDisks(o brokerOverrides) {
 			}
 			b.Dirs[k].Size = size
 			delete(l.dirSizes, dir.Path)
-			l.assumesNewDisk = l.assumesNewDisk || same < 0 && !isRenamed
+			l.assumesNewDisk = l.assumesNewDisk || same < 0 && !isRenamed(old, b)
 			l.keepsSizes = l.keepsSizes || size != dir.Size
 		}
 	}

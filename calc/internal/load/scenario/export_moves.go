@@ -24,7 +24,7 @@ type Reassignment struct {
 	AddsDirs   bool     // the change has brokers or log directories that the files lack
 	DropsDirs  bool     // it lacks log directories of the brokers in the files
 	GrowsDisks bool     // it gives the brokers more space, or another log directory
-	// AddsBrokers and ChangesDirs report more brokers, and another number of log directories in the cluster, than it is known to have.
+	// AddsBrokers and ChangesDirs report more brokers, and other log directories, than it is known to have.
 	AddsBrokers, ChangesDirs bool
 	// EditsLogDirs reports that the change adds a path to log.dirs, which no exported command does.
 	EditsLogDirs bool
@@ -42,7 +42,7 @@ func (s *Scenario) ReassignmentFrom(today *Scenario) (r Reassignment) {
 	old := today.mergeAll(false).Description
 	was, is := cluster.BrokersOf(old), cluster.BrokersOf(now)
 	if !old.BrokersAssumed() && len(was.Brokers) > 0 { // a manifest of topics has none
-		r.AddsBrokers, r.ChangesDirs = len(is.Brokers) > len(was.Brokers), is.DirCount() != was.DirCount()
+		r.AddsBrokers, r.ChangesDirs = len(is.Brokers) > len(was.Brokers), cluster.HasOtherDirs(was, is)
 		r.AddsDirs = isReal && is.DirCount() > was.DirCount()
 		r.DropsDirs = isReal && is.DirCount() < was.DirCount() && len(is.Brokers) >= len(was.Brokers)
 		r.Needed = len(is.Brokers) < len(was.Brokers) || r.ChangesDirs && !r.AddsDirs

@@ -13,7 +13,7 @@ import (
 type Named struct {
 	Set      []string // they get a new value, or are new and have their own
 	New      []string
-	Repeated []string // the change names them with the value that they have today
+	Repeated []string // the change names them, but that leaves the value as it is today
 	// ForAll reports that the change also has the value without a topic's name.
 	ForAll bool
 }
@@ -45,7 +45,13 @@ func (s *Scenario) NamedFor(target string) (n Named) {
 	}
 	n.ForAll = len(forAll) > 0
 	for _, t := range delta.Topics() {
-		reaches := func(p calc.Pair) bool { return t.Input().Get(p.Key) == p.Value }
+		timeKey, sizeKey := t.Log.LocalRetentionKeys()
+		reaches := func(p calc.Pair) bool {
+			if rate, err := calc.ParseRate(p.Value); target == "throughput" {
+				return err == nil && t.Produce == rate
+			}
+			return (p.Key == timeKey || p.Key == sizeKey) && t.Input().Get(p.Key) == p.Value
+		}
 		switch {
 		case t.Was == nil && hasOwn[t.Name], t.Was != nil && changesValue(t, target), slices.ContainsFunc(forAll, reaches):
 			n.Set = append(n.Set, t.Name)
@@ -59,14 +65,16 @@ func (s *Scenario) NamedFor(target string) (n Named) {
 	return n
 }
 
-// changesValue reports whether a change gives an existing topic another value of those that a question solves for.
+// changesValue reports whether a change gives an existing topic another value of those that a question solves for. Of a tiered topic,
+// that is the local retention.
 func changesValue(t cluster.TopicChange, target string) bool {
+	oldTime, oldSize := t.Old.LocalRetention()
+	time, size := t.Log.LocalRetention()
 	switch target {
 	case "throughput":
 		return t.ChangesThroughput()
 	case "retention.bytes":
-		return t.Log.RetentionBytes != t.Old.RetentionBytes || t.Log.LocalRetentionBytes != t.Old.LocalRetentionBytes
+		return size != oldSize
 	}
-	replacesAssumed := t.RetentionAssumed && t.Input().IsSet("retention.ms")
-	return replacesAssumed || t.Log.RetentionMs != t.Old.RetentionMs || t.Log.LocalRetentionMs != t.Old.LocalRetentionMs
+	return time != oldTime || t.RetentionAssumed && t.Input().IsSet("retention.ms")
 }

@@ -103,10 +103,13 @@ func (d Disks) addUnexplainedBaseline(draft *brief.Draft, old, now *cluster.Desc
 // SharesDisks reports whether the topic is judged on disks that other topics use too.
 func (t *Topic) SharesDisks() bool { return t.Worst.Size > 0 && t.placed.OtherTopics > 0 }
 
-// relativeChanges returns the changes that replace no setting: a multiple of today's throughput, and an added log directory.
+// relativeChanges returns the changes that replace no setting: a multiple of today's throughput, an added log directory, and those of a file.
 func (d Disks) relativeChanges(before Disks) (all [][3]string) {
 	for _, p := range d.Factors() {
 		all = append(all, [3]string{p.Key, "1x", p.Value}) //text:no
+	}
+	if old, now := before.Cluster.FewestDirs(), d.Cluster.FewestDirs(); d.KeepsDisks() && old != now && d.Given("log.dirs", "volumes") == nil {
+		all = append(all, [3]string{"log.dirs", strconv.Itoa(old), strconv.Itoa(now)})
 	}
 	if d.AddDir != before.AddDir {
 		all = append(all, [3]string{cluster.AddDirKey, before.AddDir, d.AddDir})
@@ -142,9 +145,9 @@ func (t *Topic) reassigns(before *Topic) bool {
 	return isResized(old, now) && slices.ContainsFunc(t.placed.Evaluation.Topics, placedAnew)
 }
 
-// isResized reports whether both sides have brokers, and the number of brokers, log directories or racks differs.
+// isResized reports whether both sides have brokers, and the log directories or the number of brokers or racks differ.
 func isResized(old, now usage.Cluster) bool {
-	differs := len(old.Brokers) != len(now.Brokers) || old.DirCount() != now.DirCount() || len(old.Racks()) != len(now.Racks())
+	differs := len(old.Brokers) != len(now.Brokers) || cluster.HasOtherDirs(old, now) || len(old.Racks()) != len(now.Racks())
 	return differs && old.Brokers != nil && now.Brokers != nil
 }
 
@@ -184,7 +187,7 @@ func repeatsComparison(sentence brief.Part) bool {
 // addAssumedDisk says that an added log directory counts as more space. On a disk that exists, it would add none.
 func addAssumedDisk(d *brief.Draft, s *scenario.Scenario) {
 	if size := s.AssumedDisk(); size > 0 {
-		d.Add(brief.Entry{Rank: brief.Risk, Says: d.Words().Say("this assumes a new disk of %s for each added log directory", format.Disk(d.Units, size))})
+		d.Readings = append(slices.Clip(d.Readings), d.Words().Say("this assumes a new disk of %s for each added log directory", format.Disk(d.Units, size)))
 	}
 }
 

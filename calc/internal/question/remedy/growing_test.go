@@ -42,7 +42,7 @@ func TestAFixHoldsAfterTheHorizonOrNamesIt(t *testing.T) {
 			fixes := ask(t, q, "", settings...).Brief().Fixes
 			require.NotEmpty(t, fixes, "%T %s", q, input)
 			for _, fix := range fixes {
-				assert.NotEqual(t, holdsLater(t, settings, fix.Settings), strings.HasPrefix(fix.Effect, "for the next "), "%T %s: %v", q, input, fix)
+				assert.NotEqual(t, holdsLater(t, settings, fix.Settings), strings.HasPrefix(fix.Effect, "for "), "%T %s: %v", q, input, fix)
 			}
 		}
 	}
@@ -60,7 +60,7 @@ func TestNoRemedyOnlyPostponesAFullDisk(t *testing.T) {
 				fix = append(fix, s.Key+"="+s.Value)
 			}
 			if strings.Contains(input, "produce.growth") {
-				assert.Contains(t, r.Effect, "for the next 3", input)
+				assert.Regexp(t, "for (the next 3|1 year)", r.Effect, input)
 			} else {
 				assert.True(t, holdsLater(t, settings, fix), "%s with %v", input, fix)
 			}

@@ -366,7 +366,11 @@ func (s *solver) nothingFits(r *Solution, a *attempt) brief.Part {
 	if s.target == SizeLimit && s.fitsAsItIs(a) { // a limit must hold for any data, which can be far more than the topics have
 		return brief.NoSafeSizeLimit{}
 	}
-	return brief.NothingFits{Sought: map[Target]brief.Sought{Brokers: brief.BrokerCount, Retention: brief.Retention, SizeLimit: brief.SizeLimit, Throughput: brief.Throughput}[s.target]}
+	verdict := brief.NothingFits{Sought: map[Target]brief.Sought{Brokers: brief.BrokerCount, Retention: brief.Retention, SizeLimit: brief.SizeLimit, Throughput: brief.Throughput}[s.target]}
+	if s.scenario.IsCompared() && 0 < len(r.Varied) && len(r.Varied) < len(r.Topics) { // the fixes solve these too
+		return brief.Words{}.Say("%s for %s", verdict, s.topicList(r.Varied))
+	}
+	return verdict
 }
 
 // words repeats the question below the headline: the topics and the brokers, without the value that was solved for.

@@ -1,6 +1,7 @@
 package solver
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -69,6 +70,28 @@ func (s *solver) namesAt(indexes []int) (names []string) {
 	return names
 }
 
+// topicList is [cluster.TopicList] for topics that may include the remainder of disk.used, which has no name.
+func (s *solver) topicList(names []string) string {
+	switch others := slices.DeleteFunc(slices.Clone(names), s.scenario.IsDiskUsage); len(others) {
+	case len(names):
+		return cluster.TopicList(names)
+	case 0:
+		return "the existing data"
+	default:
+		return fmt.Sprintf("the existing data and %s", cluster.TopicList(others))
+	}
+}
+
+// explainSharing says which topics do not share the solved value, and what to try if a longer retention of one costs records.
+func (s *solver) explainSharing(r *Solution, a *attempt) {
+	if spared := s.question.spared; spared != nil {
+		r.say(fmt.Sprintf("The requested retention stays for %s, because a shared value would keep fewer records.", s.topicList(spared)))
+	}
+	if s.question.raised != nil && s.deletes(a) {
+		r.say(fmt.Sprintf("To lose fewer records, leave %s at today's retention, and solve again.", s.topicList(s.question.raised)))
+	}
+}
+
 // sparingRecords returns the solver without the named topics that would lose records only because they share the solved value. Those keep
 // what the change requests, as long as the rest then fits.
 func (s *solver) sparingRecords() *solver {
@@ -86,6 +109,11 @@ func (s *solver) sparingRecords() *solver {
 	cut := s.cutBelow(floors, a)
 	if len(cut) == 0 || len(cut) == len(s.named) {
 		return s
+	}
+	for k, i := range s.named {
+		if t := &s.topics.Topics[i]; slices.Contains(cut, t.Name) && floors[k] < s.solvedValueOf(cluster.LogOf(s.topics, t)) && !slices.Contains(s.question.raised, t.Name) {
+			s.question.raised = append(s.question.raised, t.Name)
+		}
 	}
 	// If they do not all fit, one may. Each try is a search, so only a few are made.
 	const mostTries = 5

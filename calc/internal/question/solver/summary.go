@@ -68,9 +68,7 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	}
 	r.Sentence = strings.TrimSpace(r.order+" "+r.Sentence) + cluster.Premise(r.Assumed, len(r.Topics)) + "."
 	r.gist = r.Sentence
-	if spared := s.question.spared; spared != nil {
-		r.say(fmt.Sprintf("The requested retention stays for %s, because a shared value would keep fewer records.", cluster.TopicList(spared)))
-	}
+	s.explainSharing(r, a)
 	s.explainQuota(r, a)
 
 	// The notes say what the figure includes, and what it assumes.
@@ -275,5 +273,5 @@ func (s *solver) variedNames() string {
 	if len(s.varied) == len(s.topics.Topics) {
 		return ""
 	}
-	return cluster.TopicList(s.namesAt(s.varied))
+	return s.topicList(s.namesAt(s.varied))
 }

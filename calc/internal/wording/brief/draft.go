@@ -16,8 +16,8 @@ type Draft struct {
 	Premise Part // the assumptions of a favourable answer
 	Price   Part // it ends any headline, or else the cause
 
-	// Reading says how a name with two meanings was read. It follows the headline, and only a loss of records comes before it.
-	Reading Part
+	// Readings say how input with two meanings was read. They follow the headline, and only a loss of records comes before them.
+	Readings []Part
 
 	Question string
 	Gist     string   // sentences for a card that has neither a cause nor a finding to show; "" if those of the summary will do

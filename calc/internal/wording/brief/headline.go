@@ -87,7 +87,7 @@ func (b *Brief) writeHeadline(causes []Part) {
 		sentences = append(sentences, caveat)
 	}
 	b.causes = append(sentences, h.costLeftOut(b.Price))
-	b.Cause = format.SpellOut(b.Words().Sentences(slices.Insert(slices.Clone(b.causes), ofLoss, b.Reading)...))
+	b.Cause = format.SpellOut(b.Words().Sentences(slices.Insert(slices.Clone(b.causes), ofLoss, b.Readings...)...))
 	if isAlone := len(causes) == 1 && len(h.below)+len(caveats) == 0 && caveat == nil && b.Price == nil; isAlone {
 		largest, _ := causes[0].(LargestTopic)
 		b.causeIsInSum = largest.OnEveryDisk
