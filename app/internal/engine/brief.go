@@ -34,6 +34,7 @@ func (j *job) brief(a *answer.Answer) view.Brief {
 	if v.Level == view.Unknown && slices.ContainsFunc(b.Bars, isAboveLimit) { // that was measured, whatever else is missing
 		v.Level = view.Warning
 	}
+	v.HasReading = b.Reading != ""
 	shown := len(b.Findings) - b.Folded
 	for _, text := range b.Findings[shown:] {
 		v.Details = append(v.Details, markKeys(forPage(text)))

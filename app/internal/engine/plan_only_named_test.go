@@ -49,7 +49,7 @@ func TestPlanAppliesASolutionToTheChangedTopicsAlone(t *testing.T) {
 		p.Enter(view.RowField(0, c.key), c.tried)
 		p.Enter(view.RowField(1, c.key), c.tried)
 		p.SolveFor(c.question)
-		assert.Contains(t, open(t, p.Link()).headline(), "topics orders and clicks")
+		assert.Regexp(t, "orders and .*clicks", open(t, p.Link()).headline())
 
 		p.Solved = p.plan().Solved
 		assert.Len(t, p.Solved, 2)
@@ -58,4 +58,17 @@ func TestPlanAppliesASolutionToTheChangedTopicsAlone(t *testing.T) {
 		p.SolveFor(view.Fit)
 		assert.Regexp(t, `^The change fits at (79|80)`, p.headline())
 	}
+}
+
+func TestLessThanATriedRetentionShortensNothing(t *testing.T) {
+	t.Parallel()
+	p := open(t, "")
+	p.OpenPlan(planFrom(t, unevenDirs()))
+	for row := range p.Plan.Topics {
+		p.Enter(view.RowField(row, "retention.ms"), "3000d")
+	}
+	p.SolveFor("retention")
+	plan := p.plan()
+	assert.NotEmpty(t, plan.Solved)
+	assert.NotContains(t, fmt.Sprint(plan.Notices), "3000d")
 }

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -22,8 +23,9 @@ func (j *job) warnOfShortened(v *view.Plan) {
 		if row == view.ClusterRow {
 			continue
 		}
-		if entered := j.Plan.Topics[row].Settings.Get(key); lowersRetention(key, entered, solved.Value) {
-			topics = append(topics, fmt.Sprintf("%s (now %s)", view.Clip(j.Plan.Topics[row].Label()), view.Clip(entered)))
+		topic := j.Plan.Topics[row] // if it is running, its own settings are only tried
+		if entered := cmp.Or(topic.Today.Get(key), topic.Settings.Get(key)); lowersRetention(key, entered, solved.Value) {
+			topics = append(topics, fmt.Sprintf("%s (now %s)", view.Clip(topic.Label()), view.Clip(entered)))
 		}
 	}
 	if topics == nil {

@@ -18,10 +18,12 @@ type Brief struct {
 	Age      Words `json:",omitempty"` // the headline where the question is why data is still there; it may be missing
 	Question Words
 	Bars     []Gauge
-	Causes   []Words  // the main cause, and then the findings
-	Details  []Words  `json:",omitempty"` // findings that belong in a fold
-	Fixes    []Action // alternatives; one without an Act can only be read
-	Gaps     []Gap
+	Causes   []Words // the main cause, and then the findings
+	// HasReading reports that the main cause says how the input was read, so it must follow any headline.
+	HasReading bool
+	Details    []Words  `json:",omitempty"` // findings that belong in a fold
+	Fixes      []Action // alternatives; one without an Act can only be read
+	Gaps       []Gap
 }
 
 // Gap is missing input, with the ways to supply it.

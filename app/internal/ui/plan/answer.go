@@ -16,7 +16,7 @@ func (v *View) causes() (summary view.Words, rest []view.Words) {
 	if v.change != nil && !a.Incomplete { // the column Try says what was asked
 		return slices.Concat(a.Causes[:min(len(a.Causes), 1)]...), a.Causes[min(len(a.Causes), 1):]
 	}
-	if len(a.Causes) > 0 && (a.Level == view.Error || a.Level == view.Warning || v.page.Text(link.ClusterSteps) != "") {
+	if len(a.Causes) > 0 && (a.HasReading || a.Level == view.Error || a.Level == view.Warning || v.page.Text(link.ClusterSteps) != "") {
 		return a.Causes[0], a.Causes[1:]
 	}
 	return a.Question, a.Causes

@@ -42,7 +42,7 @@ func TestPlanOfAScanKeepsItsForecast(t *testing.T) {
 	const dates = "3 to 6 days"
 	require.Contains(t, v.text("sentence"), dates)
 	const size = "6.10 TiB"
-	require.Contains(t, v.text("fixes"), size)
+	require.Contains(t, v.text("findings"), size)
 	v.click(view.PlanLink)
 	assert.Contains(t, v.text("sentence"), dates)
 	assert.Contains(t, v.text("picture"), "Full in 3 to 6 d")
@@ -78,4 +78,11 @@ func TestBothKindsOfPlanNameTheirFixesAlike(t *testing.T) {
 	assert.Contains(t, v.text("fixes"), "existing topics need a reassignment")
 	measured := visit(t, "view=cluster&c-source=scenario&brokers=6&disk=4TB&topic.size=22TB&partitions=84&replication.factor=3&retention.ms=7d")
 	assert.Contains(t, measured.text("fixes"), "existing topics need a reassignment")
+}
+
+func TestTheReadingOfANameFollowsTheHeadline(t *testing.T) {
+	t.Parallel()
+	const fits = "view=cluster&c-source=scenario&topic.produce=1MB/s&retention.ms=4d&partitions=6&brokers=6&disk=6TB&"
+	assert.Contains(t, visit(t, fits+"disk.usage=70%25").text("sentence"), "disk.used")
+	assert.NotContains(t, visit(t, fits+"max.disk.usage=70%25").text("sentence"), "disk.used")
 }

@@ -5,9 +5,11 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/measured"
 )
 
 // This file solves the retention or the throughput of one topic, while the others keep theirs.
@@ -62,7 +64,7 @@ func (s *solver) chosenIndex() (int, error) {
 	var names []string
 	for i := range s.topics.Topics {
 		t := &s.topics.Topics[i]
-		if t.Name == s.chosenName() {
+		if t.Name == s.question.Topic {
 			return i, nil
 		}
 		if !cluster.IsDiskUsage(t) {
@@ -113,16 +115,23 @@ func (s *solver) withFactor(x int64) *cluster.Description {
 	return &some
 }
 
-// chosenRate returns the solved throughput of those topics in words. Several share a factor, and a series has no single rate.
+// chosenRate returns the solved throughputs of those topics in words. Many topics, or a series, have only their factor.
 func (s *solver) chosenRate(a *attempt) string {
-	i, err := s.chosenIndex()
-	if err != nil || a.topics.Topics[i].Produce.Zero() {
-		return fmt.Sprintf("%s times the requested throughput of %s", factorText(a.traffic), cluster.TopicList(s.namesAt(s.named)))
+	const mostRates = 3
+	var rates []string
+	for i := range a.topics.Topics {
+		t := &a.topics.Topics[i]
+		if !s.isScaled(t) {
+			continue
+		}
+		if len(s.named) > mostRates || s.named != nil && t.Produce.Zero() {
+			return fmt.Sprintf("%s times the requested throughput of %s", factorText(a.traffic), s.topicList(s.namesAt(s.named)))
+		}
+		rate := measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per()).Down(s.units).Text(s.units)
+		if t.Produce.Records() {
+			rate = t.Produce.String()
+		}
+		rates = append(rates, fmt.Sprintf("%s for %s", withScaledRates(rate, a.topics.TopicInput(t)), s.topicList([]string{t.Name})))
 	}
-	t := &a.topics.Topics[i]
-	rate := s.topicRate(a).Down(s.units).Text(s.units)
-	if t.Produce.Records() {
-		rate = t.Produce.String()
-	}
-	return fmt.Sprintf("%s for %s", withScaledRates(rate, a.topics.TopicInput(t)), cluster.TopicList([]string{t.Name}))
+	return textfmt.And(rates)
 }
