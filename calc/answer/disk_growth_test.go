@@ -98,7 +98,7 @@ func TestFixesAndSolutionsLeaveRoomForObservedGrowth(t *testing.T) {
 		fixes := change(t, today, changes).Fixes
 		require.NotEmpty(t, fixes, today)
 		for _, fix := range fixes {
-			assert.Regexp(t, `365.d`, fix.Effect)
+			assert.Regexp(t, `1.year`, fix.Effect)
 			holds(fix.Settings...)
 		}
 		for _, q := range []answer.Size{{For: sizing.Retention}, {For: sizing.Brokers}, {For: "throughput"}} {

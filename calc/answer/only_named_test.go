@@ -168,7 +168,7 @@ func TestASolutionThatCostsRecordsNamesItsTopics(t *testing.T) {
 
 func TestALongerRemoteRetentionLeavesTheLocalOneAlone(t *testing.T) {
 	t.Parallel()
-	today := answer.Load(answer.Input{Settings: pairs(onThreeBrokers + "disk=8TB a:throughput=2MB/s b:throughput=1MB/s b:remote.storage.enable=true b:local.retention.ms=1d")})
+	today := answer.Load(answer.Input{Settings: pairs("brokers=3 replicas=3 partitions=24 retention=2d disk=8TB a:throughput=2MB/s b:throughput=1MB/s b:remote.storage.enable=true b:local.retention.ms=1d")})
 	for changes, varied := range map[string]string{"a:retention=90d b:retention=90d": "a", "retention=90d": "a", "a:retention=90d b:local.retention.ms=2d": "a b"} {
 		_, solved := solveChange(t, today, changes, sizing.Retention)
 		assert.ElementsMatch(t, strings.Fields(varied), solved.Varied, changes)

@@ -63,12 +63,14 @@ func TestPlanAppliesASolutionToTheChangedTopicsAlone(t *testing.T) {
 func TestLessThanATriedRetentionShortensNothing(t *testing.T) {
 	t.Parallel()
 	p := open(t, "")
-	p.OpenPlan(planFrom(t, unevenDirs()))
-	for row := range p.Plan.Topics {
-		p.Enter(view.RowField(row, "retention.ms"), "3000d")
+	p.OpenPlan(examplePlan(t, "disk=8TiB"))
+	for row, topic := range p.Plan.Topics {
+		if topic.Name == "clicks" || topic.Name == "app-logs" {
+			p.Enter(view.RowField(row, "retention.ms"), "3000d")
+		}
 	}
 	p.SolveFor("retention")
 	plan := p.plan()
-	assert.NotEmpty(t, plan.Solved)
+	assert.NotEmpty(t, plan.Solved, "%v %v", plan.Headline, plan.Problems)
 	assert.NotContains(t, fmt.Sprint(plan.Notices), "3000d")
 }
