@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
@@ -18,7 +17,8 @@ import (
 // Player draws the picture of the [Log] card at any moment, for a page that animates it. A moment near the last one is cheap.
 type Player struct {
 	ctx            context.Context
-	wholeCheck     func() *calc.MetadataFinding // see [Player.Surroundings]
+	scenario       *answer.Scenario
+	wholeCheck     *calc.MetadataFinding // see [Player.Surroundings]
 	today, changed *logview.Topic
 	built          *logview.Stage // see [Player.stage]
 	zoom           report.Window
@@ -29,18 +29,7 @@ type Player struct {
 // NewPlayer returns a player for the simulation of a scenario's first topic. service may be empty. If the topic is neither
 // tiered nor at a service, the scenario is not used. Discard the player if ctx has ended.
 func NewPlayer(ctx context.Context, s *answer.Scenario, a *calc.Answer, service string) *Player {
-	around := logview.Survey(ctx, s, a, service)
-	wholeCheck := func() *calc.MetadataFinding {
-		if around.Metadata == nil || around.Metadata.Verdict != calc.VerdictUnbounded {
-			return around.Metadata
-		}
-		check, err := answer.Ask(context.WithoutCancel(ctx), s, answer.Metadata{}) // a finished player outlives its context
-		if err != nil {
-			return nil
-		}
-		return check.Detail.(*calc.MetadataFinding)
-	}
-	return &Player{ctx: ctx, wholeCheck: sync.OnceValue(wholeCheck), today: &logview.Topic{Simulated: a, Surroundings: around}}
+	return &Player{ctx: ctx, scenario: s, today: &logview.Topic{Simulated: a, Surroundings: logview.Survey(ctx, s, a, service)}}
 }
 
 // Observe shows the log that a scan has seen of a topic, and continues it with the player's settings. Its moments
@@ -72,7 +61,16 @@ func (p *Player) Compare(changed *Player) { p.changed, p.built = changed.today, 
 // Surroundings returns the check of a tiered topic's metadata, and the reservation of a service. Each may be nil.
 // If the metadata is never deleted, the first call simulates its growth.
 func (p *Player) Surroundings() (*calc.MetadataFinding, *provider.Account) {
-	return p.wholeCheck(), p.today.Account
+	if drawn := p.today.Metadata; drawn == nil || drawn.Verdict != calc.VerdictUnbounded {
+		return p.DrawnSurroundings()
+	}
+	if p.wholeCheck == nil {
+		// A finished player outlives its context.
+		if check, err := answer.Ask(context.WithoutCancel(p.ctx), p.scenario, answer.Metadata{}); err == nil {
+			p.wholeCheck = check.Detail.(*calc.MetadataFinding)
+		}
+	}
+	return p.wholeCheck, p.today.Account
 }
 
 // DrawnSurroundings is [Player.Surroundings] without that simulation. A finding with [calc.VerdictUnbounded] has no sizes and no advice.

@@ -44,6 +44,9 @@ func (b *builder) top(a *answer.Answer) {
 	}
 	if brief.Reading != "" { // a drawing may replace the cause, but not the caption
 		b.note(brief.Reading)
+		if b.given == nil && b.files == nil { // a link has no warning of its own
+			b.requests = append(b.requests, strings.TrimSuffix(brief.Reading, "."))
+		}
 		brief.Cause = strings.TrimSpace(strings.Replace(brief.Cause, brief.Reading, "", 1))
 	}
 	b.Headline, b.Summary = svgtext.StrongFigures(brief.Headline), plain(format.KeepUnits(brief.Cause))

@@ -63,14 +63,14 @@ func TestPlanAppliesASolutionToTheChangedTopicsAlone(t *testing.T) {
 func TestLessThanATriedRetentionShortensNothing(t *testing.T) {
 	t.Parallel()
 	p := open(t, "")
-	p.OpenPlan(examplePlan(t, "disk=8TiB"))
-	for row, topic := range p.Plan.Topics {
-		if topic.Name == "clicks" || topic.Name == "app-logs" {
-			p.Enter(view.RowField(row, "retention.ms"), "3000d")
-		}
+	const config = "\nDynamic configs for topic %s are:\n  retention.ms=86400000 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=86400000}\n"
+	p.OpenPlan(planFrom(t, unevenDirs()+fmt.Sprintf(config+config, "big", "small")))
+	p.Enter("disk", "4TB")
+	for row := range p.Plan.Topics {
+		p.Enter(view.RowField(row, "retention.ms"), "30d")
 	}
 	p.SolveFor("retention")
 	plan := p.plan()
 	assert.NotEmpty(t, plan.Solved, "%v %v", plan.Headline, plan.Problems)
-	assert.NotContains(t, fmt.Sprint(plan.Notices), "3000d")
+	assert.NotContains(t, fmt.Sprint(plan.Notices), "shortens")
 }

@@ -109,7 +109,7 @@ func TestHeadlinesLeadWithTheAnswer(t *testing.T) {
 	p.typeOver(tryField("retention.bytes"), "2GiB")
 	p.waitText(headline, "2.6")
 	p.follow("#v=1&view=service&service=apsaramq&partitions=12&disk=3TB&topic.produce=5MB/s")
-	p.waitText("main", "after 1 day 22 hours")
+	p.waitText("main", "for only 1 day 22 hours")
 }
 
 func TestAListingSaysWhyItsOldRecordsStay(t *testing.T) {
