@@ -75,7 +75,7 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 		cut := s.cutBy(a)
 		r.Shortened, _ = cut.Settings()
 		// Kafka does not apply retention to a replica that is moving between log directories, so these topics must wait.
-		r.Paused = s.pausedAmong(s.solvedLosses(cut))
+		r.Paused = s.pausedAmong(s.solvedLosses(a, cut))
 		if r.Paused != nil {
 			r.Notes = append(r.Notes, PausedWarning(r.Paused))
 		}

@@ -106,6 +106,10 @@ func TestGuardsASolvedValueDeletesNoRecordUnannounced(t *testing.T) {
 		"a description has Kafka's week":     {askAbout(Retention, disk+fast, `{"format": "partsize-cluster/1", "topics": [{"name": "orders"}]}`), deletes},
 		"the time is above today's":          {askAbout(Retention, disk+slow, week), keeps},
 		"the brokers' default may be longer": {askAbout(Retention, disk+slow, orders("")), mayDelete},
+		"a measured topic has that default":  {askAbout(Retention, disk+fast, orders(""), hot), deletes},
+		"its default may be unlimited":       {askAbout(Retention, disk+slow, orders(""), even), mayDelete},
+		"only its sizes are known":           {askAbout(Retention, disk+slow, even), mayDelete},
+		"a measured topic has its own week":  {askAbout(Retention, disk+slow, week, even), keeps},
 		"a typed topic may exist":            {askAbout(Retention, disk+fast), mayDelete},
 		"a young topic is kept forever":      {askAbout(Retention, disk+slow+"oldest.record=1d", orders("retention.ms=-1")), deletes},
 		"a young topic is kept for a week":   {askAbout(Retention, disk+fast+"oldest.record=1d", week), deletes},
@@ -122,7 +126,7 @@ func TestGuardsASolvedValueDeletesNoRecordUnannounced(t *testing.T) {
 			require.NotEmpty(t, b.Next)
 			assert.Contains(t, b.Next[0].Type, "retention.")
 			_, caution, _ := strings.Cut(b.Next[0].For, "; ")
-			assert.Contains(t, map[string][]string{deletes: {deletes, mayDelete}, mayDelete: {mayDelete}, keeps: {keeps}}[c.want], caution)
+			assert.Equal(t, c.want, caution)
 		})
 	}
 }
