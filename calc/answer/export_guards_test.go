@@ -256,6 +256,7 @@ func TestGuardsAnExportNamesWhatItLeavesOut(t *testing.T) {
 		"an assignment without a choice":        {asPlan + "everywhere", "^0 ", "assignment"},
 		"an assignment beside broker lines":     {"--format=all-properties assigned", "", "assignment"},
 		"a scheduled change":                    {asPlan + "scheduled", "^1 .*scheduled changes are not included", "assignment"},
+		"a new topic inherits today's configs":  {"orders segment.ms=1h --with" + added, "--topic new .*--config segment.ms=3600000", ""},
 		"the topics behind a disk usage":        {asPlan + "brokers=3 disk=1TB disk.used=50% retention=3d --with retention=4d" + added, "^1 .*only their disk usage", ""},
 		"the moves of typed topics":             {"table measured brokers=3 --with brokers=2", "^1 .*needs a reassignment", ""},
 		"a broker setting beside a new topic":   {"broker brokers=3 disk=1TB disk.used=50% --with log.cleaner.threads=2" + added, "^1 .*log.cleaner.threads=2", ""},
@@ -400,6 +401,7 @@ func TestGuardsAPlanIsExportedAsItWasAnswered(t *testing.T) {
 	}{
 		"one partition is assumed":   {"fit", cluster, "replication.factor=3", "", "^1 WARNINGS Set the number of partitions", ""},
 		"one partition is specified": {"fit", cluster, "replication.factor=3 partitions=1", "", "^0 .*--partitions 1 ", "scheduled"},
+		"one partition is intended":  {"fit", cluster + "spread=none", "replication.factor=3", "", "^0 .*--partitions 1 ", ""},
 		"one broker has no choice":   {"fit", "brokers=1 disk=1TB", "replication.factor=1", "", "^0 .*--partitions 1 ", ""},
 		"several are assumed":        {"fit", "brokers=6 disk=1TB", "replication.factor=3", "", "^0 .*--create", ""},
 		"the brokers need no count":  {"fit", cluster, "replication.factor=3 retention.ms=1d", export.Properties, "log.retention.ms=86400000", "Set the number"},
@@ -487,5 +489,14 @@ func TestGuardsAPlanSaysWhatComesFirst(t *testing.T) {
 		if assert.Contains(t, e.Warnings[0], c.first, c); c.first == "" {
 			assert.NotContains(t, strings.Join(e.Warnings, " "), "no command adds", c)
 		}
+	}
+}
+
+func TestGuardsANewTopicsScheduledChangeIsNotDroppedSilently(t *testing.T) {
+	t.Parallel()
+	for steps, says := range map[string]string{"5d retention.ms=1h": "^1 .*--create.*Scheduled changes", "": "^0 .*--create"} {
+		s := answer.Load(answer.Input{Settings: link.Pairs(pairs("orders:throughput=1kB/s orders:partitions=3")).With("steps", steps)})
+		e, err := answer.ExportTopics(t.Context(), s, nil, answer.KafkaTopics)
+		exportCase{says: says}.checkOutput(t, e, err)
 	}
 }

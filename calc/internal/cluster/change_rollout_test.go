@@ -135,6 +135,21 @@ func TestGuardsALaterMoveKeepsTheStepsOfAnEarlierOne(t *testing.T) {
 	assert.Equal(t, map[string]int{"orders": 1}, o.FewestReplicas)
 }
 
+// A log directory that a move names cannot be cordoned, so the moves that may need that cordon are permitted first.
+func TestGuardsAMoveToANearlyFullDiskIsPlannedLast(t *testing.T) {
+	for used, want := range map[calc.Bytes][]int32{500 * calc.MiB: {0, 1}, 900 * calc.MiB: {1, 0}} {
+		o, today := provenRollout()
+		o.ledger.Limit = 80 * 100
+		o.ledger.Dir(permit.Place{Broker: 2, Path: "/a"}).Used = used
+		listed := o.realCluster.topics["orders"]
+		listed.Partitions.N, listed.Replicas[1] = 2, []int32{1, 3}
+		today.Assignment, today.Dirs = [][]int32{{1, 3}, {1, 3}}, [][]string{{"/a", "/a"}, {"/a", "/a"}}
+		planned := usage.Topic{Name: "orders", Assignment: [][]int32{{2, 3}, {2, 3}}, Dirs: [][]string{{"/a", "/a"}, {"/b", "/a"}}}
+		o.reassign([]int{0}, []usage.Topic{*today}, []usage.Topic{planned})
+		assert.Equal(t, want, convert(o.Moves, func(m Move) int32 { return m.Number }), used)
+	}
+}
+
 func TestGuardsNewPartitionsGetBrokersThatKafkaAccepts(t *testing.T) {
 	o, today := provenRollout()
 	o.create(&Topic{}, usage.Topic{Name: "placed-by-kafka"})
