@@ -68,7 +68,7 @@ func (j *job) addMoves(v *view.Plan, p *planned) {
 		v.Placement = withStrongFigures(moves.Summary)
 	}
 	showsRacks := view.HasSnapshot(j.Files) || j.valuesOf(view.ClusterRow).Get(link.Racks) != ""
-	if moves.NeedsRacks || moves.NeedsScan && !showsRacks {
+	if moves.NeedsRacks || moves.Missing != nil && !showsRacks {
 		v.Placement = slices.Concat(v.Placement, view.Plain(" This assumes that the brokers have no racks."))
 	}
 }

@@ -34,8 +34,14 @@ func (j *job) addPlacements(v *view.Plan, p *planned) {
 	isBalanced := view.IsBalanced(*j.Plan)
 	isRunning := len(j.Files) > 0 && showsReplicas(p.scenario.Inventory())
 	unset := view.Document{Question: j.Plan.Question, Cluster: j.Plan.Cluster.Without(view.PlacementKey), Today: j.Plan.Today}
+	hasChoice := !view.IsBalanced(unset)
 	for _, placement := range p.plan.Placements {
-		if !view.IsBalanced(unset) { // otherwise there is no choice
+		if isRunning && !isBalanced && placement.Selected && placement.Setting == view.Balanced { // log.dirs omits a path of the files
+			isBalanced, hasChoice = true, false
+		}
+	}
+	for _, placement := range p.plan.Placements {
+		if hasChoice {
 			shown := view.Placement{Label: placement.Label, Figure: placement.Value, Balanced: placement.Setting == view.Balanced}
 			v.Placements = append(v.Placements, shown)
 		}

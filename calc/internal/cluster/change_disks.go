@@ -69,7 +69,7 @@ func (l *loader) keepDisks(o brokerOverrides) {
 			}
 			b.Dirs[k].Size = size
 			delete(l.dirSizes, dir.Path)
-			l.assumesNewDisk = l.assumesNewDisk || same < 0 && !isRenamed(old, b)
+			l.assumesNewDisk = l.assumesNewDisk || same < 0 && !isRenamed(old, b) && !l.realCluster.isDown(b.ID)
 			l.keepsSizes = l.keepsSizes || size != dir.Size
 		}
 	}

@@ -18,6 +18,8 @@ type Rollout struct {
 	Recounted []string // topics whose counts the files disagree on; see [CountsDiffer]
 	Lowered   []string // topics that get fewer replicas; likewise
 	Unlisted  []string // existing topics whose replica lists or sizes the files lack, although they have those of others
+	// DropsDirs reports that a running broker loses a log directory. Neither the moves nor the levels count its replicas.
+	DropsDirs bool
 	// DrainsBesideDown reports that a running broker is removed while another is down. Moves is then nil.
 	DrainsBesideDown bool
 	// LacksRacks reports that replicas would have to be assigned to brokers whose racks are unknown. Moves then has only moves
@@ -174,6 +176,7 @@ func newRollout(run *runner, today *usage.Workload, planned []usage.Topic) *roll
 		} else if !o.isRemoved(b.ID) {
 			o.Brokers = append(o.Brokers, b)
 			o.dirCounts[b.ID] = len(b.Dirs)
+			o.DropsDirs = o.DropsDirs || o.losesDir(&b)
 		}
 	}
 	o.DrainsBesideDown = o.Down != nil && slices.ContainsFunc(o.Removed, func(id int32) bool { return !slices.Contains(o.Down, id) })
@@ -211,6 +214,11 @@ func (o *rollout) isRemoved(id int32) bool { return slices.Contains(o.Removed, i
 
 func (o *rollout) isClosed(id int32) bool {
 	return slices.Contains(o.Down, id) || o.realCluster.today != nil && slices.Contains(o.realCluster.today.Closed, id)
+}
+
+func (o *rollout) losesDir(b *placement.BrokerSpec) bool {
+	isDropped := func(d placement.DirSpec) bool { return !hasDir(b, d.Path) }
+	return o.realCluster.today != nil && !o.isClosed(b.ID) && slices.ContainsFunc(o.realCluster.brokers[b.ID], isDropped)
 }
 
 func (o *rollout) proveBrokers() Proof {

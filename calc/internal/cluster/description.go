@@ -60,6 +60,7 @@ type Description struct {
 	units           format.Choice           // of the answer
 	dirSizes        map[string]calc.Bytes   // by path, from the setting log.dirs
 	namesDirs       bool                    // see [NamesDirs]
+	emptiedDirs     []string                // see [EmptiedDirs]
 	keepsSizes      bool                    // [Edits.Disks] has replaced the size of a log directory
 	assumesNewDisk  bool                    // see [AssumesNewDisk]
 	total           calc.Rate               // the value of [TotalKey], if topics share it

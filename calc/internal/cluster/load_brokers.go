@@ -164,7 +164,9 @@ func (l *loader) defineBrokers(settings []calc.Pair) {
 		l.addBrokers(o, len(settings) > 0 || l.Select != nil)
 	}
 	dirCount := l.Edits.Dirs
-	if l.hasMeasuredDirs() && (o.counted || o.dirs == nil && o.volumes > 0) { // the existing ones keep their paths and sizes
+	changesListed := l.Edits.ChangesDirs && l.hasListedDirs()
+	removesByPath := changesListed && !o.counted && l.eachKeepsOneOf(o.dirs)
+	if changesListed && o.counted || l.hasMeasuredDirs() && (o.counted || o.dirs == nil && o.volumes > 0) { // the existing ones keep their paths and sizes
 		dirCount = max(len(o.dirs), o.volumes)
 		o.dirs = nil
 		o.volumes = 0
@@ -181,6 +183,9 @@ func (l *loader) defineBrokers(settings []calc.Pair) {
 		return
 	}
 	l.editDirs(dirCount)
+	if removesByPath {
+		l.emptyRemovedDirs()
+	}
 	if o.count > 0 && o.count != len(d.Brokers) {
 		l.resize(o.count)
 	}

@@ -19,6 +19,8 @@ type Edits struct {
 	Dirs   int               // log directories per broker; 0 keeps them
 	AddDir string            // the value of [AddDirKey], or ""
 
+	// ChangesDirs reports that log.dirs is that of a change, so it may omit log directories that have replicas today.
+	ChangesDirs bool
 	// Disks are the brokers before a change, if their log directories keep their sizes.
 	Disks []placement.BrokerSpec
 
@@ -55,7 +57,6 @@ func (l *loader) deleteTopics() {
 
 // editDirs gives each broker a number of log directories, unless that is 0. A new one is empty, and as large as the broker's last.
 func (l *loader) editDirs(count int) {
-	index := l.brokerIndex()
 	if count == 0 {
 		return
 	}
@@ -68,17 +69,8 @@ func (l *loader) editDirs(count int) {
 				b.Dirs = append(b.Dirs, placement.DirSpec{Path: path, Size: b.Dirs[len(b.Dirs)-1].Size})
 			}
 		}
-		b.Cordoned = slices.DeleteFunc(slices.Clone(b.Cordoned), func(path string) bool { return !hasDir(b, path) })
 	}
-	for _, t := range l.Topics {
-		for n, paths := range t.Dirs {
-			for k, path := range paths {
-				if !hasDir(&l.Brokers[index[t.Assignment[n][k]]], path) {
-					paths[k] = ""
-				}
-			}
-		}
-	}
+	l.emptyRemovedDirs()
 }
 
 func hasDir(b *placement.BrokerSpec, path string) bool {

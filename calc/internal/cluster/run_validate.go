@@ -248,7 +248,7 @@ func (t *Topic) missingBrokerHint() string {
 	if t.Assignment == nil || t.Place.Path != "" {
 		return ""
 	}
-	return "; run kafka-log-dirs.sh without --broker-list, or define the broker"
+	return "; run kafka-log-dirs.sh without --broker-list, or define the broker with all its log.dirs"
 }
 
 // placeOf returns the input location to blame for a placement error.

@@ -44,7 +44,7 @@ func (s *Scenario) ReassignmentFrom(today *Scenario) (r Reassignment) {
 	if !old.BrokersAssumed() && len(was.Brokers) > 0 { // a manifest of topics has none
 		r.AddsBrokers, r.ChangesDirs = len(is.Brokers) > len(was.Brokers), cluster.HasOtherDirs(was, is)
 		r.AddsDirs = isReal && is.DirCount() > was.DirCount()
-		r.DropsDirs = isReal && is.DirCount() < was.DirCount() && len(is.Brokers) >= len(was.Brokers)
+		r.DropsDirs = isReal && r.ChangesDirs && !r.AddsDirs && len(is.Brokers) >= len(was.Brokers)
 		r.Needed = len(is.Brokers) < len(was.Brokers) || r.ChangesDirs && !r.AddsDirs
 	}
 	r.EditsLogDirs = s.AddDir != today.AddDir

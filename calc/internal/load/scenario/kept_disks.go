@@ -15,12 +15,13 @@ import (
 
 // changedDirs is what a change says about the log directories.
 type changedDirs struct {
-	// from is the scenario whose log directories may have changed. It is nil once [Scenario.KeepingDisks] has set the last two fields.
+	// from is the scenario whose log directories may have changed. It is nil once [Scenario.KeepingDisks] has set the last three fields.
 	from      *Scenario
 	givesSize bool
 
-	kept    []placement.BrokerSpec // see [cluster.Edits.Disks]
-	newDisk calc.Bytes             // see [Scenario.AssumedDisk]
+	isChange bool                   // see [cluster.Edits.ChangesDirs]
+	kept     []placement.BrokerSpec // see [cluster.Edits.Disks]
+	newDisk  calc.Bytes             // see [Scenario.AssumedDisk]
 }
 
 // noteChangedDirs records what the files and the settings of a change do to the disks of its baseline.
@@ -29,7 +30,7 @@ func (in *Input) noteChangedDirs(baseline *Scenario, files []cluster.File, setti
 		in.dirs = changedDirs{from: baseline}
 	}
 	if hasKey(settings, "disk") {
-		in.dirs = changedDirs{from: in.dirs.from, givesSize: true}
+		in.dirs = changedDirs{from: in.dirs.from, isChange: in.dirs.isChange, givesSize: true}
 	}
 }
 
@@ -51,7 +52,10 @@ func (s *Scenario) KeepingDisks() *Scenario {
 		return s
 	}
 	before := s.dirs.from.KeepingDisks()
-	changed := s.Edited(func(in *Input) { in.dirs.from, in.Settings = nil, s.withOneDirCount(before) })
+	changed := s.Edited(func(in *Input) {
+		in.dirs.from, in.dirs.isChange = nil, true
+		in.Settings = s.withOneDirCount(before)
+	})
 	offer := s.Offer()
 	joinsDirs := offer != nil && !offer.Fills && !hasKey(changed.Settings, "volumes") // a managed broker has one disk
 	if s.dirs.givesSize || joinsDirs || s.addsFileWithSizes(before) {
@@ -93,6 +97,14 @@ func (s *Scenario) addsFileWithSizes(before *Scenario) bool {
 
 // AssumedDisk returns the size that [Scenario.KeepingDisks] has assumed for an added log directory, or 0.
 func (s *Scenario) AssumedDisk() calc.Bytes { return s.dirs.newDisk }
+
+// EmptiedDirs returns the log directories with listed replicas that a change removes.
+func (s *Scenario) EmptiedDirs() []string {
+	if !s.dirs.isChange {
+		return nil
+	}
+	return cluster.EmptiedDirs(s.mergeAll(false).Description)
+}
 
 // KeepsDisks reports whether [Scenario.KeepingDisks] has taken the sizes from the baseline.
 func (s *Scenario) KeepsDisks() bool { return s.dirs.kept != nil }

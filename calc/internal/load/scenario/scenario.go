@@ -350,7 +350,7 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 	}
 	o.Forecast = s.Forecast
 	o.Edits.AddDir = s.AddDir
-	o.Edits.Disks = s.dirs.kept
+	o.Edits.ChangesDirs, o.Edits.Disks = s.dirs.isChange, s.dirs.kept
 	o.Edits.Later = s.createdLater
 	o.Edits.New, o.Edits.Factors = s.added, s.factors
 	if ofTopic := o.OfTopic; ofTopic != nil {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
@@ -66,7 +67,7 @@ func Compare(before, after *Topic) brief.Draft {
 	after.changeFrom(before)
 	after.Cut().AddTo(&d, 0, 0)
 	addSharedEdition(&d, after.Scenario)
-	addAssumedDisk(&d, after.Scenario)
+	addChangedDirs(&d, after.Scenario)
 	if cost, priced := d.Price.(brief.Cost); priced && after.Worst.Size == 0 && before.input.HasThroughput() {
 		old, _ := before.storage().Price(cmp.Or(before.Goals.Price, after.Goals.Price), before.service()).(brief.Cost)
 		cost.Before = old.Cents
@@ -184,8 +185,13 @@ func repeatsComparison(sentence brief.Part) bool {
 	return false
 }
 
-// addAssumedDisk says that an added log directory counts as more space. On a disk that exists, it would add none.
-func addAssumedDisk(d *brief.Draft, s *scenario.Scenario) {
+// addChangedDirs says that an added log directory counts as more space. On a disk that exists, it would add none.
+// It also names the removed ones, which a count does not show.
+func addChangedDirs(d *brief.Draft, s *scenario.Scenario) {
+	if paths := s.EmptiedDirs(); paths != nil {
+		removed := calc.Printable(textfmt.And(textfmt.First(paths, 3)))
+		d.Readings = append(slices.Clip(d.Readings), d.Words().Say("this removes %s, whose replicas you must move first", removed))
+	}
 	if size := s.AssumedDisk(); size > 0 {
 		d.Readings = append(slices.Clip(d.Readings), d.Words().Say("this assumes a new disk of %s for each added log directory", format.Disk(d.Units, size)))
 	}

@@ -120,7 +120,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	for i, fix := range own.Fixes {
 		own.Fixes[i] = s.withOrder(fix)
 	}
-	if choseBalanced && cluster.NamesBrokers(s.topics) {
+	if choseBalanced && cluster.NamesBrokers(s.topics) && cluster.EmptiedDirs(s.topics) == nil {
 		command := "partsize export --format kafka-topics" //text:no
 		if !slices.Contains(s.running, false) {            // all topics exist, so they are moved and not created
 			command = "partsize export --format reassignment" //text:no

@@ -54,7 +54,7 @@ func PlacedByService(name string) string {
 
 // LacksInput reports whether a scan, or other files of the cluster, would allow more moves.
 func (g *Guide) LacksInput() bool {
-	return g.unproven() != "" || g.LacksRacks || g.blockingTopics() != nil
+	return !g.DropsDirs && (g.unproven() != "" || g.LacksRacks || g.blockingTopics() != nil)
 }
 
 // LacksOnlyRacks reports whether nothing but the racks is known to be in the way.
@@ -65,6 +65,9 @@ func (g *Guide) LacksOnlyRacks() bool {
 // Missing says why the moves cannot be exported in full, or is "".
 func (g *Guide) Missing() string {
 	all := []string{LowerFactor(g.Lowered), g.unproven()}
+	if g.DropsDirs {
+		all = append(all, FewerDirs)
+	}
 	if topics := g.blockingTopics(); topics != nil {
 		all = append(all, fmt.Sprintf("Only one of the files shows %s. "+
 			"Add a scan, or new output of both kafka-topics.sh --describe and kafka-log-dirs.sh --describe, for all topics.", cluster.TopicList(topics)))
@@ -80,7 +83,7 @@ func (g *Guide) Missing() string {
 	if g.DrainsBesideDown {
 		all = append(all, fmt.Sprintf("No running broker is emptied while another is down. Restart %s, or first export the change with brokers=%d. Then scan again.",
 			brokerList(g.Down), len(g.Brokers)+len(g.Removed)-len(g.Down)))
-	} else if g.isStuck() && g.unproven() == "" {
+	} else if g.isStuck() && g.unproven() == "" && !g.DropsDirs {
 		leftOut := maps.Clone(g.LeftOut)
 		if g.blockingTopics() != nil {
 			delete(leftOut, permit.Unlisted)
@@ -97,6 +100,7 @@ func (g *Guide) Missing() string {
 // unproven says what the files lack, or is "".
 func (g *Guide) unproven() string {
 	switch {
+	case g.DropsDirs: // no file would help
 	case g.Proof == cluster.BrokersUnnamed:
 		return "Placing replicas needs your real broker IDs, racks and absolute paths. " +
 			"Add a scan of the cluster, or a cluster description that names them."
@@ -139,7 +143,9 @@ func (g *Guide) isStuck() bool {
 }
 
 // isImpossible reports whether the change cannot be made as simulated. The figures of its moves then mean nothing.
-func (g *Guide) isImpossible() bool { return g.DrainsBesideDown || g.Lowered != nil || g.isStuck() }
+func (g *Guide) isImpossible() bool {
+	return g.DrainsBesideDown || g.DropsDirs || g.Lowered != nil || g.isStuck()
+}
 
 // isRefused reports whether nothing of the planned placement may be exported.
 func (g *Guide) isRefused() bool {

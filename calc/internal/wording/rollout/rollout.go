@@ -39,6 +39,8 @@ func (g *Guide) Title() string {
 	switch {
 	case g.Removed != nil:
 		return fmt.Sprintf("Move the replicas off %s", brokerList(g.Removed))
+	case g.DropsDirs:
+		return "Empty a log directory before you remove it"
 	case g.RaisesFactor:
 		return "Raise the replication factor"
 	case len(g.Created) > 0:
