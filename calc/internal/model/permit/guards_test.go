@@ -174,8 +174,9 @@ func TestWhatProtectsAnotherLogDirectory(t *testing.T) {
 		"it is nearly full":        {tightNeighbour, cordon, 0},
 		"it is at the limit":       {neighbourAtLimit, nil, 0},
 		"the limit is lower":       {all(neighbourAtLimit, func(g *guarded) { g.Limit = 7000 }), cordon, 0},
-		"it has room":              {func(g *guarded) { g.neighbour().Used = 900 * gb }, nil, 0},
-		"a replica takes that":     {func(g *guarded) { g.neighbour().Used, g.neighbour().Incoming = 900*gb, gb }, cordon, 0},
+		"it has room":              {func(g *guarded) { g.neighbour().Used = 880 * gb }, nil, 0},
+		"the copy would fill it":   {func(g *guarded) { g.neighbour().Used = 900 * gb }, cordon, 0},
+		"a replica takes that":     {func(g *guarded) { g.neighbour().Used, g.neighbour().Incoming = 880*gb, gb }, cordon, 0},
 		"it has room for one":      {all(func(g *guarded) { g.neighbour().Used = 850 * gb }, earlier(on(1, "/a"), on(4, "/b"))), cordon, 0},
 		"its size is unknown":      {func(g *guarded) { g.neighbour().Size = 0 }, nil, 0},
 		"it is cordoned":           {all(tightNeighbour, func(g *guarded) { g.neighbour().Cordoned = true }), nil, 0},
@@ -336,4 +337,19 @@ func TestNoPermittedReassignmentFillsATightDisk(t *testing.T) {
 		protected += len(p.Exposed)
 	}
 	assert.Greater(t, protected, 100)
+}
+
+// Producers keep writing during a move, so a copy that barely fits still fills the disk.
+func TestGuardsADetourLeavesRoomForWrites(t *testing.T) {
+	for _, c := range []struct {
+		used, copied units.Bytes
+		cordons      bool
+	}{{940e9, 59e9, true}, {940e9, 41e9, true}, {940e9, 39e9, false}, {990e9, 1e9, true}, {990e9, 0, false}} {
+		l := New(Cluster{Limit: 80 * 100, Version: units.V4_3, Brokers: []Broker{
+			{ID: 1, State: Running, Dirs: []Dir{{Path: "/a", Size: 1e12, Used: 500e9}}},
+			{ID: 2, State: Running, Dirs: []Dir{{Path: "/a", Size: 1e12}, {Path: "/b", Size: 1e12, Used: c.used}}},
+		}})
+		l.Add(Move{From: []Replica{{Place{1, "/a"}, c.copied}}, To: []Replica{{Place{2, "/a"}, c.copied}}})
+		assert.Equal(t, c.cordons, l.Precautions().Cordons != nil, c)
+	}
 }

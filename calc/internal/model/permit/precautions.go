@@ -53,6 +53,7 @@ func (e Exposure) throttle() units.Bytes {
 }
 
 // exposures returns the open log directories of a broker that are above the limit, and that lack room for what it receives.
+// They keep the same reserve as a log directory that a move names.
 func (l *Ledger) exposures(b *Broker) (all []Exposure) {
 	var arriving units.Bytes
 	for _, d := range b.Dirs {
@@ -60,7 +61,7 @@ func (l *Ledger) exposures(b *Broker) (all []Exposure) {
 	}
 	for _, d := range b.Dirs {
 		room := max(d.Size-d.Used-d.Incoming, 0)
-		if !d.Cordoned && l.isAboveLimit(d) && room < arriving-d.arriving {
+		if !d.Cordoned && l.isAboveLimit(d) && max(room-d.reserve(), 0) < arriving-d.arriving {
 			all = append(all, Exposure{Place{b.ID, d.Path}, room, l.mayCordon(d)})
 		}
 	}

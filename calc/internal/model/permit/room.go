@@ -14,12 +14,14 @@ import (
 // reserveParts keeps one part of a disk in so many free for what is written during a move.
 const reserveParts = 50
 
+func (d Dir) reserve() units.Bytes { return d.Size / reserveParts }
+
 // Room returns the bytes that may still be copied into the log directory. It is negative if there is not even the reserve.
 func (d Dir) Room() units.Bytes {
 	if d.Size == 0 {
 		return math.MaxInt64
 	}
-	return d.Size - d.Size/reserveParts - d.Used - d.Incoming - d.beside
+	return d.Size - d.reserve() - d.Used - d.Incoming - d.beside
 }
 
 func (l *Ledger) isAboveLimit(d Dir) bool {
