@@ -5,6 +5,7 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"sort"
 	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -12,10 +13,11 @@ import (
 
 // Sort puts brokers and partitions in order of ID, and topics in order of name. The look-up methods rely on it.
 func (s *Snapshot) Sort() {
-	slices.SortStableFunc(s.Brokers, func(a, b Broker) int { return cmp.Compare(a.ID, b.ID) })
-	slices.SortStableFunc(s.Topics, func(a, b Topic) int { return strings.Compare(a.Name, b.Name) })
+	// A generic sort would add its code to the download for each of these types.
+	sort.SliceStable(s.Brokers, func(i, k int) bool { return s.Brokers[i].ID < s.Brokers[k].ID })
+	sort.SliceStable(s.Topics, func(i, k int) bool { return s.Topics[i].Name < s.Topics[k].Name })
 	for _, t := range s.Topics {
-		slices.SortStableFunc(t.Partitions, func(a, b Partition) int { return cmp.Compare(a.ID, b.ID) })
+		sort.SliceStable(t.Partitions, func(i, k int) bool { return t.Partitions[i].ID < t.Partitions[k].ID })
 	}
 }
 
