@@ -193,7 +193,7 @@ func TestGuardsNoFileOfTheLastRunningBrokerIsRemoved(t *testing.T) {
 func TestGuardsNoOpenSegmentIsGivenUpForItsSpace(t *testing.T) {
 	t.Parallel()
 	for file, frees := range map[string]bool{
-		"/data/a/trace.txt": true, "/data/a/orders-0/00000000000000000000.log": false, "/var/log/trace.txt": false, "/tmp/trace.txt": false,
+		"/data/a/trace.txt": true, "/data/a/orders-0/00000000000000000000.log": false, "/var/log/trace.txt": false, "/srv/trace.txt": false,
 	} {
 		output := stoppedFile("# open: 3000000000 bytes, /proc/77/fd/3 (java), "+file+" (deleted)\n", "")
 		output.Data = []byte(strings.Replace(string(output.Data), "% /data/a\n", "% /data/a\n/dev/sda 50000000 10000000 40000000 20% /var\n", 1))
