@@ -74,6 +74,9 @@ const (
 // allTopics holds the settings that a plan has for all topics, as a link.
 const allTopics = "all.topics"
 
+// diskGrowth is the observed growth of each disk.
+const diskGrowth = "disk.growth"
+
 // Values of [View].
 const (
 	PartitionView = ""
@@ -90,7 +93,7 @@ var (
 	// ServiceKeys are all options that a service's verdict depends on.
 	ServiceKeys  = append(instanceKeys(), MoreTopics)
 	PasteKeys    = []string{Unknown, Inherited, MaybeInherited, Solved, Today, "written"} // describe where the settings came from
-	SizingKeys   = []string{SolveFor, SolveTopic, Racks, "placement", "log.dirs", MaxUsage, Survive, DiskPrice, "spread", "today.state"}
+	SizingKeys   = []string{SolveFor, SolveTopic, Racks, "placement", "log.dirs", MaxUsage, Survive, DiskPrice, "spread", "today.state", diskGrowth}
 	QuestionKeys = []string{AskTopic, AskCreate, AskAdd, AskSet, WhyTopic, WhyRecord, WhyAt}
 	ClusterKeys  = []string{ClusterSource, ClusterBrokers, ClusterDirs, ClusterSize, ClusterTopics, ClusterSteps, ClusterFiles,
 		ClusterMaps, ClusterSeed, ClusterFeed, ClusterWhere, ClusterAt, ClusterPolicy, ClusterFrom, ClusterReplica, ClusterBase}

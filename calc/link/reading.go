@@ -50,6 +50,9 @@ func WithKeys(pairs Pairs) Pairs {
 		if strings.Contains(name, ":") { // b:throughput is for topic b, and no name of the throughput in bytes
 			continue
 		}
+		if name == diskGrowth { // its question reads any notation, so the form can show it as it was typed
+			continue
+		}
 		if row, _, _ := calc.SettingOf(name); row.Kind == calc.KindFlag { // a link has only true and false
 			continue
 		}

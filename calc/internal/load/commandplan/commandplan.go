@@ -97,17 +97,16 @@ type converter struct {
 	arguments link.Pairs // as typed
 }
 
-// withPeriods restores each growth as it was typed, such as 40%/year. Loading has converted it to a month.
+// withPeriods restores each growth as it was typed, such as 40%/year or "15 GB a day". Loading has converted it to plain notation.
 func (c converter) withPeriods(settings link.Pairs) link.Pairs {
-	const growth = "produce.growth"
 	settings = slices.Clone(settings)
 	for _, typed := range c.arguments {
 		f := fields.Named(typed.Key)
-		if f.Key != growth {
+		if f.Key != "produce.growth" && f.Key != planfile.GrowthKey {
 			continue
 		}
-		monthly, _ := notation.Read(growth, typed.Value)
-		if i := slices.Index(settings, calc.Pair{Key: strings.TrimPrefix(f.Topic+":"+growth, ":"), Value: monthly.Value}); i >= 0 {
+		plain, _ := notation.Read(f.Key, typed.Value)
+		if i := slices.Index(settings, calc.Pair{Key: strings.TrimPrefix(f.Topic+":"+f.Key, ":"), Value: plain.Value}); i >= 0 {
 			settings[i].Value = typed.Value
 		}
 	}

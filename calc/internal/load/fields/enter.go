@@ -29,7 +29,7 @@ func Read(edit calc.Pair) (Field, error) {
 		}
 		f.Value = value
 	}
-	if f.Key == growth { // the caption keeps its period
+	if f.Key == growth || f.Key == scenario.GrowthKey { // the caption keeps its period
 		f.Value = typed
 	}
 	return f, nil
@@ -71,7 +71,7 @@ func Enter(d planfile.Document, f Field) planfile.Document {
 
 // describesToday reports whether a key is a measurement, which no change can alter.
 func describesToday(key string) bool {
-	return key == scenario.UsedKey || slices.Contains(cluster.SizeKeys, key)
+	return key == scenario.UsedKey || key == scenario.GrowthKey || slices.Contains(cluster.SizeKeys, key)
 }
 
 // ChangesMeasuredData reports whether a new value would explain a measured size anew, so that the disks would seem to stay as full as they are.

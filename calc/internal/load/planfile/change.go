@@ -24,6 +24,8 @@ const (
 	// UsedKey is the usage of today's disks. On both sides of a change, it is the total of today's rows and of a remainder. If only a
 	// baseline with one row has it, that row holds all the data.
 	UsedKey = "disk.used"
+	// GrowthKey is the observed growth of each disk. A change that has none keeps that of its baseline.
+	GrowthKey = "disk.growth"
 	// SteadyKey confirms that this usage is steady.
 	SteadyKey = "today"
 	// TriedKey lists the keys that were entered as a change, although they have the value that applies anyway. A row has it among its
@@ -38,7 +40,7 @@ var (
 	// judgingKeys say what both sides of a change are judged by.
 	judgingKeys = []string{link.Survive, link.MaxUsage, link.DiskPrice, "horizon", link.ClusterSeed, link.ClusterFiles, link.ClusterMaps, SteadyKey}
 	// describingKeys complete what the files show. They have been true all along.
-	describingKeys = slices.Concat(cluster.SizeKeys, []string{"kafka.version", "topic.keys", "record.keys", "record.value", cluster.TotalKey, link.ClusterFeed, "spread"})
+	describingKeys = slices.Concat(cluster.SizeKeys, []string{"kafka.version", "topic.keys", "record.keys", "record.value", cluster.TotalKey, link.ClusterFeed, "spread", GrowthKey})
 )
 
 // HasToday reports whether a plan starts from a running cluster, which was either typed or read from files.

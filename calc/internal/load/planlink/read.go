@@ -31,7 +31,7 @@ const (
 
 // planOptions are the options of a link that are values of a plan's cluster.
 var planOptions = slices.Concat(link.InstanceKeys, link.QuestionKeys, []string{
-	link.Racks, "placement", logDirs, link.MaxUsage, link.Survive, link.DiskPrice,
+	link.Racks, "placement", logDirs, link.MaxUsage, link.Survive, link.DiskPrice, planfile.GrowthKey,
 	link.ClusterSteps, link.ClusterPolicy, link.ClusterFiles, link.ClusterMaps, link.ClusterSeed, link.ClusterFeed, planfile.FactorKey,
 })
 

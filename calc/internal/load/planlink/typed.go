@@ -29,7 +29,8 @@ const (
 func Restoring(state link.State) (options link.Pairs) {
 	d, restored := read(state)
 	forAll := slices.DeleteFunc(link.Decode(state.Options.Get(forAllOption)), func(p calc.Pair) bool { return !isTopicSetting(p) })
-	options = options.With(forAllOption, link.Encode(forAll)).With(typedOption, link.Encode(slices.DeleteFunc(restored, isUnchecked)))
+	restored = slices.DeleteFunc(restored, func(entry calc.Pair) bool { return isUnchecked(entry, d.Baseline) })
+	options = options.With(forAllOption, link.Encode(forAll)).With(typedOption, link.Encode(restored))
 	if spread := state.Options.Get(spreadOption); slices.Contains([]string{"auto", "even", "disks", "none"}, spread) { //text:no
 		options = options.With(spreadOption, spread)
 	}
@@ -42,10 +43,10 @@ func Restoring(state link.State) (options link.Pairs) {
 	return options.With(planfile.FactorKey, d.Cluster.Get(planfile.FactorKey)).With(BaselineOption, baselineOf(d))
 }
 
-// isUnchecked reports whether an entry of [typedOption] has a text that no question validates.
+// isUnchecked reports whether an entry of [typedOption] has a text that no question validates. baseline may be nil.
 //
 //text:no
-func isUnchecked(entry calc.Pair) bool {
+func isUnchecked(entry calc.Pair, baseline *planfile.Document) bool {
 	_, key, _ := splitTyped(entry)
 	if key == spreadOption {
 		return entry.Value != "" && !slices.Contains([]string{"none", "brokers", planfile.Listed}, entry.Value)
@@ -56,7 +57,8 @@ func isUnchecked(entry calc.Pair) bool {
 	case planfile.TriedKey:
 		return slices.ContainsFunc(strings.Split(entry.Value, ","), isNoSetting)
 	case planfile.UsedKey: // only that of the baseline is read
-		return strings.Trim(entry.Value, "0123456789.,% ") != ""
+		repeatsBaseline := baseline != nil && baseline.Cluster.Get(key) == entry.Value
+		return !repeatsBaseline && strings.Trim(entry.Value, "0123456789.,% ") != ""
 	}
 	return isNoSetting(key)
 }

@@ -37,6 +37,9 @@ func (in *Input) withChange(plain Input, d planfile.Document, hasArguments bool)
 		return d
 	}
 	plain.Settings = nil
+	if d.Baseline != nil && d.Cluster.Get(GrowthKey) == "" {
+		d.Cluster = d.Cluster.With(GrowthKey, d.Baseline.Cluster.Get(GrowthKey))
+	}
 	// A setting without a name would describe the remainder of the disk usage too.
 	if d.Baseline != nil && d.Cluster.Get(UsedKey) != "" {
 		in.namesTopics = slices.ContainsFunc(slices.Concat(d.Topics, d.Baseline.Topics), func(r planfile.Row) bool { return r.Name != "" })
