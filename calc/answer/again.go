@@ -2,9 +2,9 @@ package answer
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -110,7 +110,7 @@ func (s *Scenario) forMainTopic(settings []calc.Pair) []calc.Pair {
 	}
 	named := slices.Clone(settings)
 	for i, p := range named {
-		if !strings.Contains(p.Key, ":") && link.IsTopicSetting(p.Key) {
+		if !names.HasTopic(p.Key) && link.IsTopicSetting(p.Key) {
 			named[i].Key = s.in.Selected + ":" + p.Key
 		}
 	}

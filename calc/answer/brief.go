@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -167,7 +168,7 @@ func gapOf(g gap.Gap, decides bool) Gap {
 	out := Gap{Missing: g.Missing, Next: g.Next.Text, Decides: decides, OfToday: g.OfToday, IfSteady: g.IfSteady}
 	switch g.Next.Kind {
 	case gap.Setting:
-		out.Setting = strings.TrimPrefix(g.Next.Topic+":"+g.Next.Key, ":")
+		out.Setting = names.WithTopic(g.Next.Topic, g.Next.Key)
 	case gap.Command, gap.KafkaTool:
 		out.Command = g.Next.CommandLine()
 	case gap.Script:

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/export"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -177,9 +177,9 @@ func (c Change) addedSettings() link.Pairs {
 // ofOtherTopics returns the keys of the changed configs and counts that name another topic than the exported one.
 func (c Change) ofOtherTopics(topic string) (keys []string) {
 	for _, p := range c.addedSettings() {
-		name, key, _ := strings.Cut(p.Key, ":")
+		name, key, isNamed := names.CutTopic(p.Key)
 		row, _, known := calc.SettingOf(key)
-		isChange := known && (!row.Own || c.changesCount(name, row.Key, p.Value))
+		isChange := isNamed && known && (!row.Own || c.changesCount(name, row.Key, p.Value))
 		if isChange && name != topic && name != calc.MetadataTopicName && c.After.link == nil {
 			keys = append(keys, p.Key)
 		}
@@ -204,7 +204,7 @@ func (c Change) applied(topic string, changed []calc.Pair) *Scenario {
 		return c.After.forSelected()
 	}
 	replaced := slices.DeleteFunc(c.ofOtherTopics(topic), func(key string) bool { // a new topic never runs without its configs
-		name, _, _ := strings.Cut(key, ":")
+		name := names.TopicOf(key)
 		return slices.Contains(c.After.in.AddedTopics(), name)
 	})
 	for _, p := range c.addedSettings() {
@@ -239,7 +239,7 @@ func refusal(problem, hint string) error {
 // asBrokerDefaults returns some settings of a topic as the broker settings that all topics inherit.
 func asBrokerDefaults(settings []calc.Pair) (defaults []calc.Pair) {
 	for _, p := range settings {
-		if row, _, _ := calc.SettingOf(p.Key[strings.LastIndexByte(p.Key, ':')+1:]); len(row.Inherits) > 0 {
+		if row, _, _ := calc.SettingOf(names.WithoutTopic(p.Key)); len(row.Inherits) > 0 {
 			defaults = append(defaults, calc.Pair{Key: row.Inherits[0].Key, Value: p.Value})
 		}
 	}

@@ -2,9 +2,9 @@ package answer
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -27,7 +27,7 @@ func (a *Answer) withExportStep(b *brief.Brief, j *job, q Question) *brief.Brief
 		return b
 	}
 	needsCommand := func(p calc.Pair) bool {
-		key := scenario.KafkaKey(p.Key[strings.LastIndexByte(p.Key, ':')+1:])
+		key := scenario.KafkaKey(names.WithoutTopic(p.Key))
 		return key != "replication.factor" && cluster.AltersTopic(calc.Pair{Key: key}) && effect.ScopeOf(key) != effect.Producer
 	}
 	step := brief.Step{Type: "export …", For: "the commands for this change"}

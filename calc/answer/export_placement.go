@@ -4,12 +4,12 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/observe"
@@ -192,7 +192,7 @@ const notApplied = "The moves are planned for your changed settings, but do not 
 // changesConfigs reports whether a setting, a file or a plan has configs that the running cluster may not have.
 func (s *Scenario) changesConfigs() bool {
 	isConfig := func(p calc.Pair) bool {
-		row, _, known := calc.SettingOf(p.Key[strings.LastIndexByte(p.Key, ':')+1:])
+		row, _, known := calc.SettingOf(names.WithoutTopic(p.Key))
 		return known && !row.Own
 	}
 	topics, _, _ := s.in.StatedTopics() // the export has reported any problem

@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/fleet"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -173,7 +174,7 @@ func answeredSettings(a *Answer) map[string]link.Pairs {
 			count(t.Name, strconv.Itoa(t.Partitions), strconv.Itoa(t.Replication))
 		}
 		for _, p := range solvedConfigs(a) {
-			topic, key, _ := strings.Cut(p.Key, ":")
+			topic, key, _ := names.CutTopic(p.Key)
 			all[topic] = all[topic].With(key, p.Value)
 		}
 	case *fleet.Result:

@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
@@ -25,8 +26,8 @@ func (b *builder) changed(today link.State, changes link.Pairs) (link.State, err
 	}
 	_, shared := link.SplitSettings(settings)
 	_, sharedChanges := link.SplitSettings(changes)
-	names := []string{link.MainTopicName(settings)}
-	own := changesFor(names[0], changes, true)
+	topicNames := []string{link.MainTopicName(settings)}
+	own := changesFor(topicNames[0], changes, true)
 	settings = b.remeasured(settings, nil, today.Options, own)
 	after := link.State{Settings: link.Input(link.WithKeys(applied(settings, own))), Options: today.Options}
 
@@ -34,7 +35,7 @@ func (b *builder) changed(today link.State, changes link.Pairs) (link.State, err
 		rows := list.Parse(today.Options.Get(list.Key))
 		for i, row := range rows {
 			name := strings.TrimSpace(row[link.NameColumn])
-			names = append(names, name)
+			topicNames = append(topicNames, name)
 			own, _ := link.SplitSettings(changesFor(name, changes, b.showsAllTopics()))
 			if all := slices.Concat(own, sharedChanges); len(all) > 0 {
 				rows[i] = list.NewTopic(name, applied(b.remeasured(list.Settings(row), shared, today.Options, all), own))
@@ -43,9 +44,9 @@ func (b *builder) changed(today link.State, changes link.Pairs) (link.State, err
 		}
 	}
 	for _, p := range changes {
-		switch topic, key, scoped := strings.Cut(p.Key, ":"); {
-		case scoped && !slices.Contains(names, topic):
-			return after, fmt.Errorf("unknown topic %.60q; use %s", topic, textfmt.Clip(calc.Printable(textfmt.Or(names)), 200))
+		switch topic, key, scoped := names.CutTopic(p.Key); {
+		case scoped && !slices.Contains(topicNames, topic):
+			return after, fmt.Errorf("unknown topic %.60q; use %s", topic, textfmt.Clip(calc.Printable(textfmt.Or(topicNames)), 200))
 		case scoped && !link.IsTopicSetting(key):
 			return after, fmt.Errorf("%.60q applies to all topics; remove the topic's name", key)
 		}
@@ -56,7 +57,7 @@ func (b *builder) changed(today link.State, changes link.Pairs) (link.State, err
 // changesFor returns the changes that name a topic, without that name. With unnamed, it adds those that name none.
 func changesFor(topic string, changes link.Pairs, unnamed bool) (own link.Pairs) {
 	for _, p := range changes {
-		if key, named := strings.CutPrefix(p.Key, topic+":"); named || unnamed && !strings.Contains(key, ":") {
+		if key, named := strings.CutPrefix(p.Key, topic+":"); named || unnamed && !names.HasTopic(key) {
 			own = append(own, calc.Pair{Key: key, Value: p.Value})
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/load/fields"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/load/planlink"
@@ -125,7 +126,7 @@ func (b *builder) edited(state link.State, edits link.Pairs) (link.State, error)
 		if link.IsOption(f.Key) {
 			state = state.With(f.Key, f.Value)
 		} else {
-			changes = changes.With(strings.TrimPrefix(f.Topic+":"+f.Key, ":"), f.Value)
+			changes = changes.With(names.WithTopic(f.Topic, f.Key), f.Value)
 		}
 	}
 	return b.changed(state, changes)

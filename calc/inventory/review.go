@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -92,7 +93,7 @@ func (inv *Inventory) tieringDisabled(use Use) []Notice {
 		return nil
 	}
 	at, tiered := Place{}, slices.ContainsFunc(use.Overrides, func(p calc.Pair) bool {
-		return strings.HasSuffix(":"+p.Key, ":remote.storage.enable") && strings.EqualFold(p.Value, "true")
+		return names.WithoutTopic(p.Key) == "remote.storage.enable" && strings.EqualFold(p.Value, "true")
 	})
 	for _, t := range inv.topicsOf(use) {
 		if s, _ := t.Setting("remote.storage.enable"); !tiered && s.Value == "true" {
@@ -144,7 +145,7 @@ func (inv *Inventory) shadowed(use Use) (all []Notice) {
 // topic-level key; a value that Kafka rejects is not, because the broker would not start.
 func (p Problem) resolvedBy(override calc.Pair) bool {
 	key := override.Key
-	if topic, rest, scoped := strings.Cut(key, ":"); scoped {
+	if topic, rest, scoped := names.CutTopic(key); scoped {
 		if topic != p.Topic {
 			return false
 		}

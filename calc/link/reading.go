@@ -47,7 +47,7 @@ func WithKeys(pairs Pairs) Pairs {
 		if IsOption(name) && !notation.IsKey(name) && !yieldsToName(pairs, p, service) || !notation.NeedsReading(name) {
 			continue
 		}
-		if strings.Contains(name, ":") { // b:throughput is for topic b, and no name of the throughput in bytes
+		if names.HasTopic(name) { // b:throughput is for topic b, and no name of the throughput in bytes
 			continue
 		}
 		if name == diskGrowth { // its question reads any notation, so the form can show it as it was typed

@@ -3,9 +3,9 @@ package provider
 import (
 	"errors"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 )
@@ -36,7 +36,7 @@ func (f Fix) of(t *Topic) Fix {
 	}
 	// Options and the placement (reassign) belong to the whole instance, and a fix that only removes settings has no key. A key may
 	// have its topic already.
-	if _, option := OptionOf(f.Key); f.Key != "" && !option && f.Key != reassign.Key && !strings.Contains(f.Key, ":") {
+	if _, option := OptionOf(f.Key); f.Key != "" && !option && f.Key != reassign.Key && !names.HasTopic(f.Key) {
 		f.Key = t.Name + ":" + f.Key
 	}
 	f.Unset = slices.Clone(f.Unset)
@@ -77,10 +77,7 @@ func (r *Request) Apply(f Fix) error {
 	var errs []error
 	// edit calls do for each topic that a key addresses, such as orders:retention.ms or retention.ms.
 	edit := func(key string, do func(t *Topic, key string) error) {
-		name, rest, scoped := strings.Cut(key, ":")
-		if !scoped {
-			name, rest = "", key
-		}
+		name, rest, scoped := names.CutTopic(key)
 		// An unnamed topic has no NAME: prefix, so a plain key is the only way to address it. Without such a topic, a plain key is for all.
 		all := !scoped && !slices.ContainsFunc(r.Topics, func(t Topic) bool { return t.Name == "" })
 		for i := range r.Topics {
@@ -274,7 +271,7 @@ func (t *trial) caused(v Verdict) bool {
 
 func (v *Verdict) sameFinding(w *Verdict) bool { return v.kind == w.kind && v.topic == w.topic }
 
-func shortensRetention(f Fix) bool { return isRetention(f.Key[strings.LastIndexByte(f.Key, ':')+1:]) }
+func shortensRetention(f Fix) bool { return isRetention(names.WithoutTopic(f.Key)) }
 
 func isRetention(key string) bool { return key == "retention.ms" || key == "retention.bytes" }
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	usual "github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/instancetype"
 	"github.com/partsize/partsize/calc/units"
@@ -92,7 +92,7 @@ func (r *Request) Set(key, value string) error {
 		}
 		return r.Before.Set(after, value)
 	}
-	if name, rest, ok := strings.Cut(key, ":"); ok { // such as orders:retention.ms=1d
+	if name, rest, ok := names.CutTopic(key); ok { // such as orders:retention.ms=1d
 		i := slices.IndexFunc(r.Topics, func(t Topic) bool { return t.Name == name })
 		if i < 0 {
 			return &calc.FieldError{Key: key, Value: value, Problem: "unknown topic " + name}
@@ -133,7 +133,7 @@ func (r *Request) Set(key, value string) error {
 	}
 	// An unknown key may be a misspelled option, such as storge. The topic's error stays if the key is close to a setting, which that
 	// error suggests, or if it is a real config of Kafka that Partsize does not use.
-	isUnknown := calc.NearestKey(strings.ToLower(key)) == "" && !usual.IsOtherKafkaKey(key)
+	isUnknown := calc.NearestKey(strings.ToLower(key)) == "" && !names.IsOtherKafkaKey(key)
 	if near := closest(strings.ToLower(key), optionKeys()); near != "" && isUnknown {
 		return &calc.FieldError{Key: key, Value: value, Problem: "unknown setting or option", Nearest: near, Hint: "did you mean " + near + "?"}
 	}

@@ -70,7 +70,7 @@ func ServiceOf(id string) (*Service, error) {
 	e := &calc.FieldError{Key: "service", Value: id, Problem: "unknown service", Hint: "the services are " + ids()}
 	if s, plan := serviceWithPlan(low); s != nil { // Nearest stays empty, because the ID alone would select another plan
 		e.Hint = fmt.Sprintf("did you mean --service %s plan=%s?", s.ID, plan)
-	} else if near := closest(low, names()); near != "" {
+	} else if near := closest(low, allNames()); near != "" {
 		e.Nearest, e.Hint = near, fmt.Sprintf("did you mean %s? the services are %s", near, ids())
 	}
 	return nil, e
@@ -117,7 +117,7 @@ var shortNames = map[string]string{
 	"aliyun": "apsaramq",
 }
 
-func names() iter.Seq[string] {
+func allNames() iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for _, s := range services {
 			if !yield(s.ID) {
@@ -127,7 +127,7 @@ func names() iter.Seq[string] {
 	}
 }
 
-func ids() string { return strings.Join(slices.Collect(names()), ", ") }
+func ids() string { return strings.Join(slices.Collect(allNames()), ", ") }
 
 // closest returns the candidate with the longest match for word, or "" if none is close. A match is a common prefix, the word within the
 // candidate, or a part of the candidate within the word.

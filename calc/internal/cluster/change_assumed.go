@@ -5,6 +5,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
@@ -104,7 +105,7 @@ func (b *Baseline) needsRetention(d *Description, c continuation) (atMost calc.B
 func (b *Baseline) needsReplicas(_ *Description, c continuation) (atMost calc.Bytes, depends bool) {
 	_, wasKnown := Specified(c.past.Topic)
 	_, isKnown := Specified(c.now)
-	return 0, isKnown && !wasKnown && hasKey(b.d.settingsOf(c.past.Topic), "topic.size") && !b.isNegligible(c.past)
+	return 0, isKnown && !wasKnown && names.HasKey(b.d.settingsOf(c.past.Topic), "topic.size") && !b.isNegligible(c.past)
 }
 
 // perPartitionKeys are the configs whose effect on a topic's size is proportional to its partitions.
@@ -115,14 +116,14 @@ func (b *Baseline) needsPartitions(d *Description, c continuation) (atMost calc.
 	if c.isSame || !c.past.sizeTyped || c.past.size == nil || !c.past.unset.partitions {
 		return 0, false
 	}
-	if hasKey(b.d.settingsOf(c.past.Topic), "partition.size") { // the size of each does not depend on their number
+	if names.HasKey(b.d.settingsOf(c.past.Topic), "partition.size") { // the size of each does not depend on their number
 		return 0, false
 	}
 	old, now := b.d.TopicInput(c.past.Topic), d.TopicInput(c.now)
 	isChanged := func(key string) bool {
 		before, _ := old.KafkaValue(key)
 		after, _ := now.KafkaValue(key)
-		return before != after && !hasKey(c.now.defaults, key)
+		return before != after && !names.HasKey(c.now.defaults, key)
 	}
 	if _, isLimited := limit.OfReplica(LogOf(b.d, c.past.Topic)); isLimited && b.touches(d, c.now) {
 		return unbounded, true // that limit may be what decides today's size

@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -93,8 +94,8 @@ func (l *loader) keepRecordRate(t *Topic) {
 		ratio, _ := calc.ParseRatio(d.TopicInput(t).Get("compression.ratio")) // the run reports an invalid one
 		return ratio
 	}
-	if !hasKey(slices.Concat(l.settingsOf(t), l.Baseline.d.settingsOf(past.Topic)), "compression.ratio") || ratioOf(l.Baseline.d, past.Topic) == ratioOf(l.Description, t) ||
-		hasKey(l.settingsOf(t), append([]string{"steps"}, RateKeys...)...) {
+	if !names.HasKey(slices.Concat(l.settingsOf(t), l.Baseline.d.settingsOf(past.Topic)), "compression.ratio") || ratioOf(l.Baseline.d, past.Topic) == ratioOf(l.Description, t) ||
+		names.HasKey(l.settingsOf(t), append([]string{"steps"}, RateKeys...)...) {
 		return
 	}
 	today, err := calc.NewScenario(InputOf(l.Baseline.d, past.Topic))

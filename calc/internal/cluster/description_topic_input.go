@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -73,7 +74,7 @@ func TopicSteps(d *Description) []Change {
 	created := func(name string) bool {
 		return slices.ContainsFunc(d.Changes, func(c Change) bool {
 			do, creates := c.Do.(Create)
-			return creates && names(name, &do.Topic)
+			return creates && isNameOf(name, &do.Topic)
 		})
 	}
 	isMember := func(name string) bool {
@@ -121,9 +122,9 @@ func OriginOf(d *Description, t *Topic, key string) (at inventory.Place, ok bool
 	place, ok := t.origins[key]
 	switch {
 	case ok:
-	case hasKey(t.Settings, key):
+	case names.HasKey(t.Settings, key):
 		place = t.Place.Key("settings." + key)
-	case hasKey(d.Settings, key):
+	case names.HasKey(d.Settings, key):
 		if place, ok = d.origins[key]; !ok {
 			place = d.settings.Key(key)
 		}

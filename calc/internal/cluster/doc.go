@@ -5,6 +5,9 @@
 // each distinct combination of settings and throughput (package calc), places all replicas as
 // Kafka does (package placement), and adds up the usage per log directory.
 //
+// Many functions take a description or a topic as their first argument. They are not methods, because package fleet has aliases of
+// these types, and so every exported method would become part of the released API.
+//
 // # Files
 //
 // The prefix of a file names its job. All three work on the types in description*.go.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
@@ -211,7 +212,7 @@ func (l *loader) applyDefaults() {
 	l.zones = l.Defaults(l.Description)
 	for i, own := range before {
 		t := &l.Topics[i]
-		t.defaults = slices.DeleteFunc(slices.Clone(t.Settings), func(p calc.Pair) bool { return hasKey(own, p.Key) })
+		t.defaults = slices.DeleteFunc(slices.Clone(t.Settings), func(p calc.Pair) bool { return names.HasKey(own, p.Key) })
 	}
 }
 
@@ -238,7 +239,7 @@ func (l *loader) disagree(topic string, described, filed calc.Pair) {
 			return // they are only written differently
 		}
 	}
-	if key := row.Key; !hasKey(l.Use.Overrides, key) && !hasKey(l.Use.Overrides, topic+":"+key) {
+	if key := row.Key; !names.HasKey(l.Use.Overrides, key) && !names.HasKey(l.Use.Overrides, topic+":"+key) {
 		l.omit(fmt.Sprintf("one value of %s, on which the files disagree", key), gap.Set(topic, key+"=VALUE"), 0)
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
@@ -260,7 +261,7 @@ func (l *loader) addRacks(racks int, described bool) {
 		racks, assumed = l.zones(len(d.Brokers))
 		d.assumed = append(d.assumed, assumed)
 	}
-	if i := slices.IndexFunc(d.unknown, func(u inventory.Unknown) bool { return u.Key == "racks" }); i >= 0 && !hasKey(l.Use.Overrides, "racks") {
+	if i := slices.IndexFunc(d.unknown, func(u inventory.Unknown) bool { return u.Key == "racks" }); i >= 0 && !names.HasKey(l.Use.Overrides, "racks") {
 		d.assume("racks", strconv.Itoa(max(racks, 1)), d.unknown[i].Why)
 	}
 	if racks > 0 {
@@ -461,7 +462,7 @@ func VolumeDirs(volumes int) []placement.DirSpec {
 // assumeDisk lists a disk size that is the default of a chart.
 func (l *loader) assumeDisk() {
 	d := l.Description
-	if i := slices.IndexFunc(d.unknown, func(u inventory.Unknown) bool { return u.Key == "disk" }); i >= 0 && !hasKey(l.Use.Overrides, "disk") {
+	if i := slices.IndexFunc(d.unknown, func(u inventory.Unknown) bool { return u.Key == "disk" }); i >= 0 && !names.HasKey(l.Use.Overrides, "disk") {
 		d.assume("disk", BrokersOf(d).SmallestDir().ShortText(), d.unknown[i].Why)
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -147,7 +148,7 @@ func DefaultRetentionDecides(d *Description) bool {
 func (d *Description) skipsBursts(c Change) bool {
 	do, ok := c.Do.(Traffic)
 	return ok && do.Num > do.Den && slices.ContainsFunc(d.Topics, func(t Topic) bool {
-		return d.hasBursts(&t) && (do.Topic == "" || names(do.Topic, &t))
+		return d.hasBursts(&t) && (do.Topic == "" || isNameOf(do.Topic, &t))
 	})
 }
 
@@ -217,7 +218,7 @@ func (d *Description) busiestRate(t *Topic, window calc.Millis) (rate measured.P
 	}
 	rate = measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per())
 	scales := func(c Change) bool { _, is := c.Do.(Traffic); return is }
-	if !hasKey(d.settingsOf(t), CurveKeys...) && !slices.ContainsFunc(d.Changes, scales) {
+	if !names.HasKey(d.settingsOf(t), CurveKeys...) && !slices.ContainsFunc(d.Changes, scales) {
 		return rate, true
 	}
 	in := InputOf(d, t)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 )
 
 // This file adds the topics that only the user's settings have to those that exist.
@@ -46,10 +47,10 @@ func (l *loader) createdAfterDir(settings []calc.Pair) []string {
 
 // typedNew returns the unknown names that have their own throughput and partition count. With less, a name is more likely a misspelling.
 func (l *loader) typedNew(settings []calc.Pair) []string {
-	names := slices.DeleteFunc(l.withOwnCount(settings), func(name string) bool {
-		return l.ForScan || ResemblesInternal(name) || slices.Contains(l.Edits.New, name) || !hasKey(settings, name+":topic.produce", name+":produce")
+	topicNames := slices.DeleteFunc(l.withOwnCount(settings), func(name string) bool {
+		return l.ForScan || ResemblesInternal(name) || slices.Contains(l.Edits.New, name) || !names.HasKey(settings, name+":topic.produce", name+":produce")
 	})
-	return slices.Concat(names, l.createdAfterDir(settings))
+	return slices.Concat(topicNames, l.createdAfterDir(settings))
 }
 
 // addNewTopics adds empty topics to those that exist.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/infer"
@@ -62,29 +63,29 @@ func (l *loader) addObserved(typed []calc.Pair) {
 		}
 		settings := l.settingsOf(t)
 		set := func(key, value string) {
-			if !hasKey(settings, key) && new(calc.Input).Set(key, value) == nil {
+			if !names.HasKey(settings, key) && new(calc.Input).Set(key, value) == nil {
 				t.Settings = append(slices.Clip(t.Settings), calc.Pair{Key: key, Value: value})
 			}
 		}
-		skewed := t.Skew.Kind != Even || hasKey(l.Use.Overrides, "skew") || hasKey(l.Use.Overrides, t.Name+":skew")
+		skewed := t.Skew.Kind != Even || names.HasKey(l.Use.Overrides, "skew") || names.HasKey(l.Use.Overrides, t.Name+":skew")
 		if !skewed && !slices.ContainsFunc(settings, changesTraffic) {
 			t.continuer = continuer
 		}
 		if weights := observedWeights(e, t.Partitions); weights != nil && !skewed {
 			t.Skew = Skew{Kind: Weights, Weights: weights}
 		}
-		if e.Keys != nil && e.Keys.Repeat && e.Keys.Likely > 0 && !hasKey(settings, "record.keys") && !hasKey(settings, "topic.keys") && !hasKey(settings, "record.value") {
+		if e.Keys != nil && e.Keys.Repeat && e.Keys.Likely > 0 && !names.HasKey(settings, "record.keys") && !names.HasKey(settings, "topic.keys") && !names.HasKey(settings, "record.value") {
 			size := calc.KiB
 			if measured := slices.MaxFunc(e.Partitions, func(a, b estimate.Partition) int { return int(a.RecordBytes - b.RecordBytes) }); measured.RecordBytes > 0 {
 				size = min(measured.RecordBytes, 512*calc.KiB)
 			}
-			if !c.Topic(t.Name).KnowsConfig("cleanup.policy") && !hasKey(settings, "cleanup.policy") {
+			if !c.Topic(t.Name).KnowsConfig("cleanup.policy") && !names.HasKey(settings, "cleanup.policy") {
 				t.infer("cleanup.policy", "compact") // the listing shows cleaned segments
 			}
 			set("record.value", strconv.FormatInt(int64(size), 10))
 			set("record.keys", strconv.FormatInt(int64(e.Keys.Likely/size)/int64(len(e.Partitions))+1, 10))
 			compacted = append(compacted, t.Name)
-		} else if e.Keys == nil && e.Future > 0 && !hasKey(settings, "timestamp.shift") && !hasKey(settings, "timestamps") {
+		} else if e.Keys == nil && e.Future > 0 && !names.HasKey(settings, "timestamp.shift") && !names.HasKey(settings, "timestamps") {
 			shift := min(e.Future, calc.Millis(century)).Text()
 			if limit, _ := calc.ParseMillis(l.TopicInput(t).Get("message.timestamp.after.max.ms")); limit < e.Future {
 				t.infer("timestamp.shift", shift) // today's config would reject it
@@ -114,7 +115,7 @@ func (l *loader) addOtherData(c *estimate.Cluster) {
 	l.other = usage.OtherData{}
 	for i := range c.Volumes {
 		v := &c.Volumes[i]
-		if hasKey(l.Use.Overrides, "disk") && v.Dirs[0].Broker != v.Dirs[len(v.Dirs)-1].Broker {
+		if names.HasKey(l.Use.Overrides, "disk") && v.Dirs[0].Broker != v.Dirs[len(v.Dirs)-1].Broker {
 			continue // a disk per broker replaces a volume that brokers share
 		}
 		share := v.Outside() / calc.Bytes(len(v.Dirs))
@@ -138,13 +139,13 @@ func ContinuerOf(d *Description, t *Topic) usage.Continuer {
 	stepped := slices.ContainsFunc(d.Changes, func(c Change) bool {
 		switch do := c.Do.(type) {
 		case Traffic:
-			return do.Topic == "" || names(do.Topic, t)
+			return do.Topic == "" || isNameOf(do.Topic, t)
 		case Set:
-			return do.Topic == "" || names(do.Topic, t)
+			return do.Topic == "" || isNameOf(do.Topic, t)
 		}
 		return false
 	})
-	if t.continuer == nil || stepped || t.Present == nil || t.Produce.Records() || hasKey(t.Settings, "produce.series") ||
+	if t.continuer == nil || stepped || t.Present == nil || t.Produce.Records() || names.HasKey(t.Settings, "produce.series") ||
 		!t.continuer.Follows(t.Name, t.Partitions) {
 		return nil
 	}

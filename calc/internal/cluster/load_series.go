@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -37,10 +38,10 @@ func (l *loader) addSeries() {
 	case t == nil:
 		return // the inventory warns that its series is not used
 	}
-	fromFile := len(all) == 1 && !hasKey(t.Settings, "produce.series")
+	fromFile := len(all) == 1 && !names.HasKey(t.Settings, "produce.series")
 	if fromFile {
 		l.Use.Parts |= inventory.TrafficSeries
-		if _, measured := t.origins["produce"]; measured && !hasKey(l.Use.Overrides, "topic.produce") && !hasKey(l.Use.Overrides, "produce") {
+		if _, measured := t.origins["produce"]; measured && !names.HasKey(l.Use.Overrides, "topic.produce") && !names.HasKey(l.Use.Overrides, "produce") {
 			t.Produce, t.unset.produce = calc.Rate{}, true
 		}
 		l.series = continuationOf(all[0].Series)
@@ -102,7 +103,7 @@ func (l *loader) seriesTopic() *Topic {
 
 // shareSeries divides a series of the whole topic among its partitions.
 func (t *Topic) shareSeries() {
-	if t.wholeSeries == "" || !hasKey(t.Settings, "produce.series") { // a question may have replaced it
+	if t.wholeSeries == "" || !names.HasKey(t.Settings, "produce.series") { // a question may have replaced it
 		return
 	}
 	share := calc.Pair{Key: "produce.series", Value: t.wholeSeries}

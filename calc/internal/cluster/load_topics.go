@@ -10,6 +10,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
@@ -47,7 +48,7 @@ func (l *loader) addInventory(overrides []calc.Pair) {
 		t := d.topic(known, r.Topic)
 		if t.HasThroughput() && (t.origins["produce"].File == "" || t.origins["topic.produce"].File != "") {
 			l.warn(r.Place, "topic %s: the measured throughput is not used, because another file specifies one", r.Topic)
-			isSettled := hasKey(overrides, "topic.produce", "produce", r.Topic+":topic.produce", r.Topic+":produce")
+			isSettled := names.HasKey(overrides, "topic.produce", "produce", r.Topic+":topic.produce", r.Topic+":produce")
 			if !isSettled && r.BytesPerSecond > d.dailyBytes(t)/int64(calc.Day/calc.Second) {
 				l.omit("one throughput, on which the plan and the measurement disagree", gap.Set(r.Topic, "topic.produce=RATE"), 0)
 			}
@@ -56,7 +57,7 @@ func (l *loader) addInventory(overrides []calc.Pair) {
 		t.Produce, t.unset.produce = calc.RateOf(calc.Bytes(r.BytesPerSecond), calc.Second), false
 		t.origins.set("produce", placeIn(r.Place))
 	}
-	l.addSizes(hasKey(overrides, "brokers"))
+	l.addSizes(names.HasKey(overrides, "brokers"))
 	for i := range d.Topics {
 		if t := &d.Topics[i]; t.unset.partitions {
 			t.Partitions = max(t.Partitions, 1)
@@ -72,7 +73,7 @@ func (l *loader) weighTotalRate() {
 			measured = intmath.Add(measured, r.BytesPerSecond)
 		}
 	}
-	if measured == 0 || hasKey(l.Use.Overrides, "topic.produce") {
+	if measured == 0 || names.HasKey(l.Use.Overrides, "topic.produce") {
 		return
 	}
 	var longest calc.Millis
@@ -81,7 +82,7 @@ func (l *loader) weighTotalRate() {
 		if !IsUserTopic(t) {
 			continue
 		}
-		if t.Produce.Zero() && (!t.HasThroughput() || hasKey(t.Settings, "produce.series")) {
+		if t.Produce.Zero() && (!t.HasThroughput() || names.HasKey(t.Settings, "produce.series")) {
 			return // it may receive the rest
 		}
 		planned = intmath.Add(planned, intmath.MulDiv(l.dailyBytes(t), int64(max(t.Count, 1)), int64(calc.Day/calc.Second)))
@@ -308,19 +309,19 @@ func (l *loader) warnMissingSizes() {
 }
 
 // addTopics adds the named topics. Settings without any topic define a single one.
-func (l *loader) addTopics(names []string, settings []calc.Pair) {
+func (l *loader) addTopics(topicNames []string, settings []calc.Pair) {
 	d := l.Description
-	definesTopic := hasKey(settings, "topic.produce", "produce", "produce.series", "partitions", "topic.size", "partition.size", TotalKey)
+	definesTopic := names.HasKey(settings, "topic.produce", "produce", "produce.series", "partitions", "topic.size", "partition.size", TotalKey)
 	if l.createdAfterDir(settings) == nil { // otherwise these are only their defaults
-		definesTopic = definesTopic || hasKey(settings, "retention.ms", "retention.bytes", "topic.keys", "record.keys")
+		definesTopic = definesTopic || names.HasKey(settings, "retention.ms", "retention.bytes", "topic.keys", "record.keys")
 	}
 	definesTopic = definesTopic || l.Series != nil || len(l.Inventory.Series) > 0
 	mainName, _ := lastValue(settings, "topic.name")
-	if mainName = cmp.Or(mainName, DefaultTopic); len(names)+len(d.Topics) == 0 && definesTopic && l.Select == nil {
-		names = []string{mainName}
+	if mainName = cmp.Or(mainName, DefaultTopic); len(topicNames)+len(d.Topics) == 0 && definesTopic && l.Select == nil {
+		topicNames = []string{mainName}
 	}
 	known, named := d.numbers(), map[string]bool{}
-	for _, name := range names {
+	for _, name := range topicNames {
 		if err := calc.CheckTopicName(name); err != nil {
 			l.problems.put(&Problem{Text: fmt.Sprintf("topic %v", err), Setting: "topic.name", Topic: name})
 		} else if named[name] {
@@ -348,7 +349,7 @@ func (l *loader) override(settings []calc.Pair) {
 	own := map[string][]calc.Pair{}
 	ofSelected := 0 // the number of settings without a name in own; those with the name follow, and win
 	for _, p := range settings {
-		name, key, scoped := strings.Cut(p.Key, ":")
+		name, key, scoped := names.CutTopic(p.Key)
 		switch {
 		case scoped && (IsBrokerKey(key) || key == "horizon" || key == "kafka.version"):
 			l.reject(name, &calc.FieldError{Key: key, Value: p.Value, Problem: "applies to the whole cluster", Hint: "set it once, and not for a topic"})
@@ -369,17 +370,17 @@ func (l *loader) override(settings []calc.Pair) {
 		}
 	}
 	hasFiles := len(l.Inventory.Files) > 0 || slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.Place.File != "" })
-	if len(d.Topics) > 1 && hasKey(shared, "topic.produce") && hasFiles {
+	if len(d.Topics) > 1 && names.HasKey(shared, "topic.produce") && hasFiles {
 		l.warn(inventory.Place{}, "topic.produce applies to each topic; use NAME:topic.produce for one, or %s for the total of measured topics", TotalKey)
 	}
 	for _, key := range SizeKeys {
-		if len(d.Topics)-len(NewTopics(d)) > 1 && hasKey(shared, key) {
+		if len(d.Topics)-len(NewTopics(d)) > 1 && names.HasKey(shared, key) {
 			l.warn(inventory.Place{}, "%s applies to each topic; use NAME:%s to set it for one", key, key)
 		}
 	}
 	isNamed := len(d.Topics)-len(NewTopics(d)) == 1 && !hasFiles // the user has entered its name, so the settings are for it
-	names := convert(d.Topics, func(t Topic) string { return t.Name })
-	if warning := SharedWithNone(names, shared); warning != "" && !isNamed {
+	topicNames := convert(d.Topics, func(t Topic) string { return t.Name })
+	if warning := SharedWithNone(topicNames, shared); warning != "" && !isNamed {
 		l.warn(inventory.Place{}, "%s", warning)
 	}
 	for i := range d.Topics {
@@ -402,18 +403,18 @@ func (l *loader) override(settings []calc.Pair) {
 			t := &create.Topic
 			l.overrideTopic(t, forNewTopic(shared), "")
 			l.overrideOwn(t, own[t.Name])
-			d.Changes[i].Do, names = create, append(names, t.Name)
+			d.Changes[i].Do, topicNames = create, append(topicNames, t.Name)
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(own)) {
 		switch {
-		case slices.Contains(names, name) || l.incomplete:
+		case slices.Contains(topicNames, name) || l.incomplete:
 		case name == calc.MetadataTopicName:
 			l.checkMetadataLimits(own[name])
 		default:
-			known := names
-			if l.Select != nil && len(names) > 1 && names[l.Selected] == DefaultTopic { // it stands in for a selection that was not found
-				known = slices.Delete(slices.Clone(names), l.Selected, l.Selected+1)
+			known := topicNames
+			if l.Select != nil && len(topicNames) > 1 && topicNames[l.Selected] == DefaultTopic { // it stands in for a selection that was not found
+				known = slices.Delete(slices.Clone(topicNames), l.Selected, l.Selected+1)
 			}
 			l.rejectUnknownTopic(name, known)
 		}
@@ -481,7 +482,7 @@ func (d *Description) setClusterKey(p calc.Pair) bool {
 
 // overrideTopic applies settings to a topic. scope is the topic's name if they are for it alone.
 func (l *loader) overrideTopic(t *Topic, settings []calc.Pair, scope string) {
-	if value, ok := lastValue(settings, "produce"); ok && hasKey(settings, "topic.produce") {
+	if value, ok := lastValue(settings, "produce"); ok && names.HasKey(settings, "topic.produce") {
 		l.reject(scope, &calc.FieldError{Key: "produce", Value: value, Problem: "conflicts with topic.produce", Hint: "set only one of them"})
 	}
 	for _, p := range settings {

@@ -8,8 +8,8 @@ import (
 
 // This file says which of the numbered topics of a description a step applies to.
 
-// names reports whether a name is that of a topic, of its group of numbered topics, or of one topic in a group.
-func names(name string, t *Topic) bool {
+// isNameOf reports whether a name is that of a topic, of its group of numbered topics, or of one topic in a group.
+func isNameOf(name string, t *Topic) bool {
 	return name == t.Name || name != "" && name == t.group || HasMember(t, name)
 }
 

@@ -3,7 +3,7 @@ package cluster
 import "slices"
 
 // StepApplies reports whether a step changes the settings of a topic.
-func StepApplies(s Set, t *Topic) bool { return s.Topic == "" || names(s.Topic, t) }
+func StepApplies(s Set, t *Topic) bool { return s.Topic == "" || isNameOf(s.Topic, t) }
 
 // changesConfig reports whether some step changes the settings of a topic.
 func (d *Description) changesConfig() bool {

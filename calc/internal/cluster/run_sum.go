@@ -269,7 +269,7 @@ func (r *runner) returns(result *Result) {
 			if ref.class == internalClass || ref.copying {
 				continue
 			}
-			if set.Topic != "" && !names(set.Topic, r.topics[ref.topic]) {
+			if set.Topic != "" && !isNameOf(set.Topic, r.topics[ref.topic]) {
 				continue
 			}
 			k, there := at[about{change, ref.topic}]

@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	output "github.com/partsize/partsize/calc/internal/markup/layout"
@@ -51,7 +52,7 @@ type UnknownRates struct {
 // UnknownRatesOf returns the topics of a description whose throughput is unknown.
 func UnknownRatesOf(d *Description) UnknownRates {
 	u := UnknownRates{d: d}
-	hasSteps := hasKey(d.Settings, "steps") || d.changesConfig()
+	hasSteps := names.HasKey(d.Settings, "steps") || d.changesConfig()
 	_, cleanerOff := CleanerOff(d)
 	hasLimit := func(log calc.LogConfig) bool {
 		_, limited := limit.OfReplica(log)
@@ -61,7 +62,7 @@ func UnknownRatesOf(d *Description) UnknownRates {
 		t := &d.Topics[i]
 		if !Unknown(d, t) {
 			u.Others = u.Others || d.isWritten(t)
-		} else if !t.divisible && hasLimit(LogOf(d, t)) && (!hasSteps && !hasKey(t.Settings, "steps") || staysLimited(d, t)) {
+		} else if !t.divisible && hasLimit(LogOf(d, t)) && (!hasSteps && !names.HasKey(t.Settings, "steps") || staysLimited(d, t)) {
 			u.Limited = append(u.Limited, t)
 		} else {
 			u.Open = append(u.Open, t)
@@ -109,7 +110,7 @@ func (d *Description) retainedBy(t *Topic) calc.Bytes {
 
 // isWritten reports whether a topic has a throughput above zero, a series or bursts.
 func (d *Description) isWritten(t *Topic) bool {
-	return !t.Produce.Zero() || hasKey(d.settingsOf(t), "produce.series") || d.hasBursts(t)
+	return !t.Produce.Zero() || names.HasKey(d.settingsOf(t), "produce.series") || d.hasBursts(t)
 }
 
 func (d *Description) hasBursts(t *Topic) bool {
@@ -235,7 +236,7 @@ func (u UnknownRates) settles(t *Topic) bool {
 // there is a horizon.
 func NeverDeleted(d *Description, t *Topic) bool {
 	log, stalled := LogOf(d, t), false
-	if hasKey(d.settingsOf(t), "steps") || d.changesConfig() {
+	if names.HasKey(d.settingsOf(t), "steps") || d.changesConfig() {
 		if s, err := calc.NewScenario(InputOf(d, t)); err == nil { // every question reports an error itself
 			log = outcome.OfSettings(s).Log
 			_, stalled = limit.Stalls(s)

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/fields"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
@@ -106,7 +107,7 @@ func (c converter) withPeriods(settings link.Pairs) link.Pairs {
 			continue
 		}
 		plain, _ := notation.Read(f.Key, typed.Value)
-		if i := slices.Index(settings, calc.Pair{Key: strings.TrimPrefix(f.Topic+":"+f.Key, ":"), Value: plain.Value}); i >= 0 {
+		if i := slices.Index(settings, calc.Pair{Key: names.WithTopic(f.Topic, f.Key), Value: plain.Value}); i >= 0 {
 			settings[i].Value = typed.Value
 		}
 	}
@@ -133,7 +134,7 @@ func (c converter) convert(s *scenario.Scenario) planfile.Document {
 	for _, p := range c.withPeriods(s.Settings) {
 		topic, key := fields.Split(p.Key)
 		switch {
-		case scenario.IsDirSize(p.Key) || topic == "was":
+		case scenario.IsDirSize(p.Key) || strings.HasPrefix(p.Key, "was:"):
 			c.Lost = append(c.Lost, fmt.Sprintf("a link cannot hold %s", p.Key))
 		case !isKnown(key):
 		case topic != "":

@@ -43,10 +43,8 @@ func Split(name string) (topic, key string) {
 	if name == calc.MetadataTopicName+":retention.ms" || name == calc.MetadataTopicName+":retention" {
 		return "", MetadataRetention
 	}
-	if topic, key, isNamed := strings.Cut(name, ":"); isNamed {
-		return topic, key
-	}
-	return "", name
+	topic, key, _ = names.CutTopic(name)
+	return topic, key
 }
 
 // Named returns the field of a name, without a value.
@@ -123,7 +121,7 @@ func (form Form) Offered() (all []Field) {
 			keys = append(keys, p.Key)
 		}
 		for _, key := range keys {
-			f := Field{Name: strings.TrimPrefix(topic+":"+cmp.Or(usualNames[key], key), ":"), Topic: topic, Key: key}
+			f := Field{Name: names.WithTopic(topic, cmp.Or(usualNames[key], key)), Topic: topic, Key: key}
 			f.Value = form.valueOf(f)
 			if f.Value != "" {
 				all = append(all, f)

@@ -6,15 +6,14 @@ import (
 	"cmp"
 	"errors"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
-	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 )
 
@@ -252,12 +251,12 @@ func (s *side) dropSettingsOfMissingTopics(other *side) {
 	}
 	own, others := s.TopicNames(), other.TopicNames()
 	s.Settings = without(s.Settings, func(p calc.Pair) bool {
-		name, _, _ := strings.Cut(p.Key, ":")
+		name := names.TopicOf(p.Key)
 		return isForOneTopic(p) && !own[name] && others[name]
 	})
 }
 
-func isForOneTopic(p calc.Pair) bool { return strings.Contains(p.Key, ":") }
+func isForOneTopic(p calc.Pair) bool { return names.HasTopic(p.Key) }
 
 // existing returns the topics of a side's cluster that exist on that side. The common input may also mention topics that
 // the change adds or deletes.
@@ -282,5 +281,3 @@ func (s *side) existing(c *scenario.Cluster, other *side) []cluster.Topic {
 func without[T any](items []T, remove func(T) bool) []T {
 	return slices.DeleteFunc(slices.Clone(items), remove)
 }
-
-func hasKey(pairs link.Pairs, keys ...string) bool { return len(pairs.Only(keys...)) > 0 }

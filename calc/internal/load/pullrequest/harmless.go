@@ -14,11 +14,11 @@ import (
 // This file lists the changes that apply in place, and the fields whose change cannot fill a disk or delete records.
 // Without a plan, any other change is a gap. So a missing entry costs an unknown status, and a wrong one a wrong all-clear.
 
-// names is a set of keys. "a>b" stands for the key b directly below the key a.
-type names map[string]bool
+// nameSet is a set of keys. "a>b" stands for the key b directly below the key a.
+type nameSet map[string]bool
 
-func namesOf(list string) names {
-	all := names{}
+func namesOf(list string) nameSet {
+	all := nameSet{}
 	for name := range strings.FieldsSeq(list) {
 		all[strings.ToLower(name)] = true
 	}
@@ -26,7 +26,7 @@ func namesOf(list string) names {
 }
 
 // endsPath reports whether the set has the last key of a path.
-func (n names) endsPath(path []string) bool {
+func (n nameSet) endsPath(path []string) bool {
 	return n[strings.ToLower(path[len(path)-1])] || n[strings.ToLower(strings.Join(path[max(len(path)-2, 0):], ">"))]
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
@@ -30,7 +31,7 @@ func (c *Change) Metadata(wanted func() bool) MetadataChange {
 	old := c.before.brokerValue(effect.MetadataRetention)
 	now := c.after.brokerValue(effect.MetadataRetention)
 	exists := m.Before != nil || isBool(c.before.brokerValue(tieringKey), true)
-	if !exists || old == "" || old == now || m.After != nil && m.After.Orphans || hasKey(c.after.Settings, effect.MetadataRetention) {
+	if !exists || old == "" || old == now || m.After != nil && m.After.Orphans || names.HasKey(c.after.Settings, effect.MetadataRetention) {
 		return m
 	}
 	unchanged := c.after.With(nil, []calc.Pair{{Key: effect.MetadataRetention, Value: old}}).MetadataRisk(wanted)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
@@ -55,7 +56,7 @@ func (c *Change) resizeRunning() {
 	now := volumesByBroker(c.after.Inventory)
 	brokers := cluster.BrokersOf(c.After.Description)
 	isRunning := len(c.after.Inventory.LogDirs) > 0 || len(now) < len(old)
-	if !isRunning || old == nil || now == nil || len(brokers.Brokers) != len(old) || hasKey(c.after.Settings, "brokers") ||
+	if !isRunning || old == nil || now == nil || len(brokers.Brokers) != len(old) || names.HasKey(c.after.Settings, "brokers") ||
 		len(now) < len(old) && !brokers.Balanced {
 		return
 	}
@@ -65,7 +66,7 @@ func (c *Change) resizeRunning() {
 	sameSize := func(a, b inventory.Volume) bool { return a.Bytes == b.Bytes }
 	for i, volumes := range now {
 		switch {
-		case volumes == nil || hasKey(c.after.Settings, "disk", "volumes", "log.dirs"):
+		case volumes == nil || names.HasKey(c.after.Settings, "disk", "volumes", "log.dirs"):
 		case slices.EqualFunc(volumes, old[i%len(old)], sameSize): // the measured sizes are more exact
 		case i >= len(old):
 			setVolumes(&resized[i], volumes)

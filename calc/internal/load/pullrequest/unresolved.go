@@ -3,9 +3,9 @@ package pullrequest
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -13,7 +13,7 @@ import (
 // This file applies the user's settings to the values that the files leave open, such as those known only after apply.
 
 // settingFor returns the key of the setting that supplies exactly one value.
-func settingFor(p inventory.Problem) string { return strings.TrimPrefix(p.Topic+":"+p.Key, ":") }
+func settingFor(p inventory.Problem) string { return names.WithTopic(p.Topic, p.Key) }
 
 // fillUnresolved narrows each setting that supplies a value which only one side lacks, because on both sides it would hide the
 // change. It returns the settings that apply to both sides.
@@ -24,7 +24,7 @@ func fillUnresolved(before, after *side) []calc.Pair {
 	for _, s := range []*side{before, after} {
 		s.Settings = slices.Clone(common)
 		for _, p := range s.Inventory.Problems {
-			if value := cmp.Or(link.Pairs(filling).Get(settingFor(p)), link.Pairs(filling).Get(p.Key)); value != "" && !hasKey(s.Settings, settingFor(p)) {
+			if value := cmp.Or(link.Pairs(filling).Get(settingFor(p)), link.Pairs(filling).Get(p.Key)); value != "" && !names.HasKey(s.Settings, settingFor(p)) {
 				s.Settings = append(s.Settings, calc.Pair{Key: settingFor(p), Value: value})
 			}
 		}

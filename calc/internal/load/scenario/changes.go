@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	quoting "github.com/partsize/partsize/calc/internal/markup/quote"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
@@ -17,9 +18,9 @@ import (
 func cutFactors(settings []calc.Pair) (rest []calc.Pair, factors map[string]cluster.Factor) {
 	factors = map[string]cluster.Factor{}
 	for _, p := range settings {
-		name := withoutTopic(p.Key)
+		name := names.WithoutTopic(p.Key)
 		if num, den, isFactor := notation.ThroughputFactor(name, p.Value); isFactor {
-			factors[strings.TrimSuffix(strings.TrimSuffix(p.Key, name), ":")] = cluster.Factor{Num: num, Den: den}
+			factors[names.TopicOf(p.Key)] = cluster.Factor{Num: num, Den: den}
 		} else {
 			rest = append(rest, p)
 		}
@@ -33,7 +34,7 @@ func (in *Input) readChanges(baseline *Scenario, settings []calc.Pair, factors m
 	maps.Copy(all, in.factors)
 	var named []string
 	for _, p := range settings {
-		name, key, isNamed := strings.Cut(p.Key, ":")
+		name, key, isNamed := names.CutTopic(p.Key)
 		if !isNamed && figureOf(p.Key) == "topic.produce" {
 			clear(all)
 		} else if isNamed && figureOf(key) == "topic.produce" {
@@ -53,7 +54,7 @@ func (in *Input) readChanges(baseline *Scenario, settings []calc.Pair, factors m
 	today := baseline.mergeAll(false).Topics
 	for _, name := range named {
 		exists := slices.ContainsFunc(today, func(t cluster.Topic) bool { return t.Name == name || cluster.HasMember(&t, name) })
-		isMeant := !baseline.filesMayHaveTopics() || hasKey(settings, name+":partitions") // beside listed topics, it may be a misspelling
+		isMeant := !baseline.filesMayHaveTopics() || names.HasKey(settings, name+":partitions") // beside listed topics, it may be a misspelling
 		if !exists && isMeant && calc.CheckTopicName(name) == nil && !cluster.ResemblesInternal(name) && !slices.Contains(in.added, name) {
 			in.added = append(slices.Clip(in.added), name)
 		}
@@ -63,7 +64,7 @@ func (in *Input) readChanges(baseline *Scenario, settings []calc.Pair, factors m
 // rejectIncrements reports the changes such as retention=+2d. They would set two days, and so delete records.
 func (in *Input) rejectIncrements(changes []calc.Pair) {
 	for _, p := range changes {
-		if notation.IsIncrement(withoutTopic(KafkaKey(p.Key)), p.Value) {
+		if notation.IsIncrement(names.WithoutTopic(KafkaKey(p.Key)), p.Value) {
 			in.unreadable = append(slices.Clip(in.unreadable), invalid(p, "is not added to today's value", "use the new total, without the plus sign"))
 		}
 	}
@@ -76,7 +77,7 @@ func (in *Input) AddedTopics() []string { return slices.Concat(in.newRows, in.ad
 func (in *Input) Factors() (settings []calc.Pair) {
 	for _, name := range slices.Sorted(maps.Keys(in.factors)) {
 		if f := in.factors[name]; f.Num != f.Den {
-			settings = append(settings, calc.Pair{Key: strings.TrimPrefix(name+":throughput", ":"), Value: notation.FactorText(f.Num, f.Den)})
+			settings = append(settings, calc.Pair{Key: names.WithTopic(name, "throughput"), Value: notation.FactorText(f.Num, f.Den)})
 		}
 	}
 	return settings
@@ -89,7 +90,7 @@ var describingToday = []string{"disk", "horizon", "kafka.version", "topic.keys",
 func (s *Scenario) AsComparison(files []cluster.File) string {
 	var today, changes []calc.Pair
 	for _, p := range s.typed {
-		key := withoutTopic(p.Key)
+		key := names.WithoutTopic(p.Key)
 		if r, _ := notation.Read(key, p.Value); r.Key != "" {
 			key = r.Key
 		}

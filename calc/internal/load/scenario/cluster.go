@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/inventory"
@@ -60,7 +61,7 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 			errs = append(errs, Invalid(p, "applies only to a managed service", "select a service, or remove it"))
 		case isOption:
 			options = append(options, p)
-		case !notation.IsKey(p.Key) && !strings.Contains(p.Key, ":") && notation.Nearest(p.Key) != calc.NearestKey(strings.ToLower(p.Key)):
+		case !notation.IsKey(p.Key) && !names.HasTopic(p.Key) && notation.Nearest(p.Key) != calc.NearestKey(strings.ToLower(p.Key)):
 			errs = append(errs, Invalid(p, calc.ProblemUnknownSetting, fmt.Sprintf("did you mean %s?", notation.Nearest(p.Key))))
 		default:
 			c.Typed = append(c.Typed, p)
@@ -75,7 +76,7 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 	warnings, err := m.Review()
 	c.Description, c.Warnings, c.Unused = m.Description, append(warnings, c.Service.warnings...), m.Unused
 	cluster.SetUnits(c.Description, s.Units)
-	if offer := c.Service.Offer; offer != nil && !offer.Fills && !hasKey(c.Typed, "volumes") {
+	if offer := c.Service.Offer; offer != nil && !offer.Fills && !names.HasKey(c.Typed, "volumes") {
 		cluster.JoinDirs(c.Description) // a managed broker has one disk
 	}
 	c.Assumed = slices.Concat(s.Assumed, c.Service.Assumptions())
@@ -111,7 +112,7 @@ func (c *Cluster) completeFiles(dirSize, feed string) error {
 func (c *Cluster) ShareStorage() {
 	svc := &c.Service
 	switch {
-	case svc.Limits.Scope == provider.InstanceStorage && hasKey(c.Typed, "disk") && len(c.Brokers) > 0:
+	case svc.Limits.Scope == provider.InstanceStorage && names.HasKey(c.Typed, "disk") && len(c.Brokers) > 0:
 		brokers := cluster.BrokersOf(c.Description)
 		c.Brokers = brokers.WithDisk(brokers.Disk() / calc.Bytes(len(c.Brokers))).Brokers
 		c.Warnings = append(c.Warnings, fmt.Sprintf("at %s, disk is the storage of the whole instance; the brokers share it equally", svc.Offer.Name))

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -77,7 +78,7 @@ func (s *Scenario) Supposing(settings []calc.Pair) *Scenario {
 // ofBaseline returns the settings that are not for a topic which a change has added.
 func (s *Scenario) ofBaseline(settings []calc.Pair) []calc.Pair {
 	return without(settings, func(p calc.Pair) bool {
-		name, _, isNamed := strings.Cut(p.Key, ":")
+		name, _, isNamed := names.CutTopic(p.Key)
 		return isNamed && slices.Contains(s.AddedTopics(), name)
 	})
 }
@@ -137,7 +138,7 @@ func (s *Scenario) factsOfToday(hasGrowth bool) (facts []calc.Pair) {
 	return facts
 }
 
-func isAge(p calc.Pair) bool { return withoutTopic(p.Key) == "oldest.record" }
+func isAge(p calc.Pair) bool { return names.WithoutTopic(p.Key) == "oldest.record" }
 
 // SharedEdition is assumed for both sides of a comparison if only one of them needs it.
 var SharedEdition = calc.Assumption{

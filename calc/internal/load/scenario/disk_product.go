@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
@@ -44,7 +45,7 @@ func (in *Input) notePlannedDisk(d planfile.Document) {
 
 // describedProduct returns the product of a description, unless a setting replaces its log directories.
 func (s *Scenario) describedProduct() (p DiskProduct) {
-	if !s.hasDescription() || hasKey(s.Settings, "disk", "volumes", "log.dirs") {
+	if !s.hasDescription() || names.HasKey(s.Settings, "disk", "volumes", "log.dirs") {
 		return p
 	}
 	text, isAll := cluster.DescribedProduct(s.mergeAll(false).Description)
@@ -73,7 +74,7 @@ func (s *Scenario) diskProduct() DiskProduct {
 func (s *Scenario) checkDiskCount() {
 	p, isStored := s.diskProduct(), s.Document != nil || s.link != nil || s.rules != nil
 	paths, sizes := cluster.CutDirSizes(valueOf(s.Settings, "log.dirs"))
-	if p.Count == 0 || isStored || paths == "" || sizes != nil || hasKey(s.Settings, "volumes") {
+	if p.Count == 0 || isStored || paths == "" || sizes != nil || names.HasKey(s.Settings, "volumes") {
 		return
 	}
 	dirs, err := strconv.Atoi(paths)
@@ -127,7 +128,7 @@ func sizesBelongToPaths(disk calc.Pair, logDirs string) *calc.FieldError {
 
 // withDisksCountedOnce returns some settings with the size of one disk, if the product and volumes state the same number.
 func (s *Scenario) withDisksCountedOnce(settings []calc.Pair) []calc.Pair {
-	if p := s.diskProduct(); p.Count > 0 && p.Count == countOf(valueOf(settings, "volumes")) && hasKey(settings, "disk") {
+	if p := s.diskProduct(); p.Count > 0 && p.Count == countOf(valueOf(settings, "volumes")) && names.HasKey(settings, "disk") {
 		return link.Pairs(settings).With("disk", p.Each)
 	}
 	return settings
@@ -142,7 +143,7 @@ func (s *Scenario) OneVolume() (p DiskProduct, ok bool) {
 		p = s.describedProduct()
 	}
 	volumes := countOf(valueOf(s.Settings, "volumes"))
-	if p.Count == 0 || p.Count == volumes || hasKey(s.Settings, "log.dirs") && s.Document == nil && volumes == 0 {
+	if p.Count == 0 || p.Count == volumes || names.HasKey(s.Settings, "log.dirs") && s.Document == nil && volumes == 0 {
 		return p, false
 	}
 	c, _ := s.Cluster() // the question reports any problem
@@ -161,7 +162,7 @@ func (s *Scenario) OneVolume() (p DiskProduct, ok bool) {
 // DividedDisk returns the product that gives each log directory the typed disk size, if they share that size instead.
 func (s *Scenario) DividedDisk(d *cluster.Description) (p DiskProduct, ok bool) {
 	size := valueOf(s.Settings, "disk")
-	if size == "" || hasKey(s.Settings, "volumes") || s.diskProduct().Count > 0 || s.Document != nil || cluster.HasTypedSizes(d) {
+	if size == "" || names.HasKey(s.Settings, "volumes") || s.diskProduct().Count > 0 || s.Document != nil || cluster.HasTypedSizes(d) {
 		return p, false
 	}
 	brokers := cluster.BrokersOf(d)
@@ -181,13 +182,13 @@ func (s *Scenario) OnSeparateDisks() *Scenario {
 		return s
 	}
 	counts := cluster.ChoicesOf(s.mergeAll(false).Description).Partitions
-	if !hasKey(s.Settings, "disk") { // the product is in a description
+	if !names.HasKey(s.Settings, "disk") { // the product is in a description
 		return s.WithRules(func(r *cluster.Rules) { r.SeparatesDisks, r.Like.Partitions = true, counts })
 	}
 	return s.Edited(func(in *Input) {
 		in.plannedDisk = ""
 		in.Settings = slices.Concat(link.Pairs(in.Settings).Without("disk", "volumes", "log.dirs"), p.Settings())
-		if hasKey(s.Settings, "log.dirs") { // the steps of a plan name their paths
+		if names.HasKey(s.Settings, "log.dirs") { // the steps of a plan name their paths
 			in.Settings = append(in.Settings, calc.Pair{Key: "log.dirs", Value: strconv.Itoa(p.Volumes)})
 		}
 	}).WithRules(func(r *cluster.Rules) { r.Like.Partitions = counts })

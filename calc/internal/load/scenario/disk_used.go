@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -69,7 +70,7 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 		return invalid(typed, "cannot be combined with files that show where the replicas are", "remove it, and use the output of kafka-log-dirs.sh --describe for the sizes")
 	}
 	name := cmp.Or(s.used.Topic, valueOf(s.Settings, "topic.name"), cluster.DefaultTopic)
-	if hasKey(s.Settings, "topic.size", "partition.size", name+":topic.size", name+":partition.size") {
+	if names.HasKey(s.Settings, "topic.size", "partition.size", name+":topic.size", name+":partition.size") {
 		return invalid(typed, "cannot be combined with a measured size that names no topic", "remove one of them, or use NAME:topic.size")
 	}
 	d := s.mergeAll(false).Description
@@ -99,7 +100,7 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 		s.used.excess = invalid(typed, problem, "correct it, or the topics' sizes, throughputs and retention times")
 	}
 	if rest := total - stored; rest > total/1000 { // less is only a rounding error
-		isCounted := hasKey(slices.Concat(s.Settings, s.forAll), "partitions", "num.partitions", name+":partitions")
+		isCounted := names.HasKey(slices.Concat(s.Settings, s.forAll), "partitions", "num.partitions", name+":partitions")
 		s.used.Topic, s.used.Brokers, s.used.IsCounted = name, len(brokers.Brokers), isCounted
 		i := slices.IndexFunc(d.Topics, func(t cluster.Topic) bool { return t.Name == name })
 		s.used.IsOneTopic = isCounted && i >= 0 && cluster.HasRealPartitions(d, &d.Topics[i])

@@ -11,6 +11,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/inventory"
@@ -133,7 +134,7 @@ func overridden(d planfile.Document, settings []calc.Pair) (_ planfile.Document,
 	saved := d
 	d.Topics = slices.Clone(d.Topics)
 	for _, p := range defaultsFirst(settings) {
-		key, entered := withoutTopic(p.Key), false
+		key, entered := names.WithoutTopic(p.Key), false
 		for i := range d.Topics {
 			row := &d.Topics[i]
 			isSpared := len(d.Topics) > 1 && cluster.IsCreatedByKafka(row.Label()) && cluster.AltersTopic(p)
@@ -182,7 +183,7 @@ var solvedKeys = map[string][]string{
 // solvedArgument returns the key of an argument that the solution of a question would replace, or "". d has the arguments.
 func solvedArgument(d planfile.Document, question string, arguments []calc.Pair) string {
 	for _, p := range arguments {
-		key := withoutTopic(p.Key)
+		key := names.WithoutTopic(p.Key)
 		isForAll := key == p.Key
 		if row, _, ok := calc.SettingOf(key); ok {
 			key = row.Key
@@ -272,7 +273,7 @@ func (s *Scenario) ForSizing(target string) *Scenario {
 		if target == "retention" && (d.ChosenRow() >= 0 || !s.NamedFor(target).Any()) { // the other topics of a change need their values
 			in.Settings = link.Pairs(in.Settings).Without(solvedRetentions(d)...)
 		}
-		if target == "brokers" || hasKey(in.Settings, "brokers") || len(in.Files) > 0 {
+		if target == "brokers" || names.HasKey(in.Settings, "brokers") || len(in.Files) > 0 {
 			return
 		}
 		replicas := 1

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
@@ -168,7 +169,7 @@ func (s *Scenario) DroppedSince(before *Scenario) link.Pairs {
 	}
 	deleted := planfile.DeletedRows(*s.Document)
 	return without(before.Settings, func(p calc.Pair) bool {
-		return hasKey(s.Settings, p.Key) || slices.ContainsFunc(deleted, func(name string) bool { return p.Key == name+":"+withoutTopic(p.Key) })
+		return names.HasKey(s.Settings, p.Key) || slices.ContainsFunc(deleted, func(name string) bool { return p.Key == name+":"+names.WithoutTopic(p.Key) })
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/link"
@@ -26,14 +27,14 @@ func (s *Scenario) editsOf(settings []calc.Pair) (edits cluster.Edits, rest []ca
 		}
 	}
 	for _, p := range settings {
-		topic, key, _ := strings.Cut(p.Key, ":")
+		topic, key, isNamed := names.CutTopic(p.Key)
 		count, counts := countOf(p.Value), edits.Counts[topic]
 		switch {
 		case count > 0 && p.Key == "log.dirs" && count <= cluster.MaxCountedDirs:
 			edits.Dirs = count
-		case count > 0 && edits.Kept[topic] && key == "partitions":
+		case count > 0 && isNamed && edits.Kept[topic] && key == "partitions":
 			edits.Counts[topic] = cluster.Counts{Partitions: count, Replication: counts.Replication}
-		case count > 0 && edits.Kept[topic] && key == "replication.factor":
+		case count > 0 && isNamed && edits.Kept[topic] && key == "replication.factor":
 			edits.Counts[topic] = cluster.Counts{Partitions: counts.Partitions, Replication: count}
 		default:
 			rest = append(rest, p)
@@ -79,7 +80,7 @@ func (s *Scenario) unresolvedPeak(d *cluster.Description) []*cluster.Problem {
 	}
 	for _, t := range d.Topics {
 		isRow := slices.ContainsFunc(s.Document.Topics, func(r planfile.Row) bool { return r.Label() == t.Name })
-		if !isRow && cluster.IsUserTopic(&t) && !hasKey(s.arguments, t.Name+":"+key) {
+		if !isRow && cluster.IsUserTopic(&t) && !names.HasKey(s.arguments, t.Name+":"+key) {
 			text := fmt.Sprintf("%s=%s cannot be applied to topic %s; set its peak as a rate, such as %[3]s:%[1]s=5MB/s", key, factor, calc.Printable(t.Name))
 			return []*cluster.Problem{{Text: text}}
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/parse/sheet"
@@ -76,7 +77,7 @@ var observed = []kafkaconf.Kind{kafkaconf.Unused, kafkaconf.PartialBroker, kafka
 
 // settles reports whether the user's settings supply what a notice says is missing.
 func (s *Scenario) settles(n inventory.Notice) bool {
-	disk, brokers := hasKey(s.Settings, "disk"), hasKey(s.Settings, "brokers")
+	disk, brokers := names.HasKey(s.Settings, "disk"), names.HasKey(s.Settings, "brokers")
 	switch n.Effect {
 	case kafkaconf.NoCapacity:
 		return disk
@@ -100,8 +101,8 @@ func (s *Scenario) isPlannedChange(n inventory.Notice) bool {
 // openKeys returns the keys of a notice that the user has not set.
 func (s *Scenario) openKeys(n inventory.Notice) []string {
 	return without(strings.Split(n.Key, ","), func(key string) bool {
-		row, _, _ := calc.SettingOf(withoutTopic(key))
-		return hasKey(s.Settings, key, row.Key, n.Subject+":"+key) || isOfColumn(n) && s.isSetForEachRow(n.File, key)
+		row, _, _ := calc.SettingOf(names.WithoutTopic(key))
+		return names.HasKey(s.Settings, key, row.Key, n.Subject+":"+key) || isOfColumn(n) && s.isSetForEachRow(n.File, key)
 	})
 }
 
@@ -109,7 +110,7 @@ func (s *Scenario) openKeys(n inventory.Notice) []string {
 func (s *Scenario) isSetForEachRow(file, key string) bool {
 	return s.Given(key) != nil && !slices.ContainsFunc(s.Inventory.Topics, func(t inventory.Topic) bool {
 		value, _ := valueInFile(&t, key)
-		return t.File == file && value == "" && !hasKey(s.Settings, t.Name+":"+key)
+		return t.File == file && value == "" && !names.HasKey(s.Settings, t.Name+":"+key)
 	})
 }
 
@@ -177,8 +178,7 @@ func gapOf(n inventory.Notice) gap.Gap {
 
 // gapOfColumn asks for a setting, as key or TOPIC:key, that a column seems to have.
 func gapOfColumn(n inventory.Notice, setting string) gap.Gap {
-	key := withoutTopic(setting)
-	topic := strings.TrimSuffix(strings.TrimSuffix(setting, key), ":")
+	topic, key, _ := names.CutTopic(setting)
 	g := gap.Gap{Missing: fmt.Sprintf("%s, which the column %s may describe", key, n.Subject), Of: n.File}
 	g.Next = gap.Set(topic, key+"="+placeholder(key))
 	if key == "disk" {
@@ -198,7 +198,7 @@ func (s *Scenario) UnreadConfigs() (keys []string) {
 			continue
 		}
 		for _, key := range s.openKeys(n) {
-			row, _, known := calc.SettingOf(withoutTopic(key))
+			row, _, known := calc.SettingOf(names.WithoutTopic(key))
 			if known && !row.Broker && (!row.Own || row.Inherits != nil && n.Kind == kafkaconf.UnusedSetting) {
 				keys = append(keys, key)
 			}

@@ -2,9 +2,9 @@ package scenario
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -29,8 +29,7 @@ func (s *Scenario) Idle(o Omissions, offer *provider.Service) (keys []string) {
 	}
 	used := map[string]bool{}
 	for _, p := range s.Settings {
-		name, _, scoped := strings.Cut(p.Key, ":")
-		key := withoutTopic(p.Key)
+		name, key, scoped := names.CutTopic(p.Key)
 		if row, _, known := calc.SettingOf(key); !known || isLimited(offer, row.Key) {
 			continue
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/link"
@@ -26,10 +27,10 @@ type changedDirs struct {
 
 // noteChangedDirs records what the files and the settings of a change do to the disks of its baseline.
 func (in *Input) noteChangedDirs(baseline *Scenario, files []cluster.File, settings []calc.Pair) {
-	if len(files) > 0 || hasKey(settings, "log.dirs", "volumes") {
+	if len(files) > 0 || names.HasKey(settings, "log.dirs", "volumes") {
 		in.dirs = changedDirs{from: baseline}
 	}
-	if hasKey(settings, "disk") {
+	if names.HasKey(settings, "disk") {
 		in.dirs = changedDirs{from: in.dirs.from, isChange: in.dirs.isChange, givesSize: true}
 	}
 }
@@ -43,7 +44,7 @@ func (in *Input) notePlannedDirs(baseline *Scenario) {
 	disk := now.Get("disk")
 	isTodays := disk == old.Get("disk") || disk == in.plan.before.Cluster.Get("disk") // the latter is as typed, such as 3x1TB
 	in.dirs.from = baseline
-	in.dirs.givesSize = in.dirs.givesSize || !isTodays || planfile.DiskSizes(disk) != nil || hasKey(in.arguments, "disk")
+	in.dirs.givesSize = in.dirs.givesSize || !isTodays || planfile.DiskSizes(disk) != nil || names.HasKey(in.arguments, "disk")
 }
 
 // KeepingDisks returns the scenario as a change of running brokers: each disk keeps its size, unless the change gives one.
@@ -57,7 +58,7 @@ func (s *Scenario) KeepingDisks() *Scenario {
 		in.Settings = s.withOneDirCount(before)
 	})
 	offer := s.Offer()
-	joinsDirs := offer != nil && !offer.Fills && !hasKey(changed.Settings, "volumes") // a managed broker has one disk
+	joinsDirs := offer != nil && !offer.Fills && !names.HasKey(changed.Settings, "volumes") // a managed broker has one disk
 	if s.dirs.givesSize || joinsDirs || s.addsFileWithSizes(before) {
 		return changed
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -136,7 +137,7 @@ func (s *Scenario) FieldOf(p *cluster.Problem) string {
 // TopicField returns the field of the page for a key of one of a link's topics: a setting, an option, or a
 // [link.FieldName] of [link.MoreList].
 func TopicField(topics []string, topic, key string) string {
-	if name, setting, scoped := strings.Cut(key, ":"); scoped {
+	if name, setting, scoped := names.CutTopic(key); scoped {
 		topic, key = name, setting
 	}
 	row := slices.Index(topics[1:], topic)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
@@ -89,7 +90,7 @@ func (c *MetadataCheck) addLink(l *linkInput) {
 	}
 	if c.Topics = others; isTiered(main.Input) || len(others) == 0 {
 		c.Hypothetical = !isTiered(main.Input)
-		c.LacksTopics = c.Hypothetical && !hasKey(l.settings, "retention.ms")
+		c.LacksTopics = c.Hypothetical && !names.HasKey(l.settings, "retention.ms")
 		_ = main.Input.Set("remote.storage.enable", "true") // a valid value
 		c.Topics = slices.Insert(others, 0, main)
 	}

@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/inventory"
@@ -14,7 +15,7 @@ import (
 // setsSize reports whether some settings contain a measured size.
 func setsSize(settings []calc.Pair) bool {
 	return slices.ContainsFunc(settings, func(p calc.Pair) bool {
-		return slices.Contains(cluster.SizeKeys, withoutTopic(p.Key)) || p.Key == UsedKey
+		return slices.Contains(cluster.SizeKeys, names.WithoutTopic(p.Key)) || p.Key == UsedKey
 	})
 }
 
@@ -79,7 +80,7 @@ func (t *Topic) HasThroughput() bool { return t.Input.HasThroughput() }
 func (t *Topic) Written() calc.Input {
 	in := t.Input
 	if t.Measured.Applies() {
-		if in.Reset("topic.produce"); !hasKey(t.typed, "skew") {
+		if in.Reset("topic.produce"); !names.HasKey(t.typed, "skew") {
 			in.Reset("skew")
 		}
 	}

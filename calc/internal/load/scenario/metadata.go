@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -63,7 +64,7 @@ func (s *Scenario) TieredTopics() *MetadataCheck {
 		if key, own := strings.CutPrefix(p.Key, calc.MetadataTopicName+":"); own && s.link != nil { // the row is also a topic of the cluster
 			c.Own = append(c.Own, calc.Pair{Key: key, Value: p.Value})
 		} else if (setting || !cluster.IsBrokerKey(p.Key)) && (p.Key != "produce.series" || s.SeriesScope != "topic") {
-			c.set(p, byPrefix[p.Key[:strings.Index(p.Key, ":")+1]], s.Settings)
+			c.set(p, byPrefix[names.TopicPrefix(p.Key)], s.Settings)
 		}
 	}
 	for i := range merged {
@@ -123,7 +124,7 @@ func (s *Scenario) Metadata(wanted func() bool) *MetadataCheck {
 		key := strings.TrimPrefix(p.Key, "rlmm.config.") // the prefix is optional
 		known := func(q *calc.FieldError) bool {
 			own := strings.TrimPrefix(q.Key, "rlmm.config.")
-			return key == own || strings.HasSuffix(key, ":"+own)
+			return names.WithoutTopic(key) == own
 		}
 		if !slices.ContainsFunc(c.Problems, known) {
 			c.Problems = append(c.Problems, p)
@@ -271,7 +272,7 @@ func (c *MetadataCheck) takeTopics(s *Scenario, m *cluster.Merged) {
 		return
 	}
 	if len(s.Files) > 0 {
-		c.LacksTopics = s.link == nil && !hasKey(s.Settings, "retention.ms")
+		c.LacksTopics = s.link == nil && !names.HasKey(s.Settings, "retention.ms")
 		c.Warnings = append(c.Warnings, "the files contain no topics, so one tiered topic with one partition and the broker config is assumed; add the output of kafka-topics.sh --describe")
 	}
 	c.Topics = []calc.TopicInput{{Input: in}}
@@ -293,11 +294,11 @@ func (c *MetadataCheck) assumeTiering(s *Scenario) {
 		t := &c.Topics[i]
 		// Kafka tiers no compacted topic. In a broker config, the policy is only a default, which tiered topics override.
 		isCompacted := len(s.Files) == 0 && cleanup.Has(t.Input.Get("cleanup.policy"), "compact")
-		if isCompacted || hasKey(s.Settings, tieringKey, t.Name+":"+tieringKey) {
+		if isCompacted || names.HasKey(s.Settings, tieringKey, t.Name+":"+tieringKey) {
 			continue
 		}
 		_ = t.Input.Set(tieringKey, "true") // a valid value
-		c.AssumedTiering = append(c.AssumedTiering, calc.Pair{Key: strings.TrimPrefix(t.Name+":"+tieringKey, ":"), Value: "true"})
+		c.AssumedTiering = append(c.AssumedTiering, calc.Pair{Key: names.WithTopic(t.Name, tieringKey), Value: "true"})
 	}
 }
 
@@ -391,10 +392,7 @@ func sameNumber(a, b string) bool {
 
 // set applies one of the typed settings to its topics: all, or one for NAME:key=value. It collects problems in c.
 func (c *MetadataCheck) set(p calc.Pair, topics []*calc.Input, typed []calc.Pair) {
-	name, key, one := strings.Cut(p.Key, ":")
-	if !one {
-		key = p.Key
-	}
+	name, key, one := names.CutTopic(p.Key)
 	if one && name == calc.MetadataTopicName {
 		c.setOwn(p, key)
 		return

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/inventory"
@@ -35,21 +36,21 @@ func (t typedTopics) all() []string {
 // likely a misspelling, and the merge reports it.
 func (in *Input) createNamedTopics(settings []calc.Pair) {
 	isListed := in.Document != nil || in.link != nil || in.Defaults != nil || int64(len(in.Topics)) > in.words.equalTopics
-	if in.loaded || isListed || in.filesMayHaveTopics() || hasKey(settings, "topic.name") {
+	if in.loaded || isListed || in.filesMayHaveTopics() || names.HasKey(settings, "topic.name") {
 		return
 	}
-	names := without(namesIn(settings), func(name string) bool {
+	topicNames := without(namesIn(settings), func(name string) bool {
 		return slices.Contains(in.Topics, name) || cluster.ResemblesInternal(name)
 	})
-	existing := without(names, func(name string) bool { // the merge creates the others after the log directory is added
-		return hasKey(settings, cluster.AddDirKey) && hasKey(settings, name+":partitions")
+	existing := without(topicNames, func(name string) bool { // the merge creates the others after the log directory is added
+		return names.HasKey(settings, cluster.AddDirKey) && names.HasKey(settings, name+":partitions")
 	})
 	if len(existing) == 0 {
 		return
 	}
 	in.typedTopics = typedTopics{names: existing, files: len(in.Files)}
-	if len(in.Topics) == 0 && !slices.Contains(names, cluster.DefaultTopic) {
-		in.typedTopics.addUnnamed(settings, names, in.KafkaDefaults)
+	if len(in.Topics) == 0 && !slices.Contains(topicNames, cluster.DefaultTopic) {
+		in.typedTopics.addUnnamed(settings, topicNames, in.KafkaDefaults)
 	}
 	in.Topics = slices.Concat(in.Topics, in.typedTopics.all())
 }
@@ -70,22 +71,22 @@ func (in *Input) filesMayHaveTopics() bool {
 // addUnnamed decides whether the settings without a name describe a topic of their own. They do if every named topic overrides one of
 // them: "retention=90d audit:retention=7d" means 90 days, except for audit. But if only named topics have data, they are the whole
 // cluster, and the default is unused. An exported change has only the topics that it names.
-func (t *typedTopics) addUnnamed(settings []calc.Pair, names []string, isChange bool) {
+func (t *typedTopics) addUnnamed(settings []calc.Pair, topicNames []string, isChange bool) {
 	var hasData, namedHaveData, hasSizeLimit bool
 	for _, p := range settings {
-		isNamed := strings.Contains(p.Key, ":")
+		isNamed := names.HasTopic(p.Key)
 		hasData = hasData || !isNamed && notation.IsLoad(p)
 		namedHaveData = namedHaveData || isNamed && notation.IsLoad(p)
 		hasSizeLimit = hasSizeLimit || p.Key == "retention.bytes"
 	}
-	left := overriddenByAll(settings, names)
+	left := overriddenByAll(settings, topicNames)
 	hasFigure := func(figure string) bool {
 		return slices.ContainsFunc(left, func(p calc.Pair) bool { return figureOf(p.Key) == figure })
 	}
 	switch {
 	case hasFigure("topic.produce"), hasFigure("topic.size"):
 		t.hasUnnamed = true
-	case hasKey(left, "partitions") && (hasData || hasSizeLimit || !namedHaveData):
+	case names.HasKey(left, "partitions") && (hasData || hasSizeLimit || !namedHaveData):
 		t.hasUnnamed = true
 	case left != nil && (hasData || !namedHaveData) && !isChange:
 		t.hasUnnamed, t.inferredFrom = true, left
@@ -93,21 +94,21 @@ func (t *typedTopics) addUnnamed(settings []calc.Pair, names []string, isChange 
 }
 
 // namesIn returns the valid topic names that some settings start with.
-func namesIn(settings []calc.Pair) (names []string) {
+func namesIn(settings []calc.Pair) (topicNames []string) {
 	seen := map[string]bool{"was": true} // was:key=value is the state before a change
 	for _, p := range settings {
-		name, _, isNamed := strings.Cut(p.Key, ":")
+		name, _, isNamed := names.CutTopic(p.Key)
 		if isNamed && !seen[name] && !IsDirSize(p.Key) && calc.CheckTopicName(name) == nil {
 			seen[name] = true
-			names = append(names, name)
+			topicNames = append(topicNames, name)
 		}
 	}
-	return names
+	return topicNames
 }
 
 // defaultsFirst moves the settings for one topic behind the others, so that they win wherever they were typed.
 func defaultsFirst(settings []calc.Pair) []calc.Pair {
-	isNamed := func(p calc.Pair) bool { return strings.Contains(strings.TrimPrefix(p.Key, "was:"), ":") }
+	isNamed := func(p calc.Pair) bool { return names.HasTopic(strings.TrimPrefix(p.Key, "was:")) }
 	return append(without(settings, isNamed), without(settings, func(p calc.Pair) bool { return !isNamed(p) })...)
 }
 
@@ -119,7 +120,7 @@ func givenTo(settings []calc.Pair, isMeant func(calc.Pair) bool, topics ...strin
 			continue
 		}
 		for _, topic := range topics {
-			if key := topic + ":" + p.Key; !hasKey(settings, key) {
+			if key := topic + ":" + p.Key; !names.HasKey(settings, key) {
 				named = append(named, calc.Pair{Key: key, Value: p.Value})
 			}
 		}
@@ -166,7 +167,7 @@ func (s *Scenario) WithNewTopics() *Scenario {
 // hasOnlyCounts reports whether the whole input is partitions, replicas, brokers, and log directories without a size.
 func (s *Scenario) hasOnlyCounts() bool {
 	counts := []string{"partitions", "replication.factor", "brokers", "racks", "log.dirs", "volumes"}
-	isOther := func(p calc.Pair) bool { return !slices.Contains(counts, withoutTopic(p.Key)) }
+	isOther := func(p calc.Pair) bool { return !slices.Contains(counts, names.WithoutTopic(p.Key)) }
 	isTyped := len(s.Files) == 0 && s.Series == nil && s.Document == nil && s.link == nil && s.AddDir == ""
 	return isTyped && s.Given("partitions") != nil && !slices.ContainsFunc(s.Settings, isOther) && s.PathsWithoutSizes() == nil
 }

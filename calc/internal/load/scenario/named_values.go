@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 )
 
@@ -32,12 +33,12 @@ func (s *Scenario) NamedFor(target string) (n Named) {
 	if delta == nil { // the question reports the problems
 		return n
 	}
-	isOther := func(p calc.Pair) bool { return !slices.Contains(keys, figureOf(withoutTopic(p.Key))) }
+	isOther := func(p calc.Pair) bool { return !slices.Contains(keys, figureOf(names.WithoutTopic(p.Key))) }
 	// A plan repeats its values for all topics in each row.
 	forAll := without(s.forAll, func(p calc.Pair) bool { return isOther(p) || HasValue(s.comparison.scenario.forAll, p) })
 	hasOwn := map[string]bool{}
 	for _, p := range without(slices.Concat(s.changes, s.SettingsSince(s.comparison.scenario)), isOther) {
-		if key := withoutTopic(p.Key); key == p.Key {
+		if key := names.WithoutTopic(p.Key); key == p.Key {
 			forAll = append(forAll, p)
 		} else if !slices.Contains(s.forAll, calc.Pair{Key: key, Value: p.Value}) {
 			hasOwn[p.Key[:len(p.Key)-len(key)-1]] = true

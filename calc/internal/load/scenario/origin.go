@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
@@ -103,7 +104,9 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 	if s.base != nil {
 		corrected = s.base.SettingsSince(s)
 	}
-	isUnchanged := func(today Today, p calc.Pair) bool { return HasValue(today.Brokers, p) && !hasKey(corrected, p.Key) }
+	isUnchanged := func(today Today, p calc.Pair) bool {
+		return HasValue(today.Brokers, p) && !names.HasKey(corrected, p.Key)
+	}
 	shared = without(shared, func(p calc.Pair) bool { return isUnchanged(s.Today(""), p) })
 	assumed := cluster.ChoicesOf(c.Description).Partitions
 	for _, t := range l.Topics {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -54,7 +55,7 @@ func (s *Scenario) Overlay(baseline *Scenario, topic *inventory.Topic) *Overlay 
 func (s *Scenario) missingKeys(settings []inventory.Setting, added map[string]bool) (keys []string) {
 	for _, v := range settings {
 		row, _, _ := calc.SettingOf(v.Key)
-		if AffectsSize(v.Key) && v.Inherited == nil && !added[v.Key] && !hasKey(s.Settings, v.Key, row.Key) {
+		if AffectsSize(v.Key) && v.Inherited == nil && !added[v.Key] && !names.HasKey(s.Settings, v.Key, row.Key) {
 			keys = append(keys, v.Key)
 		}
 	}

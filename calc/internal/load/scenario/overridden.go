@@ -3,10 +3,10 @@ package scenario
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -28,7 +28,7 @@ func isRetention(figure string) bool { return figure == "retention.ms" || figure
 func overriddenByAll(settings []calc.Pair, topics []string) (left []calc.Pair) {
 	own := map[string]calc.Pair{} // by TOPIC:figure
 	for _, p := range settings {
-		if name, key, isNamed := strings.Cut(p.Key, ":"); isNamed {
+		if name, key, isNamed := names.CutTopic(p.Key); isNamed {
 			own[name+":"+figureOf(key)] = calc.Pair{Key: key, Value: p.Value}
 		}
 	}
@@ -37,7 +37,7 @@ func overriddenByAll(settings []calc.Pair, topics []string) (left []calc.Pair) {
 	}
 	for i, p := range settings {
 		figure := figureOf(p.Key)
-		if figure == "" || cluster.IsBrokerKey(figure) || hasKey(settings[i+1:], p.Key) {
+		if figure == "" || cluster.IsBrokerKey(figure) || names.HasKey(settings[i+1:], p.Key) {
 			continue
 		}
 		reaches := func(topic string) bool {
@@ -128,7 +128,7 @@ func (in *Input) isOfSelected(key string) bool {
 
 // LeftOut returns the topics that a throughput without a name does not reach in a question about one, and that have no data.
 func (s *Scenario) LeftOut(o Omissions) (topics []string) {
-	if o.Selected < 0 || !hasKey(s.Settings, "topic.produce", "produce") {
+	if o.Selected < 0 || !names.HasKey(s.Settings, "topic.produce", "produce") {
 		return nil
 	}
 	for i := range o.Topics {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 )
 
@@ -18,7 +19,7 @@ func (s *Scenario) OwnValues(change calc.Pair) (own []calc.Pair) {
 		return nil
 	}
 	for _, p := range s.Settings {
-		if _, key, isNamed := strings.Cut(p.Key, ":"); isNamed && figureOf(key) == figureOf(change.Key) && !s.isChanged(p.Key) {
+		if _, key, isNamed := names.CutTopic(p.Key); isNamed && figureOf(key) == figureOf(change.Key) && !s.isChanged(p.Key) {
 			own = append(own, p)
 		}
 	}

@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 )
 
@@ -12,7 +13,7 @@ func (s *Scenario) RateOfEachTopic() (typed, total calc.Pair, found bool) {
 		return typed, total, false
 	}
 	for _, p := range s.typed {
-		if r, err := notation.Read(p.Key, p.Value); err == nil && r.Key == "topic.produce" && p.Key == withoutTopic(p.Key) {
+		if r, err := notation.Read(p.Key, p.Value); err == nil && r.Key == "topic.produce" && p.Key == names.WithoutTopic(p.Key) {
 			typed, total = p, calc.Pair{Key: "total." + p.Key, Value: p.Value}
 			shared, err := notation.Read(total.Key, total.Value)
 			found = !r.Total && err == nil && shared.Total

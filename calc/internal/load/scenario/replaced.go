@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 )
 
@@ -12,7 +13,7 @@ import (
 func (s *Scenario) Entered(key string) (replaced string, isTyped bool) {
 	var values []string
 	for _, p := range s.typed {
-		p.Key = withoutTopic(KafkaKey(p.Key))
+		p.Key = names.WithoutTopic(KafkaKey(p.Key))
 		if notation.NeedsReading(p.Key) {
 			if read, err := notation.Read(p.Key, p.Value); err == nil {
 				p = read.Pair

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/instancetype"
@@ -136,7 +137,7 @@ func (s *Scenario) applyServiceDefaults(topics []calc.TopicInput) []calc.Assumpt
 
 // replacesOption reports whether the user's options replace one from a file.
 func replacesOption(options []calc.Pair, key string) bool {
-	return hasKey(options, key) || strings.HasPrefix(key, "min.free") && hasKey(options, "min.free", "min.free.ratio")
+	return names.HasKey(options, key) || strings.HasPrefix(key, "min.free") && names.HasKey(options, "min.free", "min.free.ratio")
 }
 
 // apply looks a service up and applies its defaults to the topics of d.
@@ -266,7 +267,7 @@ func (svc *Service) Assumptions() []calc.Assumption { return svc.AssumptionsOf("
 func (svc *Service) AssumptionsOf(topic string) []calc.Assumption {
 	assumed := slices.Clone(svc.assumed)
 	for _, p := range svc.defaults {
-		name, key, _ := strings.Cut(p.Key, ":")
+		name, key, _ := names.CutTopic(p.Key)
 		if (topic == "" || topic == name) && !slices.ContainsFunc(assumed, func(a calc.Assumption) bool { return a.Key == key }) {
 			assumed = append(assumed, calc.Assumption{Key: key, Value: p.Value, Why: fmt.Sprintf("This is the default of %s.", svc.Offer.Name)})
 		}

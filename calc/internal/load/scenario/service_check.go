@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -49,7 +50,7 @@ func (s *Scenario) Service(service *provider.Service, before *Scenario) *Service
 	c.settings = s.Settings
 	merged, groups := slices.Clone(c.Request.Topics), groupsOf(m.Description)
 	for _, p := range defaultsFirst(withoutGoals(s.Settings)) {
-		if name, _, _ := strings.Cut(p.Key, ":"); s.link != nil && slices.Contains(c.Internal, name) {
+		if name := names.TopicOf(p.Key); s.link != nil && slices.Contains(c.Internal, name) {
 			continue // the other views use it
 		}
 		if !c.setForGroup(p, groups) {
@@ -107,7 +108,7 @@ func (c *ServiceCheck) requireReplicas() {
 // mergeForService merges the settings that define brokers and topics. The request validates and applies the others.
 func (s *Scenario) mergeForService() *cluster.Merged {
 	settings := slices.DeleteFunc(slices.Clone(s.Settings), func(p calc.Pair) bool {
-		key := withoutTopic(p.Key)
+		key := names.WithoutTopic(p.Key)
 		return !cluster.IsBrokerKey(p.Key) && (strings.HasPrefix(p.Key, "was:") || !slices.Contains(mergedForService, key) || new(calc.Input).Set(key, p.Value) != nil)
 	})
 	o := cluster.Options{Earlier: s.measuredSizes(false), SomeSettings: true}
@@ -201,16 +202,16 @@ func (s *Scenario) requestOf(m *cluster.Merged, service *provider.Service) (r pr
 
 // internalSizes returns the named internal topics whose size is known, or nil. No rule of a service applies to them, but they use
 // its disks. Each counts with its measured size, or with what its own throughput and retention allow if that is more.
-func (s *Scenario) internalSizes(d *cluster.Description, names []string) *usage.Workload {
+func (s *Scenario) internalSizes(d *cluster.Description, topicNames []string) *usage.Workload {
 	var w usage.Workload
 	for i := range d.Topics {
 		t := &d.Topics[i]
-		if !slices.Contains(names, t.Name) {
+		if !slices.Contains(topicNames, t.Name) {
 			continue
 		}
 		in, least := cluster.InputOf(d, t), calc.Bytes(0)
 		// A throughput for all topics is meant for the user's, and an inferred one only repeats the measured size.
-		if t.HasThroughput() && !hasKey(s.Settings, "produce", "topic.produce") && !cluster.SizeOf(t).Applies() {
+		if t.HasThroughput() && !names.HasKey(s.Settings, "produce", "topic.produce") && !cluster.SizeOf(t).Applies() {
 			if one, err := calc.NewScenario(in); err == nil && calc.BoundOf(one).OK {
 				least = calc.BoundOf(one).OnDisk
 			}
@@ -275,10 +276,7 @@ func UnknownConfigs(inv *inventory.Inventory) map[string][]string {
 
 // set applies one of the user's settings.
 func (c *ServiceCheck) set(p calc.Pair, seriesScaled bool) {
-	name, key, scoped := strings.Cut(p.Key, ":")
-	if !scoped {
-		key = p.Key
-	}
+	name, key, scoped := names.CutTopic(p.Key)
 	_, option := provider.OptionOf(p.Key)
 	switch {
 	case c.Request.Service == nil && p.Key == "plan":
@@ -312,7 +310,7 @@ func (c *ServiceCheck) set(p calc.Pair, seriesScaled bool) {
 
 // setForGroup applies a setting, and returns true, if it names a group of numbered topics. groups is from [groupsOf].
 func (c *ServiceCheck) setForGroup(p calc.Pair, groups map[string]string) (isGroup bool) {
-	name, key, scoped := strings.Cut(p.Key, ":")
+	name, key, scoped := names.CutTopic(p.Key)
 	var err error
 	for i := range c.Request.Topics {
 		if t := &c.Request.Topics[i]; scoped && name != "" && groups[t.Name] == name {
@@ -384,11 +382,11 @@ func addBrokers(r *provider.Request, d *cluster.Description) {
 	}
 	brokers := cluster.BrokersOf(d)
 	set := func(key, value string) { _ = r.Set(key, value) } // Request.Problems reports what the merge has not
-	if !hasKey(r.Given(), "brokers") && (!d.BrokersAssumed() || d.Racks() > 3) {
+	if !names.HasKey(r.Given(), "brokers") && (!d.BrokersAssumed() || d.Racks() > 3) {
 		set("brokers", strconv.Itoa(len(d.Brokers)))
 	}
-	if r.Service != nil && !r.Service.Fills && !hasKey(r.Given(), "volumes") { // a managed broker has one disk
-		if disk := brokers.Disk(); disk > 0 && !hasKey(r.Given(), "disk") {
+	if r.Service != nil && !r.Service.Fills && !names.HasKey(r.Given(), "volumes") { // a managed broker has one disk
+		if disk := brokers.Disk(); disk > 0 && !names.HasKey(r.Given(), "disk") {
 			set("disk", disk.ShortText())
 		}
 		return
@@ -396,7 +394,7 @@ func addBrokers(r *provider.Request, d *cluster.Description) {
 	if volumes := brokers.FewestDirs(); volumes > 1 {
 		set("volumes", strconv.Itoa(volumes))
 	}
-	if size := brokers.SmallestDir(); size > 0 && (brokers.FewestDirs() > 1 || !hasKey(r.Given(), "disk")) {
+	if size := brokers.SmallestDir(); size > 0 && (brokers.FewestDirs() > 1 || !names.HasKey(r.Given(), "disk")) {
 		set("disk", size.ShortText())
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -18,7 +19,7 @@ const mostRestated = 3
 // AsSettings returns the fixes as the user must enter them. It leaves out those that no short list of settings expresses.
 func (c *ServiceCheck) AsSettings(fixes []provider.Fix) (all []provider.Fix) {
 	for _, f := range fixes {
-		if c.paths != nil && (f.Key == "disk" || hasKey(f.Also, "disk")) {
+		if c.paths != nil && (f.Key == "disk" || names.HasKey(f.Also, "disk")) {
 			f.Also = slices.Concat(f.Also, c.paths)
 		}
 		switch topics := c.Request.Topics; {
@@ -38,7 +39,7 @@ func (c *ServiceCheck) AsSettings(fixes []provider.Fix) (all []provider.Fix) {
 // naming adds the name of the only topic to the keys that the user has entered with that name.
 func (c *ServiceCheck) naming(topic string, f provider.Fix) provider.Fix {
 	named := func(key string) string {
-		if hasKey(c.settings, topic+":"+key) {
+		if names.HasKey(c.settings, topic+":"+key) {
 			return topic + ":" + key
 		}
 		return key
@@ -55,7 +56,7 @@ func (c *ServiceCheck) naming(topic string, f provider.Fix) provider.Fix {
 func (c *ServiceCheck) sparingNamedTopics(f provider.Fix) (_ provider.Fix, ok bool) {
 	restated := 0
 	for i, t := range c.Request.Topics[:c.inheriting] {
-		if t.Name == "" || hasKey(c.settings, t.Name+":"+f.Key) {
+		if t.Name == "" || names.HasKey(c.settings, t.Name+":"+f.Key) {
 			continue
 		}
 		if restated++; restated > mostRestated {

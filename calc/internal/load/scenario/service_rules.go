@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
@@ -105,16 +106,16 @@ func (s *Scenario) ServiceRefuses(in calc.Input, change []calc.Pair) bool {
 	}
 	changed := in
 	for _, p := range change {
-		if strings.HasPrefix(withoutTopic(p.Key), "segment.") && !HasSegments(offer) {
+		if strings.HasPrefix(names.WithoutTopic(p.Key), "segment.") && !HasSegments(offer) {
 			return true
 		}
-		_ = changed.Set(withoutTopic(p.Key), p.Value) // the simulation of the change reports an invalid value
+		_ = changed.Set(names.WithoutTopic(p.Key), p.Value) // the simulation of the change reports an invalid value
 	}
 	before, after := s.requestFor(in), s.requestFor(changed)
 	after.Before = &before
 	applied := after.Input(0)
 	for _, p := range change {
-		if key := withoutTopic(p.Key); applied.Get(key) != changed.Get(key) {
+		if key := names.WithoutTopic(p.Key); applied.Get(key) != changed.Get(key) {
 			return true
 		}
 	}
@@ -139,7 +140,7 @@ func brokenRules(r provider.Request) (rules []*provider.Rule) {
 func (s *Scenario) useStorageKey() {
 	isSize := func(p calc.Pair) bool { return p.Key == "disk" || p.Key == "storage" }
 	i := slices.IndexFunc(s.Settings, isSize)
-	if i < 0 || s.Offer() == nil || s.KafkaDefaults || hasKey(s.Settings, "disk") && hasKey(s.serviceOptions(), "storage") {
+	if i < 0 || s.Offer() == nil || s.KafkaDefaults || names.HasKey(s.Settings, "disk") && names.HasKey(s.serviceOptions(), "storage") {
 		return
 	}
 	switch r := s.requestFor(calc.Input{}); r.Limits().Scope {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -39,7 +40,7 @@ func (s *Scenario) Link() (l Link, warnings []string, err error) {
 	if declared == 0 || len(c.Topics) == 1 && cluster.Unnamed(&c.Topics[0]) {
 		l.Topics[0].Name = ""
 	}
-	if v := inv.Version; v != nil && !hasKey(s.Settings, "kafka.version") {
+	if v := inv.Version; v != nil && !names.HasKey(s.Settings, "kafka.version") {
 		if version, _ := calc.ParseVersion(v.Value); version == c.Version {
 			l.Shared = l.Shared.With("kafka.version", v.Value) // as written: "3.6" does not name a patch release
 		}
@@ -84,7 +85,7 @@ func (l *Link) addOrigins(s *Scenario, main string) {
 		}
 		keys := map[kafkaconf.Origin][]string{}
 		for _, v := range read[t.Name].Settings {
-			typed := hasKey(s.Settings, t.Name+":"+v.Key) || hasKey(s.Settings, v.Key) && cmp.Or(s.Selected, t.Name) == t.Name
+			typed := names.HasKey(s.Settings, t.Name+":"+v.Key) || names.HasKey(s.Settings, v.Key) && cmp.Or(s.Selected, t.Name) == t.Name
 			if !typed && (t.Name == main || t.Settings.Get(v.Key) != "") { // an export of the main topic needs them all
 				keys[v.Origin] = append(keys[v.Origin], v.Key)
 			}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/observe"
@@ -225,10 +226,7 @@ func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
 func (t *Topic) applySettings(s *Scenario, svc *Service, name string) (problems []*calc.FieldError) {
 	for _, scoped := range []bool{false, true} {
 		for _, p := range withoutGoals(s.withoutInstance()) {
-			topic, key, hasTopic := strings.Cut(p.Key, ":")
-			if !hasTopic {
-				key = p.Key
-			}
+			topic, key, hasTopic := names.CutTopic(p.Key)
 			_, _, known := calc.SettingOf(key)
 			if hasTopic == scoped && (!hasTopic || topic == name) && (known || !cluster.IsBrokerKey(key)) && !svc.supplied[name+":"+key] {
 				if other := replacedRate(p, s.Settings); hasTopic && other != "" && !s.isOfSelected(other) { // that is a default of all topics
@@ -239,7 +237,7 @@ func (t *Topic) applySettings(s *Scenario, svc *Service, name string) (problems 
 		}
 	}
 	series, _ := t.Input.Given("produce.series")
-	if hasKey(t.typed, "produce", "topic.produce", "produce.series") && (series == "" || hasKey(t.typed, "produce.series")) {
+	if names.HasKey(t.typed, "produce", "topic.produce", "produce.series") && (series == "" || names.HasKey(t.typed, "produce.series")) {
 		t.Input.Reset("topic.produce")
 	}
 	merged := t.Input
@@ -264,7 +262,7 @@ func (t *Topic) warnIfShadowed() {
 		if !ok || synonym == nil {
 			continue
 		}
-		if t.Read != nil && !hasKey(t.typed, row.Key) {
+		if t.Read != nil && !names.HasKey(t.typed, row.Key) {
 			if s, listed := t.Read.Setting(row.Key); listed && s.Origin == kafkaconf.OriginUnclear {
 				continue // Inventory.Review warns about this case
 			}
@@ -291,7 +289,7 @@ func (t *Topic) place(s *Scenario, progress func(done, all int) bool) {
 	set := func(key, value string) { _ = t.Input.Set(key, value) } // the merge has validated the value
 	brokers := len(d.Brokers)
 	switch {
-	case hasKey(t.typed, "brokers"):
+	case names.HasKey(t.typed, "brokers"):
 	case brokers < own.Replication:
 		t.Warnings = append(t.Warnings, fmt.Sprintf("the broker count %d is ignored, because it is below replication.factor=%d; Kafka cannot create this topic on that cluster",
 			brokers, own.Replication))
@@ -301,7 +299,7 @@ func (t *Topic) place(s *Scenario, progress func(done, all int) bool) {
 		set("brokers", strconv.Itoa(brokers))
 		t.Assumed = append(t.Assumed, slices.DeleteFunc(slices.Clone(cluster.Assumed(d)), func(a calc.Assumption) bool { return a.Key != "brokers" })...)
 	}
-	if disk := site.Disk(); disk > 0 && (!hasKey(t.typed, "disk") || hasKey(s.Settings, "volumes") || cluster.HasTypedSizes(d)) {
+	if disk := site.Disk(); disk > 0 && (!names.HasKey(t.typed, "disk") || names.HasKey(s.Settings, "volumes") || cluster.HasTypedSizes(d)) {
 		set("disk", disk.ShortText())
 	}
 	if site.Name = own.Name; own.Count > 1 {
@@ -398,7 +396,7 @@ func (t *Topic) addProblems(early, late []*calc.FieldError) {
 
 // OriginOf returns where a file sets one of the topic's settings. ok is false if the value is not from a file.
 func (t *Topic) OriginOf(key string) (at inventory.Place, ok bool) {
-	if hasKey(t.typed, key) {
+	if names.HasKey(t.typed, key) {
 		return at, false
 	}
 	if key == "kafka.version" && t.merged.Inventory.Version != nil {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -22,10 +23,10 @@ func (t *Topic) Exportable() calc.Input {
 		return in
 	}
 	read := cmp.Or(t.Read, &inventory.Topic{})
-	if read.Partitions == nil && !hasKey(t.typed, "partitions") {
+	if read.Partitions == nil && !names.HasKey(t.typed, "partitions") {
 		in.Reset("partitions")
 	}
-	if read.Replication == nil && read.Replicas == nil && !hasKey(t.typed, "replication.factor") {
+	if read.Replication == nil && read.Replicas == nil && !names.HasKey(t.typed, "replication.factor") {
 		in.Reset("replication.factor")
 	}
 	return in
@@ -53,7 +54,7 @@ func (t *Topic) assumedConfigs() (keys []string) {
 		return nil
 	}
 	for _, row := range calc.Settings() {
-		if !row.Own && !row.Broker && !hasKey(t.typed, row.Key) {
+		if !row.Own && !row.Broker && !names.HasKey(t.typed, row.Key) {
 			keys = append(keys, row.Key)
 		}
 	}

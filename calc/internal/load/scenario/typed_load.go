@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 )
 
@@ -13,9 +14,9 @@ import (
 // replacedRate returns the key of the throughput in the other scope, which a typed one replaces. It is "" for another setting, and if
 // both are typed for the same topics, because that is a mistake.
 func replacedRate(p calc.Pair, typed []calc.Pair) string {
-	key := withoutTopic(p.Key)
+	key := names.WithoutTopic(p.Key)
 	other := map[string]string{"produce": "topic.produce", "topic.produce": "produce"}[key]
-	if strings.HasPrefix(p.Key, "was:") || hasKey(typed, strings.TrimSuffix(p.Key, key)+other) {
+	if strings.HasPrefix(p.Key, "was:") || names.HasKey(typed, names.TopicPrefix(p.Key)+other) {
 		return ""
 	}
 	return other

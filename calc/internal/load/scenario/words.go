@@ -17,7 +17,7 @@ import (
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/units"
 
-	usual "github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/base/names"
 )
 
 // This file applies what the words of a setting say beyond its key and its value.
@@ -37,7 +37,7 @@ type peakFactor struct{ typed, rate calc.Pair }
 // withPeakFactors returns new settings with the daily peak for each throughput among them, if the old peak was a multiple of the old one.
 func (in *Input) withPeakFactors(settings []calc.Pair) []calc.Pair {
 	for _, peak := range in.words.factors {
-		if !slices.Contains(in.Settings, peak.rate) || hasKey(settings, peak.rate.Key) {
+		if !slices.Contains(in.Settings, peak.rate) || names.HasKey(settings, peak.rate.Key) {
 			continue
 		}
 		if rate := notation.WithPeakRates(slices.Concat([]calc.Pair{peak.typed}, settings))[0]; rate != peak.typed {
@@ -56,11 +56,11 @@ type IgnoredKey struct {
 
 // noteWords records and reports what the reading of a typed setting has found. topic is "TOPIC:" or "".
 func (in *Input) noteWords(p calc.Pair, topic string, r notation.Reading, service string) {
-	name := withoutTopic(p.Key)
+	name := names.WithoutTopic(p.Key)
 	if r.Doubt != "" {
 		in.warn("%s=%s is %s", textfmt.Shown(p.Key), textfmt.Shown(p.Value), notation.Renamed(r.Doubt, r.Key, topic, name))
 	}
-	if name != r.Key && r.Key == "topic.produce" && r.Figure.Scope == "" && strings.HasPrefix(usual.Dotted(name)+".", "produce.") {
+	if name != r.Key && r.Key == "topic.produce" && r.Figure.Scope == "" && strings.HasPrefix(names.Dotted(name)+".", "produce.") {
 		in.warn("%s is read as the throughput of the whole topic; the key produce is per partition", textfmt.Shown(p.Key))
 	}
 	if notation.MayMeanToday(name, r.Key) {
@@ -124,11 +124,11 @@ func writtenNames(t link.FurtherTopic) (all []calc.Pair) {
 func (in *Input) withAverages(settings []calc.Pair) []calc.Pair {
 	const peak = "topic.peak"
 	all, included := slices.Concat(in.Settings, settings), notation.PeakIncluded
-	if hasKey(all, included.Key) || !slices.ContainsFunc(all, func(p calc.Pair) bool { return withoutTopic(p.Key) == peak }) {
+	if names.HasKey(all, included.Key) || !slices.ContainsFunc(all, func(p calc.Pair) bool { return names.WithoutTopic(p.Key) == peak }) {
 		return settings
 	}
 	for _, topic := range in.words.averages {
-		if (topic == "" || hasKey(all, peak, topic+peak)) && !hasKey(all, topic+included.Key) {
+		if (topic == "" || names.HasKey(all, peak, topic+peak)) && !names.HasKey(all, topic+included.Key) {
 			settings = append(settings, calc.Pair{Key: topic + included.Key, Value: included.Value})
 		}
 	}
@@ -196,7 +196,7 @@ func (in *Input) doubtTotal(typed, total calc.Pair) calc.Pair {
 	case total.Key == "topic.keys": // its usual name is total.keys
 		in.warn("%s is read as the keys of each topic; use TOPIC:%s to divide them", textfmt.Shown(typed.Key), total.Key)
 	case slices.Contains([]string{"topic.produce", "topic.peak", "topic.size", "partitions"}, total.Key):
-		name := usual.InHints(total.Key, typed.Key)
+		name := names.InHints(total.Key, typed.Key)
 		hint := fmt.Sprintf("use TOPIC:%s for the share of each, or %s if each has that much", name, figure.Argument(name, total.Value))
 		in.unreadable = append(slices.Clip(in.unreadable), invalid(typed, fmt.Sprintf("is a total of %d topics that may differ", count), hint))
 		return refusedTotal
@@ -223,5 +223,5 @@ func withOverhead(settings []calc.Pair, overheads map[string]int64) []calc.Pair 
 	for _, share := range slices.Sorted(maps.Values(overheads)) {
 		factor = intmath.MulDivUp(factor, Whole+share, Whole)
 	}
-	return append(settings, calc.Pair{Key: usual.Overhead, Value: textfmt.Decimal(factor-Whole, 2) + "%"})
+	return append(settings, calc.Pair{Key: names.Overhead, Value: textfmt.Decimal(factor-Whole, 2) + "%"})
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/figure"
+	"github.com/partsize/partsize/calc/internal/base/names"
 )
 
 // WithPeakRates returns the settings with a rate in place of each daily peak that is a factor, such as 3x. A factor stays as it is,
@@ -51,8 +52,7 @@ func (f Field) readFactor(text string) (r Reading, ok bool) {
 
 // cutTopic splits TOPIC:name after the colon.
 func cutTopic(key string) (topic, name string) {
-	end := strings.LastIndexByte(key, ':') + 1
-	return key[:end], key[end:]
+	return names.TopicPrefix(key), names.WithoutTopic(key)
 }
 
 // throughputOf returns the throughput of a topic, or the one that all topics share. It is zero if there is none.

@@ -2,9 +2,9 @@ package fit
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
@@ -18,7 +18,7 @@ func AddIdleChange(d *brief.Draft, before, after *scenario.Scenario, idle []stri
 		if slices.Contains(before.Settings, p) {
 			continue
 		}
-		key := p.Key[strings.LastIndexByte(p.Key, ':')+1:]
+		key := names.WithoutTopic(p.Key)
 		if !slices.Contains(idle, key) {
 			return
 		}

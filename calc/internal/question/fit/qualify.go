@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -171,7 +172,7 @@ func (d Disks) addUnexplained(draft *brief.Draft, topic string, w *usage.Workloa
 func MissingUnit(settings []calc.Pair) string {
 	for _, p := range settings {
 		n, err := strconv.ParseInt(p.Value, 10, 64)
-		key := p.Key[strings.LastIndexByte(p.Key, ':')+1:]
+		key := names.WithoutTopic(p.Key)
 		unit := "milliseconds"
 		meant := "h" //text:yes
 		switch isTime := strings.HasSuffix(key, "retention.ms") || key == "segment.ms"; {

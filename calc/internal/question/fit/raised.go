@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -137,10 +138,7 @@ func (c changeSearch) throughputLever() (l lever) {
 		}
 	}
 	for _, p := range c.changedSettings() {
-		name, key, isNamed := strings.Cut(p.Key, ":")
-		if !isNamed {
-			key = p.Key
-		}
+		name, key, isNamed := names.CutTopic(p.Key)
 		rate, err := calc.ParseRate(p.Value)
 		if err != nil || key != "topic.produce" && key != "produce" && key != "topic.peak" {
 			continue

@@ -1,10 +1,9 @@
 package fit
 
 import (
-	"strings"
-
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -12,10 +11,7 @@ import (
 // ToTry returns the steps for trying some settings on the topics whose throughput is inferred from their size.
 func ToTry(d *cluster.Description, settings []calc.Pair, units format.Units) (steps []brief.Step) {
 	for _, p := range settings {
-		name, key, isNamed := strings.Cut(p.Key, ":")
-		if !isNamed {
-			key = p.Key
-		}
+		name, key, isNamed := names.CutTopic(p.Key)
 		if row, _, known := calc.SettingOf(key); !known || row.Own {
 			continue // hardware does not explain a size
 		}

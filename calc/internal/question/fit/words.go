@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -72,7 +73,7 @@ func ListDefaults(d *brief.Draft, shown calc.Input, isSpecified func(key string)
 	_, settings := retentionOf(shown)
 	for _, setting := range append(settings, "partitions", "replication.factor") {
 		key, _, _ := strings.Cut(setting, "=")
-		isListed := slices.ContainsFunc(d.Assumed, func(a calc.Assumption) bool { return a.Key == key || strings.HasSuffix(a.Key, ":"+key) })
+		isListed := slices.ContainsFunc(d.Assumed, func(a calc.Assumption) bool { return names.WithoutTopic(a.Key) == key })
 		if !isListed && !isSpecified(key) {
 			d.Assumed = append(slices.Clip(d.Assumed), calc.Assumption{Key: key, Value: shown.Get(key), Why: "It was not specified, so the default is used."})
 		}

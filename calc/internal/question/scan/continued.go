@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	sums "github.com/partsize/partsize/calc/internal/model/usage"
@@ -28,10 +29,7 @@ type Lender struct{ memos sync.Map }
 func (l *Lender) Logs(c *estimate.Cluster, inv *inventory.Inventory, settings []calc.Pair) *Logs {
 	memo, _ := l.memos.LoadOrStore(c, new(Memo))
 	settings = slices.DeleteFunc(slices.Clone(settings), func(p calc.Pair) bool {
-		name, key, scoped := strings.Cut(p.Key, ":")
-		if !scoped {
-			key = name
-		}
+		name, key, scoped := names.CutTopic(p.Key)
 		// The other question may plan topics and disks that the cluster does not have. Only the logs are lent, so neither matters here.
 		isOfUnknownTopic := scoped && c.Topic(name) == nil
 		return !Accepts(key) || key == "disk" || isOfUnknownTopic

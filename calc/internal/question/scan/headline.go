@@ -11,6 +11,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -177,11 +178,7 @@ func (r *Result) roomBeside(full *LogDir) brief.Part {
 func (m *model) whatIf() []string {
 	all := []string{}
 	for _, p := range m.in.Settings {
-		name, key := "", p.Key // name is the topic or the log directory in "NAME:key"
-		if colon := strings.LastIndexByte(key, ':'); colon >= 0 {
-			name = key[:colon]
-			key = key[colon+1:]
-		}
+		name, key, _ := names.CutTopic(p.Key) // name is the topic or the log directory in "NAME:key"
 		row, _, _ := calc.SettingOf(key)
 		measured := func(t *topic) bool { return (name == "" || name == t.Name) && t.estimate.Throughput.Known() }
 		if key == cluster.TotalKey || key == scenario.GrowthKey {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -199,7 +200,7 @@ func (a *adviser) doing(o *Option) brief.Phrase {
 		return w.Say("deleting the expired records of %s", o.Topics[0])
 	}
 	// A setting is TOPIC:key=value, or PARTITION@BROKER:move=BROKER:PATH.
-	name, key, _ := strings.Cut(o.Settings[0].Key, ":")
+	name, key, _ := names.CutTopic(o.Settings[0].Key)
 	value := o.Settings[0].Value
 	switch {
 	case o.Kind == KindMove && len(o.Settings) > 1:

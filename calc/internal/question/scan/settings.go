@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -52,7 +53,7 @@ func isUnused(key string) bool {
 // Unused returns the keys of the settings that a scan accepts and ignores, apart from the goals.
 func Unused(settings []calc.Pair) (keys []string) {
 	for _, p := range settings {
-		if key := p.Key[strings.LastIndexByte(p.Key, ':')+1:]; isUnused(key) && !slices.Contains(keys, key) {
+		if key := names.WithoutTopic(p.Key); isUnused(key) && !slices.Contains(keys, key) {
 			keys = append(keys, key)
 		}
 	}
@@ -82,8 +83,7 @@ func (m *model) readSettings() (problems []error) {
 	m.own = map[string][]calc.Pair{}
 	m.growth = m.in.Goals.Growth
 	for _, p := range m.in.Settings {
-		colon := strings.LastIndexByte(p.Key, ':')
-		topic, key := p.Key[:max(colon, 0)], p.Key[colon+1:]
+		topic, key, isNamed := names.CutTopic(p.Key)
 		refuse := func(problem, hint string) {
 			problems = append(problems, &calc.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint})
 		}
@@ -115,13 +115,13 @@ func (m *model) readSettings() (problems []error) {
 			}
 		case strings.HasSuffix(key, "produce") && rate.Records(): // such as 1000/s; the forecast needs bytes
 			refuse("is in records", "specify bytes, such as 5MB/s")
-		case colon >= 0 && isOfCluster:
+		case isNamed && isOfCluster:
 			refuse("applies to the whole cluster", "remove the topic name")
-		case colon >= 0 && m.Topic(topic) == nil && key == "topic.produce":
+		case isNamed && m.Topic(topic) == nil && key == "topic.produce":
 			refuse("unknown topic "+textfmt.Shown(topic), fmt.Sprintf("to add a topic, set its throughput and partitions in: %s", m.in.Comparison))
-		case colon >= 0 && m.Topic(topic) == nil:
+		case isNamed && m.Topic(topic) == nil:
 			refuse("unknown topic "+textfmt.Shown(topic), "use the name of a topic in the snapshot")
-		case colon >= 0:
+		case isNamed:
 			m.own[topic] = append(m.own[topic], calc.Pair{Key: key, Value: p.Value})
 		case key == "horizon":
 			m.horizon, _ = calc.ParseMillis(p.Value)
@@ -139,11 +139,11 @@ func (m *model) readSettings() (problems []error) {
 			}
 		}
 	}
-	var names []string
+	var topicNames []string
 	for _, t := range m.Topics {
-		names = append(names, t.Name)
+		topicNames = append(topicNames, t.Name)
 	}
-	if warning := cluster.SharedWithNone(names, m.shared); warning != "" {
+	if warning := cluster.SharedWithNone(topicNames, m.shared); warning != "" {
 		m.warnings = append(m.warnings, warning)
 	}
 	return problems

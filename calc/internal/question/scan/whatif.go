@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 )
@@ -169,7 +170,7 @@ func Changes(r *Result, mayDelete bool) (changes []Change) {
 	}
 	for _, text := range r.WhatIf {
 		key, value, _ := strings.Cut(text, "=")
-		name, config, _ := strings.Cut(key, ":")
+		name, config, _ := names.CutTopic(key)
 		c := Change{Settings: []calc.Pair{{Key: key, Value: value}}}
 		row, _, known := calc.SettingOf(config)
 		// Only TOPIC:key with a topic config of Kafka has a command. Partsize's own keys and broker configs have none.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -20,7 +21,7 @@ func (s *solver) assumeOrder(r *Solution) {
 	}
 	ofRules := slices.DeleteFunc(provider.Assumptions(*r.request), func(a calc.Assumption) bool {
 		// The purchased throughput selects no storage, so it matters only if the service rejects the order.
-		return a.Key != "units" && withoutTopic(a.Key) != "record.value" && (a.Key != "throughput" || r.Fits)
+		return a.Key != "units" && names.WithoutTopic(a.Key) != "record.value" && (a.Key != "throughput" || r.Fits)
 	})
 	r.Assumed = cluster.MergeAssumptions(r.Assumed, ofRules)
 }
@@ -90,13 +91,13 @@ func (s *solver) changesOnlyAssumed(r *Solution, f provider.Fix) bool {
 		return slices.ContainsFunc(r.Assumed, func(a calc.Assumption) bool { return a.Key == key })
 	}
 	isAssumed := func(p calc.Pair) bool {
-		switch key := withoutTopic(p.Key); key {
+		switch key := names.WithoutTopic(p.Key); key {
 		case "plan", "units", "throughput", "edition", "broker.size": // an option that only another plan uses is not listed
 			return isListed(key) || s.service.Option(key) == ""
 		case "brokers":
 			return isListed(key)
 		case "partitions":
-			name := topicOf(p.Key)
+			name := names.TopicOf(p.Key)
 			isOfOneTopic := name != "" || len(s.topics.Topics) == 1
 			return isOfOneTopic && cluster.ChoicesOf(s.topics).Partitions[cmp.Or(name, s.topics.Topics[0].Name)] > 0
 		}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -47,7 +48,7 @@ func (s *solver) with(settings ...calc.Pair) (*solver, error) {
 }
 
 func changesSegments(settings []calc.Pair) bool {
-	return slices.ContainsFunc(settings, func(p calc.Pair) bool { return strings.HasPrefix(withoutTopic(p.Key), "segment.") })
+	return slices.ContainsFunc(settings, func(p calc.Pair) bool { return strings.HasPrefix(names.WithoutTopic(p.Key), "segment.") })
 }
 
 // hasOwn reports whether the user has entered a key with the name of a topic. That wins over the same key without a name, except in a plan.
@@ -125,7 +126,7 @@ func (s *solver) fix(settings []calc.Pair, answer string) testedFix {
 
 // sets reports whether a fix changes a key, for any topic.
 func (f testedFix) sets(key string) bool {
-	return slices.ContainsFunc(f.settings, func(p calc.Pair) bool { return withoutTopic(p.Key) == key })
+	return slices.ContainsFunc(f.settings, func(p calc.Pair) bool { return names.WithoutTopic(p.Key) == key })
 }
 
 func (f testedFix) text() string {
@@ -138,9 +139,11 @@ func briefFix(settings []calc.Pair, result string, change effect.Effect) brief.F
 	if _, addsBrokers := typedValue(settings, "brokers"); addsBrokers {
 		fix.OfExisting = brief.ExistingTopicsStay
 	}
-	if last := settings[len(settings)-1]; len(settings) > mostListedSettings && topicOf(settings[0].Key) != "" {
-		fix.Short = "TOPIC:" + withoutTopic(last.Key) + "=" + last.Value
-		differs := func(p calc.Pair) bool { return p.Value != last.Value || withoutTopic(p.Key) != withoutTopic(last.Key) }
+	if last := settings[len(settings)-1]; len(settings) > mostListedSettings && names.TopicOf(settings[0].Key) != "" {
+		fix.Short = "TOPIC:" + names.WithoutTopic(last.Key) + "=" + last.Value
+		differs := func(p calc.Pair) bool {
+			return p.Value != last.Value || names.WithoutTopic(p.Key) != names.WithoutTopic(last.Key)
+		}
 		if slices.ContainsFunc(settings, differs) { // one topic's value or key could delete another's records
 			fix.Short = asEntered(settings[:1]) + " …"
 		}
@@ -169,7 +172,7 @@ func (r *Solution) fixFor(key string) (fix testedFix, found bool) {
 
 // preferFix lists a fix first, in place of another value of its key.
 func (r *Solution) preferFix(first testedFix) {
-	others := slices.DeleteFunc(slices.Clone(r.fixes), func(f testedFix) bool { return f.sets(withoutTopic(first.settings[0].Key)) })
+	others := slices.DeleteFunc(slices.Clone(r.fixes), func(f testedFix) bool { return f.sets(names.WithoutTopic(first.settings[0].Key)) })
 	r.setFixes(slices.Insert(others, 0, first))
 }
 
@@ -190,8 +193,3 @@ func entered(settings []calc.Pair) (all []string) {
 
 // asEntered returns settings as they stand on a command line.
 func asEntered(settings []calc.Pair) string { return strings.Join(entered(settings), " ") }
-
-func withoutTopic(key string) string { return key[strings.LastIndexByte(key, ':')+1:] }
-
-// topicOf returns the name in a key such as orders:retention.ms, or "".
-func topicOf(key string) string { return key[:max(strings.LastIndexByte(key, ':'), 0)] }

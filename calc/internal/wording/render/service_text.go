@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -73,7 +74,7 @@ func (c *Service) varyingKeys() (keys []string) {
 }
 
 // settingOf returns the key of an assumption without its topic.
-func settingOf(a calc.Assumption) string { return a.Key[strings.LastIndexByte(a.Key, ':')+1:] }
+func settingOf(a calc.Assumption) string { return names.WithoutTopic(a.Key) }
 
 // rowOutcome labels the result of a row. Every result names the topic settings that differ between the rows.
 func (c *Service) rowOutcome(row provider.Row) string {
