@@ -40,7 +40,7 @@ const (
 	RunningNow     = "running.now"     // Unix time in milliseconds; absent for the example, which is never old
 )
 
-// DiskGrowth is the key of the observed growth of each disk. The page also accepts a size, which is then per day.
+// DiskGrowth is the key of the observed growth of each disk.
 const DiskGrowth = "disk.growth"
 
 //go:embed example-snapshot.json
@@ -85,6 +85,8 @@ type Running struct {
 	HasForecast  bool
 	Old          bool
 	Horizon      Millis
+
+	Today Pairs `json:",omitempty"` // with OnlyVolumes, the values that a typed change starts from
 
 	NeedsCapacity, NeedsRecordSize, NeedsThroughput bool
 
