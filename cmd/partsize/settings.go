@@ -135,11 +135,12 @@ func clusterSettings() (infos []settingInfo) {
 		sizing.Option{Key: "cluster.produce", Label: "Write throughput (all topics)",
 			Doc: "Total throughput before replication. The topics with a measured size and no throughput of their own share it."},
 		sizing.Option{Key: "disk.used", Label: "Disk usage today",
-			Doc: "Share of the fullest disk that is in use, such as 60%. It includes the topics that you describe, and needs brokers and disk."},
+			Doc: "Used space of the fullest disk, such as 60% or 1.2TB. It includes the topics that you describe, and needs brokers and disk."},
 		sizing.Option{Key: "today", Label: "State of today's usage",
 			Doc: "Set it to steady-state to confirm that the measured topics have stopped growing. It changes no figure."},
 		sizing.Option{Key: "disk.growth", Label: "Disk growth",
-			Doc: "How fast the used space of each disk grows, such as 40GB/day. With measured sizes, it gives the time until a disk is full."}) {
+			Doc: "How fast the used space of each disk grows, such as 40GB/day. With measured sizes, it gives the time until a disk is full, " +
+				"and every future level includes it. Outside a scan, 0 means today=steady-state."}) {
 		infos = append(infos, settingInfo{
 			Key: o.Key, Label: o.Label, Group: "Cluster", Type: "setting of the cluster", Default: o.Default, Description: o.Doc,
 			Source: "model", Own: o.Key != "log.dirs",

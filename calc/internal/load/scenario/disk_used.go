@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/names"
@@ -21,15 +22,17 @@ import (
 // This file reads how full the fullest disk is today. A remainder tops every disk up to that, beside the topics that the input describes. It is
 // simulated as one more topic; see [cluster.IsDiskUsage].
 
-// UsedKey is the setting for the share of the fullest disk that is in use today.
+// UsedKey is the setting for the used space of the fullest disk today, as a share or as a size.
 const UsedKey = "disk.used"
 
 // diskUsage is what [UsedKey] has become. It is read once, so the data stays the same if a change has other disks.
 type diskUsage struct {
 	cluster.DiskUsage
 	typed calc.Pair
-	share int64     // its value, of [Whole]
-	size  calc.Pair // the setting with the size of the remainder
+	share int64      // its value, of [Whole]
+	bytes calc.Bytes // its value, if that is a size
+	disk  calc.Bytes // see [sizeOfEachDisk]
+	size  calc.Pair  // the setting with the size of the remainder
 	// isPending reports that the input is a side of a plan, and does not have that setting yet.
 	isPending bool
 
@@ -62,7 +65,7 @@ func (s *Scenario) readDiskUsed() {
 
 // divideUsage gives the remainder what the other topics leave of the used space.
 func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
-	share, problem := parseUsage(typed, strings.ToLower(strings.TrimSpace(typed.Value)))
+	share, bytes, problem := s.parseUsed(typed)
 	if problem != nil {
 		return problem
 	}
@@ -76,7 +79,23 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 	d := s.mergeAll(false).Description
 	brokers := cluster.BrokersOf(d)
 	if brokers.Disk() == 0 || d.BrokersAssumed() {
-		return invalid(typed, "needs the number of brokers and the size of their disks", "set brokers and disk, such as brokers=6 disk=2TB")
+		hint := "set brokers and disk, such as brokers=6 disk=2TB"
+		if bytes > 0 {
+			hint = fmt.Sprintf("%s, or set topic.size to the total of all brokers instead", hint)
+		}
+		return invalid(typed, "needs the number of brokers and the size of their disks", hint)
+	}
+	units, disk := format.Choose(s.written).For(brokers.Disk(), format.Decimal), sizeOfEachDisk(brokers)
+	total := calc.Bytes(intmath.MulDiv(int64(brokers.Capacity()), share, Whole))
+	switch {
+	case bytes > 0 && disk == 0:
+		return invalid(typed, "is a size, but the disks differ in size", "use the percentage of the fullest disk, such as 80%")
+	case bytes > disk:
+		return invalid(typed, fmt.Sprintf("is more than a disk of %s holds", format.Disk(units, disk)),
+			"use the used space of the fullest disk, or set topic.size to the total of all brokers instead")
+	case bytes > 0:
+		share = intmath.MulDivUp(int64(bytes), Whole, int64(disk))
+		total = calc.Bytes(intmath.Mul(int64(bytes), int64(brokers.DirCount())))
 	}
 	others := cluster.BesideDiskUsage(d, name)
 	hasSharedLoad := slices.ContainsFunc(s.Settings, func(p calc.Pair) bool {
@@ -89,13 +108,11 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 		s.warn("beside %s, the throughput is that of the existing data; add new traffic with: partsize compare … --with NAME:throughput=RATE", UsedKey)
 	}
 
-	s.used = diskUsage{typed: typed, mayBeNew: mayBeNew(typed, others)}
-	total := calc.Bytes(intmath.MulDiv(int64(brokers.Capacity()), share, Whole))
+	s.used = diskUsage{typed: typed, bytes: bytes, disk: disk, mayBeNew: mayBeNew(typed, others)}
 	s.used.Described, s.used.share = cluster.StoredToday(others), share
 	stored := s.used.Described.Total()
 	// A typed share is rounded to a percent, and a typed throughput is rarely within 5 %.
 	if stored > total+total/20+brokers.Capacity()/200 {
-		units := format.Choose(s.written).For(brokers.Disk(), format.Decimal)
 		problem := fmt.Sprintf("is %s in total, but the topics alone store %s (%s)", units.Size(total), units.Size(stored), format.Share(stored, brokers.Capacity()))
 		s.used.excess = invalid(typed, problem, "correct it, or the topics' sizes, throughputs and retention times")
 	}
@@ -111,6 +128,46 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 		s.addRemainder(rest.ShortText(), len(others.Topics) == 0 && s.Document == nil)
 	}
 	return nil
+}
+
+// parseUsed returns either a share or a size. A plain number is a share.
+func (s *Scenario) parseUsed(typed calc.Pair) (share int64, bytes calc.Bytes, problem *calc.FieldError) {
+	share, problem = parseUsage(typed, strings.ToLower(strings.TrimSpace(typed.Value)))
+	size, err := figure.Parse(typed.Value, figure.Context{Want: figure.Size, Scoped: true})
+	switch {
+	case problem == nil || err == nil && size.Bare || err != nil && err.Readings == nil:
+		return share, 0, problem
+	case err != nil:
+		return 0, 0, invalid(typed, err.Problem, err.Readings.Hint(typed.Key))
+	case size.Value <= 0:
+		return 0, 0, invalid(typed, "must be above 0", "use the used space of the fullest disk, such as 1.6TB")
+	case size.Copies > 0 || size.Scope != "" && size.Scope != "disk":
+		return 0, 0, invalid(typed, "is not the used space of one disk", "use only the size for the fullest disk, or set topic.size to the total of all brokers instead")
+	case size.Doubt != nil:
+		s.warn("%s=%s is read as %s", UsedKey, calc.Printable(typed.Value), size.Doubt[0].Text)
+	}
+	return 0, calc.Bytes(size.Value), nil
+}
+
+// sizeOfEachDisk returns the size of every log directory, or 0 if they differ or one is not known.
+func sizeOfEachDisk(brokers usage.Cluster) calc.Bytes {
+	size := brokers.SmallestDir()
+	for _, b := range brokers.Brokers {
+		for _, dir := range b.Dirs {
+			if dir.Size < size || dir.Size > size+size/Whole { // a broker's disk may not divide evenly
+				return 0
+			}
+		}
+	}
+	return size
+}
+
+// UsedText returns the value of [UsedKey] for a screen. A size is followed by its share.
+func (in *Input) UsedText(units format.Units) string {
+	if u := in.used; u.bytes > 0 {
+		return fmt.Sprintf("%s (%s)", format.OnDisk(units, u.bytes, u.disk), format.Share(u.bytes, u.disk))
+	}
+	return strings.Replace(in.DiskUsed(), "%", " %", 1)
 }
 
 // inWholeReplicas returns the size of a topic whose fullest log directory has an even share of some data. The others may have a replica less.

@@ -5,7 +5,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/figure"
-	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/units"
@@ -13,9 +12,6 @@ import (
 
 // Whole is a usage of 100 % in hundredths of a percent.
 const Whole = 10_000
-
-// GrowthKey is the setting for the observed growth of each disk.
-const GrowthKey = "disk.growth"
 
 // TodayKey is the setting that confirms that today's usage is steady. Its only value is [SteadyState].
 const (
@@ -32,7 +28,7 @@ type Goals struct {
 	Survive  string     // none, broker or rack
 	Price    int64      // billionths per GiB-month
 	Growth   calc.Bytes // of each disk, per day
-	// SteadyToday is the user's word that no measured topic is still filling its retention.
+	// SteadyToday is the user's word that no measured topic is still filling its retention. A growth of 0 says so too.
 	SteadyToday bool
 }
 
@@ -51,7 +47,7 @@ func IsGoal(key string) bool {
 
 // goalsOfLink returns the goals among the options of a link, as settings.
 func goalsOfLink(options link.Pairs) link.Pairs {
-	return options.Only(link.MaxUsage, link.Survive, link.DiskPrice).With(TodayKey, options.Get(TodayOption))
+	return options.Only(link.MaxUsage, link.Survive, link.DiskPrice, GrowthKey).With(TodayKey, options.Get(TodayOption))
 }
 
 // set parses a setting if it is a goal.
@@ -71,13 +67,8 @@ func (g *Goals) set(p calc.Pair) (err *calc.FieldError) {
 		}
 		g.SteadyToday = true
 	case GrowthKey:
-		rate, invalidRate := calc.ParseRate(p.Value)
-		if g.Growth = 0; invalidRate == nil && !rate.Records() {
-			g.Growth = calc.Bytes(intmath.MulDiv(rate.Amount(), int64(calc.Day), int64(rate.Per())))
-		}
-		if g.Growth <= 0 {
-			return invalid(p, "is not a size per period", "specify how fast each disk grows, such as 40GB/day")
-		}
+		g.Growth, err = parseGrowth(p)
+		g.SteadyToday = g.SteadyToday || err == nil && g.Growth == 0
 	case "disk.price":
 		g.Price, _ = units.ParseScaled(text, 1e9, false) // 0 if it is invalid
 		if g.Price == 0 || g.Price > 1000*1e9 {
@@ -91,14 +82,13 @@ func (g *Goals) set(p calc.Pair) (err *calc.FieldError) {
 // parseUsage parses 80%, 80 or 0.8.
 func parseUsage(p calc.Pair, text string) (int64, *calc.FieldError) {
 	f, err := figure.Parse(text, figure.Context{Want: figure.Share})
-	_, notASize := figure.Parse(text, figure.Context{Want: figure.Size})
 	switch {
 	case err != nil && err.Readings != nil:
 		return 0, invalid(p, err.Problem, err.Readings.Hint(p.Key))
-	case err != nil && p.Key == UsedKey && notASize == nil:
-		return 0, invalid(p, "is not a single percentage", "use that of the fullest disk, such as 80%, or set topic.size to the total of all brokers instead")
 	case err != nil && p.Key == UsedKey:
-		return 0, invalid(p, "is not a single percentage", "use that of the fullest disk, such as 80%, or the average if you balance the replicas")
+		return 0, invalid(p, "is not a single percentage or size", "use that of the fullest disk, such as 80% or 1.6TB, or the average if you balance the replicas")
+	case p.Key == UsedKey && f.Bare && f.Value > Whole:
+		return 0, invalid(p, "must be above 0 % and at most 100 %", "use a percentage such as 80%, or a size with its unit")
 	case err != nil || f.Value == 0 || f.Value > Whole:
 		return 0, invalid(p, "must be above 0 % and at most 100 %", "use a percentage such as 80%")
 	}

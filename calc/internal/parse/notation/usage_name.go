@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/names"
 )
 
@@ -16,4 +18,15 @@ var limitWords = strings.Fields("max maximum min minimum target limit threshold 
 // and disk.free can.
 func MayMeanToday(name, key string) bool {
 	return key == maxUsage && !slices.ContainsFunc(strings.Split(names.Dotted(name), "."), func(word string) bool { return slices.Contains(limitWords, word) })
+}
+
+// pointToDiskUsed rewords the problem of a size under such a name, which is likely a measurement.
+func pointToDiskUsed(problem *calc.FieldError, f Field, text string) {
+	if f.Key != maxUsage && f.Key != names.Headroom || !MayMeanToday(problem.Key, maxUsage) {
+		return
+	}
+	if size, err := figure.Parse(text, figure.Context{Want: figure.Size}); err == nil && !size.Bare {
+		problem.Problem = "sets the usage limit, and needs a percentage"
+		problem.Hint = "for today's level, set disk.used to the used space of the fullest disk"
+	}
 }

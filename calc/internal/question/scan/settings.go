@@ -93,6 +93,8 @@ func (m *model) readSettings() (problems []error) {
 		_, _, known := calc.SettingOf(key)
 		rate, _ := calc.ParseRate(p.Value)
 		switch {
+		case p.Key == scenario.GrowthKey && scenario.GoalsOf([]calc.Pair{p}).SteadyToday: // a growth of 0 would overrule the measurement
+			refuse("must be above 0 in a scan", "specify how fast each disk grows, such as 40GB/day, or remove it")
 		case scenario.IsGoal(p.Key): // the scenario has parsed it
 		case OfLogDir(p.Key): // see [model.changeLogDirs]
 		case p.Key == cluster.TotalKey:

@@ -1,0 +1,57 @@
+package scenario
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/figure"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
+)
+
+// This file reads how fast each disk grows.
+
+// GrowthKey is the setting for the observed growth of each disk.
+const GrowthKey = "disk.growth"
+
+// parseGrowth returns the growth per day, which may be 0.
+func parseGrowth(p calc.Pair) (calc.Bytes, *calc.FieldError) {
+	rate, err := calc.ParseRate(p.Value)
+	if err != nil || rate.Records() || rate.Amount() < 0 {
+		return 0, invalid(p, "is not a size per period", "specify how fast each disk grows, such as 40GB/day")
+	}
+	return calc.Bytes(intmath.MulDiv(rate.Amount(), int64(calc.Day), max(int64(rate.Per()), 1))), nil
+}
+
+// explainGrowthInPercent gives the problem of such a growth the size for each of its meanings, as far as the disks are known.
+func (s *Scenario) explainGrowthInPercent() {
+	for i, problem := range s.InvalidGoals {
+		number, period, isPercent := strings.Cut(problem.Value, "%")
+		share, err := figure.Parse(number+"%", figure.Context{Want: figure.Share})
+		if problem.Key != GrowthKey || !isPercent || err != nil {
+			continue
+		}
+		if _, err := notation.Read(GrowthKey, "1GB"+period); err != nil {
+			period = "/month" //text:no
+		}
+		disk := s.used.disk
+		if disk == 0 {
+			disk = sizeOfEachDisk(cluster.BrokersOf(s.mergeAll(false).Description))
+		}
+		rate := func(of calc.Bytes) string {
+			size := s.Units.For(disk, format.Decimal).Size(calc.Bytes(intmath.MulDiv(int64(of), share.Value, Whole)))
+			return strings.NewReplacer(" ", "", ",", "").Replace(size) + period
+		}
+		explained := *problem
+		explained.Problem = "may be a share of the disk or of its used space"
+		if used := calc.Bytes(intmath.MulDiv(int64(disk), s.used.share, Whole)); used > 0 {
+			explained.Hint = fmt.Sprintf("use %s for the disk, or %s for the used space", rate(disk), rate(used))
+		} else if disk > 0 {
+			explained.Hint = fmt.Sprintf("use %s for the disk, or the size by which the used space grows", rate(disk))
+		}
+		s.InvalidGoals[i] = &explained
+	}
+}
