@@ -245,7 +245,7 @@ func (a *Answer) decide(j *job, q Question) *brief.Brief {
 		asked = compare.With.in
 	}
 	d.Add(brief.Entry{Rank: brief.Doubt, Causes: []brief.Part{brief.Text(fit.MissingUnit(typed))}}) // it explains all the rest
-	if _, isScan := q.(Scan); !isScan && !d.UsesGrowth {
+	if _, isScan := q.(Scan); !isScan && !d.UsesGrowth && asked.Goals.Growth > 0 {
 		d.Unused = append(d.Unused, asked.Given(scenario.GrowthKey)...)
 	}
 	if reading := asked.LimitReading(); reading != "" {

@@ -131,7 +131,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	if !solved && disk.Peak < disk.Size {
 		fit.AddStillGrowing(d)
 	}
-	if disk.Peak < disk.Size && !s.Goals.SteadyToday && !(s.IsCompared() && s.Goals.Growth > 0) { // a change counts that growth instead
+	if disk.Peak < disk.Size && !s.Goals.SteadyToday && !d.UsesGrowth && !(s.IsCompared() && s.Goals.Growth > 0) { // that growth counts instead
 		addYoungLog(d, o, disk, asksForAges)
 	}
 	if !asksForAges || s.Goals.SteadyToday {

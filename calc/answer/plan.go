@@ -51,7 +51,7 @@ type PlanOffer struct {
 	Settings     []calc.Pair
 }
 
-// PlanTopic is a topic of a [Plan].
+// PlanTopic is a topic of a [Plan]. The data of disk.used and of disk.growth each count as one.
 type PlanTopic struct {
 	Name  string
 	Rate  calc.ByteRate // before replication; 0 if unknown
@@ -74,8 +74,8 @@ type PlanCase struct {
 	Note    string       // such as "full in about 18 h"
 	Course  []calc.Bytes // maximum in each interval of Span
 	Span    calc.Millis
-	// Change is for the field of that name in chart.Outlook. It is nil except in the deciding case of a change to a running cluster, whose
-	// Course then starts today.
+	// Change is for the field of that name in chart.Outlook. It is nil except in the deciding case of a change to a running cluster, or of
+	// one with disk.growth. Course then starts today.
 	Change *usage.Change
 }
 
@@ -96,7 +96,7 @@ type PlanDisk struct {
 // PlanPart is a topic's replicas on a disk.
 type PlanPart struct {
 	Topic    int // index in Plan.Topics
-	Replicas int // 0 for the data of disk.used, which has no known replicas
+	Replicas int // 0 for the data of disk.used and disk.growth, which has no known replicas
 	Bytes    calc.Bytes
 	Moved    bool // they replace lost replicas
 }
@@ -190,10 +190,16 @@ func planCase(c solver.DiskCase, p *solver.Plan) PlanCase {
 		if dir.Size > 0 {
 			disk.LimitAt = usage.FirstAt(dir.Series, limit.Of(dir.Size)+1, c.Span)
 			disk.FullAt = usage.FirstAt(dir.Series, dir.Size, c.Span)
+			if c.Growth.Daily > 0 && dir.Peak > limit.Of(dir.Size) && !dir.Lost {
+				disk.LimitAt = min(disk.LimitAt, c.Growth.At(limit.Of(dir.Size)+1, c.DiskOf(dir), c.Span))
+			}
+			if c.Growth.Daily > 0 && dir.Peak >= dir.Size && !dir.Lost {
+				disk.FullAt = min(disk.FullAt, c.Growth.At(dir.Size, c.DiskOf(dir), c.Span))
+			}
 			disk.SizeText = p.DiskText(dir.Size)
 			disk.Percent = Percent(dir.Peak, dir.Size)
 		}
-		if dir.Peak == c.Fullest.Peak && dir.Size == c.Fullest.Size {
+		if (dir.Peak == bar.Peak || dir.Peak == c.Fullest.Peak && c.Growth.Daily == 0) && dir.Size == c.Fullest.Size {
 			disk.Percent = out.Percent
 		}
 		if dir.Broker == c.Fullest.Broker && dir.Path == c.Fullest.Path {

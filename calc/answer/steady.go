@@ -23,7 +23,7 @@ import (
 func addSmallTopics(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions, disk LogDir, asks bool) {
 	// A compacted topic is negligible if that many times its size is still under 5 % of a disk.
 	const margin = 1000
-	isGrowing := s.Given(scenario.GrowthKey) != nil // they may be what grows
+	isGrowing := s.Goals.Growth > 0 // they may be what grows
 	var negligible, steady, others []string
 	var most calc.Bytes
 	for _, t := range cluster.UnknownRatesOf(o.Description).Small {
@@ -58,14 +58,22 @@ func addSmallTopics(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions, 
 	}
 }
 
-// assumeSteady lists one assumption in place of the ages of the measured topics, unless the user has confirmed it.
+// assumeSteady lists one assumption in place of the ages of the measured topics, unless the user has confirmed it or entered a growth.
 func assumeSteady(d *brief.Draft, s *scenario.Scenario) {
 	isSteady := func(a calc.Assumption) bool { return a.Key == "oldest.record" || a.Key == cluster.SteadyToday.Key }
 	isAssumed := slices.ContainsFunc(d.Assumed, isSteady) || slices.ContainsFunc(d.Gaps, func(g gap.Gap) bool { return g.IfSteady })
 	d.Assumed = slices.DeleteFunc(slices.Clone(d.Assumed), isSteady)
-	if isAssumed && !s.Goals.SteadyToday {
+	if isAssumed && !s.Goals.SteadyToday && !d.UsesGrowth {
 		d.Assumed = slices.Insert(d.Assumed, 0, cluster.SteadyToday)
 	}
+}
+
+// besideGrowth returns the scenario for the rules of a service, while another answer counts disk.growth. They need not ask what it says.
+func (s *Scenario) besideGrowth() *Scenario {
+	if s.in.Goals.Growth == 0 {
+		return s
+	}
+	return supposing(calc.Pair{Key: scenario.TodayKey, Value: scenario.SteadyState})(s)
 }
 
 // addYoungLog adds the second case of a measured size without an age, if a log that is still filling up can fill the disk. With asks,

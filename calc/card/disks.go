@@ -89,17 +89,16 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 	}
 	b.remoteStorage = remoteStorageOf(plan)
 	deciding = plan.Cases[max(0, slices.IndexFunc(plan.Cases, func(c answer.PlanCase) bool { return c.Deciding }))]
-	grows := b.given != nil && b.given.diskGrowth != "" // a curve would claim that the usage settles
+	grows := deciding.Change != nil && usage.CourseOf(deciding.Change).IsObserved
+	startsToday := grows || deciding.Change != nil && b.isChange()
 	if grows {
-		b.note(fmt.Sprintf("The bars leave out the growth of %s per disk.", b.given.diskGrowth))
-		b.unlisted = append(b.unlisted, scenario.GrowthKey)
 		b.omitAssumed("oldest.record", scenario.TodayKey)
 	}
 	if b.disks = diskview.OfCounts(a); b.disks != nil {
 		b.describeCounts(a.Detail.(*cluster.Result))
 		return answer.PlanCase{}
 	}
-	if deciding.Change != nil && b.isChange() && !b.varied && !grows {
+	if startsToday && !b.varied {
 		disk := deciding.Disks[deciding.Fullest]
 		b.drawCurve(chart.Outlook{
 			Usage: deciding.Course, Span: deciding.Span, Change: deciding.Change,
@@ -112,7 +111,7 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 		b.omitAssumed(link.MaxUsage) // the drawing labels it
 		b.nameTopics(len(plan.Topics))
 	}
-	if deciding.Change != nil && b.isChange() {
+	if startsToday {
 		b.describeChange(a)
 	} else if deciding.Change == nil && fillsFromEmpty(a) {
 		b.note("Times count from empty disks.")

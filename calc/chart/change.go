@@ -183,7 +183,7 @@ func (c *changeChart) drawLimits(o Outlook) {
 		c.level("l-size.l-limit", limit)
 	}
 	if hasLimit && 0 < c.AboveAt && c.AboveAt < min(c.FullAt, c.end()) {
-		text := fmt.Sprintf("Above %s after %s", share, cmp.Or(brief.DistantDate(c.AboveAt, c.FullAt), c.Above))
+		text := fmt.Sprintf("Above %s after %s", share, cmp.Or(c.distantDate(c.AboveAt, c.FullAt), c.Above))
 		if c.Undated {
 			text = fmt.Sprintf("Above %s from here", share)
 		}
@@ -193,7 +193,7 @@ func (c *changeChart) drawLimits(o Outlook) {
 		text := c.Full
 		if c.Undated && c.FullAt > 0 {
 			text = "Full from here"
-		} else if date := brief.DistantDate(c.FullAt, c.AboveAt); date != "" && !c.isNew { // the headline of a new cluster has one unit for both dates
+		} else if date := c.distantDate(c.FullAt, c.AboveAt); date != "" && !c.isNew { // the headline of a new cluster has one unit for both dates
 			text = fmt.Sprintf("Full after %s", date)
 		}
 		flags = append(flags, flag{point{c.x(c.FullAt), c.y(c.Size)}, "at-size", text})
@@ -208,7 +208,12 @@ func (c *changeChart) drawLimits(o Outlook) {
 	for _, f := range flags {
 		c.summary = append(c.summary, f.text)
 	}
-	c.place("", fmt.Sprintf("Full: %s", cmp.Or(o.SizeText, format.Disk(c.units, c.Size))), c.alongLevel(c.y(c.Size))...)
+	full := fmt.Sprintf("Full: %s", cmp.Or(o.SizeText, format.Disk(c.units, c.Size)))
+	if c.FullLater != "" {
+		full = fmt.Sprintf("%s, after %s", full, c.FullLater)
+		c.summary = append(c.summary, fmt.Sprintf("Full after %s", c.FullLater))
+	}
+	c.place("", full, c.alongLevel(c.y(c.Size))...)
 	if hasLimit {
 		c.place("", fmt.Sprintf("%s limit", share), c.alongLevel(limit)...)
 	}
@@ -217,13 +222,21 @@ func (c *changeChart) drawLimits(o Outlook) {
 	}
 }
 
+// distantDate is [brief.DistantDate], unless the headline counts in days.
+func (c *changeChart) distantDate(at, other calc.Millis) string {
+	if c.IsObserved {
+		return ""
+	}
+	return brief.DistantDate(at, other)
+}
+
 // fullWithoutChange marks when today's disks would be full, if they ever are.
 func (c *changeChart) fullWithoutChange() []flag {
 	at := usage.FirstAt(c.shown(c.Unchanged), c.Today.Size, c.Span)
 	if at == 0 || at == calc.Never || c.Undated {
 		return nil
 	}
-	text := fmt.Sprintf("Without it: full after %s", brief.Outgrown{At: at, Full: calc.Never}.Text(at))
+	text := fmt.Sprintf("Without it: full after %s", cmp.Or(c.distantDate(at, calc.Never), format.Date(at)))
 	return []flag{{point{c.x(at), c.y(c.Today.Size)}, "at-size", text}}
 }
 

@@ -37,6 +37,31 @@ func DiskGrowth(daily calc.Bytes, observedOn int, d *Description, disks usage.Cl
 	return g
 }
 
+// AsDisk returns a log directory with its usage in normal operation.
+func AsDisk(dir *Dir) usage.Fullest {
+	_, peak := dir.Peak()
+	return usage.Fullest{Broker: dir.Broker, Path: dir.Path, Size: dir.Size, Peak: peak, Series: dir.High}
+}
+
+// FullestWith is [FullestDir] for log directories that also grow. A smaller one may then be the fullest.
+func FullestWith(r *Result, g usage.GrowingDisks) *Dir {
+	fullest, _ := FullestDir(r)
+	if g.Daily == 0 || fullest == nil {
+		return fullest
+	}
+	share := func(dir *Dir) int64 {
+		disk := AsDisk(dir)
+		return fullness(intmath.Add(disk.Peak, g.Added(disk, r.Span)), dir.Size, true)
+	}
+	most := share(fullest)
+	for i := range r.Dirs {
+		if own := share(&r.Dirs[i]); own > most {
+			fullest, most = &r.Dirs[i], own
+		}
+	}
+	return fullest
+}
+
 // growthShares returns [usage.DiskGrowth.Shares] on today's disks.
 func (b *Baseline) growthShares(d *Description) map[usage.Retentions]int64 {
 	shares := map[usage.Retentions]int64{}

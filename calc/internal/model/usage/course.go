@@ -22,6 +22,10 @@ type Course struct {
 	// FullAt is Never unless a disk fills up. Full then says when, in the words of the headline.
 	FullAt units.Millis
 	Full   string
+	// FullLater is the time until disk.growth fills a disk, if that is after the end of the series.
+	FullLater string
+	// IsObserved reports that the series include disk.growth, whose dates are never rounded to months.
+	IsObserved bool
 	// AboveAt is Never unless the usage exceeds its maximum. Above is then that time as the headline prints it.
 	AboveAt units.Millis
 	Above   string

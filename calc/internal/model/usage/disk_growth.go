@@ -52,6 +52,19 @@ func (g DiskGrowth) AtTodaysRetention() DiskGrowth {
 	return g
 }
 
+// Times returns a multiple of the growth.
+func (g DiskGrowth) Times(num, den int64) DiskGrowth {
+	g.Daily = units.Bytes(intmath.MulDiv(int64(g.Daily), num, den))
+	g.Explained = units.Bytes(intmath.MulDiv(int64(g.Explained), num, den))
+	return g
+}
+
+// on returns the growth of one disk. The replicas of a lost broker bring theirs along.
+func (g DiskGrowth) on(disk Fullest) DiskGrowth {
+	own := int64(max(len(disk.Partitions), 1))
+	return g.Times(own+int64(disk.Received), own)
+}
+
 // After returns what has come on top of the simulated logs at a time.
 func (g DiskGrowth) After(t units.Millis) units.Bytes {
 	observed := intmath.MulDiv(int64(g.Daily), int64(t), int64(units.Day))
@@ -67,8 +80,9 @@ func (g DiskGrowth) Reaches(mark units.Bytes, series []units.Bytes, span units.M
 	const century = 10 * LongestFill
 	from, to, level := units.Millis(len(series))*span, century, lastingLevel(series)
 	reached := func(level units.Bytes, t units.Millis) bool { return g.After(t) >= mark-level }
+	most := g.After(from)
 	for i, b := range series {
-		if start := units.Millis(i) * span; reached(b, start+span) {
+		if start := units.Millis(i) * span; most >= mark-b && reached(b, start+span) {
 			from, to, level = start, start+span, b
 			break
 		}
@@ -85,13 +99,13 @@ func (g DiskGrowth) Above(disk Fullest, span units.Millis) units.Bytes {
 	if g.Daily == 0 || disk.Series == nil {
 		return g.After(g.Time)
 	}
-	own := int64(max(len(disk.Partitions), 1))
-	after := func(t units.Millis) units.Bytes { // the replicas of a lost broker bring their growth along
-		return units.Bytes(intmath.MulDiv(int64(g.After(min(t, g.Time))), own+int64(disk.Received), own))
-	}
-	peak := intmath.Add(lastingLevel(disk.Series), after(g.Time))
-	for i, b := range disk.Series {
-		peak = max(peak, intmath.Add(b, after(units.Millis(i+1)*span)))
+	g = g.on(disk)
+	later := lastingLevel(disk.Series)
+	peak := intmath.Add(later, g.After(g.Time))
+	for i, b := range slices.Backward(disk.Series) {
+		if b > later { // otherwise a later interval has as much, and more growth
+			later, peak = b, max(peak, intmath.Add(b, g.After(min(units.Millis(i+1)*span, g.Time))))
+		}
 	}
 	return min(peak-disk.Peak, maxSum)
 }

@@ -232,10 +232,13 @@ func (c *Cluster) judge(d *brief.Draft) (own brief.Entry, answered bool) {
 	for i := range c.input.Topics {
 		topics += max(c.input.Topics[i].Count, 1)
 	}
-	verdict := c.Finding(c.Worst)
+	verdict := c.Finding(c.level())
 	if unknown.Limited != nil && !unknown.Others {
-		verdict = c.findingAtLimits(c.Worst)
+		verdict = c.findingAtLimits(c.level())
 		c.limited = true
+	}
+	if fact, isUsage := verdict.Fact.(brief.Usage); isUsage && c.growth != nil {
+		verdict.Fact = c.levelAs(fact.Basis)
 	}
 	if full := c.addBars(d); full.Fact != nil {
 		verdict = full
@@ -245,7 +248,7 @@ func (c *Cluster) judge(d *brief.Draft) (own brief.Entry, answered bool) {
 	}
 	if c.Baseline != nil {
 		verdict = c.fromToday().Qualify(verdict)
-	} else if c.KeepsReplicas() {
+	} else if c.KeepsReplicas() && c.growth == nil {
 		verdict = c.ofRealDisk(verdict)
 	}
 	own, answered = c.answer(d, verdict, topics)
@@ -343,12 +346,12 @@ func (c *Cluster) addBars(d *brief.Draft) (verdict brief.Finding) {
 	const full = len(cluster.Levels) - 1
 	r, several := c.result, c.Fullest() == brief.FullestLogDir
 	var bars []brief.Bar
-	if c.Worst.Failure != usage.NoFailure {
-		bars = append(bars, c.Bar(c.Worst, calc.Never))
+	if lost := c.level(); lost.Failure != usage.NoFailure {
+		bars = append(bars, c.Bar(lost, calc.Never))
 	}
 	present, fulls := cluster.MeasuredByDir(r), 0
 	used := cluster.MeasuredBeforeDeletion(r)
-	for _, i := range cluster.ByUrgency(r) {
+	for _, i := range c.byUrgency() {
 		dir := &r.Dirs[i]
 		_, peak := dir.Peak()
 		if peak == 0 && dir.Size == 0 && slices.Contains(cluster.DownBrokers(r), dir.Broker) {
@@ -389,6 +392,7 @@ func (c *Cluster) addBars(d *brief.Draft) (verdict brief.Finding) {
 		if timed && fulls == 1 {
 			verdict = brief.Finding{Verdict: brief.Fit{Status: brief.Fails}, Fact: brief.FillsUp{Disk: name, FullAt: when}}
 		}
+		c.growBar(&bar, i, when.At)
 		bars = append(bars, bar)
 	}
 	if !cluster.UnknownRatesIn(r).NothingKnown() {

@@ -1,10 +1,14 @@
 package fit
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -14,12 +18,16 @@ import (
 
 // observedGrowth is disk.growth on the disks of an answer. Its methods accept nil, which is no growth.
 type observedGrowth struct {
-	usage.DiskGrowth
+	usage.GrowingDisks
 	description *cluster.Description
 	observedOn  int // log directories
 
 	aboveAt, fullAt calc.Millis // of the first disk; Never
-	status          string      // within the time to plan for
+	fullByDir       []calc.Millis
+	first           [2]usage.Fullest // the disks of aboveAt and fullAt
+	fullest         usage.Case       // the case that the growth makes the worst, without the growth
+	worst           usage.Case       // with it
+	status          string           // within the time to plan for
 }
 
 // observeGrowth returns nil without disk.growth, or if nothing is known about today's data.
@@ -34,24 +42,33 @@ func (c *Cluster) observeGrowth() *observedGrowth {
 		g.observedOn = delta.Start.Dirs
 	}
 	g.DiskGrowth = cluster.DiskGrowth(c.Goals.Growth, g.observedOn, d, c.Cluster)
-	for i, used := range cluster.MeasuredByDir(c.result) {
-		dir := &c.result.Dirs[i]
-		series, span := dir.High, c.result.Span
-		if delta == nil { // without a change, the observation stands for all that the logs gain
-			series, span = []calc.Bytes{used}, calc.Day
-		}
-		if dir.Size > 0 {
-			g.aboveAt = min(g.aboveAt, g.Reaches(c.limit().Of(dir.Size)+1, series, span))
-			g.fullAt = min(g.fullAt, g.Reaches(dir.Size, series, span))
-		}
+	if delta == nil || c.ChangesNothing() && cluster.Sizes(d) != nil {
+		c.continueFromToday(g)
 	}
-	if delta == nil {
-		_, peak := cluster.FullestDir(c.result)
-		_, today := cluster.FullestToday(c.result)
-		g.Explained = max(peak-today.Used, 0)
-		g.ExplainedIn = g.Time
+	for i := range c.result.Dirs {
+		disk := cluster.AsDisk(&c.result.Dirs[i])
+		g.fullByDir = append(g.fullByDir, calc.Never)
+		if disk.Size == 0 {
+			continue
+		}
+		if at := g.At(c.limit().Of(disk.Size)+1, disk, c.result.Span); at < g.aboveAt {
+			g.aboveAt, g.first[0] = at, disk
+		}
+		g.fullByDir[i] = g.At(disk.Size, disk, c.result.Span)
+		if g.fullByDir[i] < g.fullAt {
+			g.fullAt, g.first[1] = g.fullByDir[i], disk
+		}
 	}
 	worst := c.grownWorst(g)
+	g.fullest, g.worst = c.Worst, worst
+	if c.Worst.Failure == usage.NoFailure {
+		g.fullest.Fullest = cluster.AsDisk(cluster.FullestWith(c.result, g.GrowingDisks))
+		g.fullest.Moved = c.Worst.Moved
+	}
+	if c.Worst.Failure == usage.NoFailure && worst.Failure == usage.NoFailure {
+		g.worst = g.fullest
+		g.worst.Peak = intmath.Add(g.worst.Peak, g.Added(g.fullest.Fullest, c.result.Span))
+	}
 	g.status = c.limit().Status(worst.Peak, worst.Size)
 	switch {
 	case g.fullAt <= g.Time:
@@ -60,6 +77,100 @@ func (c *Cluster) observeGrowth() *observedGrowth {
 		g.status = brief.Tight
 	}
 	return g
+}
+
+// continueFromToday lets the observation stand for all that today's logs gain in the simulation. It cannot include a new topic.
+func (c *Cluster) continueFromToday(g *observedGrowth) {
+	dir, peak := cluster.FullestDir(c.result)
+	_, today := cluster.FullestToday(c.result)
+	added := cluster.NewTopics(g.description)
+	for _, share := range dir.Filling {
+		if slices.Contains(added, share.Topic) {
+			peak -= share.Bytes
+		}
+	}
+	g.Explained, g.ExplainedIn = max(peak-today.Used, 0), g.Time
+	if added != nil {
+		return
+	}
+	g.Today = map[usage.DirID]calc.Bytes{}
+	for i, used := range cluster.MeasuredByDir(c.result) {
+		g.Today[usage.DirID{Broker: c.result.Dirs[i].Broker, Path: c.result.Dirs[i].Path}] = used
+	}
+}
+
+// Growth returns disk.growth on the disks of the answer.
+func (c *Cluster) Growth() (none usage.GrowingDisks) {
+	if c.growth == nil {
+		return none
+	}
+	return c.growth.GrowingDisks
+}
+
+// Deciding returns the simulated case that is the worst once [Cluster.Growth] is added.
+func (c *Cluster) Deciding() usage.Case {
+	if c.growth == nil {
+		return c.Worst
+	}
+	return c.growth.fullest
+}
+
+// level returns the worst case as the answer shows it, which is with the growth.
+func (c *Cluster) level() usage.Case {
+	if c.growth == nil {
+		return c.Worst
+	}
+	return c.growth.worst
+}
+
+// levelAs returns [Cluster.level] as a fact.
+func (c *Cluster) levelAs(basis brief.Basis) brief.Usage {
+	fact := c.Usage(c.level(), basis)
+	fact.Grown = c.Growth().Time
+	return fact
+}
+
+// growthWithoutChange returns the growth of the baseline, for the same time.
+func (c *Cluster) growthWithoutChange() usage.DiskGrowth {
+	g := c.growth.DiskGrowth
+	g.Daily, g.Shares = c.Baseline.Goals.Growth, map[usage.Retentions]int64{{}: usage.WholeGrowth}
+	return g
+}
+
+// levelWithoutChange is [Cluster.level] for the baseline. Only the comparison knows what its typed topics store today.
+func (c *Cluster) levelWithoutChange() usage.Case {
+	before := c.Baseline
+	if c.growth == nil {
+		return before.level()
+	}
+	worst := before.Deciding()
+	worst.Peak = intmath.Add(worst.Peak, c.growthWithoutChange().Above(worst.Fullest, before.result.Span))
+	return worst
+}
+
+// byUrgency is [cluster.ByUrgency] with the growth, which may fill a smaller disk first.
+func (c *Cluster) byUrgency() []int {
+	order := cluster.ByUrgency(c.result)
+	if c.growth == nil || !c.FillsAsObserved() && c.Fails() {
+		return order
+	}
+	stable.Sort(order, func(i, k int) int { return cmp.Compare(c.growth.fullByDir[i], c.growth.fullByDir[k]) })
+	return order
+}
+
+// growBar adds the growth to the bar of a log directory, which the simulation fills at some time, or Never.
+func (c *Cluster) growBar(bar *brief.Bar, i int, full calc.Millis) {
+	g, dir := c.growth, &c.result.Dirs[i]
+	if g == nil || dir.Size == 0 {
+		return
+	}
+	bar.Peak = intmath.Add(bar.Peak, g.Added(cluster.AsDisk(dir), c.result.Span))
+	switch at := g.fullByDir[i]; {
+	case bar.Peak >= dir.Size && at < full:
+		bar.Status, bar.Note = brief.Fails, brief.FullAt{At: at}.Phrase(brief.Words{}).String()
+	case full == calc.Never && bar.Used > 0:
+		bar.Note = fmt.Sprintf("%s within %s", format.Share(bar.Peak, dir.Size), format.Horizon(g.Time))
+	}
 }
 
 // grownWorst returns the worst case with some growth.
@@ -139,14 +250,19 @@ func (c *Cluster) GrowthAlarm() brief.Part {
 	return c.growthFact()
 }
 
-// growthFact says when the growth takes a disk above the limit, and when it fills one.
-func (c *Cluster) growthFact() brief.Part {
+// growthDates says when the growth takes a disk above the limit, and when it fills one.
+func (c *Cluster) growthDates() brief.ObservedGrowth {
 	g := c.growth
 	dates := brief.ObservedGrowth{Disk: c.Fullest(), Above: brief.AlsoAbove{Limit: c.limit(), At: g.aboveAt}, Full: g.fullAt, IsTight: g.status == brief.Tight}
 	if until := c.HoldsUntil(); c.IsCompared() && until > 0 && g.fullAt > max(until, g.Time) { // the logs grow on, so the disk is full sooner
 		dates.Full = calc.Never
 	}
-	worst := c.grownWorst(g)
+	return dates
+}
+
+// growthFact is [Cluster.growthDates], or the level if no date decides.
+func (c *Cluster) growthFact() brief.Part {
+	g, dates, worst := c.growth, c.growthDates(), c.level()
 	lossDecides := worst.Failure != usage.NoFailure && g.exceedsLimit() && g.fullAt > g.Time
 	hasDate := dates.Full != calc.Never || dates.IsTight && dates.Above.Beside(dates.Full) != nil
 	if lossDecides || !hasDate {
@@ -155,17 +271,24 @@ func (c *Cluster) growthFact() brief.Part {
 	return dates
 }
 
-// addGrowthToSolution warns if the disks of a solved change do not hold the growth after all, because a search does not follow scheduled changes.
-func (c *Cluster) addGrowthToSolution(d *brief.Draft) {
-	if !c.growth.exceedsLimit() {
-		return
-	}
-	if worst := c.grownWorst(c.growth); worst.Peak-worst.Size/100 > c.limit().Of(worst.Size) {
-		d.Add(brief.Entry{Rank: brief.Failure, Status: c.growth.status, Clause: c.growthFact()})
+// addGrowthDates adds the dates as a finding, if a disk ever fills up.
+func (c *Cluster) addGrowthDates(d *brief.Draft) {
+	if dates := c.growthDates(); dates.Full < firstFull(c.result) && !c.fullNow {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: dates})
 	}
 }
 
-// addObservedGrowth adds the dates of disk.growth. They lead if the simulation alone has a better verdict. hasFixes reports that the answer
+// addGrowthToSolution adds the dates of a solved change. It warns if the disks do not hold the growth after all, because a search does not
+// follow scheduled changes.
+func (c *Cluster) addGrowthToSolution(d *brief.Draft) {
+	if worst := c.level(); c.growth.exceedsLimit() && worst.Peak-worst.Size/100 > c.limit().Of(worst.Size) {
+		d.Add(brief.Entry{Rank: brief.Failure, Status: c.growth.status, Clause: c.growthFact()})
+	} else if c.growth != nil {
+		c.addGrowthDates(d)
+	}
+}
+
+// addObservedGrowth adds the dates of disk.growth. They lead if it takes a disk past a mark in the time to plan for. hasFixes reports that the answer
 // has some, which then leave room for the growth.
 func (c *Cluster) addObservedGrowth(d *brief.Draft, hasFixes bool) {
 	g := c.growth
@@ -173,15 +296,15 @@ func (c *Cluster) addObservedGrowth(d *brief.Draft, hasFixes bool) {
 		return
 	}
 	d.UsesGrowth = true
-	if c.IsCompared() && c.result.Full() && g.After(firstFull(c.result)) == 0 { // the simulation has all of it, and so the same dates
-		return
-	}
-	if g.exceedsLimit() {
-		d.Sum = nil // it would end at a smaller disk than the fix
-	}
-	fits := !c.Fails() && c.limit().Status(c.Worst.Peak, c.Worst.Size) == brief.OK
-	if !c.FillsAsObserved() && !(fits && g.exceedsLimit()) {
-		d.Add(brief.Entry{Rank: brief.Risk, Says: c.growthFact()})
+	inLevels := brief.GrowthInLevels{Observed: g.Daily, Changed: g.PerDay(), Time: g.Time}
+	fits := c.limit().Status(c.Worst.Peak, c.Worst.Size) == brief.OK
+	passesLimit := !c.Fails() && g.exceedsLimit() && (fits || g.aboveAt > 0 && c.level().Failure == usage.NoFailure)
+	hasSameDates := c.IsCompared() && c.result.Full() && g.After(firstFull(c.result)) == 0 // the simulation has all of the growth until then
+	if hasSameDates || !c.FillsAsObserved() && !passesLimit {
+		c.addGrowthDates(d)
+		if c.IsCompared() && (c.Fails() || usage.Differ(inLevels.Observed, inLevels.Changed)) {
+			d.Add(brief.Entry{Rank: brief.Risk, Says: inLevels})
+		}
 		return
 	}
 	entry := brief.Entry{Rank: brief.Failure, Status: g.status, Headline: brief.Finding{Fact: c.growthFact()}, Refutes: brief.ItsCause}
@@ -189,14 +312,14 @@ func (c *Cluster) addObservedGrowth(d *brief.Draft, hasFixes bool) {
 	if !hasFixes && !c.AnswerOnly && c.placed != nil && c.result.Growing == nil { // the observation stands for the unknown throughputs
 		entry.Fixes = g.dated(c.Hardware(c.placed))
 	}
-	if c.IsCompared() || g.fullAt > g.Time { // the levels still show what the settings themselves do
-		entry.Causes = []brief.Part{brief.GrowthLeftOut{Observed: g.Daily, Changed: g.PerDay()}}
-	} else {
-		_, today := cluster.FullestToday(c.result)
-		full := brief.FullAt{At: g.fullAt}.Phrase(d.Words()).String()
-		entry.Bars = []brief.Bar{{Label: c.Fullest().Label(), Used: today.Used, Peak: today.Size, Size: today.Size, Note: full}}
+	_, hasDates := entry.Headline.Fact.(brief.ObservedGrowth)
+	if c.IsCompared() && !c.ChangesNothing() {
+		entry.Causes = []brief.Part{inLevels}
+	} else if g.fullAt <= g.Time {
 		entry.Headline.Verdict = brief.Fit{Status: brief.Fails}
-		entry.Refutes |= brief.ItsFigures
 	}
 	d.Add(entry)
+	if !hasDates {
+		c.addGrowthDates(d)
+	}
 }

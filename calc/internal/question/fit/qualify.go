@@ -67,8 +67,11 @@ func CompleteQuestion(d *brief.Draft, s *scenario.Scenario, all *cluster.Descrip
 	if added := cluster.NewTopics(all); added != nil && s.AddDir == "" { // it may be a misspelling
 		d.Question += "; " + fmt.Sprintf("new %s", cluster.TopicList(added))
 	}
-	if used := s.DiskUsed(); used != "" {
-		d.Question += "; " + fmt.Sprintf("%s used today", strings.Replace(used, "%", " %", 1))
+	if s.DiskUsed() != "" {
+		d.Question += "; " + fmt.Sprintf("%s used today", s.UsedText(d.Units))
+	}
+	if d.UsesGrowth && s.Goals.Growth > 0 {
+		d.Question += "; " + fmt.Sprintf("each disk grows by %s per day", d.Units.Size(s.Goals.Growth))
 	}
 	if len(growths) > 0 && slices.Max(growths) > 0 {
 		growth := textfmt.Decimal(slices.Max(growths), 2) + "%"

@@ -33,6 +33,8 @@ type Sides struct {
 	Title         string // "" for the label of After
 	Before, After brief.Bar
 	Others        []brief.Bar // fuller disks that the change does not affect; the levels on the way would be theirs
+	// Grown is the time for which both sides include disk.growth, or 0. The usage then settles nowhere.
+	Grown calc.Millis
 }
 
 // Topics returns what the change does to each topic.
@@ -78,7 +80,7 @@ func (f FromToday) Qualify(verdict brief.Finding) brief.Finding {
 		full.Reassigning = true
 		verdict.Fact = full
 	}
-	if level, isUsage := verdict.Fact.(brief.Usage); isUsage && level.Basis == brief.Peak && f.Way != nil && f.Settles && !f.Way.IsJudged && f.Way.Overshoots() {
+	if level, isUsage := verdict.Fact.(brief.Usage); isUsage && level.Basis == brief.Peak && level.Grown == 0 && f.Way != nil && f.Settles && !f.Way.IsJudged && f.Way.Overshoots() {
 		level.Basis = brief.Settles
 		verdict.Fact = level
 	}
@@ -116,10 +118,11 @@ func (f FromToday) AddTo(d *brief.Draft, sides *Sides) {
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: f.reassignment()})
 	}
 	if sides != nil {
-		if fills && !full.Now && (full.At == 0 || !f.hasDates()) {
+		if fills && !full.Now && (full.At == 0 || !f.hasDates() && sides.Grown == 0) {
 			sides.After.Note = "full" //text:yes
 		}
 		d.Change.After = brief.Amount{Bytes: sides.After.Peak, Size: sides.After.Size}
+		d.Change.Growth = cmp.Or(d.Change.Growth, sides.Grown)
 		d.WasMeasured = isMeasured(d)
 		d.BarsTitle = cmp.Or(sides.Title, sides.After.Label)
 		d.Bars = f.bars(*sides)
@@ -236,6 +239,17 @@ func (f FromToday) bars(sides Sides) []brief.Bar {
 	if f.Delta.Unknown == nil && today.Peak > 0 && !way.Today.SwingsTo(before.Peak) {
 		before.Caption = "Without it"
 		bars = []brief.Bar{aside("Today", today, 0), before, after}
+	}
+	if sides.Grown > 0 {
+		for i := len(bars) - 2; i < len(bars); i++ {
+			if bars[i].Status != brief.Fails { // otherwise it has its date
+				bars[i].Note = fmt.Sprintf("within %s", format.Horizon(sides.Grown))
+			}
+		}
+		if way.Highest.Peak > after.Peak && (way.Climbs() || way.Highest.Size != today.Size) {
+			bars = append(bars, aside("Highest", way.Highest, way.HighestAt()))
+		}
+		return bars
 	}
 	reached := way.SettlesAt()
 	switch {

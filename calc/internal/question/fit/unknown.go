@@ -20,7 +20,7 @@ import (
 // found that.
 func (c *Cluster) answer(d *brief.Draft, verdict brief.Finding, topics int) (own brief.Entry, answered bool) {
 	unknown := cluster.UnknownRatesIn(c.result)
-	atLeast := c.Usage(c.Worst, brief.LowerBound)
+	atLeast := c.levelAs(brief.LowerBound)
 	if unknown.Limited != nil { // that is their largest size, and not their smallest
 		atLeast.Basis = brief.AtLimits
 	}
@@ -89,7 +89,7 @@ func (c *Cluster) addUnknownKeys(own *brief.Entry, mayExcuse bool) {
 	holds := &own.Holds
 	_, isUsage := holds.Fact.(brief.Usage)
 	if isUsage && cluster.UnknownRatesIn(c.result).Open == nil { // otherwise it stays a lower bound
-		holds.Fact = c.Usage(c.Worst, brief.Peak)
+		holds.Fact = c.levelAs(brief.Peak)
 		if full, fills := own.Headline.Fact.(brief.FillsUp); fills && !cluster.HorizonChosen(c.input.Description) {
 			holds.Fact = full // the peak is only that of a time which nobody has chosen
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -20,11 +21,11 @@ type measuredDir struct {
 }
 
 // measuredDirOf returns nil unless the files show replicas in the fullest log directory.
-func measuredDirOf(d *cluster.Description, result *cluster.Result) *measuredDir {
+func measuredDirOf(d *cluster.Description, result *cluster.Result, growth usage.GrowingDisks) *measuredDir {
 	if !slices.ContainsFunc(d.Topics, func(t cluster.Topic) bool { return t.Dirs != nil && t.Present != nil }) {
 		return nil
 	}
-	fullest, _ := cluster.FullestDir(result)
+	fullest := cluster.FullestWith(result, growth)
 	for i, used := range cluster.MeasuredByDir(result) {
 		if &result.Dirs[i] == fullest && used > 0 {
 			return &measuredDir{fullest, used, cluster.MeasuredByTopic(result, i), cluster.ChangesReplication(d)}

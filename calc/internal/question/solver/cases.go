@@ -23,17 +23,18 @@ type DiskCase struct {
 	Case
 	Label, Note string // for its bar
 	Fullest     usage.Fullest
-	Span        calc.Millis // of the series of Fullest
-	Moves       bool        // replicas can change their log directory
-	Pending     bool        // it was not calculated, because the caller wants only the answer
+	Span        calc.Millis        // of the series of Fullest
+	Growth      usage.GrowingDisks // it comes on top of Fullest
+	Moves       bool               // replicas can change their log directory
+	Pending     bool               // it was not calculated, because the caller wants only the answer
 	// Contents returns all log directories. It is nil if the case does not apply, or is pending.
 	Contents func() []usage.Contents
 }
 
 // Bar returns the fullest log directory. One without a free block is at least at 100 %.
 func (c DiskCase) Bar() brief.Bar {
-	bar := brief.Bar{Label: c.Label, Peak: c.Fullest.Peak, Size: c.Fullest.Size, Note: c.Note, Aside: true}
-	if c.Full {
+	bar := brief.Bar{Label: c.Label, Peak: c.level(), Size: c.Fullest.Size, Note: c.Note, Aside: true}
+	if c.Full || c.added() > 0 && bar.Size > 0 && bar.Peak >= bar.Size {
 		bar.Status = brief.Fails
 		bar.Peak = max(bar.Peak, bar.Size)
 		bar.Note = cmp.Or(bar.Note, "full") //text:yes
@@ -87,6 +88,7 @@ func (s *solver) addCases(r *Solution, a *attempt) error {
 		normal.Sentence = "The existing data is spread over all brokers."
 	}
 	normal.Sentence = textfmt.Sentences(normal.Sentence, usage.ArrivalText(fullest.Seed))
+	normal.Growth.DiskGrowth = s.diskGrowth(a)
 	r.Normal, r.diskCases = normal.Case, []DiskCase{normal}
 	return s.addFailures(r, a)
 }
@@ -106,6 +108,8 @@ func (s *solver) addFailures(r *Solution, a *attempt) error {
 	if doubled.Bytes != nil && *doubled.Bytes < r.FullestBrokerBytes/2 {
 		doubled = caseOf(TrafficDoubled, "This case needs a throughput that has settled.")
 	}
+	doubled.Growth = r.growthIn(TrafficDoubled)
+	doubled.Sentence = doubled.withGrowthSentence()
 	r.diskCases = append(r.diskCases, doubled)
 	for _, c := range r.diskCases[1:] {
 		r.Failures = append(r.Failures, c.Case)
@@ -184,6 +188,7 @@ func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) 
 	if err != nil {
 		return c, err
 	}
+	c.Growth = r.growthIn(kind)
 	c.UnmovedBytes = &r.FullestBrokerBytes
 	c.Sentence = "Kafka moves no replicas by itself, so disk usage does not change."
 	switch own := len(broker.Partitions); {

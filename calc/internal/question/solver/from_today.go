@@ -80,31 +80,3 @@ func (s *solver) factorSetting(t *cluster.Topic, prefix string) (setting calc.Pa
 	permille := (intmath.MulDiv(during(t.Produce, calc.Day), 10_000, today) + 5) / 10
 	return calc.Pair{Key: prefix + "topic.produce", Value: notation.FactorText(permille, 1000)}, true
 }
-
-// diskGrowth returns disk.growth with the topics and the brokers of an attempt.
-func (s *solver) diskGrowth(a *attempt) usage.DiskGrowth {
-	var observedOn int
-	switch delta := cluster.DeltaOf(a.topics); {
-	case s.scenario == nil || s.scenario.Goals.Growth == 0:
-		return usage.DiskGrowth{}
-	case delta != nil:
-		observedOn = delta.Start.Dirs
-	case s.buysHardware() && cluster.Sizes(s.topics) != nil && (s.target == Disk || cluster.NamesBrokers(s.topics)):
-		observedOn = s.template.Resized(max(s.brokers, len(s.template.Brokers))).DirCount()
-	default: // nothing says which disks have grown
-		return usage.DiskGrowth{}
-	}
-	growth := cluster.DiskGrowth(s.scenario.Goals.Growth, observedOn, a.topics, a.placement.Cluster)
-	growth.Time = cluster.GrowthTime(s.topics) // a probe may have a horizon of its own
-	return growth
-}
-
-// roomForGrowth returns what disk.growth adds to the limiting case of an attempt, for a whole broker.
-func (s *solver) roomForGrowth(a *attempt, e *usage.Evaluation) (calc.Bytes, error) {
-	growth := s.diskGrowth(a)
-	if growth.Daily == 0 {
-		return 0, nil
-	}
-	grown, err := e.WorstWith(growth, failures[s.survive])
-	return max(grown.Scaled-a.limiting.Scaled, 0), placementProblem(err)
-}

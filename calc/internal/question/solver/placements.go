@@ -260,13 +260,13 @@ func (s *solver) solvedPlacements(r *Solution) []PlanPlacement {
 }
 
 // usedPlacements returns how full the fullest disk of a given cluster gets under both placements.
-func (s *solver) usedPlacements(a *attempt, survive usage.Failure) []PlanPlacement {
-	other, err := s.evaluate(a).Under(!s.template.Balanced).Worst(usage.LogDir, survive)
+func (s *solver) usedPlacements(a *attempt, deciding DiskCase, survive usage.Failure) []PlanPlacement {
+	other, err := s.evaluate(a).Under(!s.template.Balanced).WorstWith(deciding.Growth.DiskGrowth, survive)
 	if err != nil || other.Size == 0 || a.limiting.Size == 0 { // a share needs the size of the disk
 		return nil
 	}
 	balanced := format.Share(other.Peak, other.Size)
-	kafka := format.Share(a.limiting.Peak, a.limiting.Size)
+	kafka := format.Share(a.limiting.Peak+deciding.added(), a.limiting.Size)
 	if s.template.Balanced {
 		balanced, kafka = kafka, balanced
 	}

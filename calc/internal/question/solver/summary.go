@@ -39,8 +39,8 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	}
 
 	// The sentence says how full the fullest disk gets, and in which case.
-	peak := s.size(a.limiting.Peak)
-	used := format.Share(a.limiting.Scaled, a.disk)
+	peak := s.size(a.limiting.Peak + a.growth/calc.Bytes(max(r.LogDirs, 1)))
+	used := format.Share(a.limiting.Scaled+a.growth, a.disk)
 	result := fmt.Sprintf("fullest broker peaks at %s, which is %s of its disk", peak, used)
 	if r.LogDirs > 1 {
 		size := cmp.Or(a.limiting.Size, s.units.Up(a.disk/calc.Bytes(r.LogDirs))) // Size is 0 if the disk is solved for

@@ -137,6 +137,7 @@ func (c Change) full(w Words, full FillsUp) (verdict, fact Part) {
 // level returns the words for a disk without a time at which it is full. followsAlert reports that a sentence about the change precedes them.
 func (c Change) level(w Words, f Fit, u Usage, followsAlert bool) (verdict, fact Part) {
 	share, lost := format.Share(u.Bytes, u.Size), f.Lost != usage.NoFailure
+	f.Until = cmp.Or(f.Until, u.Grown)
 	switch {
 	case f.Status == OK:
 		verdict = w.Say("the change fits")

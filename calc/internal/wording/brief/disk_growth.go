@@ -45,15 +45,18 @@ func (g GrownTo) Phrase(w Words) Phrase {
 	return w.Say("%s after %s", needs, Lost(g.Lost))
 }
 
-// GrowthLeftOut is the daily growth of a disk before and after a change. No bar has it.
-type GrowthLeftOut struct{ Observed, Changed calc.Bytes }
+// GrowthInLevels is the daily growth of a disk before and after a change, and the time for which the bars include it.
+type GrowthInLevels struct {
+	Observed, Changed calc.Bytes
+	Time              calc.Millis
+}
 
 // Phrase returns the sentence.
-func (g GrowthLeftOut) Phrase(w Words) Phrase {
+func (g GrowthInLevels) Phrase(w Words) Phrase {
 	if w.Units.Size(g.Observed) == w.Units.Size(g.Changed) {
-		return w.Say("the levels leave out the growth of %s per day", g.Observed)
+		return IncludesGrowth(g.Time).Phrase(w)
 	}
-	return w.Say("the levels leave out the growth, which changes from %s to %s per day", g.Observed, g.Changed)
+	return w.Say("%s, which changes from %s to %s per day", IncludesGrowth(g.Time), g.Observed, g.Changed)
 }
 
 // IncludesGrowth is the time for which a solved value leaves room.

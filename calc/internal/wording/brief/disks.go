@@ -151,6 +151,7 @@ type Usage struct {
 	Amount
 	Basis Basis
 	Lost  usage.Failure // the case, if no verdict names it
+	Grown calc.Millis   // the time for which the figure includes disk.growth, or 0
 }
 
 // Phrase returns words such as "the fullest broker peaks at 90 % (626 GiB of 700 GiB)".
@@ -163,6 +164,11 @@ func (u Usage) Phrase(w Words) Phrase {
 		WithinLimits: "the size limits keep %s at %s",
 		Settles:      "%s settles at %s",
 	}[u.Basis], u.Disk, u.Amount)
+	if u.Grown > 0 && u.Basis == Peak {
+		p = w.Say("%s reaches %s within %s", u.Disk, u.Amount, Horizon(u.Grown))
+	} else if u.Grown > 0 {
+		p = w.Say("%s, with %s of the observed growth", p, Horizon(u.Grown))
+	}
 	if u.Lost != usage.NoFailure {
 		return w.Say("after %s, %s", Lost(u.Lost), p)
 	}

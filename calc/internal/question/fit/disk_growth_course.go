@@ -1,0 +1,90 @@
+package fit
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file draws disk.growth into the course of the fullest disk.
+
+// CourseOfGrowth is [Cluster.Course] for a cluster without a baseline. It is nil without disk.growth.
+func (c *Cluster) CourseOfGrowth() *usage.Course {
+	if c.growth == nil {
+		return nil
+	}
+	disk := c.Deciding()
+	course := &usage.Course{Span: c.result.Span, Size: disk.Size, Changed: disk.Series, FullAt: calc.Never, ChangesNothing: c.growth.Today != nil}
+	_, today := cluster.FullestToday(c.result)
+	course.Today = usage.Start{Used: usage.OnDiskOf(disk.Size, []calc.Bytes{today.Used}, today.Size)[0], Size: disk.Size}
+	if delta := cluster.DeltaOf(c.input.Description); delta != nil {
+		course.Today = delta.Start
+	}
+	course.RatesToday = c.rates()
+	return c.withGrowth(course)
+}
+
+// withGrowth continues a simulated course for the time to plan for, and gives it the dates of the headline.
+func (c *Cluster) withGrowth(course *usage.Course) *usage.Course {
+	const intervals = 730 // half days of a year
+	g := c.growth
+	if g == nil {
+		return course
+	}
+	disk, span, end := c.Deciding(), course.Span, g.Time
+	// A long retention may fill up later, and the level of the answer includes that.
+	if early := course.Changed[:min(end/span+1, calc.Millis(len(course.Changed)))]; usage.Differ(slices.Max(early), slices.Max(course.Changed)) {
+		end = usage.FirstAt(course.Changed, slices.Max(course.Changed), span) + span
+	}
+	course.Span = (end + intervals - 1) / intervals
+	curveOf := func(growth usage.GrowingDisks, of usage.Fullest) []calc.Bytes {
+		return usage.OnDiskOf(course.Size, growth.Curve(of, span, intervals, course.Span), of.Size)
+	}
+	growth := g.In(disk.Failure)
+	way := disk.Fullest // with today's records, which the case leaves out if they only expire
+	way.Series = usage.OnDiskOf(disk.Size, course.Changed, course.Size)
+	if course.Size != disk.Size { // the growth makes a smaller disk the fullest
+		way.Series = disk.Series
+	}
+	course.Changed = curveOf(growth, way)
+	for _, first := range g.first { // of unequal disks, another may reach a mark first
+		if first.Size > 0 && first.Size != disk.Size {
+			for i, b := range curveOf(g.GrowingDisks, first) {
+				course.Changed[i] = max(course.Changed[i], b)
+			}
+		}
+	}
+	if course.Unchanged != nil {
+		before := c.Baseline.Worst.Fullest
+		before.Series = course.Unchanged
+		course.Unchanged = usage.GrowingDisks{DiskGrowth: c.growthWithoutChange()}.Curve(before, span, intervals, course.Span)
+	}
+	course.Peak = slices.Max(course.Changed)
+	course.PeakAt = usage.FirstAt(course.Changed, course.Peak, course.Span)
+	course.SettlesAt = calc.Never
+	course.Overshoots = course.Overshoots && usage.Differ(course.Peak, course.Changed[intervals-1])
+	course.IsRough = !course.ChangesNothing && (course.IsRough || course.Undated)
+	course.Undated, course.IsObserved = false, true
+
+	dates := c.growthDates()
+	above, full := dates.Above.At, min(dates.Full, firstFull(c.result))
+	if disk.Failure != usage.NoFailure { // those dates are for normal operation
+		above, full = growth.At(c.limit().Of(disk.Size)+1, disk.Fullest, span), growth.At(disk.Size, disk.Fullest, span)
+	}
+	if drawn := usage.FirstAt(course.Changed, c.limit().Of(course.Size)+1, course.Span); drawn > 0 && drawn < above-above/10 { // the logs gain more
+		above = drawn
+	}
+	course.AboveAt, course.Above = above, format.Date(above)
+	switch {
+	case full >= course.FullAt:
+	case full <= end:
+		course.FullAt, course.Full = full, brief.FullAt{At: full}.Phrase(brief.Words{}).Capital()
+	default:
+		course.FullLater = format.Date(full)
+	}
+	return course
+}
