@@ -358,7 +358,7 @@ func TestASolvedDiskHoldsInEveryForm(t *testing.T) {
 			b := change(t, baseline+growth, changes+" disk="+a.Plan().Solved[0].Value, files...)
 			assert.NotEqual(t, "fails", b.Status, form.name+growth)
 			assert.Equal(t, "ok", barOf(t, b, "After").Status, form.name+growth)
-			assert.Equal(t, growth == "", shareAfter(b) > 0.75, form.name+growth)
+			assert.Greater(t, shareAfter(b), 0.75, form.name+growth)
 		}
 	}
 }

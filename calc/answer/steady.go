@@ -68,6 +68,14 @@ func assumeSteady(d *brief.Draft, s *scenario.Scenario) {
 	}
 }
 
+// withoutSteadyUsage removes the assumption that disk.used has stopped growing, if disk.growth says otherwise.
+func withoutSteadyUsage(assumed []calc.Assumption, s *scenario.Scenario) []calc.Assumption {
+	if s.DiskUsed() == "" || s.Goals.Growth == 0 {
+		return assumed
+	}
+	return slices.DeleteFunc(slices.Clone(assumed), func(a calc.Assumption) bool { return a.Key == scenario.TodayKey })
+}
+
 // besideGrowth returns the scenario for the rules of a service, while another answer counts disk.growth. They need not ask what it says.
 func (s *Scenario) besideGrowth() *Scenario {
 	if s.in.Goals.Growth == 0 {

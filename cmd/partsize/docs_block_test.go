@@ -189,7 +189,26 @@ func TestBlockOfGrowingDisks(t *testing.T) {
 	assert.Contains(t, plainSpaces(varied.Cards[1].Text()), "76 days")
 
 	growing := drawBlockText(t, "compare"+today+"disk.growth=5GB/day --with disk=3TB").Cards[0].Alt()
-	assert.Contains(t, growing, "leave out the growth of 5GB/d")
+	assert.Regexp(t, `Full after 35[12] d.*would reach 102 %`, plainSpaces(growing))
 	assert.NotRegexp(t, "settles|steady|filling up", growing)
 	assert.Contains(t, drawBlockText(t, "compare"+today+"--with disk=3TB").Cards[0].Alt(), "settles")
+}
+
+func TestBlockOfADashboardIsACalculator(t *testing.T) {
+	t.Parallel()
+	drawn := drawBlockText(t, "size brokers=6 disk=4TB disk.used=2.6TB disk.growth=15GB/day fields=disk.used,disk.growth").Cards[0]
+	assert.Contains(t, plainSpaces(drawn.Alt()), "Full after 93 d")
+	state, problems := link.Parse(drawn.Fragment)
+	require.Empty(t, problems)
+	for _, c := range []struct{ used, growth, want string }{
+		{"2.6TB", "15GB/day", "full after 93 days.*Full after 93 d"},
+		{"3 TB", "70 GB a week", "full after 100 days.*Full after 100 d"},
+		{"25%", "5GB/day", "71 %.*Full after 600 d"},
+		{"2TB", "0", `fits at 50 %\..*stays at`},
+	} {
+		entered := link.Pairs{{Key: "disk.used", Value: c.used}, {Key: "disk.growth", Value: c.growth}}
+		edited, err := card.New(card.Source{State: state.With("fields", "disk.used,disk.growth"), Changes: entered})
+		require.NoError(t, err, entered)
+		assert.Regexp(t, c.want, plainSpaces(edited.Alt()))
+	}
 }

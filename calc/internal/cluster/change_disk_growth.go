@@ -26,6 +26,8 @@ func DiskGrowth(daily calc.Bytes, observedOn int, d *Description, disks usage.Cl
 	if delta := d.change; delta != nil {
 		g.Explained, g.ExplainedIn = delta.RiseWithoutChange(), delta.baseline.horizon
 		g.Shares = delta.baseline.growthShares(d)
+	} else if shares, raises := editedShares(d); raises {
+		g.Shares = shares
 	}
 	isAssigned := func(t Topic) bool { return t.Assignment != nil }
 	if disks.DirCount() > observedOn && !disks.Balanced && slices.ContainsFunc(d.Topics, isAssigned) { // the new disks stay empty
@@ -77,13 +79,43 @@ func (b *Baseline) growthShares(d *Description) map[usage.Retentions]int64 {
 		r := c.longerRetention(LogOf(b.d, c.past.Topic), LogOf(d, c.now))
 		shares[r] = intmath.Add(shares[r], replicas.raise(throughput.raise(data)))
 	}
-	if all == 0 {
+	return asShares(shares, all)
+}
+
+// editedShares is [Baseline.growthShares] without a comparison. raises reports that some measured topic gets a longer retention or more replicas.
+func editedShares(d *Description) (shares map[usage.Retentions]int64, raises bool) {
+	shares = map[usage.Retentions]int64{}
+	var all int64
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		if t.size == nil {
+			continue
+		}
+		data := intmath.Mul(int64(total(t.Present)), t.size.Replicas*int64(max(t.Count, 1)))
+		all = intmath.Add(all, data)
+		replicas := Factor{int64(t.Replication), t.size.Replicas}
+		r := continuation{past: &baselineTopic{Topic: t}, now: t}.longerRetention(CurrentLog(d, t), LogOf(d, t))
+		shares[r] = intmath.Add(shares[r], replicas.raise(data))
+		raises = raises || data > 0 && (r.Today > 0 || replicas.raises())
+	}
+	return asShares(shares, all), raises
+}
+
+// asShares turns the data that each retention gets into its share of today's data.
+func asShares(data map[usage.Retentions]int64, today int64) map[usage.Retentions]int64 {
+	if today == 0 {
 		return map[usage.Retentions]int64{{}: usage.WholeGrowth}
 	}
-	for r, data := range shares {
-		shares[r] = intmath.MulDiv(data, usage.WholeGrowth, all)
+	for r, bytes := range data {
+		data[r] = intmath.MulDiv(bytes, usage.WholeGrowth, today)
 	}
-	return shares
+	return data
+}
+
+// StoresMoreThanMeasured reports whether the settings give a measured topic a longer retention or more replicas than it has today.
+func StoresMoreThanMeasured(d *Description) bool {
+	_, raises := editedShares(d)
+	return raises
 }
 
 func (f Factor) raises() bool { return f.Num > f.Den && f.Den > 0 }

@@ -30,8 +30,11 @@ func parseGrowth(p calc.Pair) (calc.Bytes, *calc.FieldError) {
 func (s *Scenario) explainGrowthInPercent() {
 	for i, problem := range s.InvalidGoals {
 		number, period, isPercent := strings.Cut(problem.Value, "%")
+		if problem.Key != GrowthKey || !isPercent {
+			continue
+		}
 		share, err := figure.Parse(number+"%", figure.Context{Want: figure.Share})
-		if problem.Key != GrowthKey || !isPercent || err != nil {
+		if err != nil || share.Value == 0 {
 			continue
 		}
 		if _, err := notation.Read(GrowthKey, "1GB"+period); err != nil {

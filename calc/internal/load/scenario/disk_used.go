@@ -141,7 +141,7 @@ func (s *Scenario) parseUsed(typed calc.Pair) (share int64, bytes calc.Bytes, pr
 		return 0, 0, invalid(typed, err.Problem, err.Readings.Hint(typed.Key))
 	case size.Value <= 0:
 		return 0, 0, invalid(typed, "must be above 0", "use the used space of the fullest disk, such as 1.6TB")
-	case size.Copies > 0 || size.Scope != "" && size.Scope != "disk":
+	case size.Copies > 0 || size.Scope != "":
 		return 0, 0, invalid(typed, "is not the used space of one disk", "use only the size for the fullest disk, or set topic.size to the total of all brokers instead")
 	case size.Doubt != nil:
 		s.warn("%s=%s is read as %s", UsedKey, calc.Printable(typed.Value), size.Doubt[0].Text)

@@ -42,7 +42,7 @@ func (c *Cluster) observeGrowth() *observedGrowth {
 		g.observedOn = delta.Start.Dirs
 	}
 	g.DiskGrowth = cluster.DiskGrowth(c.Goals.Growth, g.observedOn, d, c.Cluster)
-	if delta == nil || c.ChangesNothing() && cluster.Sizes(d) != nil {
+	if delta == nil && !cluster.StoresMoreThanMeasured(d) || c.ChangesNothing() && cluster.Sizes(d) != nil && !slices.ContainsFunc(d.Topics, isTyped) {
 		c.continueFromToday(g)
 	}
 	for i := range c.result.Dirs {
@@ -131,20 +131,27 @@ func (c *Cluster) levelAs(basis brief.Basis) brief.Usage {
 }
 
 // growthWithoutChange returns the growth of the baseline, for the same time.
-func (c *Cluster) growthWithoutChange() usage.DiskGrowth {
+func (c *Cluster) growthWithoutChange() usage.GrowingDisks {
+	if own := c.Baseline.Growth(); own.Today != nil && !slices.ContainsFunc(c.Baseline.input.Topics, isTyped) {
+		own.Time = c.growth.Time
+		return own.In(c.Baseline.Worst.Failure)
+	}
 	g := c.growth.DiskGrowth
 	g.Daily, g.Shares = c.Baseline.Goals.Growth, map[usage.Retentions]int64{{}: usage.WholeGrowth}
-	return g
+	return usage.GrowingDisks{DiskGrowth: g}
 }
 
-// levelWithoutChange is [Cluster.level] for the baseline. Only the comparison knows what its typed topics store today.
+// isTyped reports whether a topic has no measured size. Only a comparison knows what it stores today.
+func isTyped(t cluster.Topic) bool { return t.Present == nil && t.HasThroughput() }
+
+// levelWithoutChange is [Cluster.level] for the baseline.
 func (c *Cluster) levelWithoutChange() usage.Case {
 	before := c.Baseline
 	if c.growth == nil {
 		return before.level()
 	}
 	worst := before.Deciding()
-	worst.Peak = intmath.Add(worst.Peak, c.growthWithoutChange().Above(worst.Fullest, before.result.Span))
+	worst.Peak = intmath.Add(worst.Peak, c.growthWithoutChange().Added(worst.Fullest, before.result.Span))
 	return worst
 }
 

@@ -44,13 +44,12 @@ func (c *Cluster) withGrowth(course *usage.Course) *usage.Course {
 	curveOf := func(growth usage.GrowingDisks, of usage.Fullest) []calc.Bytes {
 		return usage.OnDiskOf(course.Size, growth.Curve(of, span, intervals, course.Span), of.Size)
 	}
-	growth := g.In(disk.Failure)
 	way := disk.Fullest // with today's records, which the case leaves out if they only expire
 	way.Series = usage.OnDiskOf(disk.Size, course.Changed, course.Size)
 	if course.Size != disk.Size { // the growth makes a smaller disk the fullest
 		way.Series = disk.Series
 	}
-	course.Changed = curveOf(growth, way)
+	course.Changed = curveOf(g.In(disk.Failure), way)
 	for _, first := range g.first { // of unequal disks, another may reach a mark first
 		if first.Size > 0 && first.Size != disk.Size {
 			for i, b := range curveOf(g.GrowingDisks, first) {
@@ -59,9 +58,9 @@ func (c *Cluster) withGrowth(course *usage.Course) *usage.Course {
 		}
 	}
 	if course.Unchanged != nil {
-		before := c.Baseline.Worst.Fullest
-		before.Series = course.Unchanged
-		course.Unchanged = usage.GrowingDisks{DiskGrowth: c.growthWithoutChange()}.Curve(before, span, intervals, course.Span)
+		before := c.Baseline.Deciding().Fullest
+		before.Series = usage.OnDiskOf(before.Size, course.Unchanged, course.Today.Size)
+		course.Unchanged = usage.OnDiskOf(course.Today.Size, c.growthWithoutChange().Curve(before, span, intervals, course.Span), before.Size)
 	}
 	course.Peak = slices.Max(course.Changed)
 	course.PeakAt = usage.FirstAt(course.Changed, course.Peak, course.Span)
@@ -69,10 +68,18 @@ func (c *Cluster) withGrowth(course *usage.Course) *usage.Course {
 	course.Overshoots = course.Overshoots && usage.Differ(course.Peak, course.Changed[intervals-1])
 	course.IsRough = !course.ChangesNothing && (course.IsRough || course.Undated)
 	course.Undated, course.IsObserved = false, true
+	c.dateCourse(course, span, end)
+	return course
+}
 
-	dates := c.growthDates()
+// dateCourse marks when a course with the growth passes the limit, and when its disk is full. span is that of the simulation.
+func (c *Cluster) dateCourse(course *usage.Course, span, end calc.Millis) {
+	disk, dates, w := c.Deciding(), c.growthDates(), brief.Words{}
+	var inCase brief.Part
 	above, full := dates.Above.At, min(dates.Full, firstFull(c.result))
 	if disk.Failure != usage.NoFailure { // those dates are for normal operation
+		growth := c.growth.In(disk.Failure)
+		inCase = w.Say("with %s", brief.Lost(disk.Failure))
 		above, full = growth.At(c.limit().Of(disk.Size)+1, disk.Fullest, span), growth.At(disk.Size, disk.Fullest, span)
 	}
 	if drawn := usage.FirstAt(course.Changed, c.limit().Of(course.Size)+1, course.Span); drawn > 0 && drawn < above-above/10 { // the logs gain more
@@ -82,9 +89,8 @@ func (c *Cluster) withGrowth(course *usage.Course) *usage.Course {
 	switch {
 	case full >= course.FullAt:
 	case full <= end:
-		course.FullAt, course.Full = full, brief.FullAt{At: full}.Phrase(brief.Words{}).Capital()
+		course.FullAt, course.Full = full, w.Join(" ", brief.FullAt{At: full}, inCase).Capital()
 	default:
-		course.FullLater = format.Date(full)
+		course.FullLater = w.Join(" ", w.Say("%s", format.Date(full)), inCase).String()
 	}
-	return course
 }

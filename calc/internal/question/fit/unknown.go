@@ -38,7 +38,7 @@ func (c *Cluster) answer(d *brief.Draft, verdict brief.Finding, topics int) (own
 			given.Highest, given.Lost = after, survive
 		}
 	}
-	if !c.Fails() {
+	if !c.Fails() && c.growth == nil { // an observed growth says more
 		own, answered = forAnyThroughput(d, given, topics > 1)
 	}
 	own.Rank = brief.Answer

@@ -227,6 +227,9 @@ func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) 
 			return c, err
 		}
 		c.Sentence += " " + text
+		if c.added() > 0 {
+			c.Sentence += " The observed growth comes on top of that."
+		}
 	}
 	if kind == RackLost && o.Moved && s.racks <= s.replication() {
 		// With 3 racks and 3 replicas, only 2 racks remain for them.

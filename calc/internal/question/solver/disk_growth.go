@@ -60,13 +60,16 @@ func (c DiskCase) added() calc.Bytes { return c.Growth.Added(c.Fullest, c.Span) 
 // level returns the peak of the fullest log directory with disk.growth.
 func (c DiskCase) level() calc.Bytes { return intmath.Add(c.Fullest.Peak, c.added()) }
 
-// withGrowthSentence continues the sentence of a case whose times leave out disk.growth.
+// withGrowthSentence returns the sentence of doubled throughput. Its time until a disk is full is for a doubling today.
 func (c DiskCase) withGrowthSentence() string {
 	if c.added() == 0 || c.Fullest.Size == 0 {
 		return c.Sentence
 	}
-	grown := brief.GrownTo{Amount: brief.Amount{Bytes: c.level(), Size: c.Fullest.Size}, Within: c.Growth.Time}
-	return textfmt.Sentences(c.Sentence, "That is without the observed growth.", brief.Words{}.Sentences(grown))
+	grown := brief.Words{}.Sentences(brief.GrownTo{Amount: brief.Amount{Bytes: c.level(), Size: c.Fullest.Size}, Within: c.Growth.Time})
+	if !c.Full {
+		return grown
+	}
+	return textfmt.Sentences(c.Sentence, grown)
 }
 
 // growthLines returns the term of disk.growth, or nil.
@@ -77,8 +80,8 @@ func (s *solver) growthLines(c DiskCase, sum *format.Sum) []Line {
 	}
 	time := format.SpellOut(format.Horizon(g.Time))
 	note := fmt.Sprintf("%s per day for %s", s.size(g.PerDay()), time)
-	if product := calc.Bytes(intmath.MulDiv(int64(g.PerDay()), int64(g.Time), int64(calc.Day))); magnitude(product-added) > added/50 {
-		note = fmt.Sprintf("what %s of it adds to the peak", time)
+	if product := calc.Bytes(intmath.MulDiv(int64(g.PerDay()), int64(g.Time), int64(calc.Day))); magnitude(product-added) > added/25 {
+		note = fmt.Sprintf("within %s", time)
 	}
 	return []Line{termLine(sum, growthLabel, note, added)}
 }
