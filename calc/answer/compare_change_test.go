@@ -25,13 +25,14 @@ func TestOnlyALimitThatIsNeverReachedDeletesNothing(t *testing.T) {
 		{"throughput=1MB/s retention=7d partitions=6 skew=zipf", "retention.bytes=200GB", true},
 		{"throughput=1MB/s retention=7d", "partitions=6 retention.bytes=200GB", true},
 		{"throughput=1MB/s retention=7d", "throughput=1kB/s retention.bytes=200GB", true},
-		{"throughput=1MB/s retention=7d", "retention=30d retention.bytes=700GB", true},
+		{"throughput=1MB/s retention=7d", "retention=30d retention.bytes=700GB", false},
+		{"throughput=1MB/s retention=7d", "retention=30d retention.bytes=590GB", true},
 		{"throughput=1kB/s", "retention=1d retention.bytes=50GB", true},
 		{"throughput=1kB/s retention=-1", "retention.bytes=50GB", true},
 		{"throughput=1kB/s produce.growth=20%", "retention.bytes=50GB", true},
 		{"throughput=1kB/s topic.size=100GB", "retention.bytes=50GB", true},
 		{"throughput=1MB/s retention=30d local.retention.ms=1h remote.storage.enable=true", "retention.bytes=700GB", true},
-		{"topic.size=1GB", "retention.bytes=50GB", true},
+		{"topic.size=1GB", "retention.bytes=50GB", false},
 		{"retention=7d", "retention.bytes=50GB", true},
 	} {
 		a := comparedWith(t, answer.Input{Settings: pairs(c.baseline)}, c.change)

@@ -132,6 +132,9 @@ type Size struct {
 	Config *sim.LogConfig
 	// Counted reports that the number of partitions is known. Otherwise Sizes has an assumed one.
 	Counted bool
+	// IsListed reports that a file has the size of every partition, and IsTotal that Sizes only divides the size of the whole topic. With
+	// neither, some partitions were not measured.
+	IsListed, IsTotal bool
 	// IsDiskUsage reports that the size is the data that disk.used stands for. It belongs to topics that the input does not describe.
 	IsDiskUsage bool
 

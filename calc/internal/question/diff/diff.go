@@ -61,6 +61,7 @@ type Topic struct {
 	Flags         []Flag
 
 	before, after *state // nil where it does not exist
+	limit         fit.SizeLimit
 	outcomes      []pullrequest.Outcome
 	today         *calc.LogConfig // see [Topic.findDrift]; nil without one
 	written       *calc.LogConfig // the new config, if after has the old one only because the tool may refuse the change
@@ -188,6 +189,7 @@ func match(before, after *side, c *pullrequest.Change) (topics []Topic) {
 			shareThroughput(t.before, now)
 			shareMeasured(t.before, now)
 			t.Settings = changedSettings(t.before, now)
+			t.judgeLimit(before, after)
 			t.findDrift(before, c.Resumed[t.Name])
 		}
 		topics = append(topics, t)

@@ -17,6 +17,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/changes"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file has the wording that the text and the Markdown share. Only names and paths come from the input, and a quote
@@ -75,7 +76,13 @@ func (t *Topic) loss() string {
 }
 
 // logToday returns the config against which a loss is measured.
-func (t *Topic) logToday() calc.LogConfig { return *cmp.Or(t.today, &t.before.log) }
+func (t *Topic) logToday() calc.LogConfig {
+	log := *cmp.Or(t.today, &t.before.log)
+	if t.limit.IsHarmless {
+		log.RetentionBytes = t.logAfter().RetentionBytes
+	}
+	return log
+}
 
 // logAfter returns the config that causes a loss.
 func (t *Topic) logAfter() calc.LogConfig { return *cmp.Or(t.written, &t.after.log) }
@@ -104,6 +111,9 @@ func (r *Result) lostRecords(q quote) string {
 	}
 	if losses != nil {
 		sentences = append(sentences, fmt.Sprintf("The change deletes records of %s.", textfmt.And(textfmt.First(losses, 3))))
+	}
+	if r.harmlessLimits().MayBeFillingUp() {
+		sentences = append(sentences, string(explain.LimitCutsIfYoung))
 	}
 	return strings.Join(sentences, " ")
 }

@@ -4,13 +4,12 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
-	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/changes"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
@@ -18,7 +17,7 @@ import (
 )
 
 // This file says which records a comparison loses. Three changes that can delete records may be shown to delete none: a size limit that
-// the throughput never reaches, a retention time that no record reaches because of a size limit, and a safe retention of the remote log
+// is harmless (harmless_limit.go), a retention time that no record reaches because of a size limit, and a safe retention of the remote log
 // metadata. A printed command keeps its caution for all of them.
 
 // metadataTopicRetention is how [effect.MetadataRetention] is changed on a running cluster.
@@ -27,7 +26,8 @@ const metadataTopicRetention = calc.MetadataTopicName + ":retention.ms"
 // Change is the effect of the change in a comparison, without the losses that are ruled out.
 type Change struct {
 	effect.Effect
-	UnreachedLimit, UnreachedTime, SafeMetadata bool
+	Limit                       SizeLimit
+	UnreachedTime, SafeMetadata bool
 	// NoneIsOldEnough reports that only a shorter retention time deletes records, and that the oldest record is known to be younger.
 	NoneIsOldEnough bool
 }
@@ -64,7 +64,7 @@ func (t *Topic) changeFrom(before *Topic) Change {
 			sinceToday.OldLife, sinceToday.NewLife = e.OldLife, e.NewLife
 			e = sinceToday.Or(e)
 		}
-		t.change = new(changeOf(e, side(before), side(t), t.hasSafeMetadata))
+		t.change = new(changeOf(e, t.Scenario.Goals, t.input.CurrentInput(), side(before), side(t), t.hasSafeMetadata))
 		if link.Pairs(before.Settings).Get(metadataTopicRetention) != link.Pairs(t.Settings).Get(metadataTopicRetention) {
 			t.change.SafeMetadata = t.hasSafeMetadata()
 		}
@@ -72,7 +72,8 @@ func (t *Topic) changeFrom(before *Topic) Change {
 	return *t.change
 }
 
-func changeOf(e effect.Effect, before, after changedSide, hasSafeMetadata func() bool) Change {
+// changeOf rules out what it can of an effect. today has the config of the running topic.
+func changeOf(e effect.Effect, goals scenario.Goals, today calc.Input, before, after changedSide, hasSafeMetadata func() bool) Change {
 	c := Change{Effect: e}
 	if before.input.IsSet("steps") || after.input.IsSet("steps") { // the effect may be that of a step
 		return c
@@ -86,12 +87,11 @@ func changeOf(e effect.Effect, before, after changedSide, hasSafeMetadata func()
 		return c
 	}
 	if c.LosesBy("retention.bytes") {
-		size, err := calc.ParseBytes(after.input.Get("retention.bytes"))
-		c.UnreachedLimit = err == nil && before.staysBelow(size) && after.staysBelow(size)
+		c.Limit = judgeLimit(goals, today, before, after)
 	}
 	c.UnreachedTime = c.LosesBy("retention.ms") && before.staysYounger(c.Retention) && after.staysYounger(c.Retention)
 	c.SafeMetadata = c.LosesBy(effect.MetadataRetention) && hasSafeMetadata()
-	if c.UnreachedLimit {
+	if c.Limit.IsHarmless {
 		c.Effect = c.Without("retention.bytes")
 	}
 	if c.UnreachedTime {
@@ -116,39 +116,6 @@ func (d Disks) hasSafeMetadata() bool {
 	return r != nil && r.HasTopics && !r.Orphans && !r.SizeLimited
 }
 
-// staysBelow reports whether no partition ever reaches a size limit at the specified throughput. The oldest segment does not count, because
-// Kafka deletes it only if the others alone reach the limit. No simulation shows that, because its horizon may be shorter than the retention time.
-func (t changedSide) staysBelow(size calc.Bytes) bool {
-	in := t.input
-	in.Reset("horizon")
-	s, err := calc.NewScenario(in)
-	if err != nil || !in.HasThroughput() || in.IsUnknown("retention.ms") || in.IsSet("backlog") {
-		return false
-	}
-	if t.size != nil && (!t.size.Specified || t.size.Agreement == measured.Larger || t.size.MaxAge > 0) {
-		return false
-	}
-	log := s.Log()
-	log.LocalRetentionMs, log.LocalRetentionBytes = -2, -2 // retention.bytes also counts the remote segments
-	ages, expires := limit.AgesOf(s, log)
-	from, period, repeats := s.Steady()
-	if !expires || ages.Merged || !repeats || intmath.Add(from, period) > s.Horizon() {
-		return false
-	}
-	written := func(time calc.Millis) calc.Bytes {
-		week := min(7*calc.Day, s.Horizon())
-		return intmath.Add(outcome.Times(s.MostBytes(week), int64(time/week)), s.MostBytes(time%week))
-	}
-	most := written(max(ages.Most-ages.Segment, t.age))
-	if t.countAssumed { // the real topic may have only one partition
-		most = outcome.Times(most, s.Partitions())
-	}
-	if t.size != nil && len(t.size.Sizes) > 0 {
-		most = max(most, slices.Max(t.size.Sizes))
-	}
-	return most < size
-}
-
 // staysYounger reports whether a size limit deletes every record before it has some age, at the specified throughput. More partitions
 // than were assumed would keep their records for longer, and a measured size may be from a time with less traffic.
 func (t changedSide) staysYounger(age calc.Millis) bool {
@@ -166,7 +133,9 @@ func (c Change) Caution() string {
 	switch caution := advice.Caution(c.Effect); {
 	case caution != "":
 		return caution
-	case c.UnreachedLimit:
+	case c.Limit.MayBeFillingUp():
+		return "deletes records if the topic grows"
+	case c.Limit.IsHarmless:
 		return "deletes records at a higher throughput"
 	case c.UnreachedTime:
 		return "deletes records at a lower throughput"
@@ -193,9 +162,7 @@ func (c Change) addCautions(d *brief.Draft) {
 		}
 		d.Add(entry)
 	}
-	if c.UnreachedLimit && c.Loss != effect.Retained {
-		d.Add(brief.Entry{Rank: brief.Risk, Clause: explain.LimitNotReached, Says: explain.LimitCutsLater})
-	}
+	c.Limit.addTo(d, c.Loss == effect.Retained)
 	if c.UnreachedTime && c.Loss != effect.Retained {
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: explain.TimeNotReached, Says: explain.TimeCutsLater})
 	}

@@ -96,8 +96,8 @@ func SetsUnreachedLimit(r provider.Request, f provider.Fix) bool {
 		if f.Key != "retention.bytes" && f.Key != t.Name+":retention.bytes" {
 			continue
 		}
-		in := r.Input(i)
-		if !t.Config.IsSet("retention.ms") || !(changedSide{input: in}).staysBelow(size) {
+		largest, isBounded := changedSide{input: r.Input(i)}.largestPartition(nil)
+		if !t.Config.IsSet("retention.ms") || !isBounded || !largest.neverReaches(size) {
 			return false
 		}
 		isSet = true

@@ -28,9 +28,13 @@ func (c Cut) AddTo(d *brief.Draft, brokers int, disk calc.Bytes) {
 	}
 	if c.isCompared {
 		c.addToComparison(d)
-	} else if causes := c.Causes(); causes != nil {
-		d.Add(brief.Entry{Rank: brief.Loss, Alerts: []brief.Part{brief.DeletesRecords{}}, Causes: append(causes, meanwhile)})
-		return
+	} else {
+		causes := c.Causes()
+		c.together().Limit.addTo(d, causes != nil)
+		if causes != nil {
+			d.Add(brief.Entry{Rank: brief.Loss, Alerts: []brief.Part{brief.DeletesRecords{}}, Causes: append(causes, meanwhile)})
+			return
+		}
 	}
 	d.Add(brief.Entry{Rank: brief.Risk, Says: meanwhile})
 }
@@ -79,7 +83,9 @@ func (c Cut) addToComparison(d *brief.Draft) {
 	losses := c.Losses()
 	simulated := slices.IndexFunc(c.Topics, func(t TopicCut) bool { return t.isSimulated })
 	if simulated >= 0 && (losses == nil || len(losses) == 1 && losses[0].isSimulated) {
-		c.Topics[simulated].addTo(d)
+		own := c.Topics[simulated].Change
+		own.Limit = c.together().Limit // a default of the brokers also limits the other topics
+		own.addTo(d)
 		return
 	}
 	c.together().addCautions(d)
@@ -98,7 +104,7 @@ func (c Cut) together() (all Change) {
 		}
 		all.Effect = all.Or(t.Effect)
 		all.AtCreation = all.AtCreation || t.AtCreation
-		all.UnreachedLimit = all.UnreachedLimit || t.UnreachedLimit
+		all.Limit = all.Limit.And(t.Limit)
 		all.UnreachedTime = all.UnreachedTime || t.UnreachedTime
 		all.SafeMetadata = all.SafeMetadata || t.SafeMetadata
 	}

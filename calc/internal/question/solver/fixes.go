@@ -92,7 +92,7 @@ func (s *solver) test(a *attempt, settings []calc.Pair) (fix testedFix, ok bool)
 		return fix, false
 	}
 	fix = s.fix(settings, other.answerAfter(a, found, settings))
-	if other.deletes(found) { // the answer is part of the fix, and may be a retention below today's
+	if other.deletes(found) || other.deletesIfYoung(found) { // the answer is part of the fix, and may be a retention below today's
 		fix.change.Loss = effect.Retained
 	}
 	return fix, true
