@@ -143,7 +143,7 @@ func (q Compare) ask(j *job) (*Answer, error) {
 // changedTopic returns the topic that the changed settings name, or "" unless there is exactly one.
 func changedTopic(before, after []calc.Pair) (topic string) {
 	for _, p := range after {
-		if name, _, named := names.CutTopic(p.Key); named && !slices.Contains(before, p) {
+		if name, _, named := names.CutTopic(p.Key); named && !scenario.HasValue(before, p) {
 			topic = cmp.Or(topic, name)
 			if topic != name {
 				return ""

@@ -140,6 +140,9 @@ func TestGuardsKafkasDefaultIsNotTodaysValue(t *testing.T) {
 func TestGuardsNoChangeIsTakenForAnotherSpelling(t *testing.T) {
 	for both, isSame := range map[string]bool{
 		"orders:retention.ms=1d orders:retention.ms=86400000":    true,
+		"topic.produce=1MB/s topic.produce=86.4GB/d":             true,
+		"topic.produce=1MB/s topic.produce=1001kB/s":             false,
+		"produce=1000B/s produce=1000msg/s":                      false,
 		"kafka.version=3.9 kafka.version=4.0":                    false,
 		"retention.bytes=1GiB retention.bytes=1GB":               false,
 		"retention.ms=7d retention.ms=soon":                      false,

@@ -2,10 +2,7 @@ package fit
 
 import (
 	"cmp"
-	"math"
 	"slices"
-	"strconv"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -29,11 +26,11 @@ func Compare(before, after *Topic) brief.Draft {
 	}
 	after.waits = after.fromToday(before).WaitingIsEnough()
 	d := after.draft(before, true)
-	question := explain.Changed{Baseline: before.question(), Settings: after.relativeChanges(before.Disks)}
+	question := explain.Changed{Baseline: before.question()}
 	oldDisk := link.Pairs(before.Settings).Get("disk")
 	newDisk := link.Pairs(after.Settings).Get("disk")
 	hasTypedDisks := oldDisk != "" && newDisk != ""
-	if hasTypedDisks && oldDisk != newDisk {
+	if hasTypedDisks {
 		question.Settings = append(question.Settings, [3]string{"disk", oldDisk, newDisk})
 	}
 	for _, s := range outcome.ChangedSettings(before.answer, after.answer) {
@@ -41,16 +38,13 @@ func Compare(before, after *Topic) brief.Draft {
 		isDerived := s.Key == "disk" && (hasTypedDisks || after.KeepsDisks()) ||
 			after.input.IsRescaled() && (s.Key == "topic.produce" || s.Key == "produce" || slices.Contains(cluster.RateKeys, s.Key))
 		if !isDerived {
-			question.Settings = append(question.Settings, [3]string{s.Key, withUnit(s.Key, s.Before), withUnit(s.Key, s.After)})
+			question.Settings = append(question.Settings, [3]string{s.Key, s.Before, s.After})
 		}
 	}
 	for _, key := range [...]string{"volumes", "log.dirs", "racks", "placement", "survive", "max.disk.usage", metadataTopicRetention} { // the topic does not have these
-		old := link.Pairs(before.Settings).Get(key)
-		now := link.Pairs(after.Settings).Get(key)
-		if old != now {
-			question.Settings = append(question.Settings, [3]string{key, old, now})
-		}
+		question.Settings = append(question.Settings, [3]string{key, link.Pairs(before.Settings).Get(key), link.Pairs(after.Settings).Get(key)})
 	}
+	question.Settings = after.listChanges(before.Disks, question.Settings)
 	if added := after.AddedTopics(); added != nil {
 		question.Added = cluster.TopicList(added)
 	}
@@ -103,32 +97,6 @@ func (d Disks) addUnexplainedBaseline(draft *brief.Draft, old, now *cluster.Desc
 
 // SharesDisks reports whether the topic is judged on disks that other topics use too.
 func (t *Topic) SharesDisks() bool { return t.Worst.Size > 0 && t.placed.OtherTopics > 0 }
-
-// relativeChanges returns the changes that replace no setting: a multiple of today's throughput, an added log directory, and those of a file.
-func (d Disks) relativeChanges(before Disks) (all [][3]string) {
-	for _, p := range d.Factors() {
-		all = append(all, [3]string{p.Key, "1x", p.Value}) //text:no
-	}
-	if old, now := before.Cluster.FewestDirs(), d.Cluster.FewestDirs(); d.KeepsDisks() && old != now && d.Given("log.dirs", "volumes") == nil {
-		all = append(all, [3]string{"log.dirs", strconv.Itoa(old), strconv.Itoa(now)})
-	}
-	if d.AddDir != before.AddDir {
-		all = append(all, [3]string{cluster.AddDirKey, before.AddDir, d.AddDir})
-	}
-	return all
-}
-
-// withUnit makes a time readable that is written as in Kafka's files.
-func withUnit(key, value string) string {
-	n, err := strconv.ParseInt(value, 10, 64)
-	switch {
-	case err == nil && n == math.MaxInt64:
-		return "unlimited" //text:yes
-	case err == nil && n > 0 && strings.HasSuffix(key, ".ms"):
-		return calc.Millis(n).Text()
-	}
-	return value
-}
 
 // reassigns reports whether the figures of a changed topic have the replicas of its baseline in other places. Kafka moves none
 // by itself. A balanced placement says so anyway.

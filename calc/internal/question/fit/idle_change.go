@@ -14,10 +14,7 @@ import (
 func AddIdleChange(d *brief.Draft, before, after *scenario.Scenario, idle []string) {
 	var changed explain.IdleChange
 	var reasons []brief.Part
-	for _, p := range after.Settings {
-		if slices.Contains(before.Settings, p) {
-			continue
-		}
+	for _, p := range after.SettingsSince(before) {
 		key := names.WithoutTopic(p.Key)
 		if !slices.Contains(idle, key) {
 			return

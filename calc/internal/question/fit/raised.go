@@ -89,7 +89,7 @@ func (c changeSearch) retentionsOf(t cluster.TopicChange) (all []raise) {
 // sharedRetention returns the retention time that the change sets without a name, or nil unless it raises that of every topic that it
 // reaches. It must then stay above the longest of today.
 func (c changeSearch) sharedRetention() lever {
-	typed := c.changedSettings()
+	typed := c.SettingsSince(c.before.Scenario)
 	if c.Document != nil { // its settings all have the name of a row
 		typed = slices.DeleteFunc(c.SettingsForAll(), func(p calc.Pair) bool { return slices.Contains(c.before.SettingsForAll(), p) })
 	}
@@ -137,7 +137,7 @@ func (c changeSearch) throughputLever() (l lever) {
 			l = append(l, raise{p.Key, factorOne, intmath.MulDiv(num, factorOne, den), roundFactor})
 		}
 	}
-	for _, p := range c.changedSettings() {
+	for _, p := range c.SettingsSince(c.before.Scenario) {
 		name, key, isNamed := names.CutTopic(p.Key)
 		rate, err := calc.ParseRate(p.Value)
 		if err != nil || key != "topic.produce" && key != "produce" && key != "topic.peak" {
@@ -169,11 +169,6 @@ func todaysPart(wanted int64, t cluster.TopicChange) int64 {
 		return wanted
 	}
 	return intmath.MulDiv(wanted, int64(perDay(t.Was.Produce)), int64(max(perDay(t.Produce), 1)))
-}
-
-// changedSettings returns the settings that the baseline lacks.
-func (c changeSearch) changedSettings() []calc.Pair {
-	return slices.DeleteFunc(slices.Clone(c.Settings), func(p calc.Pair) bool { return slices.Contains(c.before.Settings, p) })
 }
 
 // roundTime gives up a few percent for a larger unit.

@@ -1,0 +1,163 @@
+package fit
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// This file owns the list of what a comparison changes, for one topic and for a cluster. It compares values, and not their text.
+
+// listChanges returns the rows of [explain.Changed]. settings are those that may differ from the baseline, each with both values.
+func (d Disks) listChanges(before Disks, settings [][3]string) [][3]string {
+	settings = slices.DeleteFunc(settings, func(row [3]string) bool { return isSameValue(row[0], row[1], row[2]) })
+	for i, row := range settings {
+		settings[i] = [3]string{row[0], withUnit(row[0], row[1]), withUnit(row[0], row[2])}
+	}
+	return append(d.relativeChanges(before), d.withResizedDisks(before, settings)...)
+}
+
+func isSameValue(key, a, b string) bool {
+	if a == "" || b == "" { // a setting that is not set is unknown, and need not have Kafka's default
+		return a == b
+	}
+	return scenario.HasValue([]calc.Pair{{Key: key, Value: a}}, calc.Pair{Key: key, Value: b})
+}
+
+// withResizedDisks starts some rows with the disks whose size differs, unless a row shows that. The setting disk may not, because it is
+// the size of one volume or the total of several log directories.
+func (d Disks) withResizedDisks(before Disks, rows [][3]string) [][3]string {
+	resized, kept := resizedDisks(before.Cluster, d.Cluster)
+	isUniform := len(resized) == 1 && len(resized[0].dirs) == kept
+	showsThem := func(row [3]string) bool {
+		_, oldSizes := cluster.CutDirSizes(row[1])
+		_, newSizes := cluster.CutDirSizes(row[2])
+		return row[0] == "storage" || row[0] == "log.dirs" && oldSizes != nil && newSizes != nil && !slices.Contains(newSizes, 0) ||
+			row[0] == "disk" && isUniform && resized[0].isScaledLike(row[1], row[2])
+	}
+	if resized == nil || slices.ContainsFunc(rows, showsThem) {
+		return rows
+	}
+	var disks [][3]string
+	for _, r := range resized {
+		label := "each disk" //text:yes
+		if !isUniform {
+			label = fmt.Sprintf("disk %s", calc.Printable(textfmt.And(textfmt.First(r.names(len(before.Cluster.Brokers)), 3))))
+		}
+		disks = append(disks, [3]string{label, d.Units.SettingDown(r.from), d.Units.SettingDown(r.to)})
+	}
+	return append(disks, slices.DeleteFunc(rows, func(row [3]string) bool { return names.WithoutTopic(row[0]) == "disk" })...)
+}
+
+// resizing is the log directories that go from one size to another.
+type resizing struct {
+	from, to calc.Bytes
+	dirs     []usage.DirID
+}
+
+// resizedDisks compares the log directories that have a size on both sides, and returns their number as kept.
+func resizedDisks(old, now usage.Cluster) (all []resizing, kept int) {
+	dirsOf := map[int32][]placement.DirSpec{}
+	for _, b := range old.Brokers {
+		dirsOf[b.ID] = b.Dirs
+	}
+	for _, b := range now.Brokers {
+		for k, dir := range b.Dirs {
+			from := earlierSize(dirsOf[b.ID], b.Dirs, k)
+			if from == 0 || dir.Size == 0 {
+				continue
+			}
+			kept++
+			if isSameSize(from, dir.Size) {
+				continue
+			}
+			i := 0
+			for i < len(all) && !(isSameSize(all[i].from, from) && isSameSize(all[i].to, dir.Size)) {
+				i++
+			}
+			if i == len(all) {
+				all = append(all, resizing{from: from, to: dir.Size})
+			}
+			all[i].dirs = append(all[i].dirs, usage.DirID{Broker: b.ID, Path: dir.Path})
+		}
+	}
+	return all, kept
+}
+
+// earlierSize returns the size that the log directory now[k] of a broker had, or 0 for an added one. A count invents its paths, so the
+// position decides if the path there is gone.
+func earlierSize(old, now []placement.DirSpec, k int) calc.Bytes {
+	index := func(dirs []placement.DirSpec, path string) int {
+		return slices.IndexFunc(dirs, func(dir placement.DirSpec) bool { return dir.Path == path })
+	}
+	if i := index(old, now[k].Path); i >= 0 {
+		return old[i].Size
+	}
+	if k < len(old) && index(now, old[k].Path) < 0 {
+		return old[k].Size
+	}
+	return 0
+}
+
+// isSameSize ignores what is lost when a total is divided.
+func isSameSize(a, b calc.Bytes) bool { return max(a-b, b-a) <= a/1000 }
+
+// isScaledLike reports whether two values of disk have the ratio of the sizes.
+func (r resizing) isScaledLike(old, now string) bool {
+	from, _ := calc.ParseBytes(old) // 0 if it is not set
+	to, _ := calc.ParseBytes(now)
+	return from > 0 && isSameSize(r.to, calc.Bytes(intmath.MulDiv(int64(r.from), int64(to), int64(from))))
+}
+
+// names returns the paths, each with its broker unless all brokers have it.
+func (r resizing) names(brokers int) (all []string) {
+	count := map[string]int{}
+	for _, dir := range r.dirs {
+		count[dir.Path]++
+	}
+	for _, dir := range r.dirs {
+		if count[dir.Path] < brokers {
+			all = append(all, fmt.Sprintf("%s on broker %d", dir.Path, dir.Broker))
+		} else if !slices.Contains(all, dir.Path) {
+			all = append(all, dir.Path)
+		}
+	}
+	return all
+}
+
+// relativeChanges returns the changes that replace no setting: a multiple of today's throughput, an added log directory, and those of a file.
+func (d Disks) relativeChanges(before Disks) (all [][3]string) {
+	for _, p := range d.Factors() {
+		all = append(all, [3]string{p.Key, "1x", p.Value}) //text:no
+	}
+	if old, now := before.Cluster.FewestDirs(), d.Cluster.FewestDirs(); d.KeepsDisks() && old != now && d.Given("log.dirs", "volumes") == nil {
+		all = append(all, [3]string{"log.dirs", strconv.Itoa(old), strconv.Itoa(now)})
+	}
+	if d.AddDir != before.AddDir {
+		all = append(all, [3]string{cluster.AddDirKey, before.AddDir, d.AddDir})
+	}
+	return all
+}
+
+// withUnit makes a time readable that is written as in Kafka's files.
+func withUnit(key, value string) string {
+	n, err := strconv.ParseInt(value, 10, 64)
+	switch {
+	case err == nil && n == math.MaxInt64:
+		return "unlimited" //text:yes
+	case err == nil && n > 0 && strings.HasSuffix(key, ".ms"):
+		return calc.Millis(n).Text()
+	}
+	return value
+}
