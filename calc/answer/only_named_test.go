@@ -145,7 +145,8 @@ func TestGuardsASharedRetentionCutsNoTopicNeedlessly(t *testing.T) {
 		{"orders:retention=7d clicks:retention=48h", "orders", (14.4 - 4.67 - 3.11) / 0.518, false},
 		{"orders:retention=72h", "orders", (14.4 - 4.67 - 3.11) / 0.518, false},
 		{"orders:retention=7d audit:retention=120d", "orders", (14.4 - 6.22 - 3.11) / 0.518, false},
-		{"orders:retention=7d audit:retention=300d", "orders audit", (14.4 - 3.11) / 0.570, true}, // audit alone would overfill the disks
+		{"orders:retention=7d audit:retention=300d", "orders", (14.4 - 4.67 - 3.11) / 0.518, false}, // audit keeps today's 90 days
+		{"orders:retention=7d audit:retention=300d disk=1.5TB", "orders audit", (7.2 - 3.11) / 0.570, true},
 		{"a:throughput=1MB/s b:throughput=1MB/s a:partitions=6 b:partitions=6", "a b", (14.4 - 9.33) / 0.518, false},
 		{"disk=4TB", "orders clicks audit", 19.2 / 2.125, true},
 	} {
@@ -156,12 +157,45 @@ func TestGuardsASharedRetentionCutsNoTopicNeedlessly(t *testing.T) {
 	}
 }
 
-func TestASolutionThatCostsRecordsNamesItsTopics(t *testing.T) {
+func TestGuardsALongerRetentionIsNotSolvedBelowTodays(t *testing.T) {
 	t.Parallel()
-	for days, loses := range map[string]bool{"120d": false, "200d": true, "300d": true} {
+	for days, isHeld := range map[string]bool{"120d": false, "200d": true, "300d": true} {
 		a, _ := solveChange(t, threeRunningTopics(false), "orders:retention=7d audit:retention="+days, sizing.Retention)
-		assert.Equal(t, loses, strings.Contains(fmt.Sprint(a.Brief().Findings), "leave topic audit at today's"), days)
+		findings := fmt.Sprint(a.Brief().Findings)
+		assert.Empty(t, a.Brief().Shortened, days)
+		assert.Equal(t, isHeld, strings.Contains(findings, "Today's retention stays"), findings)
+		assert.Equal(t, !isHeld, strings.Contains(findings, "requested retention stays for topic audit"), findings)
+		assert.Equal(t, isHeld, link.Pairs(a.Plan().Solved).Get("audit:retention.ms") == "90d", days)
+		assert.Equal(t, isHeld, a.Detail.(*sizing.Result).Topics[2].Config["retention.ms"] == int64(90*calc.Day), days)
 	}
+}
+
+// Only d can keep its 30 days, and no topic keeps a retention that was assumed.
+func TestGuardsASharedRetentionSparesTheTopicThatFits(t *testing.T) {
+	t.Parallel()
+	const brokers = "brokers=1 replicas=1 partitions=2 disk=5TB a:throughput=1MB/s a:retention=1d "
+	today := load(brokers + "c:throughput=1MB/s c:retention=30d d:throughput=10kB/s d:retention=30d")
+	_, solved := solveChange(t, today, "disk=2TB a:retention=40d c:retention=40d d:retention=40d", sizing.Retention)
+	assert.ElementsMatch(t, []string{"a", "c"}, solved.Varied)
+	for retention, varied := range map[string]string{"b:retention=7d": "a", "": "a b"} {
+		_, solved = solveChange(t, load(brokers+"b:topic.size=100GB "+retention), "disk=500GB a:retention=40d b:retention=90d", sizing.Retention)
+		assert.ElementsMatch(t, strings.Fields(varied), solved.Varied, retention)
+	}
+}
+
+func TestGuardsARepeatedDefaultNamesNoTopic(t *testing.T) {
+	t.Parallel()
+	today := load("a:throughput=5MB/s b:throughput=5MB/s retention=7d partitions=12 replicas=3 brokers=3 disk=12TB")
+	for changes, varied := range map[string]string{
+		"b:retention=20d retention=7d": "b", "b:retention=20d retention=168h": "b", "b:retention=20d retention=9d": "a b", "retention=7d": "a b",
+	} {
+		_, solved := solveChange(t, today, changes, sizing.Retention)
+		assert.ElementsMatch(t, strings.Fields(varied), solved.Varied, changes)
+	}
+}
+
+func TestAChangeThatCannotFitNamesItsTopic(t *testing.T) {
+	t.Parallel()
 	a, _ := solveChange(t, threeRunningTopics(false), "clicks:throughput=5x audit:retention=60d", sizing.Retention)
 	assert.Regexp(t, "does not fit .* audit", a.Brief().Headline)
 }

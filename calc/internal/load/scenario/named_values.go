@@ -44,15 +44,19 @@ func (s *Scenario) NamedFor(target string) (n Named) {
 			hasOwn[p.Key[:len(p.Key)-len(key)-1]] = true
 		}
 	}
+	if len(hasOwn) > 0 { // beside a topic's own value, a repeated one for all topics names no further topic
+		forAll = without(forAll, func(p calc.Pair) bool {
+			return !slices.ContainsFunc(delta.Topics(), func(t cluster.TopicChange) bool {
+				if hasOwn[t.Name] || !reachesTopic(p, t, target) {
+					return false
+				}
+				return t.Was == nil && !HasValue(s.comparison.scenario.Settings, p) || t.Was != nil && changesValue(t, target)
+			})
+		})
+	}
 	n.ForAll = len(forAll) > 0
 	for _, t := range delta.Topics() {
-		timeKey, sizeKey := t.Log.LocalRetentionKeys()
-		reaches := func(p calc.Pair) bool {
-			if rate, err := calc.ParseRate(p.Value); target == "throughput" {
-				return err == nil && t.Produce == rate
-			}
-			return (p.Key == timeKey || p.Key == sizeKey) && t.Input().Get(p.Key) == p.Value
-		}
+		reaches := func(p calc.Pair) bool { return reachesTopic(p, t, target) }
 		switch {
 		case t.Was == nil && hasOwn[t.Name], t.Was != nil && changesValue(t, target), slices.ContainsFunc(forAll, reaches):
 			n.Set = append(n.Set, t.Name)
@@ -64,6 +68,15 @@ func (s *Scenario) NamedFor(target string) (n Named) {
 		}
 	}
 	return n
+}
+
+// reachesTopic reports whether a setting without a name is the value of a topic that a question solves for.
+func reachesTopic(p calc.Pair, t cluster.TopicChange, target string) bool {
+	if rate, err := calc.ParseRate(p.Value); target == "throughput" {
+		return err == nil && t.Produce == rate
+	}
+	timeKey, sizeKey := t.Log.LocalRetentionKeys()
+	return (p.Key == timeKey || p.Key == sizeKey) && t.Input().Get(p.Key) == p.Value
 }
 
 // changesValue reports whether a change gives an existing topic another value of those that a question solves for. Of a tiered topic,

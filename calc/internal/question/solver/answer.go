@@ -124,7 +124,7 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	r.noDisks = !s.service.PerBroker()
 	// These are calculated only if the caller asks for them.
 	r.Draft = func() brief.Draft { return s.withServiceStatus(s.draft(r, a), r, a) }
-	r.Plan = func() *Plan { return s.plan(r, a) }
+	r.Plan = func() *Plan { return s.question.withHeld(s.plan(r, a)) }
 	if r.StorageBytes != nil { // the service sells the storage of a whole instance
 		r.Storage = func() []Line { return s.breakdown(r, a, mostTopicLines) }
 	}
@@ -193,6 +193,8 @@ func (s *solver) addTopics(r *Solution, a *attempt) {
 				row.Config = map[string]int64{sizeKey(hottest.Scenario.Input()): int64(size)}
 			} else if varied {
 				row.Config = retentionConfig(r, hottest.Scenario)
+			} else if a.fits {
+				row.Config = s.question.heldConfig(described.Name)
 			}
 			if size, isNeeded := a.neededLimits[i]; isNeeded && a.fits {
 				row.Config = withNeededLimit(r, row.Config, size)

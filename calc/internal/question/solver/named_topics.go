@@ -1,6 +1,7 @@
 package solver
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -82,18 +83,22 @@ func (s *solver) topicList(names []string) string {
 	}
 }
 
-// explainSharing says which topics do not share the solved value, and what to try if a longer retention of one costs records.
-func (s *solver) explainSharing(r *Solution, a *attempt) {
-	if spared := s.question.spared; spared != nil {
+// explainSharing says which topics do not share the solved value.
+func (s *solver) explainSharing(r *Solution, _ *attempt) {
+	if spared := s.question.spared; len(spared) > 0 {
 		r.say(fmt.Sprintf("The requested retention stays for %s, because a shared value would keep fewer records.", s.topicList(spared)))
 	}
-	if s.question.raised != nil && s.deletes(a) {
-		r.say(fmt.Sprintf("To lose fewer records, leave %s at today's retention, and solve again.", s.topicList(s.question.raised)))
+	var held []string
+	for _, h := range s.question.held {
+		held = append(held, h.topic)
+	}
+	if held != nil {
+		r.say(fmt.Sprintf("Today's retention stays for %s, because the requested one does not fit, and a shared value would delete records.", s.topicList(held)))
 	}
 }
 
 // sparingRecords returns the solver without the named topics that would lose records only because they share the solved value. Those keep
-// what the change requests, as long as the rest then fits.
+// what the change requests, or else what they have today, as long as the rest then fits.
 func (s *solver) sparingRecords() *solver {
 	if len(s.named) < 2 || s.target == Throughput || s.limitsByTime() {
 		return s
@@ -110,31 +115,57 @@ func (s *solver) sparingRecords() *solver {
 	if len(cut) == 0 || len(cut) == len(s.named) {
 		return s
 	}
+	var held []heldValue
 	for k, i := range s.named {
-		if t := &s.topics.Topics[i]; slices.Contains(cut, t.Name) && floors[k] < s.solvedValueOf(cluster.LogOf(s.topics, t)) && !slices.Contains(s.question.raised, t.Name) {
-			s.question.raised = append(s.question.raised, t.Name)
+		t := &s.topics.Topics[i]
+		isRaised := floors[k] < s.solvedValueOf(cluster.LogOf(s.topics, t))
+		if isRaised && slices.Contains(cut, t.Name) && !cluster.RetentionAssumed(t) { // an assumed value is never a setting
+			held = append(held, s.heldAt(t, floors[k]))
 		}
+	}
+	// The request comes first, unless it takes the room that the other topics need for today's records.
+	rest := s.sparing(cut, nil)
+	if held != nil && (rest == nil || rest.cutsSome()) {
+		rest = cmp.Or(s.sparing(cut, held), rest)
+	}
+	if rest != nil {
+		return rest
 	}
 	// If they do not all fit, one may. Each try is a search, so only a few are made.
 	const mostTries = 5
-	tries := [][]string{cut}
-	if len(cut) > 1 {
-		tries = slices.AppendSeq(tries, slices.Chunk(cut[:min(len(cut), mostTries)], 1))
-	}
-	for _, spared := range tries {
-		q := s.question
-		q.spared = slices.Concat(q.spared, spared)
-		q.Named = scenario.Named{ForAll: q.Named.ForAll}
-		q.Named.Set = slices.DeleteFunc(s.namesAt(s.named), func(name string) bool { return slices.Contains(spared, name) })
-		rest, err := newSolver(s.scenario, q, s.progress)
-		if err != nil {
-			continue
-		}
-		if a, err := new(*rest).search(); err == nil && a.fits {
-			return rest.sparingRecords() // the rest gets less, which may cut another topic
+	for i := 0; len(cut) > 1 && i < min(len(cut), mostTries); i++ {
+		if rest := s.sparing(cut[i:i+1], nil); rest != nil {
+			return rest
 		}
 	}
 	return s
+}
+
+// sparing returns the solver for the other named topics, or nil if nothing fits. The spared ones have the requested value, unless it is held.
+func (s *solver) sparing(spared []string, held []heldValue) *solver {
+	q, in := s.question, s.scenario
+	q.held = append(held[:len(held):len(held)], q.held...)
+	q.spared = slices.DeleteFunc(slices.Concat(q.spared, spared), q.holds)
+	q.Named = scenario.Named{ForAll: q.Named.ForAll}
+	q.Named.Set = slices.DeleteFunc(s.namesAt(s.named), func(name string) bool { return slices.Contains(spared, name) })
+	if held != nil {
+		in = in.With(nil, q.heldSettings())
+	}
+	rest, err := newSolver(in, q, s.progress)
+	if err != nil {
+		return nil
+	}
+	if a, err := new(*rest).search(); err != nil || !a.fits {
+		return nil
+	}
+	return rest.sparingRecords() // the rest gets less, which may cut another topic
+}
+
+// cutsSome reports whether the solved value deletes records.
+func (s *solver) cutsSome() bool {
+	trial := *s
+	a, err := trial.search()
+	return err != nil || trial.deletes(a)
 }
 
 // floors returns the lower of today's and the requested value for each named topic. That of a new topic is 0, because it has no records.
