@@ -1,6 +1,15 @@
 package cluster
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/placement"
+)
 
 // This file finds the replicas in the log directories that a change removes.
 
@@ -17,23 +26,63 @@ func (l *loader) eachKeepsOneOf(paths []string) bool {
 	return true
 }
 
-// emptyRemovedDirs leaves it to the balanced placement where the replicas of a removed log directory go.
+// emptyRemovedDirs moves the replicas of a removed log directory, and asks for the balanced placement.
 func (l *loader) emptyRemovedDirs() {
 	for i := range l.Brokers {
 		b := &l.Brokers[i]
 		b.Cordoned = slices.DeleteFunc(slices.Clone(b.Cordoned), func(path string) bool { return !hasDir(b, path) })
 	}
 	index := l.brokerIndex()
+	stored := map[usage.DirID]calc.Bytes{}
+	var homeless []homelessReplica
 	for _, t := range l.Topics {
 		for n, paths := range t.Dirs {
+			var size calc.Bytes
+			if n < len(t.Present) {
+				size = t.Present[n]
+			}
 			for k, path := range paths {
-				if path != "" && !hasDir(&l.Brokers[index[t.Assignment[n][k]]], path) {
-					paths[k], l.balanced = "", true
-					if !slices.Contains(l.emptiedDirs, path) {
-						l.emptiedDirs = append(l.emptiedDirs, path)
-					}
+				if path == "" {
+					continue
+				}
+				b := &l.Brokers[index[t.Assignment[n][k]]]
+				if hasDir(b, path) {
+					id := usage.DirID{Broker: b.ID, Path: path}
+					stored[id] = intmath.Add(stored[id], size)
+					continue
+				}
+				paths[k], l.balanced = "", true
+				if size > 0 {
+					homeless = append(homeless, homelessReplica{b, size, &paths[k]})
+				}
+				if !slices.Contains(l.emptiedDirs, path) {
+					l.emptiedDirs = append(l.emptiedDirs, path)
 				}
 			}
 		}
+	}
+	shareBySize(homeless, stored)
+}
+
+// homelessReplica is a measured replica in a removed log directory.
+type homelessReplica struct {
+	broker *placement.BrokerSpec
+	size   calc.Bytes
+	path   *string // in [Topic.Dirs]
+}
+
+// shareBySize gives each replica, the largest first, the log directory of its broker that stores least. Kafka would choose by count, and
+// balancing cannot correct that between disks that are all too full.
+func shareBySize(replicas []homelessReplica, stored map[usage.DirID]calc.Bytes) {
+	stable.Sort(replicas, func(a, b homelessReplica) int { return cmp.Compare(b.size, a.size) })
+	for _, r := range replicas {
+		var emptiest usage.DirID
+		for _, dir := range r.broker.Dirs {
+			id := usage.DirID{Broker: r.broker.ID, Path: dir.Path}
+			if !slices.Contains(r.broker.Cordoned, dir.Path) && (emptiest.Path == "" || stored[id] < stored[emptiest]) {
+				emptiest = id
+			}
+		}
+		*r.path, stored[emptiest] = emptiest.Path, intmath.Add(stored[emptiest], r.size)
 	}
 }
