@@ -163,6 +163,11 @@ func (j *job) placeAgain(q Cluster, d *cluster.Description) *fit.Retry {
 
 // resultWith returns the main fact of a question about the disks with other settings, or nil.
 func (j *job) resultWith(q Question, settings ...calc.Pair) brief.Part {
+	return j.answerWith(q, settings...).mainFact()
+}
+
+// answerWith returns the answer to a question about the disks with other settings, or nil.
+func (j *job) answerWith(q Question, settings ...calc.Pair) *Answer {
 	switch q.(type) {
 	case Size, Cluster, Partition:
 	default:
@@ -173,6 +178,14 @@ func (j *job) resultWith(q Question, settings ...calc.Pair) brief.Part {
 	}
 	a, err := j.again(q, changing(settings...)).ask()
 	if err != nil {
+		return nil
+	}
+	return a
+}
+
+// mainFact returns the fact of the headline, or nil without an answer.
+func (a *Answer) mainFact() brief.Part {
+	if a == nil {
 		return nil
 	}
 	own := a.draft()

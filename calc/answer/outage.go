@@ -67,7 +67,8 @@ func addToleratedOutage(d *brief.Draft, j *job, q Question) {
 	}
 	entry := brief.Entry{Rank: brief.Doubt}
 	entry.Next = []brief.Step{{Type: quote.Shell(arguments([]calc.Pair{step})), For: "count the outage"}}
-	result := j.resultWith(q, step)
+	withOutage := j.answerWith(q, step)
+	result := withOutage.mainFact()
 	if full, fills := result.(brief.FillsUp); fills && full.At > start {
 		entry.Clause = d.Words().Say("an outage of %s fills %s after %s", length, full.Disk, full.At-start)
 	} else if result != nil {
@@ -75,6 +76,10 @@ func addToleratedOutage(d *brief.Draft, j *job, q Question) {
 	}
 	if result != nil {
 		entry.Covers = []string{toleratedOutage}
+		if dir := withOutage.Fullest; dir != nil && dir.Size > 0 && d.Limit.Status(dir.Peak, dir.Size) != brief.OK {
+			needed := d.Units.Size(d.Units.Up(d.Limit.Disk(dir.Peak)))
+			entry.Says = d.Words().Say("to stay below %s during an outage of %s, each disk needs %s", d.Limit, length, needed)
+		}
 	}
 	d.Add(entry)
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
-
 	"github.com/partsize/partsize/calc/internal/question/solver"
 )
 
@@ -27,7 +26,7 @@ func (q Size) solveChange(ctx context.Context, changed *Scenario) (*Answer, erro
 	}
 	today = today.asToday()
 	changed = changed.asToday()
-	if q.For == solver.Throughput && q.Topic != "" {
+	if q.For == solver.Throughput {
 		changed = &Scenario{in: changed.in.WithOpenThroughput(today.in, q.Topic), progress: changed.progress}
 	}
 	if added := changed.in.AddedTopics(); q.Topic == "" && len(added) == 1 { // the existing topics are not in question
@@ -40,8 +39,7 @@ func (q Size) solveChange(ctx context.Context, changed *Scenario) (*Answer, erro
 // shortest returns the settings of a solution, or one factor if that says the same as a throughput for each topic.
 func (c change) shortest(q Size, a *Answer, solved []calc.Pair) []calc.Pair {
 	factor := a.factor
-	isNewRate := func(p calc.Pair) bool { return notation.IsLoad(p) && !slices.Contains(c.before.in.Settings, p) }
-	hasOwnRates := c.after.in.Factors() != nil || slices.ContainsFunc(c.after.in.Settings, isNewRate)
+	hasOwnRates := c.after.in.Factors() != nil || slices.ContainsFunc(c.after.in.SettingsSince(c.before.in), notation.IsLoad)
 	if factor == nil || len(solved) < 2 || q.Topic != "" || q.Leading || hasOwnRates || c.after.in.Document != nil {
 		return solved
 	}

@@ -181,8 +181,26 @@ func (s *Scenario) HasTopic(name string) bool {
 	return name != "" && len(s.Files)+len(s.TypedTopics()) > 0 && slices.ContainsFunc(s.mergeAll(false).Topics, isNamed)
 }
 
+// onlyNewTopic returns the topic that a change adds, or "" unless there is one. A name without partitions may be a misspelling.
+func (s *Scenario) onlyNewTopic(baseline *Scenario) string {
+	added := s.AddedTopics()
+	for _, p := range s.changes {
+		if name, isCount := strings.CutSuffix(p.Key, ":partitions"); isCount && !slices.Contains(added, name) && !baseline.HasTopic(name) {
+			added = append(added, name)
+		}
+	}
+	if len(added) != 1 {
+		return ""
+	}
+	return added[0]
+}
+
 // WithOpenThroughput returns a change whose new topic needs no throughput, because that is solved for. The search starts from any.
+// Without a name, that is the only new topic.
 func (s *Scenario) WithOpenThroughput(baseline *Scenario, topic string) *Scenario {
+	if topic == "" {
+		topic = s.onlyNewTopic(baseline)
+	}
 	isNamed := slices.ContainsFunc(s.changes, func(p calc.Pair) bool { return strings.HasPrefix(p.Key, topic+":") })
 	if !isNamed || baseline.HasTopic(topic) || slices.Contains(s.AddedTopics(), topic) {
 		return s

@@ -165,7 +165,7 @@ func (s *Scenario) DividedDisk(d *cluster.Description) (p DiskProduct, ok bool) 
 	if size == "" || names.HasKey(s.Settings, "volumes") || s.diskProduct().Count > 0 || s.Document != nil || cluster.HasTypedSizes(d) {
 		return p, false
 	}
-	brokers := cluster.BrokersOf(d)
+	brokers := s.WithoutAddedDir(cluster.BrokersOf(d))
 	dirs := brokers.FewestDirs()
 	return DiskProduct{Count: dirs, Each: size}, dirs > 1 && brokers.DirCount() == dirs*len(brokers.Brokers)
 }

@@ -1,9 +1,14 @@
 package scenario
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -20,6 +25,27 @@ func (s *Scenario) DiskSetting(perBroker calc.Bytes, u format.Units) (value stri
 func (s *Scenario) DiskSettings(perBroker calc.Bytes, write func(calc.Bytes) string) []calc.Pair {
 	each := calc.Bytes(intmath.MulDivUp(int64(perBroker), 1, s.Volumes()))
 	return append([]calc.Pair{{Key: "disk", Value: write(each)}}, s.PathsWithoutSizes()...)
+}
+
+// WithoutAddedDir returns some brokers with the log directories that the setting disk describes. With placement=balanced, they also have that
+// of add_dir, which is a further disk. The scenario may be nil.
+func (s *Scenario) WithoutAddedDir(c usage.Cluster) usage.Cluster {
+	if s == nil || s.AddDir == "" {
+		return c
+	}
+	path := cluster.AddedPath(s.AddDir)
+	c.Brokers = slices.Clone(c.Brokers)
+	for i, b := range c.Brokers {
+		if last := len(b.Dirs) - 1; last > 0 && b.Dirs[last].Path == path {
+			c.Brokers[i].Dirs = b.Dirs[:last:last]
+		}
+	}
+	return c
+}
+
+// AddsDiskLikeOthers reports whether add_dir has no size, so that its disk follows the setting disk.
+func (s *Scenario) AddsDiskLikeOthers() bool {
+	return s.AddDir != "" && !strings.Contains(s.AddDir, ":")
 }
 
 // Volumes returns the value of the setting volumes, by which the setting disk is multiplied, or 1. The scenario may be nil.

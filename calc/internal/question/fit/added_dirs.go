@@ -78,7 +78,7 @@ func (c *Cluster) largerDirs() (settings []string) {
 		settings = append(settings, cluster.AddDirKey+"="+path+":"+c.Units.SettingUp(added))
 	}
 	if others > 0 {
-		perBroker := calc.Bytes(intmath.Mul(int64(others), int64(c.Cluster.FewestDirs())))
+		perBroker := calc.Bytes(intmath.Mul(int64(others), int64(c.WithoutAddedDir(c.Cluster).FewestDirs())))
 		settings = append(settings, written(c.DiskSettings(perBroker, c.Units.SettingUp))...)
 	}
 	return settings

@@ -72,8 +72,8 @@ func (d Disks) reassignment(balanced *Retry) []brief.Fix {
 
 // largerDisk proposes the smallest disk of a whole broker for the worst case.
 func (d Disks) largerDisk(e *usage.Evaluation, worst usage.Case) []brief.Fix {
-	dirs := int64(1)
-	for _, b := range e.Brokers {
+	dirs, described := int64(1), d.WithoutAddedDir(e.Cluster)
+	for _, b := range described.Brokers {
 		dirs = max(dirs, int64(len(b.Dirs)))
 	}
 	needed := calc.Bytes(intmath.Mul(int64(d.limit().Disk(worst.Peak)), dirs))
@@ -99,6 +99,9 @@ func (d Disks) largerDisk(e *usage.Evaluation, worst usage.Case) []brief.Fix {
 		fix := brief.Fix{Settings: []string{"disk=" + value}, Effect: d.peaksAt(after)}
 		if dirs > 1 {
 			fix.Effect = fmt.Sprintf("%s, with %d disks of %s per broker", fix.Effect, dirs, d.Units.Size(d.Units.Up(disk/calc.Bytes(dirs))))
+		}
+		if described.DirCount() < e.DirCount() && d.AddsDiskLikeOthers() {
+			fix.Effect = fmt.Sprintf("%s, and an added disk of that size", fix.Effect)
 		}
 		return []brief.Fix{fix}
 	}
