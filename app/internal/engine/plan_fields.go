@@ -209,7 +209,7 @@ func (j *job) settingsOfRow(p view.Pair) view.Pairs {
 // planFixes returns the fixes of an answer as buttons.
 func (j *job) planFixes(a *answer.Answer) (actions []view.Action) {
 	for _, fix := range a.Brief().Fixes {
-		if onlyBalances(fix) && (len(j.Files) > 0 || j.Plan.Question != view.Fit) {
+		if onlyBalances(fix) && j.Plan.Question != view.Fit {
 			continue // the switch above the picture offers it
 		}
 		var settings view.Pairs

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
 )
 
@@ -25,5 +26,46 @@ func TestOnlyRequestedOutputReplacesSilently(t *testing.T) {
 			p.MarkFilesRequested()
 		}
 		assert.Equal(t, c.warns, strings.Contains(allText(t, p.plan().Notices), "earlier output"), "%+v", c)
+		assert.Equal(t, c.warns, strings.Contains(allText(t, p.savedAndOpened().plan().Notices), "earlier output"), "saved: %+v", c)
 	}
+}
+
+func (p *page) savedAndOpened() *page {
+	saved, err := view.DecodeDocument("plan", []byte(store.Use(p.Store, view.SavedPlanPanel, p.PlanRequest()).Data.File))
+	require.NoError(p.t, err)
+	opened := open(p.t, "view=sizing")
+	opened.OpenPlan(saved)
+	return opened
+}
+
+// pastedTools returns the output of kafka-log-dirs.sh and kafka-topics.sh as one paste.
+func pastedTools(brokers ...string) []view.File {
+	return textFile("", "$ kafka-log-dirs.sh --describe\n"+string(listedDirs("", brokers...)[0].Data)+"$ kafka-topics.sh --describe\n"+describedA)
+}
+
+func TestSaveKeepsOnlyTheRequestedPaste(t *testing.T) {
+	t.Parallel()
+	p := openFiles(t, pastedTools("a-0 a-1", "a-2"))
+	p.whatIf(view.EachDisk, "1TB")
+	p.planRunning()
+	require.Empty(t, p.addToPlan(pastedTools("a-0 a-1", "a-2", "")))
+	p.MarkFilesRequested()
+	opened := p.savedAndOpened()
+	assert.Equal(t, p.plan().Headline, opened.plan().Headline)
+	assert.Empty(t, opened.plan().Notices)
+	assert.Len(t, opened.Plan.Files, 2)
+	for _, f := range opened.Plan.Files {
+		assert.Equal(t, "pasted text", view.FileName(f))
+	}
+}
+
+func TestBalancingIsTheFirstFixForAnAddedBroker(t *testing.T) {
+	t.Parallel()
+	p := openFiles(t, pastedTools("a-0 a-1", "a-2"))
+	p.whatIf(view.EachDisk, "240GB")
+	p.planRunning()
+	p.Enter("brokers", "3")
+	fixes := p.plan().Fixes
+	require.NotEmpty(t, fixes)
+	assert.Equal(t, "Balance the replicas", fixes[0].Label, fixes)
 }

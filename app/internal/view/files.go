@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/inventory"
@@ -18,7 +19,10 @@ const EachDisk = "each.disk"
 const MaxText = 100_000
 
 // FileName returns the name of a file for reading. Pasted text has none.
-func FileName(f File) string { return cmp.Or(Clip(f.Name), "pasted text") }
+func FileName(f File) string {
+	name, _, _ := strings.Cut(f.Name, " (from line ") // a saved plan has each output of a paste under such a name
+	return cmp.Or(Clip(name), "pasted text")
+}
 
 // SizeOf returns the bytes of some files.
 func SizeOf(files []File) (size int) {
