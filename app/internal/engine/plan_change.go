@@ -30,7 +30,7 @@ var courseHeights = []float64{212, 320, 396}
 // addCourse adds the deciding case of a change over time, and today's throughputs.
 func (j *job) addCourse(v *view.Plan, p *planned, c answer.PlanCase) {
 	v.Course = &view.Course{Label: courseLabels[c.Kind], IsRough: c.Change.HasRoughDates()}
-	if j.Plan.Grows() || j.Plan.Cluster.Get("horizon") != "" {
+	if j.Plan.Grows() || view.HasDiskGrowth(j.Plan) || j.Plan.Cluster.Get("horizon") != "" {
 		v.Course.Period = plannedTime(c)
 	}
 	drawing := outlookOf(p, c)

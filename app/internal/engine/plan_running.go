@@ -44,7 +44,7 @@ func withWhatIfs(d view.Document, settings view.Pairs) view.Document {
 	rows := rowsByName(&d)
 	for _, p := range settings {
 		switch topic, key := splitKey(p.Key); {
-		case isDiskSize(p) || key == "move" || key == view.DiskGrowth:
+		case isDiskSize(p) || key == "move":
 		case topic == "":
 			d.Cluster = d.Cluster.With(key, p.Value)
 		default:

@@ -36,13 +36,18 @@ func (j *job) missingToday() (fields []string) {
 // askForToday returns the request for [job.missingToday].
 func (j *job) askForToday(fields []string) view.Plan {
 	v := view.Plan{Incomplete: true}
-	v.Headline, v.Question = view.Plain("Enter your cluster as it is today"), view.Plain("Brokers, disk size and usage are enough to start.")
+	v.Headline = view.Plain("Enter your cluster as it is today")
+	v.Question = view.Plain("Brokers, disk size and usage are enough to start. Add the growth to get a date.")
 	hasLoad := slices.ContainsFunc(j.Plan.Topics, func(r view.Row) bool { return view.HasVolume(r.Settings) })
 	if hasLoad || len(j.Plan.Cluster.Without("brokers", "disk", view.UsedKey)) > 0 { // the user has passed them
 		v.Needed = fields
 	}
 	if view.TopicsOf(j.Plan.Baseline) != nil {
 		v.Question = view.Plain("The answer needs the number of brokers and the size of their disks.")
+	}
+	if j.hasUsage() && slices.Equal(fields, []string{view.TodayField("brokers")}) { // as after the output of df
+		question, _ := j.request("brokers")
+		v.Headline, v.Question, v.Needed = view.Plain(question), view.Plain("All their disks are assumed to be like the fullest one."), fields
 	}
 	return v
 }

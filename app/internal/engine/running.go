@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
@@ -47,16 +46,7 @@ func (j *job) observed(settings view.Pairs) (context.Context, *answer.Scenario) 
 		c.loaded = answer.Load(answer.Input{Files: j.Files, Brokers: j.chosenBrokers(), Read: j.read, Progress: func(done, total int64) { c.progress(done, total) }})
 	}
 	c.progress = progress
-	return ctx, c.loaded.With(nil, withDailyGrowth(settings)...)
-}
-
-// withDailyGrowth adds the period to a growth that is a size, because its field asks for one per day.
-func withDailyGrowth(settings view.Pairs) view.Pairs {
-	growth := strings.TrimSpace(settings.Get(view.DiskGrowth))
-	if _, err := calc.ParseBytes(growth); err != nil || !strings.ContainsFunc(growth, unicode.IsLetter) {
-		return settings
-	}
-	return settings.With(view.DiskGrowth, growth+"/day") //text:no
+	return ctx, c.loaded.With(nil, settings...)
 }
 
 // scan answers a question about the request's running cluster.
@@ -158,6 +148,9 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 		Result: j.scanResult(s), Outputs: v.Outputs, HasForecast: s.HasForecast(), Old: s.IsOld(s.now), Horizon: s.Horizon, NotChecked: s.NotChecked,
 		NeedsCapacity: slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return lacksCapacity(&d) }),
 		Tried:         s.tried(), Inputs: s.measured.settings, OnlyVolumes: s.onlyVolumes(),
+	}
+	if v.OnlyVolumes {
+		v.Today = s.measured.typedToday()
 	}
 	if slices.ContainsFunc(v.Inputs, isDiskSize) {
 		v.Inputs = v.Inputs.With(view.EachDisk, j.typedDisk)

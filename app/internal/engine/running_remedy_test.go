@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
@@ -39,7 +40,7 @@ func TestGrowthIsEnteredPerDay(t *testing.T) {
 	t.Parallel()
 	p := openRunning(t, checkFiles+"df-and-du-a.txt") // 120 GB are free
 	for _, growth := range []string{"25 GB", "25GB/day", "175GB/week"} {
-		p.whatIf(view.DiskGrowth, growth)
+		p.whatIf(view.DiskGrowth, store.Completed(view.DiskGrowth, growth, ""))
 		v := scanned(p, view.RunningPanel)
 		require.Empty(t, v.Problems, growth)
 		assert.Equal(t, "Full in about 4 d", plain(view.Plain(v.Dirs[0].When.Text)), growth)
@@ -53,10 +54,10 @@ func TestGrowthIsEnteredPerDay(t *testing.T) {
 func TestGrowthBesideAForecast(t *testing.T) {
 	t.Parallel()
 	p := openRunning(t)
-	p.whatIf(view.DiskGrowth, "300 GiB")
+	p.whatIf(view.DiskGrowth, "300 GiB/day")
 	v := scanned(p, view.RunningPanel)
 	assert.Contains(t, allText(t, v.Chart.Legend), "At the growth that you entered")
-	assert.Empty(t, scanned(p, view.ScanPlanPanel).Document.Cluster.Get(view.DiskGrowth))
+	assert.Equal(t, "300 GiB/day", scanned(p, view.ScanPlanPanel).Document.Cluster.Get(view.DiskGrowth))
 }
 
 func TestBarsShowWhatAChangeFrees(t *testing.T) {

@@ -293,7 +293,7 @@ func withdrawSteady(plan, before *view.Document) {
 		for _, row := range d.Topics {
 			all = append(all, row.Settings.Only(view.SizeKeys...)...)
 		}
-		return append(all, d.Cluster.Only(view.UsedKey)...)
+		return append(all, d.Cluster.Only(view.UsedKey, view.DiskGrowth)...)
 	}
 	if before.Cluster.Get(view.SteadyKey) != "" && !slices.Equal(measurements(plan), measurements(before)) {
 		plan.Cluster = plan.Cluster.Without(view.SteadyKey)

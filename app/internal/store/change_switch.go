@@ -25,7 +25,14 @@ func EmptyChange() view.Document {
 }
 
 // EmptyChangeLink returns the fragment of [EmptyChange].
-var EmptyChangeLink = sync.OnceValue(func() string { return view.Fragment(view.LinkOfDocument(EmptyChange())) })
+var EmptyChangeLink = sync.OnceValue(func() string { return ChangeLink(nil) })
+
+// ChangeLink returns the fragment of a change that has only some values of today's cluster.
+func ChangeLink(today view.Pairs) string {
+	plan := EmptyChange()
+	plan.Cluster, plan.Baseline.Cluster = today, today
+	return view.Fragment(view.LinkOfDocument(plan))
+}
 
 // PlanChange makes the open plan today's cluster, and restores the Try that [Store.PlanNewCluster] has set aside. An untouched
 // example is nobody's cluster, so it is dropped.
@@ -95,7 +102,7 @@ func changeFrom(plan view.Document) view.Document {
 // newClusterOf returns the column Today of a change as a plan of its own.
 func newClusterOf(change view.Document) view.Document {
 	plan := *change.Baseline
-	plan.Cluster = slices.Concat(withoutGoals(plan.Cluster), goalsOf(change.Cluster)).Without(view.UsedKey)
+	plan.Cluster = slices.Concat(withoutGoals(plan.Cluster), goalsOf(change.Cluster)).Without(view.UsedKey, view.DiskGrowth)
 	if plan.Cluster.Get("disk") == "" && slices.Contains(Questions(plan.Cluster), "disk") {
 		plan.Question = "disk"
 	}

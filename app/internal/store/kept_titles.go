@@ -20,7 +20,7 @@ func titleOf(plan *view.Document) string {
 	for _, row := range topics[:min(len(topics), mostNames)] {
 		words = append(words, strings.TrimSpace(view.Clip(row.Label())+" "+view.Clip(row.Settings.Get(PerTopic))))
 	}
-	for _, p := range plan.Cluster.Only(link.Service, "brokers", "disk", view.UsedKey).Without(plan.Question) {
+	for _, p := range plan.Cluster.Only(link.Service, "brokers", "disk", view.UsedKey, view.DiskGrowth).Without(plan.Question) {
 		words = append(words, p.Key+"="+view.Clip(p.Value))
 	}
 	if plan.Baseline != nil {

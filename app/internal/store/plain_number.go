@@ -24,7 +24,7 @@ var usualUnits = map[string]string{
 	"min.compaction.lag.ms": "h", "remote.outage.tolerated": "h",
 	"retention.bytes": "GB", "local.retention.bytes": "GB", TopicSize: "GB", PartitionSize: "GB",
 	"stored": "GB", "min.free": "GB", "daily.volume": "GB",
-	view.FactorKey: "x", "disk": "TB", "segment.bytes": "GiB", "record.value": "kB",
+	view.FactorKey: "x", "disk": "TB", "segment.bytes": "GiB", "record.value": "kB", view.DiskGrowth: "GB/day",
 }
 
 // smallerUnits apply from a number that nobody means in a larger unit, such as a message of 500 kB or a disk of 500 TB.
@@ -37,7 +37,7 @@ var smallerUnits = map[string]struct {
 
 // readLike names the setting whose units another key has.
 var readLike = map[string]string{
-	view.EachDisk: "disk", "storage": "disk", "disk.max": "disk", view.DiskGrowth: TopicSize, "cluster.produce": PerTopic,
+	view.EachDisk: "disk", "storage": "disk", "disk.max": "disk", "cluster.produce": PerTopic,
 }
 
 // From these numbers on, a value is in Kafka's own unit: milliseconds or bytes.
@@ -68,7 +68,7 @@ func (s *Store) Typed(field, key, text string, shown ...string) string {
 		}
 	}
 	if isDeletion := strings.HasPrefix(t.text, text); !isDeletion { // deleting from 5min passes through 5m
-		t.unit = cmp.Or(unitIn(key, text), t.unit)
+		t.unit = cmp.Or(unitIn(key, withPeriod(key, text, t.unit)), t.unit)
 	}
 	t.text = text
 	return Completed(key, text, t.unit)
@@ -77,7 +77,8 @@ func (s *Store) Typed(field, key, text string, shown ...string) string {
 // EndTyping makes the next call of [Store.Typed] start from what its field shows.
 func (s *Store) EndTyping() { s.typing = typing{} }
 
-// Completed returns a plain number with a unit, or with the usual one of its setting if unit is "". Any other text stays as it is.
+// Completed returns a plain number with a unit, or with the usual one of its setting if unit is "". A size that stands for a
+// growth gets the period of that unit. Any other text stays as it is.
 func Completed(key, text, unit string) string {
 	key, kind := quantityOf(key)
 	if percentage := strings.TrimSpace(text) + "%"; key == view.FactorKey && view.IsFactor(percentage) { // it has a sign
@@ -85,7 +86,7 @@ func Completed(key, text, unit string) string {
 	}
 	number, ok := positiveNumber(text)
 	if !ok {
-		return text
+		return withPeriod(key, text, unit)
 	}
 	unit = cmp.Or(unit, usualUnits[key])
 	switch kind {
@@ -101,11 +102,13 @@ func Completed(key, text, unit string) string {
 			unit = smaller.unit
 		}
 	case calc.KindRate:
-		if unit = cmp.Or(unit, "MB/s"); number >= rawSize && !view.InRecords("1"+unit) { //text:no
+		if unit = cmp.Or(unit, "MB/s"); number >= rawSize && key == view.DiskGrowth { //text:no
+			unit = "B" + periodOf(unit) //text:no
+		} else if number >= rawSize && !view.InRecords("1"+unit) {
 			unit = "B/s" //text:no
 		}
 	case calc.KindPercent:
-		if (key == link.MaxUsage || key == view.UsedKey) && number < 1 { // a fraction, as in the CLI
+		if (key == link.MaxUsage || key == view.UsedKey) && number < 1 && !view.IsSize("1"+unit) { // a fraction, as in the CLI
 			return strconv.FormatFloat(100*number, 'f', -1, 32) + "%"
 		}
 		unit = cmp.Or(unit, "%")
@@ -114,6 +117,23 @@ func Completed(key, text, unit string) string {
 		return text
 	}
 	return strings.TrimSuffix(strings.TrimSpace(text), ".") + unit
+}
+
+// withPeriod completes a growth of the disks that is only a size. unit is as in [Completed].
+func withPeriod(key, text, unit string) string {
+	if key, _ = quantityOf(key); key != view.DiskGrowth || !view.IsSize(text) {
+		return text
+	}
+	return strings.TrimSpace(text) + periodOf(unit)
+}
+
+// periodOf returns what follows the size in a unit such as "GB/week" or " GB a day". Without one, it is a day.
+func periodOf(unit string) string {
+	unit = strings.TrimSpace(unit)
+	if i := strings.IndexAny(unit, "/ "); i >= 0 {
+		return unit[i:]
+	}
+	return "/day" //text:no
 }
 
 // FactorOf returns a throughput as a multiple of today's, such as 1.5x. It returns "" unless both are rates of bytes.
@@ -157,6 +177,8 @@ func quantityOf(key string) (string, calc.Kind) {
 	switch {
 	case key == link.MaxUsage || key == view.UsedKey:
 		return key, calc.KindPercent
+	case key == view.DiskGrowth:
+		return key, calc.KindRate
 	case key == PeakHours || synonym != nil: // the label or the key names the unit
 		return key, calc.KindCount
 	case row.Kind == calc.KindLength:
@@ -199,7 +221,7 @@ func unitIn(key, text string) string {
 		_, err := calc.ParseRate("1" + unit)
 		isValid = err == nil || key == Peak && unit == "x"
 	case calc.KindPercent:
-		isValid = strings.HasPrefix(strings.TrimSpace(unit), "%")
+		isValid = strings.HasPrefix(strings.TrimSpace(unit), "%") || key == view.UsedKey && sizeOf(unit) > 0
 	}
 	const longestSymbol = 3
 	switch symbol := strings.TrimSpace(unit); {

@@ -4,7 +4,10 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode"
 
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -32,6 +35,34 @@ var goalKeys = slices.Concat(link.QuestionKeys, []string{
 
 // IsGoal reports whether a key of the cluster has one value for both sides of a change.
 func IsGoal(key string) bool { return slices.Contains(goalKeys, key) }
+
+// IsObserved reports whether a key is the usage or the growth of today's disks, which no change can remove.
+func IsObserved(key string) bool { return key == UsedKey || key == DiskGrowth }
+
+// HasDiskGrowth reports whether the disks of a plan were observed to grow.
+func HasDiskGrowth(d *Document) bool {
+	return strings.ContainsAny(cmp.Or(d.Cluster.Get(DiskGrowth), cmp.Or(d.Baseline, d).Cluster.Get(DiskGrowth)), "123456789")
+}
+
+// UsedShare returns the percentage of a disk that a used space amounts to. It is "" unless both texts are sizes with a unit.
+func UsedShare(used, disk string) string {
+	part, whole := sizeWithUnit(used), sizeWithUnit(disk)
+	if part <= 0 || part > whole {
+		return ""
+	}
+	return answer.Percent(part, whole)
+}
+
+// IsSize reports whether a text is a size above 0 with its unit.
+func IsSize(text string) bool { return sizeWithUnit(text) > 0 }
+
+func sizeWithUnit(text string) calc.Bytes {
+	size, err := calc.ParseBytes(text)
+	if err != nil || !strings.ContainsFunc(text, unicode.IsLetter) {
+		return 0
+	}
+	return size
+}
 
 const todayPrefix = "today:" //text:no
 
@@ -174,7 +205,7 @@ func (c *Change) Entry(row int, key string) Entry {
 		}
 	case now == "":
 		isReplaced := (key == "produce" || key == "topic.produce") && len(entered.Only("produce", "topic.produce")) > 0
-		e.Removed = c.IsTyped() && e.Today != "" && !isReplaced && key != UsedKey
+		e.Removed = c.IsTyped() && e.Today != "" && !isReplaced && !IsObserved(key)
 	case now != e.Today || isMarked:
 		e.Try = now
 	}

@@ -103,7 +103,7 @@ func TestStatesOfDf(t *testing.T) {
 	p.waitText("#sentence[data-verdict=fails]", "fills up in about 4 days")
 	assert.Contains(t, p.text("#running-dirs .alarm"), "Full in about 4 d")
 	assert.Equal(t, 1, p.count("#running-dirs .ahead.fills"))
-	p.waitValue(".asked "+whatIf("disk.growth"), "40 GB")
+	p.waitValue(".asked "+whatIf("disk.growth"), "40 GB/day")
 	assert.Zero(t, p.count("#what-if"))
 	p.assertState(axe, "df with growth")
 }

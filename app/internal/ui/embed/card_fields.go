@@ -103,7 +103,7 @@ func labelAmong(f view.CardField, all []view.CardField) string {
 
 var chosenLabels = map[string]string{
 	store.PerTopic: "Write throughput", "disk": "Disk size", view.UsedKey: "Fullest disk usage", view.MetadataRetention: "Metadata retention",
-	link.MaxUsage: "Usage limit", link.Racks: "Racks", "volumes": "Disks per broker",
+	link.MaxUsage: "Usage limit", link.Racks: "Racks", "volumes": "Disks per broker", view.DiskGrowth: "Disk growth",
 }
 
 // Label returns the name of a field's setting in words.

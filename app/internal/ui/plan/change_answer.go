@@ -39,7 +39,7 @@ func (v *View) summary() []any {
 	case v.page.Text(view.SteadyKey) != "":
 		text, button = "You confirmed that no topic is still filling up.", steady(".bare", "Undo", "")
 	case a.IfSteady && a.Level != view.Error && len(a.Fixes) == 0:
-		text, button = "Topics that are still filling up need more disk space.", steady(".solid", "No topic is filling up", view.SteadyState)
+		button = steady(".solid", "No topic is filling up", view.SteadyState)
 	}
 	toFixes := view.Action{Label: view.Count(len(a.Fixes), "See %s fix", "See %s fixes"), Act: actToFixes}
 	if v.change == nil {

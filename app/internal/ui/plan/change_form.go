@@ -48,7 +48,7 @@ func (v *View) instancePairs() (pairs []pair) {
 	case view.InstanceStorage:
 		pairs = []pair{v.pair(view.ClusterRow, "disk", view.InstanceDiskLabel, notSet)}
 	}
-	for _, key := range []string{"brokers", "disk", view.UsedKey} {
+	for _, key := range []string{"brokers", "disk", view.UsedKey, view.DiskGrowth} {
 		if v.isInUse(key) && !slices.Contains(keysOf(pairs), key) {
 			pairs = append(pairs, v.clusterPair(key, ""))
 		}
@@ -72,9 +72,12 @@ func (v *View) clusterPairs() []pair {
 	if dirs := v.plan.DisksPerBroker(); dirs > 1 {
 		disk.Hint = view.Count(dirs, "%s disk per broker", "%s disks per broker")
 	}
-	usage := v.clusterPair(view.UsedKey, cmp.Or(v.answer.UsageToday, ui.If(v.change.IsTyped(), "%")))
+	usage := v.clusterPair(view.UsedKey, v.answer.UsageToday)
 	if !usage.Today.IsOutput { // as it would be typed
-		usage.Today.Placeholder = strings.Join(strings.Fields(usage.Today.Placeholder), "")
+		usage.Today.Placeholder = cmp.Or(strings.Join(strings.Fields(usage.Today.Placeholder), ""), "% or size")
+	}
+	if share := view.UsedShare(usage.Entry.Today, disk.Entry.Today); share != "" {
+		usage.Today.Note = "= " + share
 	}
 	switch hasTopics := v.change.IsTyped() && view.TopicsOf(v.plan.Baseline) != nil; {
 	case hasTopics && usage.Entry.Today != "":
@@ -90,14 +93,14 @@ func (v *View) clusterPairs() []pair {
 			usage.Hint = fmt.Sprintf("within %s", period)
 		}
 	}
-	return []pair{v.clusterPair("brokers", ""), disk, usage}
+	return []pair{v.clusterPair("brokers", ""), disk, usage, v.diskGrowthPair()}
 }
 
 // course returns an empty course if the answer has none.
 func (v *View) course() *view.Course { return cmp.Or(v.answer.Course, &view.Course{}) }
 
 // firstScreenKeys are the settings of the cluster that stand above its fold.
-var firstScreenKeys = slices.Concat([]string{"brokers", "disk", view.UsedKey, view.FactorKey, growthKey}, view.AllTopicsKeys)
+var firstScreenKeys = slices.Concat([]string{"brokers", "disk", view.UsedKey, view.DiskGrowth, view.FactorKey, growthKey}, view.AllTopicsKeys)
 
 // foldedPairs returns the other settings of the cluster, and those for all topics.
 func (v *View) foldedPairs() []pair {
@@ -142,13 +145,9 @@ func (v *View) goalFields() []field {
 // changeSettings draws the fold below the topics. Closed, it names the changes in it, or else what it assumes.
 func (v *View) changeSettings() ui.Node {
 	p, pairs, goals := v.page, v.foldedPairs(), v.goalFields()
-	steps := len(link.ParseSteps(p.Text(link.ClusterSteps)))
-	p.OpenWhen(ui.OtherSettingsID, steps > 0 || slices.ContainsFunc(pairs, pair.needsAttention) ||
+	p.OpenWhen(ui.OtherSettingsID, slices.ContainsFunc(pairs, pair.needsAttention) ||
 		slices.ContainsFunc(goals, func(f field) bool { return f.Problem != "" }))
 	facts := changesIn(pairs)
-	if steps > 0 {
-		facts = append(facts, view.Count(steps, "%s scheduled change", "%s scheduled changes"))
-	}
 	hasChanges := facts != nil
 	if !hasChanges {
 		facts = v.foldedFacts(pairs, goals)
@@ -157,7 +156,7 @@ func (v *View) changeSettings() ui.Node {
 		p.Fold(ui.OtherSettingsID, "All other settings", strings.Join(facts, ", "), func() any {
 			return []any{drawEntries(goals), ui.El("div.sides", drawHead(ui.El("i"), 1), drawPairs(pairs),
 				drawSettingMenu(view.ClusterRow, settingChoices(view.ClusterRow, pairs))),
-				ui.El("p.cap", "A topic's own value takes precedence.", " ", ui.AllKeysLink()), v.steps()}
+				ui.El("p.cap", "A topic's own value takes precedence.", " ", ui.AllKeysLink()), ui.When(!v.hasSteps(), v.steps())}
 		}))
 }
 

@@ -59,7 +59,7 @@ func (v *View) pair(row int, key, label, fallback string) pair {
 		p.Try.Note = ui.If(e.Try != "" && e.Try != p.Try.Placeholder, "not used")
 	}
 	// No change alters what today's data is.
-	isFact := key == view.UsedKey || slices.Contains(view.SizeKeys, key)
+	isFact := view.IsObserved(key) || slices.Contains(view.SizeKeys, key)
 	holder := v.change.Completion(row, key)
 	p.Today.IsOutput = !v.change.IsTyped() && holder == ""
 	p.Try.IsOutput = holder == key && key != "disk" || isFact && !e.IsChanged()
@@ -77,7 +77,7 @@ func (v *View) pair(row int, key, label, fallback string) pair {
 func (v *View) columnField(name, text, label string) field {
 	_, key := view.ParseField(name)
 	f := field{Field: view.Field{ID: columnID(name), Key: name, Label: label, Text: text, Locked: v.page.IsLocked(key)}}
-	f.Problem = cmp.Or(textProblem(key, text), view.WithoutKey(v.problemOf(name), key))
+	f.Problem = cmp.Or(v.misplacedGrowth(key, text), textProblem(key, text), view.WithoutKey(v.problemOf(name), key))
 	f.Look = ui.If(text != "", "given") + ui.If(v.example.Get(name) != "", " "+sampled) //text:no
 	if reading := store.RawReading(key, text); reading != "" && f.Problem == "" {
 		f.Note = "= " + reading

@@ -103,7 +103,7 @@ func (v *View) field(row int, key, label, fallback string) field {
 		entered, today, f.Text = topic.Settings, topic.Today, store.FieldText(topic, key)
 	}
 	if f.Text != "" {
-		f.Problem = textProblem(setting, entered.Get(setting))
+		f.Problem = cmp.Or(v.misplacedGrowth(key, f.Text), textProblem(setting, entered.Get(setting)))
 	}
 	f.Problem = cmp.Or(f.Problem, view.WithoutKey(v.problemOf(name), setting))
 	f.Help = helps[key]

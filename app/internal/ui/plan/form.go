@@ -20,13 +20,17 @@ func (v *View) form() ui.Node {
 	} else {
 		first, second, others = v.topics(), ui.El("section#cluster", ui.El("h2", "Cluster"), drawEntries(v.clusterFields())), v.otherSettings()
 	}
+	var steps any // the answer is about them, so they come first
+	if v.hasSteps() {
+		steps = v.steps()
+	}
 	var embedded any // an embed may show only the form
 	if p.Embed != nil {
 		embedded = []any{v.questions(), ui.El("p.origins", ui.Button(".bare.cap", reset))}
 	}
 	// The form is never submitted. This action keeps Chromium's slow autofill from scanning it.
 	return ui.El("form.plan-inputs#settings", ui.Attrs{"action", "search", "aria-label", "Topics and cluster"},
-		v.documentBar(), v.kindSwitch("kind"), first, second, embedded, others)
+		v.documentBar(), v.kindSwitch("kind"), steps, first, second, embedded, others)
 }
 
 // option returns a field of the cluster.
@@ -157,20 +161,17 @@ func (v *View) otherFields() (fields []field) {
 func (v *View) otherSettings() ui.Node {
 	p := v.page
 	fields, overrides := v.otherFields(), v.overrides(view.ClusterRow, "Overrides")
-	opens := p.Text(link.ClusterSteps) != ""
+	opens := false
 	var entered []string
 	for _, f := range append(slices.Clip(fields), overrides) {
 		if opens = opens || f.Problem != ""; f.Text != "" {
 			entered = append(entered, f.Label+": "+f.Text)
 		}
 	}
-	if steps := len(link.ParseSteps(p.Text(link.ClusterSteps))); steps > 0 {
-		entered = append(entered, view.Count(steps, "%s scheduled change", "%s scheduled changes"))
-	}
 	p.OpenWhen(ui.OtherSettingsID, opens)
 	hint := cmp.Or(ui.If(p.IsOpen(ui.OtherSettingsID), "For the cluster, and for all topics"), strings.Join(entered, ", "), "Forecast period, price, segments")
 	return p.Fold(ui.OtherSettingsID, "All other settings", hint, func() any {
-		return []any{drawEntries(fields), ui.When(v.scope() == view.BrokerStorage || p.Text(link.ClusterSteps) != "", v.steps()), drawEntries([]field{overrides}),
+		return []any{drawEntries(fields), ui.When(v.scope() == view.BrokerStorage && !v.hasSteps(), v.steps()), drawEntries([]field{overrides}),
 			ui.El("p.cap", "A topic's own value takes precedence.", " ", ui.AllKeysLink())}
 	})
 }

@@ -2,12 +2,15 @@ package plan
 
 import (
 	"slices"
+	"strings"
 
+	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/link"
 )
 
-// This file has the growth of the throughput of all topics, for both kinds of plan.
+// This file has the growth of the throughput of all topics, for both kinds of plan, and the observed growth of the disks.
 
 const growthKey = "produce.growth"
 
@@ -39,4 +42,30 @@ func (v *View) growthPair() pair {
 	}
 	p.Today, p.Try = p.Today.enabledIf(v.allowsGrowth()), p.Try.enabledIf(v.allowsGrowth())
 	return p
+}
+
+func (v *View) diskGrowthPair() pair {
+	p := v.clusterPair(view.DiskGrowth, optional)
+	if p.Hint = "of each disk"; p.Entry.Today == "" {
+		p.Hint = "such as 15 GB a day"
+	}
+	return p
+}
+
+// misplacedGrowth returns the problem of a size in the field for the growth of the throughput, or "". Its usual error would have the user
+// convert it to a percentage, which compounds.
+func (v *View) misplacedGrowth(key, text string) string {
+	if key != growthKey {
+		return ""
+	}
+	text = strings.TrimLeft(text, "+ ")
+	rate, err := calc.ParseRate(text)
+	isSizePerPeriod := err == nil && !rate.Records() && !store.IsPlainNumber(text)
+	switch {
+	case !isSizePerPeriod && !view.IsSize(text):
+		return ""
+	case v.change == nil:
+		return "This is a percentage of the throughput. For a size, select “Change a running cluster”, and enter it under “Disk growth”."
+	}
+	return "This is a percentage of the throughput. Enter a size under “Disk growth”, with its period."
 }

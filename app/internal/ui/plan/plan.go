@@ -109,7 +109,7 @@ func (v *View) follow(p *ui.Page) {
 	v.plan, v.planID, v.rowsVersion = p.Plan, p.PlanID, p.RowsVersion
 	v.outdated = true // until the next render
 	v.defaults, v.missing = store.TopicDefaults(p.Plan), nil
-	v.service, v.grows = view.ServiceOf(p.Plan.Cluster), p.Plan.Grows()
+	v.service, v.grows = view.ServiceOf(p.Plan.Cluster), p.Plan.Grows() || view.HasDiskGrowth(p.Plan)
 	v.checkUnits(view.ClusterRow, p.Plan.Cluster.Without(p.Plan.Question))
 	v.change, v.changedRows = view.ChangeOf(p.Plan), nil
 	if v.change != nil {
@@ -168,7 +168,7 @@ func (v *View) atColumns(problems []view.Problem) (moved []view.Problem) {
 // The engine reports those of today's cluster at its own fields.
 func (v *View) isCausedByTry(p view.Problem) bool {
 	row, key := view.ParseField(p.Field)
-	if row >= len(view.TopicsOf(v.plan)) || !v.change.IsTyped() || key == view.UsedKey || slices.Contains(v.missing, p) {
+	if row >= len(view.TopicsOf(v.plan)) || !v.change.IsTyped() || view.IsObserved(key) || slices.Contains(v.missing, p) {
 		return false
 	}
 	e := v.change.Entry(row, key)

@@ -20,6 +20,8 @@ const (
 // lastArgs name the setting whose units the last argument of a change has: a throttle, a size or a throughput.
 var lastArgs = map[string]string{"lose": store.PerTopic, "move": store.PerTopic, "reassign": store.PerTopic, "dir": "disk", "create": store.PerTopic}
 
+func (v *View) hasSteps() bool { return v.page.Text(link.ClusterSteps) != "" }
+
 // steps draws the scheduled changes. The fields of each are its kind, its day and its arguments.
 func (v *View) steps() ui.Node {
 	var kinds []view.Choice
@@ -66,6 +68,9 @@ func (v *View) handleSteps(e ui.Event) bool {
 		row, _ = strconv.Atoi(e.Value)
 		p.Focus(actAddStep)
 		steps = slices.Delete(steps, min(row, len(steps)), min(row+1, len(steps)))
+		if len(steps) == 0 { // the button returns to that fold
+			p.SetOpen(ui.OtherSettingsID, true)
+		}
 	case e.Act != ui.ActInput || !isField || err != nil || row >= len(steps):
 		return false
 	case column == 0:

@@ -29,7 +29,8 @@ var labels = map[string]string{
 	peak: "Daily peak", peakHours: "Hours per day", policy: "Cleanup", keyCount: "Keys in the topic", tiering: "Tiered storage", localRetention: "Local retention",
 	store.TopicSize: "Measured size", store.PartitionSize: "Measured size", view.MeasuredRetention: "At retention",
 	"brokers": "Brokers", link.Racks: "Racks or zones", view.LogDirs: "Disks per broker", "disk": "Size of each disk",
-	view.UsedKey: "Fullest disk usage", growthKey: "Growth per month", view.PlacementKey: "Placement", link.Service: "Service",
+	view.UsedKey: "Fullest disk usage", view.DiskGrowth: "Disk growth", growthKey: "Growth per month",
+	view.PlacementKey: "Placement", link.Service: "Service",
 }
 
 var hints = map[string]string{

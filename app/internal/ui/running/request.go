@@ -15,7 +15,7 @@ import (
 var inputs = []view.Field{
 	{Key: view.EachDisk, Label: "Size of each disk", Placeholder: "such as 2 TB"},
 	{Key: "disk", Label: "Disk size per broker", Placeholder: "such as 2 TB"},
-	{Key: view.DiskGrowth, Label: "Growth per day", Placeholder: "such as 50 GB"},
+	{Key: view.DiskGrowth, Label: "Disk growth", Placeholder: "such as 50 GB/day"},
 	{Key: "cluster.produce", Label: "Total write throughput", Placeholder: "such as 50 MB/s"},
 	{Key: "record.value", Label: "Average record size", Placeholder: "such as 1 KiB"},
 }

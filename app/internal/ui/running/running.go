@@ -158,13 +158,10 @@ func (v *View) answer(s *state) ui.Layout {
 
 func (s *state) planLink() any {
 	if s.OnlyVolumes {
-		return ui.El("p.to-plan", changeLink())
+		return ui.El("p.to-plan", ui.Anchor("#"+store.ChangeLink(s.Today), "Change a running cluster"))
 	}
 	return ui.El("p.to-plan", ui.Button(".bare#"+actPlan, view.Action{Label: view.PlanLink, Act: actPlan}))
 }
-
-// changeLink leads to a change that needs no files.
-func changeLink() ui.Node { return ui.Anchor("#"+store.EmptyChangeLink(), "Change a running cluster") }
 
 func (v *View) notices(s *state) ui.Node {
 	const maxProblems = 8

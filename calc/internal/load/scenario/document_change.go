@@ -51,7 +51,9 @@ func (in *Input) withChange(plain Input, d planfile.Document, hasArguments bool)
 	in.plan = &plannedChange{input: plain, before: before, newRows: planfile.NewRows(d), isTyped: d.Baseline != nil}
 	asked := d
 	asked.Question = planfile.Fit
-	in.plan.modifies = hasArguments || factor != "" || d.Question == "brokers" || !sameValues(before.Resolved(), asked.Resolved())
+	// A solution replaces the brokers, or the values with which the growth was observed.
+	solvesChange := d.Question == "brokers" || d.Question != planfile.Fit && d.Question != "" && d.Cluster.Get(GrowthKey) != ""
+	in.plan.modifies = hasArguments || factor != "" || solvesChange || !sameValues(before.Resolved(), asked.Resolved())
 	if deleted := planfile.DeletedRows(d); deleted != nil {
 		in.warn("the plan deletes %s, with all records", cluster.TopicList(deleted))
 	}
