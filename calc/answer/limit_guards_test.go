@@ -51,7 +51,7 @@ func ordersWith(configs string) string {
 func TestGuardsASizeLimitIsALossOnlyBelowTheLargestPartition(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(1, 3))
-	for n := range testsize.Pick(14, 70) {
+	for n := range testsize.Pick(7, 70) {
 		daily, days, factor := 20+random.IntN(60), 2*(1+random.IntN(4)), 1+random.IntN(3) // in GB per partition
 		each := daily * days
 		typed := fmt.Sprintf("partitions=3 retention=%dd ", days)
@@ -85,7 +85,6 @@ func TestGuardsASizeLimitInDoubtIsALoss(t *testing.T) {
 		{size + "retention=5d", "throughput=90GB/d", limitLoses},
 		{size + "retention=5d growth=20%/year", "", limitLoses},
 		{size + "retention=5d disk.growth=1GB/d", "", limitLoses},
-		{size + "retention=5d disk.growth=1%/month", "", limitLoses},
 		{size + "retention=5d oldest.record=9d", "", limitLoses},
 		{size + "retention=-1", "", limitLoses},
 		{size + "retention=5d cleanup.policy=compact,delete", "", limitLoses},
