@@ -248,6 +248,9 @@ func yandexCluster(f *file, label, arguments *yaml.Node) {
 		}
 	}
 	f.addPool(label.Value, brokers, f.gibibytes("disk_size", block(config, "kafka", "resources", "disk_size")), arguments.Line)
+	for _, controllers := range keys("kraft zookeeper") { // their hosts store no topics
+		f.use(child(config, controllers))
+	}
 	for _, topic := range items(child(arguments, "topic")) {
 		if expression, hint, ok := placeholder(topic); ok {
 			f.unresolved(name, "topic", expression, topic.Line, hint)
