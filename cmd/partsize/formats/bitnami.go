@@ -65,6 +65,12 @@ func firstPath(paths []string, values *yaml.Node) string {
 // isBitnamiLayout reports whether values have keys that are particular to Bitnami's chart.
 func isBitnamiLayout(values *yaml.Node) bool { return firstPath(layoutPaths, values) != "" }
 
+// fitsBitnamiVersion reports whether a chart's own values can be those of Bitnami's chart in a version, which is 0 if it is unknown.
+func fitsBitnamiVersion(values *yaml.Node, major int) bool {
+	isBitnami := isBitnamiLayout(values) || firstPath(groupPaths, values) != "" || ruleOf(imageOf(values)).bitnami
+	return major > 0 && isBitnami && (major >= firstWithGroups || child(values, "replicaCount") != nil)
+}
+
 // identify determines the image and the version of the chart. A stated version decides first, then the keys that only
 // version 32 has, then the image tag. Keys of older versions come last, because they remain in the values after an upgrade.
 func (c *chart) identify() {

@@ -29,6 +29,7 @@ type chart struct {
 	named         bool // it is known to be a Kafka chart
 	certain       bool // one of the files that were merged has keys that only a broker has
 	statedVersion int  // the major version of Bitnami's chart, if a file states it
+	ownVersion    int  // that in the Chart.yaml beside the values, which may be of another chart
 
 	image    string
 	bitnami  bool
@@ -47,6 +48,11 @@ func (c *chart) read() {
 	found := false
 	for _, name := range nodeGroups {
 		group := child(values, name)
+		if isMap(group) && c.versions.last < firstWithGroups {
+			c.warn(kafkaconf.Harmless, group.Line, "%s is not applied; Bitnami's chart reads it only from version %d on (%s)",
+				name, firstWithGroups, c.versions.evidence)
+			continue
+		}
 		if !isMap(group) || text(c.value(name, "replicaCount")) == "0" || text(c.value(name, "controllerOnly")) == "true" {
 			continue
 		}

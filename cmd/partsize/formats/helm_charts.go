@@ -26,11 +26,21 @@ func isKafkaChart(name string) bool {
 type helmIndex struct {
 	layers   []layer        // the documents that may be values, in the order in which Helm merges them
 	versions map[string]int // the major version of Bitnami's chart by its key in the values, from Chart.yaml
+	own      map[string]int // the major version of a chart that may be a copy of Bitnami's, by its directory
 }
 
-// indexChart registers the versions of the subcharts in a document that may be a Chart.yaml.
+// indexChart registers the versions of the chart and its subcharts in a document that may be a Chart.yaml.
 func (f *file) indexChart(root *yaml.Node) {
 	x := &f.set.helm
+	// A team's own chart, and a renumbered copy, count from 0 or 1, or by the year.
+	major := majorVersion(text(child(root, "version")))
+	if baseName(f.Name) == "Chart.yaml" && text(child(root, "name")) == "kafka" && major >= 10 && major < 100 {
+		if x.own == nil {
+			x.own = map[string]int{}
+		}
+		x.own[f.dir()] = major
+		f.supportsOthers()
+	}
 	for _, d := range items(child(root, "dependencies")) {
 		if text(child(d, "name")) == "kafka" && strings.Contains(text(child(d, "repository")), "bitnami") {
 			if x.versions == nil {
@@ -114,6 +124,8 @@ func (f *file) readCharts(root *yaml.Node, top chart) {
 		c := chart{file: f, values: found.values, named: found.named, certain: top.certain && found.path == nil, statedVersion: top.statedVersion}
 		if found.path != nil {
 			c.statedVersion = f.set.helm.versions[found.path[len(found.path)-1]]
+		} else if fitsBitnamiVersion(root, top.ownVersion) {
+			c.statedVersion, c.named = top.ownVersion, true
 		}
 		c.read()
 	}

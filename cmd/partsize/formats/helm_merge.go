@@ -28,7 +28,13 @@ type release struct {
 func (r *release) last() layer { return r.layers[len(r.layers)-1] }
 
 // chart returns what is known of the top level of the merged values. They may have lost the keys that identified it.
-func (r *release) chart() chart { return chart{certain: r.path == nil && len(r.layers) > 1} }
+func (r *release) chart() chart {
+	c := chart{certain: r.path == nil && len(r.layers) > 1}
+	for _, l := range r.layers {
+		c.ownVersion = max(c.ownVersion, l.set.helm.own[l.dir()])
+	}
+	return c
+}
 
 // maxLayers limits the documents of one release, and maxValuesFiles those among which they are searched. Others are read alone.
 const (
@@ -80,7 +86,7 @@ func (s *fileSet) readHelmValues() {
 		}
 	}
 	for _, l := range open {
-		l.readCharts(l.root, chart{})
+		l.readCharts(l.root, chart{ownVersion: s.helm.own[l.dir()]})
 	}
 }
 
