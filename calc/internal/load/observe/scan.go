@@ -41,6 +41,8 @@ type Reading struct {
 	Guessed []int32
 	// Mirrors are the directories in the listing of each broker whose partitions were left out as duplicates.
 	Mirrors map[int32][]string
+	// LargestIndex is the length of the largest offset index in any listing.
+	LargestIndex units.Bytes
 	// Candidates are the brokers that each one with a negative ID may be.
 	Candidates map[int32][]int32
 	// Covered are the brokers whose sizes are those of one with a negative ID, which has the same replicas.

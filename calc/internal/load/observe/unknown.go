@@ -139,6 +139,9 @@ func (r *reading) noteBrokers(b *builder, m *matcher, inv *inventory.Inventory) 
 			continue
 		}
 		hosts[id] = true
+		if out.listing != nil {
+			r.found.LargestIndex = max(r.found.LargestIndex, out.listing.index)
+		}
 		if l := out.listing; l != nil && l.mirrors != nil {
 			if r.found.Mirrors == nil {
 				r.found.Mirrors = map[int32][]string{}

@@ -76,7 +76,7 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	}
 	r.addFindings(&d, named, beside)
 	// What the input leaves in doubt precedes the cause. No screen leaves these sentences out, as it may do with findings.
-	own.Causes = slices.Concat(r.addOtherData(&d), aboutReading, own.Causes)
+	own.Causes = slices.Concat(r.addOtherData(&d), aboutReading, own.Causes, r.aboutIndexes(d.Words()))
 	if r.Failure != nil && deleted != "" { // the recovery steps displace the findings, but no cause
 		own.Causes = slices.Insert(own.Causes, 0, brief.Part(brief.Text(deleted)))
 	}

@@ -563,3 +563,12 @@ func (m *model) unlistedReplicas() (gaps []gap.Gap) {
 	}
 	return gaps
 }
+
+// aboutIndexes explains the listing of a single topic whose index files are nearly all of its apparent size.
+func (r *Result) aboutIndexes(w brief.Words) []brief.Part {
+	index := r.model.in.Reading.LargestIndex
+	if r.AtRisk || len(r.Topics) != 1 || r.Topics[0].Bytes == nil || *r.Topics[0].Bytes >= index/5 { // a tenth of both indexes
+		return nil
+	}
+	return []brief.Part{explain.PreallocatedIndexes(index), w.Say("they use no space on a file system with sparse files")}
+}

@@ -173,13 +173,21 @@ func (f Preallocated) Phrase(w brief.Words) brief.Phrase {
 
 // Describe implements [Fault].
 func (f Preallocated) Describe(w brief.Words) Description {
-	cause := w.Say("each active segment has two preallocated index files of %s (segment.index.bytes)", setting(f.Index))
+	cause := PreallocatedIndexes(f.Index).Phrase(w)
 	if f.Key == "preallocate" {
 		cause = w.Say("with preallocate, each new segment file starts at %s", setting(f.Segment))
 	}
 	return describe("Most of the apparent size is preallocated", f.Key, RulePreallocate, cause,
 		when(f.Replicas > 1, w.Say("for %s on one broker, the apparent size is %s", replicas(f.Replicas), outcome.Times(f.Apparent, f.Replicas))),
 		when(f.Sparse, w.Say("a file system without sparse files needs the full apparent size (disk.sparse.files)")))
+}
+
+// PreallocatedIndexes is the length of each index file of an active segment.
+type PreallocatedIndexes calc.Bytes
+
+// Phrase implements [brief.Part].
+func (p PreallocatedIndexes) Phrase(w brief.Words) brief.Phrase {
+	return w.Say("each active segment has two preallocated index files of %s (segment.index.bytes)", setting(calc.Bytes(p)))
 }
 
 // Expands is a compression.ratio above 1, as it was written.
