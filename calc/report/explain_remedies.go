@@ -153,7 +153,8 @@ func differences(old, after *outcome.Outcome) (effects []string) {
 		effects = append(effects, "Records stay for up to "+explain.Age(max(to.High, effect.Life(after.Simulated)))+".")
 	}
 	_, before, _ := old.Cleaner()
-	if _, stats, ok := after.Cleaner(); ok && stats.OldestTombstone < before.OldestTombstone/10*9 {
+	// An age below delete.retention.ms holds only for keys that are written again.
+	if _, stats, ok := after.Cleaner(); ok && stats.OldestTombstone >= after.Log.DeleteRetentionMs && stats.OldestTombstone < before.OldestTombstone/10*9 {
 		effects = append(effects, "Tombstones stay for up to "+explain.Age(stats.OldestTombstone)+".")
 	}
 	switch u := after.Simulated.Disk; {

@@ -69,7 +69,11 @@ func writeCompaction(l layout.Writer, a *calc.Answer) {
 	facts.Add("Maximum sizes", sizeText(a, c.Clean)+" clean, "+sizeText(a, c.Dirty)+" dirty")
 	facts.Add("Cleaner I/O", sizeText(a, c.Read)+" read, "+sizeText(a, c.Written)+" written in "+format.Horizon(a.Timeline.Until()))
 	if c.OldestTombstone > 0 {
-		facts.Add("Oldest tombstone", format.Duration(c.OldestTombstone))
+		age := format.Duration(c.OldestTombstone)
+		if retention := a.Scenario.Log().DeleteRetentionMs; c.OldestTombstone < retention {
+			age += "; at least " + format.Duration(retention) + " for a key that stays deleted"
+		}
+		facts.Add("Oldest tombstone", age)
 	}
 	if c.Unlinked > 0 {
 		facts.Add("Open deleted files", "up to "+sizeText(a, c.Unlinked)+"; included in the peak and counted by df, but not by du or ls")

@@ -66,7 +66,7 @@ func (t *Topic) peakCause() []brief.Part {
 		// Someone who enters tombstones asks how long they stay. If that is too long, a warning has their age.
 		keys, cleaner, _ := t.Cleaner()
 		if cleaner.OldestTombstone > 0 && t.oldTombstones() == nil && !tooFull && !t.Log.Delete && t.isSet("record.keys") {
-			return []brief.Part{explain.AfterCompaction{Live: keys.LiveBytes, Tombstones: cleaner.OldestTombstone}}
+			return []brief.Part{explain.AfterCompaction{Live: keys.LiveBytes, Tombstones: cleaner.OldestTombstone, Retention: t.Log.DeleteRetentionMs}}
 		}
 		return []brief.Part{explain.CompactedPeak{Clean: at.Clean, Dirty: at.Log - at.Clean, Replaced: at.AwaitingAllocated}}
 	case t.Counts.Deletions == 0, outcome.KeepsTodaysData(a):

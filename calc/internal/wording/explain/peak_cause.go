@@ -77,10 +77,14 @@ func (p CompactedPeak) Phrase(w brief.Words) brief.Phrase {
 type AfterCompaction struct {
 	Live       calc.Bytes
 	Tombstones calc.Millis
+	Retention  calc.Millis // delete.retention.ms
 }
 
 // Phrase implements [brief.Part].
 func (a AfterCompaction) Phrase(w brief.Words) brief.Phrase {
+	if a.Tombstones < a.Retention { // the simulation has written each deleted key again, or has ended first
+		return w.Say("the live data is %s per partition, and a tombstone stays for at least %s, unless its key is written again", a.Live, a.Retention)
+	}
 	return w.Say("the live data is %s per partition, and tombstones stay for up to %s", a.Live, about(a.Tombstones))
 }
 
