@@ -308,12 +308,17 @@ func (t *Topic) overstays() *Finding {
 	return warning(fact).about(lateDeletion).leadsIf(asked, Age)
 }
 
+// outlivesLocally finds records that stay on the brokers much longer than local.retention.ms. It leads if that explains the age of the
+// oldest record. It gets a fix then, or if they stay twice as long.
 func (t *Topic) outlivesLocally() *Finding {
 	o := t.LocalOverstay()
 	if o == nil {
 		return nil
 	}
-	return note(explain.Outlives{Age: o.Age, Retention: o.Retention, Delay: explain.Delay(o.Causes[0]), Local: true}).leadsIf(false, Age)
+	f := note(explain.Outlives{Age: o.Age, Retention: o.Retention, Delay: explain.Delay(o.Causes[0]), Local: true})
+	explainsAge := t.Age > o.Retention && t.Age-t.Age/20 <= o.Age
+	f.deservesFix = explainsAge || o.Age/2 >= o.Retention
+	return f.leadsIf(explainsAge, Age)
 }
 
 // notTiered answers for a local retention on a topic without tiered storage.

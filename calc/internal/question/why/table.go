@@ -69,7 +69,7 @@ var table = []row{
 	{id: "horizon-too-short", detect: ofTopic((*Topic).shortHorizon), kind: remedy.ShortHorizon, fixes: remedy.LongerHorizon},
 	{id: "segment-exceeds-retention-size", detect: ofTopic((*Topic).segmentAboveLimit), fixes: remedy.SegmentsWithinLimit},
 	{id: "retention-time-exceeded", detect: ofTopic((*Topic).outlives), leads: onLateDeletion, fixes: remedy.DeleteOnTime},
-	{id: "local-retention-time-exceeded", detect: ofTopic((*Topic).outlivesLocally), fixes: remedy.DeleteLocallyOnTime},
+	{id: "local-retention-time-exceeded", detect: ofTopic((*Topic).outlivesLocally), leads: onObservation, fixes: remedy.DeleteLocallyOnTime},
 	{id: "compacted-retention-time-exceeded", detect: ofTopic((*Topic).outlivesCompacted), leads: onLateDeletion, fixes: remedy.DeleteCompactedOnTime},
 	{id: "active-segment-not-compacted", detect: ofTopic((*Topic).longActive), fixes: remedy.CompactSooner},
 	{id: "tombstone-retention-exceeded", detect: ofTopic((*Topic).oldTombstones), fixes: remedy.RemoveTombstones},

@@ -73,10 +73,11 @@ type Finding struct {
 	// Fixes are the candidates for package remedy; nil if there is nothing to fix.
 	Fixes remedy.Candidates
 
-	row        int
-	matter     matter
-	needsNoFix bool       // although its row has some
-	explainer  brief.Part // if not nil, it replaces the headline's fact as the source of the explanation
+	row         int
+	matter      matter
+	needsNoFix  bool       // although its row has some
+	deservesFix bool       // although it is no warning
+	explainer   brief.Part // if not nil, it replaces the headline's fact as the source of the explanation
 }
 
 // Answer is the finding that leads, and the others that a first screen shows, the most severe first.
@@ -154,9 +155,13 @@ func (a *Answer) WithoutRepeated(causes []brief.Part) []brief.Part {
 
 // ToFix returns the finding whose fixes a first screen shows, or nil.
 func (a *Answer) ToFix() *Finding {
-	first := FirstToFix(append([]*Finding{a.Finding}, a.Others...))
+	all := append([]*Finding{a.Finding}, a.Others...)
+	first := FirstToFix(all)
 	if first == nil && (a.ID == "" || table[a.row].leads == onTiering) && a.Fixes != nil {
 		return a.Finding
+	}
+	if i := slices.IndexFunc(all, func(f *Finding) bool { return f.deservesFix }); first == nil && i >= 0 {
+		return all[i]
 	}
 	return first
 }
