@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
@@ -65,6 +66,9 @@ type (
 	ScanStep    = scan.Step
 )
 
+// ScanMove is the numbered steps of a reassignment. Unlike its list of commands, each step can be pasted whole.
+type ScanMove = advice.MoveSteps
+
 // ScanMemo keeps the simulations of the scans of some files. The zero ScanMemo is empty.
 type ScanMemo struct{ memo scan.Memo }
 
@@ -85,6 +89,8 @@ type ScanChange struct {
 	Loss     string // "" if no record is deleted
 	Commands []string
 	Undo     []string
+	// Move has steps if the what-ifs move replicas. Show it instead of Note, Commands and Undo.
+	Move ScanMove
 }
 
 // ScanChanges returns the what-ifs of a scan. Those that delete records have commands only with mayDelete.

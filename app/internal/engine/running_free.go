@@ -46,7 +46,7 @@ func (j *job) freeSpace() (v view.FreeSpace) {
 	if invalid != nil {
 		return v
 	}
-	v.Changes = slices.DeleteFunc(tried.changes(), func(c view.RunningChange) bool { return c.Commands == nil })
+	v.Changes = slices.DeleteFunc(tried.changes(), func(c view.RunningChange) bool { return !c.HasCommands() })
 	s := *tried.measured
 	q, problem := j.freeQuestion(&s)
 	if d := s.toFree(j.Options.Get(view.RunningDir)); d != nil {
@@ -103,12 +103,28 @@ func (s *scanned) wayOut() (steps []view.RunningStep) {
 }
 
 func recoveryAction(s answer.ScanStep) view.RunningStep {
-	return view.RunningStep{Title: s.Title, Text: forPage(s.Text), Commands: s.Commands, Undo: s.Undo}
+	c := runningChange(answer.ScanChange{Note: s.Text, Commands: s.Commands, Undo: s.Undo, Move: s.Move})
+	return view.RunningStep{Title: s.Title, Text: forPage(c.Note), Commands: c.Commands, Undo: c.Undo, Move: c.Move}
+}
+
+// runningChange gives the page only the steps of a move. One button would copy its list of commands, of which some must wait.
+func runningChange(c answer.ScanChange) view.RunningChange {
+	if c.Move.Steps == nil {
+		return view.RunningChange{Settings: c.Settings, Note: c.Note, Loss: c.Loss, Commands: c.Commands, Undo: c.Undo}
+	}
+	v := view.RunningChange{Settings: c.Settings, Note: c.Move.Note, Loss: c.Loss}
+	for _, step := range c.Move.Steps {
+		v.Move.Steps = append(v.Move.Steps, view.BalancingStep(step))
+	}
+	for _, step := range c.Move.Back {
+		v.Move.Back = append(v.Move.Back, view.BalancingStep(step))
+	}
+	return v
 }
 
 func (s *scanned) freeOption(o *answer.ScanOption, d *answer.ScanLogDir) view.FreeOption {
 	v := view.FreeOption{
-		RunningChange: view.RunningChange{Settings: o.Settings, Note: o.Note, Loss: o.Loss, Commands: o.Commands, Undo: o.Undo},
+		RunningChange: runningChange(answer.ScanChange{Settings: o.Settings, Note: o.Note, Loss: o.Loss, Commands: o.Commands, Undo: o.Undo, Move: o.Move}),
 		Title:         o.Title, Freed: s.size(o.Freed), Within: view.Capitalize(s.WithinText(o)),
 		Unread: s.UnreadText(o), Deletes: o.Kind == "expired" || o.Kind == "retention",
 	}

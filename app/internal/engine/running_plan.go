@@ -46,7 +46,7 @@ func (j *job) factorProblems() (problems []view.Problem) {
 // changes returns the what-ifs with all their commands.
 func (s *scanned) changes() (all []view.RunningChange) {
 	for _, c := range answer.ScanChanges(s.ScanResult, true) {
-		all = append(all, view.RunningChange(c))
+		all = append(all, runningChange(c))
 	}
 	return all
 }
@@ -61,7 +61,7 @@ func (s *scanned) tried() *view.RunningTrial {
 	var losses, notes []string
 	for _, c := range s.changes() {
 		losses = append(losses, c.Loss)
-		if c.Commands != nil {
+		if c.HasCommands() {
 			v.HasCommands = true
 		} else {
 			notes = append(notes, c.Note) // it says why there is none

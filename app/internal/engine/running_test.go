@@ -79,8 +79,14 @@ func TestRunningClusterIsTheScanOfTheCLI(t *testing.T) {
 		options := scanned(p, view.FreeSpacePanel).Options
 		require.Len(t, options, len(a.Detail.(*answer.ScanResult).Free), paths)
 		for i, o := range a.Detail.(*answer.ScanResult).Free {
-			assert.Equal(t, o.Commands, options[i].Commands)
-			assert.Equal(t, o.Undo, options[i].Undo)
+			if assertSameMove(t, o.Move, options[i].Move); o.Kind == "move" {
+				assert.NotEmpty(t, options[i].Move.Back)
+				assert.Empty(t, append(options[i].Commands, options[i].Undo...), "no button copies several steps")
+				assert.Equal(t, o.Move.Note, options[i].Note)
+			} else {
+				assert.Equal(t, o.Commands, options[i].Commands)
+				assert.Equal(t, o.Undo, options[i].Undo)
+			}
 			assert.Equal(t, strings.HasPrefix(o.Loss, "Permanently lost"), options[i].Deletes, o.Title)
 		}
 		assert.Equal(t, a.Detail.(*answer.ScanResult).Failure != nil, v.WayOut != nil, paths)

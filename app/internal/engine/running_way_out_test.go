@@ -1,6 +1,7 @@
 package engine_test
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -32,6 +33,9 @@ func TestWayOutIsThatOfTheCLI(t *testing.T) {
 				assert.Len(t, shown[i].Others, len(step.Others))
 				require.Len(t, shown[i].Then, len(step.Then))
 				for k, next := range step.Then {
+					if assertSameMove(t, next.Move, shown[i].Then[k].Move); next.Move.Steps != nil {
+						next.Commands = []string{}
+					}
 					assert.Equal(t, next.Commands, append([]string{}, shown[i].Then[k].Commands...))
 					assert.Equal(t, next.Undo, append([]string{}, shown[i].Then[k].Undo...))
 				}
@@ -39,4 +43,9 @@ func TestWayOutIsThatOfTheCLI(t *testing.T) {
 			}
 		}
 	}
+}
+
+func assertSameMove(t *testing.T, want answer.ScanMove, shown view.RunningMove) {
+	t.Helper()
+	assert.Equal(t, fmt.Sprint(want.Steps, want.Back), fmt.Sprint(shown.Steps, shown.Back))
 }

@@ -179,7 +179,14 @@ type RunningChange struct {
 	Settings       []Pair
 	Note, Loss     string
 	Commands, Undo []string
+	Move           RunningMove // instead of Commands and Undo
 }
+
+// HasCommands reports whether the change can be carried out.
+func (c RunningChange) HasCommands() bool { return len(c.Commands)+len(c.Move.Steps) > 0 }
+
+// RunningMove is the numbered steps of a reassignment, and those of its way back.
+type RunningMove struct{ Steps, Back []BalancingStep }
 
 // PlanLink names the link from a running cluster to the Plan tab, which is the one place for a change.
 const PlanLink = "Plan a change to this cluster"
@@ -233,6 +240,7 @@ type RunningStep struct {
 	Title, Text    string
 	Loss           string // "" if no record is deleted
 	Commands, Undo []string
+	Move           RunningMove   // instead of Commands and Undo
 	Then           []RunningStep // further actions, in order
 	Others         []RunningStep // other ways to make room
 }

@@ -66,7 +66,9 @@ func TestRunningCluster(t *testing.T) {
 	p.waitFor("#running-is-example")
 	assert.Contains(t, p.text("#sentence"), "fills up in 3 to 6 d")
 	p.unfold("running-free")
-	assert.Contains(t, p.export("#running-free .opt .cmd button"), "kafka-reassign-partitions.sh")
+	start := p.export("#running-free .opt > div > .way-out > li:nth-child(2) .cmd button")
+	assert.Contains(t, start, "--execute")
+	assert.NotContains(t, start, "--verify", "each step is copied alone")
 
 	p.click(`[data-act=select-dir][data-value="/data/a on broker 1"]`)
 	p.waitText("#h-time", "/data/a on broker 1")

@@ -36,7 +36,7 @@ func (s *state) steps(steps []view.RunningStep) ui.Node {
 
 func (s *state) recoveryStep(step view.RunningStep) ui.Node {
 	return ui.El("li", ui.El("b", step.Title), ui.Text("p", step.Text), ui.Text("p.alarm", step.Loss),
-		s.commands(step.Title, view.RunningChange{Commands: step.Commands, Undo: step.Undo}, step.Loss != ""),
+		s.commands(step.Title, view.RunningChange{Commands: step.Commands, Undo: step.Undo, Move: step.Move}, step.Loss != ""),
 		ui.When(len(step.Then) > 0, ui.El("ul.lines", ui.Each(step.Then, s.recoveryStep))),
 		ui.When(len(step.Others) > 0, ui.El("details", ui.El("summary", "Other ways to make room"),
 			ui.El("ul.lines", ui.Each(step.Others, s.recoveryStep)))))

@@ -87,9 +87,21 @@ func (s *state) change(c view.RunningChange, stale bool) ui.Node {
 
 // commands draws the commands of a change, with the way back.
 func (s *state) commands(title string, c view.RunningChange, deletes bool) any {
+	if move := c.Move; len(move.Steps) > 0 {
+		back := ui.El("details", ui.El("summary", "To move back"), s.moveSteps(fmt.Sprintf("undo %s", title), move.Back))
+		return ui.El("div.rows.whole-line", s.moveSteps(title, move.Steps), ui.When(len(move.Back) > 0, back))
+	}
 	return []any{s.page.Commands(title, c.Commands...),
 		ui.When(len(c.Undo) > 0, ui.El("p.small.undo", ui.If(deletes, "Deleted records do not return. "), "This restores the old setting:")),
 		s.page.Commands(fmt.Sprintf("undo %s", title), c.Undo...)}
+}
+
+// moveSteps draws the steps of a reassignment, each with its own button to copy.
+func (s *state) moveSteps(title string, steps []view.BalancingStep) ui.Node {
+	return ui.El("ol.way-out", ui.Each(steps, func(step view.BalancingStep) ui.Node {
+		commands := s.page.Commands(fmt.Sprintf("%s (%s)", step.Text, title), strings.Split(step.Code, "\n")...)
+		return ui.El("li", ui.El("b", step.Text), commands, ui.Text("p.cap", step.Note))
+	}))
 }
 
 func (s *state) servicesButton() any {

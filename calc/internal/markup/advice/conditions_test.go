@@ -20,7 +20,7 @@ func TestMoveJoinsOnlyAReassignmentThatWasSeen(t *testing.T) {
 	partitions := []Assignment{{Topic: "orders", Replicas: []int32{1}, LogDirs: []string{"any"}}}
 	for others, want := range map[Reassignments]bool{NotRead: false, NoneRunning: false, Running: true} {
 		plan := Plan{Moves{Others: others}, partitions}
-		a := Printer{}.Reassign(plan, plan, format.Binary)
+		a, _ := Printer{}.Reassign(plan, plan, format.Binary)
 		assert.Equal(t, want, strings.Contains(a.Commands[1], "--additional"), a.Commands[1])
 		assert.Equal(t, want, strings.Contains(a.Undo[1], "--additional"), a.Undo[1])
 	}

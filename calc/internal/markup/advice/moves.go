@@ -22,9 +22,6 @@ type Moves struct {
 	Minimums []Minimum
 	// Requested has the min.insync.replicas that some topics get once their new replicas exist.
 	Requested map[string]int
-
-	// isNumbered reports that each command stands beside its condition. A scan lists them together, so it has no optional one.
-	isNumbered bool
 }
 
 // Reassignments is what is known about reassignments in progress.
@@ -61,13 +58,12 @@ func (m Moves) Warnings(units format.Units) (all []string) {
 
 // Steps returns the steps that run [MovesFile], and wait for its end.
 func (m Moves) Steps() (steps []Step) {
-	m.isNumbered = true
 	exported := func(program string, args ...string) string { return Command(program+exportedServer, args...) }
 	for _, s := range (reassignment{m, MovesFile, exported}).steps() {
 		if s.starts && !m.BrokerDown {
 			s.note = textfmt.Sentences(m.wayBack(), s.note)
 		}
-		steps = append(steps, Step{Text: s.text, Code: strings.Join(s.commands, "\n"), Note: s.note})
+		steps = append(steps, s.numbered())
 	}
 	return steps
 }
@@ -87,11 +83,17 @@ type reassignment struct {
 	tool func(program string, args ...string) string
 }
 
-// moveStep is a step of a reassignment. Its text names its command, because a scan lists all texts before all commands.
+// moveStep is a step of a reassignment. Its text names its command, because the JSON of a scan has the texts apart from the commands.
 type moveStep struct {
 	text, note string
 	commands   []string
 	starts     bool
+	// ifOmitted replaces an optional step in a plain list of commands, which a program runs without a condition.
+	ifOmitted string
+}
+
+func (s moveStep) numbered() Step {
+	return Step{Text: s.text, Code: strings.Join(s.commands, "\n"), Note: s.note}
 }
 
 //text:no
@@ -132,16 +134,17 @@ func (r reassignment) steps() (steps []moveStep) {
 			commands: []string{r.tool("kafka-leader-election.sh", "--election-type", "preferred", "--path-to-json-file", r.file)}, //text:no
 		})
 	}
-	if r.Throttle > 0 || r.isNumbered && r.mayThrottle() {
-		text := "Finally, remove the throttle with the last command."
-		if r.Throttle == 0 {
-			text = "If you added a throttle, remove it."
-		}
-		steps = append(steps, moveStep{
-			text:     text,
+	if r.Throttle > 0 || r.mayThrottle() {
+		last := moveStep{
+			text:     "Finally, remove the throttle with the last command.",
 			note:     "It removes the throttles of all brokers, also earlier ones, but only when no reassignment is running.",
 			commands: []string{r.reassign("--verify")}, //text:no
-		})
+		}
+		if r.Throttle == 0 {
+			last.text = "If you added a throttle, remove it."
+			last.ifOmitted = "If you add a throttle, omit --preserve-throttles, so that --verify removes all throttles at the end."
+		}
+		steps = append(steps, last)
 	}
 	return steps
 }
@@ -211,9 +214,6 @@ func (r reassignment) speedNotes() (notes []string) {
 		notes = append(notes, fmt.Sprintf("To limit it, add %s with bytes per second.", betweenThrottle))
 	case r.Within:
 		notes = append(notes, fmt.Sprintf("To limit the copies between log directories, add %s with bytes per second.", withinThrottle))
-	}
-	if r.mayThrottle() && !r.isNumbered {
-		notes = append(notes, "Then omit --preserve-throttles, so that --verify removes all throttles at the end.")
 	}
 	if r.Between && r.BrokerDown {
 		notes = append(notes, fmt.Sprintf("Do not add %s: the tool then fails, because a broker is down.", betweenThrottle))

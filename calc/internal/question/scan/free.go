@@ -302,11 +302,11 @@ func (p *planner) finish(o *Option, freed calc.Bytes, forecast func() usage) {
 		o.VolumeUsed = new(v.used() - freed)
 	}
 	if soonest := p.firstFull(v, v.usage); v.total > 0 && soonest < o.Within {
-		o.Note = sentences("The disk can be full before this takes effect, so pause or throttle the producers first.", o.Note)
+		o.noteFirst("The disk can be full before this takes effect, so pause or throttle the producers first.")
 	}
 	o.estimated = p.restsOnEstimate(o)
 	if o.estimated {
-		o.Note = sentences("The freed size is an estimate, and a higher throughput frees less.", o.Note)
+		o.noteFirst("The freed size is an estimate, and a higher throughput frees less.")
 	}
 	within := o.Within
 	o.judge = func() (Verdict, Period) {

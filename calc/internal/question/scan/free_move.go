@@ -48,7 +48,7 @@ func (p *planner) moves() []Option {
 	for v, u := range destinations {
 		o.crowds = o.crowds || sum(v.outside(), u.certainPeak()) > p.limit().Of(v.total)
 	}
-	o.Note = sentences(p.describeDestinations(moves, destinations), o.Note)
+	o.noteFirst(p.describeDestinations(moves, destinations))
 	return []Option{o}
 }
 
@@ -278,7 +278,7 @@ func (r *replica) assignedAt(broker int32, dir string) advice.Assignment {
 }
 
 // reassign returns the commands for some moves, and for the way back to the log directories that were observed.
-func (m *model) reassign(printer advice.Printer, moves []move, ledger *permit.Ledger) advice.Advice {
+func (m *model) reassign(printer advice.Printer, moves []move, ledger *permit.Ledger) (advice.Advice, advice.MoveSteps) {
 	plan := m.planWith(ledger.Precautions())
 	back := m.planWith(ledger.Back().Precautions())
 	for _, mv := range moves {
@@ -287,13 +287,13 @@ func (m *model) reassign(printer advice.Printer, moves []move, ledger *permit.Le
 	}
 	plan.Minimums = m.minimumsOf(moves)
 	back.Minimums = plan.Minimums
-	a := printer.Reassign(plan, back, m.units)
+	var cautions []string
 	for _, minimum := range plan.Minimums {
 		if reverts := m.ownerOf(minimum.Topic).Reverts(minimum.Topic); reverts != "" && minimum.StopsWrites() {
-			a.Notes = append(a.Notes, sentences("Another tool may manage min.insync.replicas.", reverts))
+			cautions = append(cautions, sentences("Another tool may manage min.insync.replicas.", reverts))
 		}
 	}
-	return a
+	return printer.Reassign(plan, back, m.units, cautions...)
 }
 
 // minimumsOf returns the min.insync.replicas of the topics that move between brokers.
@@ -339,16 +339,17 @@ func (p *planner) moveOption(moves []move) Option {
 	o.Within = sum(o.Within, moveSetup, max(c.broker.SegmentDeleteDelay, c.log.FileDeleteDelayMs))
 	o.Title = fmt.Sprintf("Move %s%s to %s", textfmt.Plural(len(moves), "replica ", "replicas "), firstOf(names, 3),
 		firstOf(destinations, 2))
-	a := p.reassign(p.reassigner(), moves, ledger)
+	a, shown := p.reassign(p.reassigner(), moves, ledger)
+	o.Move = shown
 	o.Commands = a.Commands
 	o.Undo = a.Undo
 	o.Note = a.Note()
 	if p.dir.volume.total == 0 {
-		o.Note = "The capacities are unknown, so check that the destination is another volume and has room. " + o.Note
+		o.noteFirst("The capacities are unknown, so check that the destination is another volume and has room.")
 	}
 	// Only a live scan shows that a broker has no rack. With files, a move to another broker may put two replicas in one rack.
 	if p.dir.Broker.Rack == "" && p.BootstrapServer == "" && slices.ContainsFunc(moves, func(m move) bool { return m.to.Broker != p.dir.Broker }) {
-		o.Note = "The racks are unknown. " + o.Note
+		o.noteFirst("The racks are unknown.")
 	}
 	return o
 }

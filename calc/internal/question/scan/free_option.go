@@ -83,6 +83,14 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 	return o, true
 }
 
+// noteFirst puts a condition before the others.
+func (o *Option) noteFirst(text string) {
+	o.Note = sentences(text, o.Note)
+	if o.Kind == KindMove {
+		o.Move.Note = sentences(text, o.Move.Note)
+	}
+}
+
 // commandsFor returns the commands of a change. ok is false if the rules forbid it.
 func (p *planner) commandsFor(c *change, loss string) (a advice.Advice, ok bool) {
 	t := p.adviceOn(c.topic.Topic)

@@ -350,7 +350,10 @@ func (p *planner) relocate(plan *plan) (hasMore bool) {
 	if remote != nil {
 		o := p.moveOption(remote)
 		title := fmt.Sprintf("Reassign %s", replicaList(left))
-		plan.lossless = append(plan.lossless, newStep(StepReassign, title, sentences(o.Title+".", o.Loss, o.Note), o.Commands...))
+		text := sentences(o.Title+".", o.Loss)
+		step := newStep(StepReassign, title, sentences(text, o.Note), o.Commands...)
+		step.Move = advice.MoveSteps{Note: sentences(text, o.Move.Note), Steps: o.Move.Steps}
+		plan.lossless = append(plan.lossless, step)
 	}
 	// The reassigned replicas count as freed only in the last step, so their size is subtracted here.
 	var dropped []*replica
@@ -534,11 +537,12 @@ func (p *planner) dropFollowers(replicas []*replica) Step {
 		topics = appendNew(topics, r.partition.topic.Name)
 		fewest = min(fewest, len(others))
 	}
-	a := p.reassigner().Reassign(plan, back, p.units)
 	title := fmt.Sprintf("Give up this broker's follower of %s", replicaList(replicas))
 	text := fmt.Sprintf("No record is lost, and min.insync.replicas still holds. The replication factor falls to %d, "+
 		"so restore it once the broker has room.", fewest)
-	step := newStep(StepDropFollowers, title, sentences(text, p.replicationOwner(topics), a.Note()), a.Commands...)
+	a, shown := p.reassigner().Reassign(plan, back, p.units, sentences(text, p.replicationOwner(topics)))
+	step := newStep(StepDropFollowers, title, a.Note(), a.Commands...)
+	step.Move = shown
 	step.Undo = a.Undo
 	return step
 }

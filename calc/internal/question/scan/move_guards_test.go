@@ -1,6 +1,7 @@
 package scan_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -92,5 +93,49 @@ func TestGuardsNoReplicaMovesToADiskOfUnknownUsage(t *testing.T) {
 			commands = append(commands, c.Commands...)
 		}
 		assert.Equal(t, test.moves, commands != nil, name)
+	}
+}
+
+// printedBlock matches commands that no text separates, with their continued lines.
+var printedBlock = regexp.MustCompile(`(?m)(?:^ *(?:printf|kafka-\S+\.sh[\s\\]+--bootstrap-server) (?:.*\\\n)*.*\n)+`)
+
+// movingBlocks returns what each block of a text does for a move.
+func movingBlocks(text []byte) (blocks []string) {
+	action := regexp.MustCompile(`> move\S*|--execute|--verify|--preserve-throttles|min\.insync\.replicas\S*`)
+	for _, block := range printedBlock.FindAllString(string(text), -1) {
+		if actions := action.FindAllString(block, -1); actions != nil {
+			blocks = append(blocks, strings.Join(actions, " "))
+		}
+	}
+	return blocks
+}
+
+func TestGuardsNoPastedBlockStopsWrites(t *testing.T) {
+	t.Parallel()
+	for minimum, steps := range map[string]string{
+		"1": "--execute, --verify --preserve-throttles, --verify",
+		"2": "min.insync.replicas=1, --execute, --verify --preserve-throttles, min.insync.replicas=2, --verify",
+	} {
+		c := newCluster(2, 1, TiB).add(topic{name: "orders", rate: 1e5, age: 7 * day, history: true})
+		c.Topics[0].Config = map[string]string{"min.insync.replicas": minimum}
+		r := ask(t, answer.Scan{Free: GiB}, []inventory.Source{c.file()})
+		for _, text := range [][]byte{r.Text(), r.DetailedText(), r.Markdown()} {
+			assert.Equal(t, "> move.json, "+steps+", > move-back.json, "+steps, strings.Join(movingBlocks(text), ", "))
+			assert.Equal(t, minimum == "2", strings.Contains(string(text), "exceeds"), "the reason for the lower minimum")
+		}
+	}
+}
+
+func TestGuardsARecoveryWaitsForItsReassignment(t *testing.T) {
+	t.Parallel()
+	const steps = ".json, --execute, --verify --preserve-throttles"
+	for _, c := range []struct {
+		brokers      int
+		config, back string
+	}{{2, "", ", > move-back" + steps}, {3, needsBoth, ""}} {
+		cluster, listing := failedCluster(c.brokers, 2, c.config)
+		cluster.Brokers[0].LogDirs[1].Cordoned = true
+		r := askToFree(t, GiB, cluster, listing)
+		assert.Equal(t, "> move"+steps+c.back, strings.Join(movingBlocks(r.DetailedText()), ", "))
 	}
 }

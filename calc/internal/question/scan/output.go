@@ -3,6 +3,7 @@ package scan
 import (
 	"fmt"
 	"math"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -82,14 +83,31 @@ func (r *Result) writeOptions(l layout.Writer) {
 	l.Heading(heading)
 	for i := range r.Free {
 		o := &r.Free[i]
-		l.Item(fmt.Sprintf("%d.", i+1), o.Title, sentences(r.outcome(o), o.Loss, r.UnreadText(o), o.Note), o.Commands)
-		title := advice.UndoTitle(o.Kind != KindLocal) // a lower local retention loses no record
-		if o.Kind == KindMove {
-			title = advice.MoveBackTitle
+		marker, effect := fmt.Sprintf("%d.", i+1), sentences(r.outcome(o), o.Loss, r.UnreadText(o))
+		if o.Move.Steps != nil {
+			writeMove(l, marker, o.Title, effect, o.Move)
+			continue
 		}
-		writeUndo(l, "  ", title, o.Undo)
+		l.Item(marker, o.Title, sentences(effect, o.Note), o.Commands)
+		writeUndo(l, "  ", advice.UndoTitle(o.Kind != KindLocal), o.Undo) // a lower local retention loses no record
 	}
 	l.List("", t.Notes)
+}
+
+// writeMove writes an item with the numbered steps of a reassignment, and those of its way back.
+func writeMove(l layout.Writer, marker, title, effect string, move advice.MoveSteps) {
+	indent := strings.Repeat(" ", len(marker))
+	write := func(indent string, steps []advice.Step) {
+		for i, s := range steps {
+			l.Item(indent+fmt.Sprintf(" %d.", i+1), s.Text, s.Note, []string{s.Code})
+		}
+	}
+	l.Item(marker, title, sentences(effect, move.Note), nil)
+	write(indent, move.Steps)
+	if move.Back != nil {
+		l.Item(indent, advice.MoveBackTitle, "", nil)
+		write(indent+"  ", move.Back) // further in, so that they do not look like the next steps
+	}
 }
 
 func writeUndo(l layout.Writer, indent, title string, commands []string) {

@@ -80,18 +80,13 @@ func TestNamesStayTextInCommands(t *testing.T) {
 	require.Len(t, r.Free, 2)
 
 	// The commands as the text wraps them, with tools that print their arguments.
-	var script strings.Builder
-	for line := range strings.Lines(string(r.Text())) {
-		if strings.HasPrefix(line, "     ") && !strings.HasPrefix(line, strings.Repeat(" ", 8)) {
-			script.WriteString(strings.NewReplacer("kafka-configs.sh", "printf '%s\\n'", "kafka-reassign-partitions.sh",
-				"printf '%s\\n'").Replace(line))
-		}
-	}
-	shell := exec.Command("sh", "-ec", script.String())
+	printing := strings.NewReplacer("kafka-configs.sh", "printf '%s\\n'", "kafka-reassign-partitions.sh", "printf '%s\\n'")
+	script := printing.Replace(strings.Join(printedBlock.FindAllString(string(r.Text()), -1), ""))
+	shell := exec.Command("sh", "-ec", script)
 	shell.Dir = t.TempDir()
 	out, err := shell.CombinedOutput()
 	require.NoError(t, err, "%s", out)
-	assert.Equal(t, 14, strings.Count(string(out), "\n"+hostile+"\n"), "%s", out)
+	assert.Equal(t, 18, strings.Count(string(out), "\n"+hostile+"\n"), "%s", out)
 	var plan struct {
 		Partitions []struct {
 			Topic   string

@@ -15,6 +15,8 @@ const (
 	recoveryLines = 35
 	// checkLines are added for each command that first checks its broker, so that the check does not push the commands off the screen.
 	checkLines = 26
+	// moveStepLines are added for each numbered step of a reassignment, for the same reason.
+	moveStepLines = 2
 )
 
 // subItem marks an action within a recovery step.
@@ -32,7 +34,11 @@ func (r *Result) writeRecovery(l layout.Writer) {
 func writeStages(l layout.Writer, stages []Stage) {
 	write := func(marker string, steps ...Step) {
 		for _, s := range steps {
-			l.Item(marker, s.Title, s.Text, s.Commands)
+			if s.Move.Steps != nil {
+				writeMove(l, marker, s.Title, "", s.Move)
+			} else {
+				l.Item(marker, s.Title, s.Text, s.Commands)
+			}
 		}
 	}
 	for i, stage := range stages {
@@ -57,7 +63,11 @@ func (f *Failure) shortRecovery() string {
 	room := slices.IndexFunc(stages, func(s Stage) bool { return s.Stage == stageMakeRoom && len(s.Then) > 0 })
 	lines := recoveryLines
 	for _, s := range f.Steps {
-		if !s.Alternative && slices.Contains([]StepKind{StepRemoveDeleted, StepMoveReplicas, StepRemoveReplicas}, s.Kind) {
+		if s.Alternative {
+			continue
+		}
+		lines += moveStepLines * len(s.Move.Steps)
+		if slices.Contains([]StepKind{StepRemoveDeleted, StepMoveReplicas, StepRemoveReplicas}, s.Kind) {
 			lines += checkLines
 		}
 	}

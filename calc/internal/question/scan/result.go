@@ -3,6 +3,7 @@ package scan
 import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -121,6 +122,8 @@ type Step struct {
 
 	Kind StepKind `json:"kind"`
 	Undo []string `json:"undo_commands"` // they restore the replicas that the step gives up
+	// Move has steps if the action is a reassignment. Show it instead of Text, Commands and Undo.
+	Move advice.MoveSteps `json:"-"`
 
 	// Stage is the recovery step that it belongs to: 1 stops, 2 makes room, 3 checks, and 4 starts.
 	Stage int `json:"stage"`
@@ -329,6 +332,8 @@ type Option struct {
 
 	Commands []string `json:"commands"`
 	Undo     []string `json:"undo_commands"`
+	// Move has steps if the option moves replicas. Show it instead of Note, Commands and Undo.
+	Move advice.MoveSteps `json:"-"`
 
 	// Settings are the what-ifs that have the same effect.
 	Settings []calc.Pair `json:"-"`

@@ -66,7 +66,10 @@ func (f *Failure) Stages() []Stage {
 	steps := slices.Clone(f.Steps)
 	for _, s := range f.Steps {
 		if len(s.Undo) > 0 {
-			steps = append(steps, Step{Stage: stageStart, Title: advice.RestoreFollowersTitle, Commands: s.Undo, Undo: []string{}})
+			steps = append(steps, Step{
+				Stage: stageStart, Title: advice.RestoreFollowersTitle,
+				Commands: s.Undo, Undo: []string{}, Move: advice.MoveSteps{Steps: s.Move.Back},
+			})
 		}
 	}
 	return stagesOf(steps)
@@ -77,7 +80,7 @@ func stagesOf(steps []Step) (all []Stage) {
 	for stage := stageStop; stage <= stageStart; stage++ {
 		var best, others []Step
 		for _, s := range steps {
-			s.Undo = []string{}
+			s.Undo, s.Move.Back = []string{}, nil
 			if s.Stage == stage && s.Alternative {
 				others = append(others, s)
 			} else if s.Stage == stage {

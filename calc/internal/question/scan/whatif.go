@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 )
 
@@ -148,6 +149,7 @@ type Change struct {
 	Loss     string // "" if no record is deleted
 	Commands []string
 	Undo     []string
+	Move     advice.MoveSteps
 }
 
 // Changes returns the what-ifs of a result. Those that delete records have commands only with mayDelete.
@@ -159,7 +161,8 @@ func Changes(r *Result, mayDelete bool) (changes []Change) {
 			c.Settings = append(c.Settings, mv.setting())
 		}
 		if ledger, permitted := m.triedLedger(); permitted {
-			a := m.reassign(m.printer(), m.moved, ledger)
+			a, shown := m.reassign(m.printer(), m.moved, ledger)
+			c.Move = shown
 			c.Commands = a.Commands
 			c.Undo = a.Undo
 			c.Note = a.Note()
