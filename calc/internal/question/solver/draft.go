@@ -55,6 +55,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	}
 	d.Sum = s.leadingSum(r, a)
 	s.addFromToday(&d, leading)
+	s.addBrokersAfterUploads(&d, leading)
 	if s.target == Brokers { // a broker count can be mistaken for a full sizing, which also covers the network and the CPU
 		d.Footnote = s.luckNote(a)
 		d.Say(brief.Detail, brief.OnlyDiskSized)

@@ -64,6 +64,8 @@ type solver struct {
 	progress *progress
 
 	existing map[string]usage.Topic // today's replicas, in a comparison
+
+	onlySettled bool // today's records have left the disks
 }
 
 func (s *solver) size(b calc.Bytes) string { return s.units.Size(b) }

@@ -50,6 +50,17 @@ func (e EnoughLater) Phrase(w Words) Phrase {
 	return w.Say("%s, after about %s", enough, format.About(e.After))
 }
 
+// BrokersAfterUploads is the number of brokers that is enough once today's records are in remote storage.
+type BrokersAfterUploads int
+
+// Phrase returns the sentence.
+func (n BrokersAfterUploads) Phrase(w Words) Phrase {
+	if n == 1 {
+		return w.Say("one broker is enough once the uploads have finished")
+	}
+	return w.Say("%d brokers are enough once the uploads have finished", int(n))
+}
+
 // AboveFor is the time that a disk spends above the maximum usage, before it falls without any action.
 type AboveFor struct {
 	Limit   Limit
