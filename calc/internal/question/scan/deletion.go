@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -60,6 +61,9 @@ func (m *model) deletionBy(t *topic, log calc.LogConfig) (d deletion) {
 			c.kind = KindRetention
 		}
 		_, records := p.describe(&c)
+		if share, isListed := m.listedOlderThan(t, log.RetentionMs); isListed && !bySize && c.lost == wholeTopic {
+			records = fmt.Sprintf("%s, which the file times put at %s of its listed segments", records, share)
+		}
 		d.records = append(d.records, records)
 		d.groups = append(d.groups, m.groupsBehind(t, func(p *partition) calc.Offset {
 			lacksLocalOffsets := t.today.log.RemoteStorage && p.LocalStart == nil
@@ -70,6 +74,27 @@ func (m *model) deletionBy(t *topic, log calc.LogConfig) (d deletion) {
 		})...)
 	}
 	return d
+}
+
+// listedOlderThan returns the share of a topic's listed bytes that were written more than some time ago. It is no bound, because
+// retention goes by the timestamps of the records. A listing lacks the remote segments of a tiered topic.
+func (m *model) listedOlderThan(t *topic, age calc.Millis) (share string, ok bool) {
+	var older, all calc.Bytes
+	for r := range t.replicas {
+		if r.lastWrite(len(r.Segments)) == 0 {
+			continue
+		}
+		for _, s := range r.Segments {
+			all = sum(all, s.Bytes)
+			if s.Modified < m.TakenAt-age {
+				older = sum(older, s.Bytes)
+			}
+		}
+	}
+	if all == 0 || m.TakenAt <= 0 || t.today.log.RemoteStorage {
+		return "", false
+	}
+	return format.Share(older, all), true
 }
 
 // logEnd returns the log end offset, or the largest offset if it was not read.

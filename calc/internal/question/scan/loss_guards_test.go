@@ -65,6 +65,23 @@ func TestGuardsTheLocalLogDoesNotBoundTheLossOfATieredTopic(t *testing.T) {
 	assert.Contains(t, tiered.lossOf(t, bySize), "all but the newest 41.9 GiB of each partition of orders.")
 }
 
+// Without offsets, nothing bounds the loss. The listing has one segment for each of seven days.
+func TestGuardsAListingSaysHowMuchIsOlderThanTheRetention(t *testing.T) {
+	t.Parallel()
+	g := runningTopic()
+	g.partition.Readings = nil
+	assert.NotContains(t, g.lossOf(t, "orders:retention.ms=6d"), "listed segments")
+	log := &g.partition.Logs[0]
+	g.Brokers[0].UTCOffset = new(calc.Millis(0))
+	for n := range calc.Millis(7) {
+		log.Segments = append(log.Segments, snapshot.Segment{Base: calc.Offset(n), Bytes: log.Bytes / 7, Modified: g.TakenAt - (6-n)*day - hour})
+	}
+	assert.Regexp(t, "possibly all.* 14 % of its listed segments", g.lossOf(t, "orders:retention.ms=6d"))
+	assert.NotContains(t, g.lossOf(t, "orders:retention.bytes=1GB"), "listed segments")
+	g.topic.Config["remote.storage.enable"] = "true"
+	assert.NotContains(t, g.lossOf(t, "orders:retention.ms=6d"), "listed segments")
+}
+
 // Compaction deletes the older values of each key, so it is not advised if a skipped output may have changed the topic's config.
 func TestGuardsASkippedConfigForbidsEarlierCompaction(t *testing.T) {
 	t.Parallel()
