@@ -105,8 +105,17 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 		if format != export.JSON {
 			r.order.postponeMinInSync(topic, c.Before != nil && isCommand)
 		}
-		o.join(write(topic), format)
-		r.order.add(topic)
+		written := write(topic)
+		o.join(written, format)
+		if written.Text != "" {
+			var stated statedLimits
+			if c.After.link == nil { // its values may be an example's
+				stated.add(topic)
+			}
+			o.warn(append(stated.warnings(), c.After.tieringWarning(topic))...)
+		}
+		r.order.add(topic, written.Text)
+		r.weigh(ctx)
 		o.fail(r.order.postponedWarning())
 		o.warn(r.orderWarning())
 		o.addUndo(topic, format)
@@ -119,6 +128,7 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 			warnings = append(warnings, c.applied(topic.Name, changed).fullDisk(ctx, c.After.in.BeforeChange())...)
 		}
 		c.nameOtherTopics(&o, topic.Name, format)
+		r.warnOfOrder(ctx, &o, format)
 		r.warnOfBrokers(&o)
 		r.warnOfDisks(&o.Output)
 		if isCommand && c.After.link == nil {
@@ -159,7 +169,7 @@ func (r *resolvedPlan) addMoves(ctx context.Context, e *Exported, t *TopicChange
 		return
 	}
 	if r.needs.Needed && r.needs.Planned && r.place(ctx, nil) == nil {
-		r.addPlacement(e, KafkaTopics)
+		r.addPlacement(ctx, e, KafkaTopics)
 	} else {
 		r.addUnplanned(e)
 	}

@@ -100,7 +100,7 @@ func TestTheExportedMovesGiveTheComparedDisks(t *testing.T) {
 			assert.Equal(t, 2, strings.Count(e.script.Text, "--add-config retention.ms="))
 			assert.Equal(t, e.moves.Text != "", e.script.Incomplete, e.script.Warnings)
 			assert.Equal(t, e.moves.Text == "", e.moves.Incomplete, e.moves.Warnings)
-			assert.Equal(t, e.script.Text, e.moves.Script)
+			assert.Equal(t, e.moves.Text == "", e.script.Text == e.moves.Script, "longer retentions follow the moves")
 			assert.Equal(t, e.moves.Text != "" && !raises, strings.Contains(e.moves.Instructions(), "--disallow-replication-factor-change"))
 
 			remains := func(id int32) bool { return int(id) < firstBrokerID+brokers }
@@ -248,7 +248,8 @@ func TestGuardsOfAnExportedChange(t *testing.T) {
 			edit:   func(c *movingCluster) { p := c.partition("clicks", 4); p.Adding = p.Replicas[1:] },
 			change: "clicks:replicas=3 clicks:min.insync.replicas=2", notInScript: "insync", hasMoves: true, isPartial: true, says: "insync.*not included", neverSays: "--add-config",
 		},
-		"moves copy what compaction is about to delete": {change: "orders:cleanup.policy=compact brokers=4", hasMoves: true, says: waits + ".*--execute"},
+		"moves copy what compaction is about to delete":   {change: "orders:cleanup.policy=compact orders:keys=1000 brokers=4", hasMoves: true, says: waits + ".*--execute"},
+		"compaction of unique keys fills the disks first": {change: "orders:cleanup.policy=compact brokers=4", hasMoves: true, says: "--execute.*cleanup.policy=compact", neverSays: waits},
 		"a typed baseline hides a loss": {
 			today: "retention=1d", change: "orders:retention=3d clicks:retention=8d brokers=4", script: `delete records of topic orders\.`, hasMoves: true, says: waits,
 		},

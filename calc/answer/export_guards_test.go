@@ -46,6 +46,7 @@ var exportedFiles = map[string]string{
 	"internal":     "name,partitions,cleanup.policy\n__consumer_offsets,50,compact\nother,1,delete\n",
 	"offset-sizes": strings.ReplaceAll(twoListings("1,2", "1,2 1,2")[1], "orders", "__consumer_offsets"),
 	"strict":       "node.id=1\nmin.insync.replicas=3\n",
+	"durable":      "name,partitions,min.insync.replicas\nfraud,1,3\n",
 	"dotted":       described("a.b", ""),
 	"colliding":    "name,partitions\na_b,1\n",
 	"more":         "name,partitions\norders,4\n",
@@ -56,6 +57,7 @@ var exportedFiles = map[string]string{
 
 	// These are pairs of listings. Each broker has all its replicas in one of two log directories.
 	"uneven":  strings.Join(twoListings("1,2,3", "1,2 1,2", "1,2 1,2", "1,2 1,2", "2,3 2,3"), nextFile),
+	"skewed":  strings.Replace(strings.Join(twoListings("1,2,3", "2,3 2,3", "1,2 1,2", "1,2 1,2"), nextFile), `-0","size":1`, `-0","size":3`, 2),
 	"spare":   strings.Join(twoListings("1,2,3", "1,2 1,2"), nextFile),
 	"lagging": strings.Join(twoListings("1,2,3", "1,2 1", "2,3 2,3"), nextFile),
 	"down":    strings.Join(twoListings("1,2", "1,3 1", "1,2 1,2"), nextFile),
@@ -70,6 +72,8 @@ func description(topic, step string) string {
 }
 
 // exportCase is a command line, with patterns for all that its export prints. That starts with the exit code of the CLI.
+// The name of a case is the fault to prevent, such as "an override is removed", so its patterns assert the opposite.
+// A healthy twin is named for what holds.
 type exportCase struct{ line, says, neverSays string }
 
 func (c exportCase) check(t *testing.T) {

@@ -20,6 +20,7 @@ type Moves struct {
 	Summary string          // how much is copied, and how full the disks get; may be ""
 	Steps   []PlacementStep // nil unless they may be run. If there is a file, the first has it.
 	// Script is the commands that a change needs before its moves, or "". If there are steps, it is the Code of one.
+	// Configs that free no space are not among them, but in a step after the moves.
 	Script     string
 	NeedsRacks bool // racks=1 would complete the input, if the brokers have no racks
 }
@@ -49,7 +50,7 @@ func ExportMoves(ctx context.Context, s *Scenario, a *Answer) (Moves, error) {
 	return r.moves(ctx)
 }
 
-// Moves returns the reassignment that a comparison of both sides simulates, and no suggested move. It follows the commands of
+// Moves returns the reassignment that a comparison of both sides simulates, and no suggested move. Its steps include the commands of
 // [Change.Export]. Without a baseline, it is [ExportMoves]. The error is an [*Invalid].
 func (c Change) Moves(ctx context.Context) (Moves, error) {
 	if c.Before == nil || c.After.link != nil {
@@ -67,12 +68,18 @@ func (r *resolvedPlan) moves(ctx context.Context) (m Moves, err error) {
 	if err != nil {
 		return m, err
 	}
+	configs := r.configs(ctx, topics)
 	if r.guide != nil {
-		m = r.movesAfter(topics)
+		m = r.movesWith(configs)
+		if configs.After != "" { // the steps replace the config export, so nobody would see its warnings
+			all := Exported{Output: m.Output}
+			all.warn(topics.Flat().Warnings...)
+			m.Output = all.Output
+		}
 		r.warnOfDisks(&m.Output)
 		return m, nil
 	}
-	m.Script = r.configs(topics).Script
+	m.Script = configs.Script
 	m.Warnings = nonEmpty(r.unplanned())
 	m.Incomplete = m.Warnings != nil || m.Script != "" || topics.Incomplete
 	if m.Warnings == nil {
@@ -82,9 +89,9 @@ func (r *resolvedPlan) moves(ctx context.Context) (m Moves, err error) {
 	return m, nil
 }
 
-// movesAfter returns the planned moves, which follow the commands for the topics.
-func (r *resolvedPlan) movesAfter(topics Exported) Moves {
-	g, configs := r.guide, r.configs(topics)
+// movesWith returns the planned moves, with the commands for the topics around them.
+func (r *resolvedPlan) movesWith(configs rollout.Configs) Moves {
+	g := r.guide
 	if r.shortfall != "" {
 		return movesOf(rollout.Reassignment{Warnings: r.missing(), Incomplete: true})
 	}

@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -16,10 +18,11 @@ import (
 
 // This file has what an export must know beyond its own commands.
 
-// exportOrder collects whether the changes of some topics free space and copy replicas. Every answer assumes that order.
+// exportOrder collects what decides the order of the commands and the moves.
 type exportOrder struct {
-	deletes, copies bool
-	repairs         bool // the moves replace the replicas of a broker that is down
+	parts   []exportPart
+	copies  bool // a topic gains replicas
+	repairs bool // the moves replace the replicas of a broker that is down
 
 	postponed []string // the topics whose min.insync.replicas must wait for the moves
 	// sets and later have the min.insync.replicas that a topic gets before the moves, and after them.
@@ -33,10 +36,23 @@ func newExportOrder(repairs bool) exportOrder {
 	return exportOrder{repairs: repairs, sets: map[string]int{}, later: map[string]int{}}
 }
 
-func (o *exportOrder) add(t *TopicChange) {
-	for _, c := range t.effectOf(t.After, effect.ConfigOf).Changes {
-		o.deletes = o.deletes || c.Loss == effect.Retained || c.Side == effect.RemoteReads
+// add notes the change of a topic that exists, with its exported text.
+func (o *exportOrder) add(t *TopicChange, text string) {
+	part := exportPart{topic: t.Name, text: text, loses: t.effectOf(t.After, effect.SetIn).Loss == effect.Retained}
+	if t.Name != calc.MetadataTopicName { // it stays first, because it must outlast the records of every tiered topic
+		part.configs = t.settings()
 	}
+	kept := t.keptBeyond(effect.SetIn(t.Before))
+	for _, key := range slices.Sorted(maps.Keys(kept)) {
+		part.current = append(part.current, calc.Pair{Key: names.WithTopic(t.Name, key), Value: kept[key]})
+	}
+	if from, to := countIn(t.Before, "partitions"), countIn(t.After, "partitions"); 0 < from && from < to {
+		part.partitions = []calc.Pair{{Key: names.WithTopic(t.Name, "partitions"), Value: strconv.Itoa(to)}}
+	}
+	part.deletes = slices.ContainsFunc(t.effectOf(t.After, effect.ConfigOf).Changes, func(c effect.Change) bool {
+		return c.Loss == effect.Retained || c.Side == effect.RemoteReads || c.Side == effect.TieringStays
+	})
+	o.parts = append(o.parts, part)
 	before, after := t.factors()
 	o.copies = o.copies || before > 0 && after > before
 	if minimum := countIn(t.After, minInSync); minimum != countIn(t.Before, minInSync) {
@@ -88,9 +104,9 @@ func (o exportOrder) postponedWarning() string {
 	return fmt.Sprintf("The min.insync.replicas of %s is not included, because it can stop writes with acks=all. %s", cluster.TopicList(o.postponed), remedy)
 }
 
-// orderWarning names the order if the changed scenario does both, and is "" otherwise.
+// orderWarning names the order if the change deletes records and copies replicas, and is "" otherwise.
 func (r *resolvedPlan) orderWarning() string {
-	if r.order.deletes && (r.order.copies || r.source.isBalanced() || r.needs.ChangesDirs) {
+	if r.order.topicsThat(exportPart.mayDelete) != nil && (r.order.copies || r.source.isBalanced() || r.needs.ChangesDirs) {
 		return "Reassign after the old records are deleted. Otherwise Kafka copies them too, and a disk can fill up."
 	}
 	return ""
@@ -101,7 +117,7 @@ func (r *resolvedPlan) brokersWarning() string {
 	if !r.needs.AddsBrokers {
 		return ""
 	}
-	return rollout.BrokersFirst(r.order.deletes)
+	return rollout.BrokersFirst(r.order.topicsThat(exportPart.mayDelete) != nil)
 }
 
 // warnOfBrokers starts the warnings with the added brokers, if there is something to apply.
@@ -117,10 +133,11 @@ func (r *resolvedPlan) minimums() (all []advice.Minimum) {
 	if r.today != nil {
 		stated = r.today.Settings
 	}
+	waiting := r.order.topicsThat(exportPart.follows)
 	for _, name := range slices.Sorted(maps.Keys(r.guide.FewestReplicas)) {
 		m := r.source.in.MinInSyncOf(name, r.read[name], stated)
-		// Without a baseline, the steps lack the command that sets it, and that may or may not be run.
-		if set := r.order.sets[name]; set > m.Value || set > 0 && r.isChange() {
+		// Unless the steps set it before the moves, the config export may or may not have been run.
+		if set := r.order.sets[name]; set > m.Value || set > 0 && r.isChange() && !slices.Contains(waiting, name) {
 			m = scenario.MinInSync{Value: set}
 		}
 		all = append(all, advice.Minimum{Topic: name, Replicas: r.guide.FewestReplicas[name], Value: m.Value, Inherited: m.Inherited})
@@ -143,12 +160,9 @@ func (t *TopicChange) changesCounts() bool {
 // leavesToService reports whether a change turns off tiered storage at a service that has its own rule for that, and then adds that rule.
 // Neither Kafka's command nor its undo works there.
 func (e *Exported) leavesToService(s *Scenario, t *TopicChange) bool {
-	isTiered := func(in calc.Input) bool {
-		value, _ := in.KafkaValue("remote.storage.enable")
-		return value == "true"
-	}
+	const tiering = "remote.storage.enable"
 	offer := s.in.Offer()
-	if offer == nil || !isTiered(t.Before) || isTiered(t.After) {
+	if offer == nil || !isOn(t.Before, tiering) || isOn(t.After, tiering) {
 		return false
 	}
 	rule, hasRule := offer.RuleOf("tiered.off")

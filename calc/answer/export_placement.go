@@ -71,6 +71,9 @@ func ExportPlacement(ctx context.Context, s *Scenario, a *Answer, scan ...invent
 		NeedsRacks: g.LacksOnlyRacks(), NeedsScan: g.LacksInput() || r.shortfall != "",
 		Warnings: slices.Concat(nonEmpty(rollout.Outage(g.Down)), g.Warnings(), r.caveats()),
 	}
+	if r.needs.GrowsDisks {
+		p.Warnings = slices.Insert(p.Warnings, 0, rollout.DisksFirst)
+	}
 	p.Incomplete = g.Incomplete() || p.Missing != nil
 	if r.assigns() && p.Missing != nil {
 		return Placement{Title: p.Title, Missing: p.Missing, NeedsScan: p.NeedsScan, NeedsRacks: p.NeedsRacks, Incomplete: true}, nil
@@ -85,7 +88,7 @@ func ExportPlacement(ctx context.Context, s *Scenario, a *Answer, scan ...invent
 	if err != nil {
 		return p, err
 	}
-	configs := r.configs(topics)
+	configs := r.configs(ctx, topics)
 	p.Warnings = append(p.Warnings, g.ConfigWarnings(configs)...)
 	if len(g.Created) > 0 || r.isChange() && (topics.Text != "" || topics.Incomplete) {
 		p.Incomplete = p.Incomplete || topics.Incomplete
@@ -134,10 +137,13 @@ func (r *resolvedPlan) isChange() bool {
 func (r *resolvedPlan) assigns() bool { return len(r.guide.Created)+len(r.guide.Extended) > 0 }
 
 // configs returns what surrounds the moves. topics is from [resolvedPlan.writeTopics].
-func (r *resolvedPlan) configs(topics Exported) rollout.Configs {
+func (r *resolvedPlan) configs(ctx context.Context, topics Exported) rollout.Configs {
 	c := rollout.Configs{Later: r.order.later}
 	if r.isChange() {
-		c.Script, c.Deletes = topics.Text, r.order.deletes
+		c.Script = topics.Text
+		if c.Script != "" && r.guide != nil && r.guide.HasFile() && r.guide.Copies > 0 {
+			r.arrange(ctx, &c)
+		}
 	}
 	if r.guide != nil {
 		c.Minimums = r.minimums()
@@ -187,7 +193,7 @@ func (r *resolvedPlan) pendingConfigs() []string {
 	return nil
 }
 
-const notApplied = "The moves are planned for your changed settings, but do not apply them. Export those separately."
+const notApplied = "The moves are planned for your changed settings, but do not apply them. Export those separately. " + rollout.SpaceDecides
 
 // changesConfigs reports whether a setting, a file or a plan has configs that the running cluster may not have.
 func (s *Scenario) changesConfigs() bool {
@@ -237,7 +243,7 @@ func (r *resolvedPlan) place(ctx context.Context, a *Answer) (err error) {
 		r.shortfall = fmt.Sprintf("The plan needs %d brokers, but the cluster has %d. Even if balanced, the fullest disk would reach %s. "+
 			"Add brokers and scan again, or change the plan.", sized, len(g.Brokers), g.Level(g.Peak))
 	}
-	return nil
+	return r.withoutLaterDeletions(ctx)
 }
 
 // onRealBrokers returns the plan for a new cluster without the counts and sizes that its files show.
@@ -255,7 +261,7 @@ func (s *Scenario) onRealBrokers() *Scenario {
 }
 
 // addPlacement adds to the export of a plan's topics what else its placement needs.
-func (r *resolvedPlan) addPlacement(e *Exported, format export.Format) {
+func (r *resolvedPlan) addPlacement(ctx context.Context, e *Exported, format export.Format) {
 	g := r.guide
 	var needs []string
 	switch {
@@ -282,8 +288,9 @@ func (r *resolvedPlan) addPlacement(e *Exported, format export.Format) {
 			"Export the reassignment for the same input too, and run it before any producer starts."}
 	}
 	if needs != nil {
-		e.Moves = new(r.movesAfter(*e))
-		e.warn(g.OwnerWarnings(r.configs(*e))...)
+		configs := r.configs(ctx, *e)
+		e.Moves = new(r.movesWith(configs))
+		e.warn(g.OwnerWarnings(configs)...)
 	}
 	e.Incomplete = e.Incomplete || needs != nil || g.Stranded != nil
 	e.Warnings = slices.Concat(nonEmpty(rollout.Outage(g.Down)), needs, e.Warnings, g.Warnings())
@@ -319,7 +326,7 @@ func (r *resolvedPlan) unplanned() string {
 func (r *resolvedPlan) addUnplanned(e *Exported) {
 	e.warn(r.unplanned())
 	e.Incomplete = e.Incomplete || r.needs.Needed && (e.Text == "" || r.needs.DropsDirs)
-	if r.creates && r.source.in.HasBrokerDisks() && r.source.isBalanced() {
+	if r.newTopics != nil && r.source.in.HasBrokerDisks() && r.source.isBalanced() {
 		e.fail(rollout.NeedsScan)
 	}
 }

@@ -52,13 +52,13 @@ func ExportTopics(ctx context.Context, s *Scenario, a *Answer, format export.For
 func (r *resolvedPlan) export(ctx context.Context, format export.Format) (Exported, error) {
 	e, err := r.writeTopics(ctx, format)
 	e.fail(r.order.postponedWarning())
-	if r.creates {
+	if r.newTopics != nil && format == KafkaTopics {
 		e.warn(advice.CreateKeepsExisting)
 	}
 	switch {
 	case err != nil || e.Needs != nil:
 	case r.guide != nil:
-		r.addPlacement(&e, format)
+		r.addPlacement(ctx, &e, format)
 		e.warn(r.simulated.sharedVolume)
 	case e.Text != "" && (r.answer == nil || r.answer.Status == Fails):
 		e.Warnings = append(e.Warnings, r.solved().fullDisk(ctx, r.today)...)
@@ -66,6 +66,7 @@ func (r *resolvedPlan) export(ctx context.Context, format export.Format) (Export
 	if err == nil && r.guide == nil && format == KafkaTopics {
 		r.addUnplanned(&e)
 	}
+	r.warnOfOrder(ctx, &e, format)
 	r.warnOfBrokers(&e)
 	r.warnOfDisks(&e.Output)
 	r.warnOfUnbalanced(ctx, &e, format)
@@ -132,6 +133,9 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	if err := p.unnamedLoss(); err != nil {
 		return Exported{}, err
 	}
+	r.newTopics = p.created
+	r.weigh(ctx)
+	p.warn(p.stated.warnings()...)
 	p.review()
 	p.warn(warnings...) // what the commands do matters more than how the files were read
 	p.Warnings = slices.Concat(s.Risks(ctx), p.Warnings)
@@ -217,6 +221,7 @@ type planExport struct {
 	format     export.Format
 	typedToday map[string]scenario.TypedToday
 	compared   comparedTopics
+	stated     statedLimits
 	current    func(topic string) effect.Config // see [TopicChange.startFrom]
 
 	// Names of topics, for the warnings.
@@ -304,7 +309,7 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts link.Pairs) {
 		isOfToday := p.describesToday && row.Broker && !p.compared.named[s.Key]
 		return isOfToday || t.IsPastedDefault(s) || s.Key == effect.MetadataRetention && p.format != export.Properties
 	})
-	all := slices.Concat(shared, counts, own)
+	all := slices.DeleteFunc(slices.Concat(shared, counts, own), func(s calc.Pair) bool { return p.inherits(t.Name, s) })
 	change := &TopicChange{Name: t.Name, Typed: all, After: link.Input(all), today: t.Today}
 	if p.format != KafkaTopics {
 		change.Before = link.Input(t.Today.Overrides.Only(countKeys...))
@@ -318,6 +323,15 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts link.Pairs) {
 		p.defaultRetention = append(p.defaultRetention, t.Name)
 	}
 	p.create(change)
+}
+
+// inherits reports whether a new topic has a config only from the brokers in the files. Some broker defaults, such as
+// min.insync.replicas, have the name of the topic config.
+func (p *planExport) inherits(topic string, s calc.Pair) bool {
+	_, isDeclared := cmp.Or(p.read[topic], &inventory.Topic{}).Setting(s.Key)
+	isTyped := names.HasKey(p.source.in.Settings, s.Key, names.WithTopic(topic, s.Key))
+	isDefault := func(b inventory.Setting) bool { return calc.Pair{Key: b.Key, Value: b.Value} == s }
+	return !isDeclared && !isTyped && slices.ContainsFunc(p.source.Inventory().Broker, isDefault)
 }
 
 // addExisting adds the difference between a running topic and its settings in the plan.
@@ -380,18 +394,26 @@ func (p *planExport) alter(t *TopicChange) {
 }
 
 func (p *planExport) write(t *TopicChange) {
-	if !slices.Contains(p.created, t.Name) {
+	exists := !slices.Contains(p.created, t.Name)
+	if exists {
 		t.Read = cmp.Or(t.Read, p.read[t.Name])
 		p.order.postponeMinInSync(t, p.today != nil)
-		p.order.add(t)
+		p.stated.add(t)
 	}
+	whole := *t // its text may leave the replicas to the moves
 	o := p.textOf(t)
+	if exists {
+		p.order.add(&whole, o.Text)
+	} else {
+		p.order.parts = append(p.order.parts, exportPart{text: o.Text})
+	}
 	// Names such as a.b and a-b have the same label. The first keeps it, because Terraform replaces a topic whose label changes.
 	start := `resource "kafka_topic" "` + quote.TerraformLabel(t.Name) //text:no
 	if strings.Contains(p.Text, start+`"`) {
 		o.Text = strings.Replace(o.Text, start, fmt.Sprintf("%s_%08x", start, crc32.ChecksumIEEE([]byte(t.Name))), 1)
 	}
 	p.join(o, p.format)
+	p.warn(p.source.tieringWarning(t))
 }
 
 // textOf writes the change of a topic. With a planned placement, that has the replicas and the brokers of added partitions.
@@ -431,12 +453,13 @@ func (p *planExport) create(t *TopicChange) {
 	}
 	name, _ := t.After.Given("topic.name")
 	name = cmp.Or(name, t.Name)
+	command := advice.ExportCreate(name, count("partitions"), count("replication.factor"), configs)
 	if p.guide != nil && p.guide.Created[t.Name] != nil {
-		p.Text += advice.ExportCreateOn(name, p.guide.Created[t.Name], configs)
-	} else {
-		p.Text += advice.ExportCreate(name, count("partitions"), count("replication.factor"), configs)
+		command = advice.ExportCreateOn(name, p.guide.Created[t.Name], configs)
 	}
-	p.creates = true
+	p.Text += command
+	p.order.parts = append(p.order.parts, exportPart{text: command})
+	p.warn(p.source.tieringWarning(t))
 	if pairs := elsewhere[export.BrokerScope]; pairs != nil {
 		p.leaveToBrokers(pairs)
 	}

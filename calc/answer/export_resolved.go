@@ -31,10 +31,12 @@ type resolvedPlan struct {
 	describesToday bool    // the settings of today are no part of that change
 
 	// [resolvedPlan.writeTopics] sets these.
-	creates bool // a command creates a topic
-	extends bool // a command adds partitions
-	order   exportOrder
-	read    map[string]*inventory.Topic
+	newTopics []string
+	extends   bool // a command adds partitions
+	order     exportOrder
+	read      map[string]*inventory.Topic
+
+	stops []*stop // see [resolvedPlan.stopAfter]
 
 	// These are set if the simulation places replicas.
 	simulated *Answer
@@ -152,8 +154,11 @@ func (r *resolvedPlan) solved() *Scenario {
 	if solution, ok := r.answer.Detail.(*sizing.Result); ok && solution.Fits {
 		if solution.SolvedFor == sizing.Brokers && solution.Brokers != nil {
 			settings = append(settings, calc.Pair{Key: "brokers", Value: strconv.Itoa(*solution.Brokers)})
-		} else if solution.SolvedFor == sizing.Disk && solution.DiskBytes != nil && !s.in.KeepsReplicas() {
-			settings = append(settings, s.in.DiskSettings(*solution.DiskBytes, calc.Bytes.ShortText)...)
+		} else if solution.SolvedFor == sizing.Disk && solution.DiskBytes != nil {
+			disks := s.in.DiskSettings(*solution.DiskBytes, calc.Bytes.ShortText)
+			if !s.in.KeepsReplicas() || s.With(nil, disks...).in.ReassignmentFrom(r.baseline()).GrowsDisks { // real disks that are large enough stay
+				settings = append(settings, disks...)
+			}
 		}
 	}
 	if d := s.in.Document; d != nil { // an omitted count would otherwise follow the real brokers
@@ -191,10 +196,7 @@ func (a *Answer) fullDisk() []string {
 	if a.failsAtUpperEnd {
 		return []string{"After this change, a disk may fill up: it does at the upper end of the measured throughput."}
 	}
-	first := calc.Never
-	for _, dir := range a.Detail.(*fleet.Result).Dirs {
-		first = min(first, dir.Crosses[len(dir.Crosses)-1])
-	}
+	first := a.fullAt()
 	if first == calc.Never {
 		if warnings := a.fullOtherwise(); warnings != nil || !a.disks.RisesAboveLimit() {
 			return warnings
@@ -202,14 +204,34 @@ func (a *Answer) fullDisk() []string {
 		return []string{fmt.Sprintf("After this change, the fullest disk reaches %s, which is above the limit.", Percent(a.disks.Worst.Peak, a.disks.Worst.Size))}
 	}
 	sentence := "After this change, a disk is full %s."
-	delta := cluster.DeltaOf(a.disks.Description())
-	if delta != nil && slices.ContainsFunc(delta.Topics(), cluster.TopicChange.HasAssumedPace) {
+	if a.hasAssumedPace() {
 		return nonEmpty("After this change, a disk fills up.", a.sharedVolume)
 	}
-	if cluster.Sizes(a.disks.Description()) == nil && (delta == nil || delta.Unknown != nil) { // the simulation starts with empty logs
+	if a.startsEmpty() {
 		sentence = "After this change, a disk is full %s, or sooner if it has data already."
 	}
 	return nonEmpty(fmt.Sprintf(sentence, rollout.When(first)), a.sharedVolume)
+}
+
+// fullAt returns when the first disk of a [Cluster] answer is full, or Never.
+func (a *Answer) fullAt() calc.Millis {
+	first := calc.Never
+	for _, dir := range a.Detail.(*fleet.Result).Dirs {
+		first = min(first, dir.Crosses[len(dir.Crosses)-1])
+	}
+	return first
+}
+
+// hasAssumedPace reports whether that time rests on an assumed age of today's records.
+func (a *Answer) hasAssumedPace() bool {
+	delta := cluster.DeltaOf(a.disks.Description())
+	return delta != nil && slices.ContainsFunc(delta.Topics(), cluster.TopicChange.HasAssumedPace)
+}
+
+// startsEmpty reports whether that time counts from empty logs.
+func (a *Answer) startsEmpty() bool {
+	delta := cluster.DeltaOf(a.disks.Description())
+	return cluster.Sizes(a.disks.Description()) == nil && (delta == nil || delta.Unknown != nil)
 }
 
 // disksAfter simulates the disks, from the data of today if that is a valid cluster. A plan with both sides does so by itself.

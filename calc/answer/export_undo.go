@@ -16,7 +16,7 @@ type Exported struct {
 	Undo []Undo
 	// Needs are the settings, as topic:key with a suggested value, that a plan must specify first. With any, there is no text.
 	Needs []calc.Pair
-	// Moves is the reassignment that must follow, or nil if none is planned. If it has no steps, the warnings here say why.
+	// Moves is the reassignment that the change also needs, or nil if none is planned. Its steps have the order. If it has none, the warnings here say why.
 	Moves *Moves
 }
 

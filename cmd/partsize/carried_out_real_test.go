@@ -85,8 +85,9 @@ func TestRealBrokersCarryOutAComparison(t *testing.T) {
 	require.Regexp(t, `__consumer_offsets\s.*Replicas: 4\s`, described, "some offsets are only on the broker that is removed")
 	c.checkFullestDisk(t, predicted)
 
-	t.Log("one broker fewer")
-	predicted = c.carryOut(t, true, "brokers=3")
+	t.Log("one broker fewer, and then a longer retention")
+	predicted = c.carryOut(t, true, "brokers=3 ledger:retention=2d")
+	assert.Contains(t, c.shell(t, `kafka-topics.sh --bootstrap-server "$BOOTSTRAP_SERVER" --describe --topic ledger`), "retention.ms=172800000")
 	for name, p := range c.partitions(t) {
 		require.NotContains(t, p.Replicas, int32(removed), name)
 	}
@@ -159,9 +160,10 @@ func (c *loadedCluster) carryOut(t *testing.T, moves bool, change string) calc.B
 	exit, script, messages := runIn(t, strings.Fields("export "+args)...)
 	t.Log(messages)
 	require.Equal(t, map[bool]int{false: 0, true: 1}[moves], exit)
-	c.shell(t, script)
-	c.awaitWrites(t)
-	if moves {
+	if !moves {
+		c.shell(t, script)
+		c.awaitWrites(t)
+	} else { // the steps have the configs too
 		require.Contains(t, messages, "--format reassignment")
 		exit, file, steps := runIn(t, strings.Fields("export "+args+" --format reassignment")...)
 		t.Log(steps, file)

@@ -30,8 +30,9 @@ the Kafka settings that differ from the baseline, new topics and new partitions.
 The baseline is everything before --with, or else the files.
 
 More replicas, fewer brokers and placement=balanced also need moves. The export
-then prints a second command, with --format reassignment. Moves need the real
-brokers and racks, such as those in a snapshot from "partsize scan --save".
+then prints a second command, with --format reassignment. Run that first, and
+follow its steps: configs that need space must wait for the moves. Moves need
+the real brokers and racks, as in a snapshot from "partsize scan --save".
 
 The retention of __remote_log_metadata is exported as a change of that topic,
 because brokers read their property for it only when they create the topic.

@@ -9,6 +9,8 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/export"
+	"github.com/partsize/partsize/cmd/partsize/internal/declaration"
 )
 
 // A change can need two exports: a script, and a file of moves. This file writes the second, and lets each name the other.
@@ -42,10 +44,10 @@ func (l exportLine) command() string {
 	return command
 }
 
-// writeScript writes the export of some topics, and then the command for the moves that must follow.
+// writeScript writes the export of some topics, and then the command for their moves.
 func (t *terminal) writeScript(e answer.Exported, line exportLine) error {
 	err := t.writeExport(e.Flat())
-	title := "Next, export the moves and their steps:"
+	title := "Before you run anything, export the moves and the order of all steps:"
 	switch m := e.Moves; {
 	case m == nil:
 		return err
@@ -72,6 +74,11 @@ func (t *terminal) exportMoves(source *inputFlags, baseArgs, changes []string, l
 	change.Restated, _ = splitArguments(changes)
 	if len(changes) > 0 {
 		change.Before, change.After = t.changedTopic(source, &in, changes)
+		files := declaringFiles(source, slices.Concat(baseArgs, changes))
+		declared := declaration.Topics(files)
+		change.Write = func(topic *answer.TopicChange) export.Output { // it warns of a tool that reverts a command
+			return (&configExport{TopicChange: topic, files: files, declared: declared}).write(export.KafkaConfigs)
+		}
 	} else {
 		change.After = answer.Load(in)
 	}
@@ -81,8 +88,8 @@ func (t *terminal) exportMoves(source *inputFlags, baseArgs, changes []string, l
 		return t.refuse(err, "text")
 	}
 	for i, step := range moves.Steps {
-		if step.Code == moves.Script {
-			moves.Steps[i] = answer.PlacementStep{Text: step.Text, Code: line.command(), Note: "This export prints them. Read its warnings first."}
+		if step.Code == moves.Script && step.File != "" { // it is the whole config export
+			moves.Steps[i] = answer.PlacementStep{Text: step.Text, Code: line.command(), Note: strings.TrimSpace("This export prints them. Read its warnings first. " + step.Note)}
 		}
 	}
 	err = t.writeExport(moves.Output)

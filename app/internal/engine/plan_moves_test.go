@@ -4,6 +4,7 @@ import (
 	"os"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -25,6 +26,7 @@ func TestAPlanHasTheStepsOfItsComparison(t *testing.T) {
 		{topic: "replication.factor=3"},
 		{topic: "replication.factor=3&retention.ms=1d&min.insync.replicas=3"},
 		{cluster: "placement=balanced", topic: "retention.ms=1d"},
+		{cluster: "placement=balanced", topic: "retention.ms=9d&retention.bytes=2TB&partitions=6"},
 		{cluster: "brokers=2", topic: "partitions=6"},
 	} {
 		p := openFiles(t, files)
@@ -45,6 +47,30 @@ func TestAPlanHasTheStepsOfItsComparison(t *testing.T) {
 		assert.Equal(t, hasSteps, slices.ContainsFunc(p.plan().Actions, func(a view.Action) bool { return a.Value == view.ExportMoves }), c)
 		if hasSteps {
 			assert.Equal(t, withoutComments(moves.Steps), withoutComments(get(p, view.BalancingPanel).Steps), c)
+		}
+	}
+}
+
+func TestTheDialogsOfAMoveAskForLargerDisksFirst(t *testing.T) {
+	t.Parallel()
+	data, err := os.ReadFile("../../../docs/examples/new-broker.json")
+	require.NoError(t, err)
+	for _, c := range []struct {
+		question, cluster, retention string
+		grows                        bool
+	}{{view.Fit, "&disk=3TB", "21d", true}, {"disk", "", "21d", true}, {"disk", "", "170h", false}} {
+		p := openFiles(t, []view.File{{Name: "snapshot.json", Data: data}})
+		p.planRunning()
+		p.SetFields("", link.Decode("placement=balanced"+c.cluster)...)
+		p.setInFirstRow("retention.ms=" + c.retention)
+		p.Plan.Question = c.question
+		moves := get(p, view.BalancingPanel)
+		script := get(p, view.PlanExportPanel, func(r *view.Request) { r.Item = view.ExportCommand })
+		require.NotEmpty(t, moves.Steps, c)
+		assert.Contains(t, moves.Steps[len(moves.Steps)-1].Code, "retention.ms=", c)
+		assert.NotContains(t, strings.Join(moves.Warnings, " "), "a disk is full", c)
+		for text, warnings := range map[string][]string{"Enlarge the disks first": moves.Warnings, "without the rest of the change": script.Warnings} {
+			assert.Equal(t, c.grows, strings.Contains(strings.Join(warnings, " "), text), "%v: %v", c, warnings)
 		}
 	}
 }

@@ -15,7 +15,8 @@ type Permits struct {
 	realCluster *realCluster
 	ledger      *permit.Ledger
 	sizes       map[replicaID]calc.Bytes
-	freed       calc.Bytes // see [Rollout.Freed]
+	freed       calc.Bytes      // see [Rollout.Freed]
+	waits       map[string]bool // the topics whose configs change only after the moves
 }
 
 type replicaID struct {
@@ -26,8 +27,11 @@ type replicaID struct {
 // PermitsOf returns the permits for the suggested moves of a result.
 func PermitsOf(r *Result) *Permits { return newPermits(r.layout.runner) }
 
-func newPermits(run *runner) *Permits {
-	p := &Permits{run: run, realCluster: &run.d.realCluster, sizes: map[replicaID]calc.Bytes{}}
+func newPermits(run *runner, waiting ...string) *Permits {
+	p := &Permits{run: run, realCluster: &run.d.realCluster, sizes: map[replicaID]calc.Bytes{}, waits: map[string]bool{}}
+	for _, topic := range waiting {
+		p.waits[topic] = true
+	}
 	c := permit.Cluster{Limit: p.realCluster.limit, Version: p.realCluster.version, Repairs: true}
 	for _, b := range run.d.withRemovedBrokers() {
 		c.Brokers = append(c.Brokers, p.brokerOf(b))
@@ -100,7 +104,7 @@ func (p *Permits) deletingTopics() map[string]bool {
 		return nil
 	}
 	for _, c := range d.change.baseline.continuations(d) {
-		deleting[c.now.Name] = !c.isSame && keepsLonger(LogOf(d, c.now), LogOf(d.change.baseline.d, c.past.Topic))
+		deleting[c.now.Name] = !c.isSame && !p.waits[c.now.Name] && keepsLonger(LogOf(d, c.now), LogOf(d.change.baseline.d, c.past.Topic))
 	}
 	return deleting
 }
@@ -134,6 +138,9 @@ func (p *Permits) sizeOf(partition placement.Partition) calc.Bytes {
 	i, known := p.run.byName[partition.Topic]
 	if !known {
 		return 0
+	}
+	if whole := p.run.topics[i].beforeDeletion; p.waits[partition.Topic] && int(partition.Number) < len(whole) {
+		return whole[partition.Number]
 	}
 	return p.run.topics[i].presentAt(int(partition.Number))
 }

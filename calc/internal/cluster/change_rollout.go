@@ -71,6 +71,8 @@ type Rollout struct {
 	Now, During, After Level // of the fullest log directory, with today's data
 	Peak               Level // of the fullest log directory afterwards, until the horizon
 	FullBefore, Full   calc.Millis
+	// FullWith is Full for the topics and sizes of another result, which has only a part of the change.
+	FullWith func(*Result) calc.Millis
 }
 
 // Proof says whether the files confirm a [Rollout]. Only one that is [Proven] may be exported.
@@ -102,8 +104,9 @@ func (o *Rollout) Empties() bool {
 	return o.Removed != nil && o.Proof == Proven && o.Stranded == nil && o.Unlisted == nil && !o.Partial && !o.LacksRacks && !o.DrainsBesideDown
 }
 
-// RolloutOf returns the rollout of a result, or nil unless its description [Reassigns].
-func RolloutOf(r *Result) *Rollout {
+// RolloutOf returns the rollout of a result, or nil unless its description [Reassigns]. waiting are the topics whose configs change
+// only after the moves, so that all their records are copied.
+func RolloutOf(r *Result, waiting ...string) *Rollout {
 	run := r.layout.runner
 	if !Reassigns(run.d) {
 		return nil
@@ -112,9 +115,9 @@ func RolloutOf(r *Result) *Rollout {
 	planned := w.Topics[:len(run.unplanned)]
 	w.Topics = run.unplanned
 	replan := func(change func(*usage.Today)) *rollout {
-		return newRollout(run, w, plannedTopics(w, run.cluster.WithToday(change)))
+		return newRollout(run, w, plannedTopics(w, run.cluster.WithToday(change)), waiting)
 	}
-	o := newRollout(run, w, planned).withOtherReceivers(replan)
+	o := newRollout(run, w, planned, waiting).withOtherReceivers(replan)
 	if o.DrainsBesideDown {
 		o.Moves = nil
 	}
@@ -164,8 +167,8 @@ func (o *rollout) withOtherReceivers(replan func(func(*usage.Today)) *rollout) *
 }
 
 // newRollout compares the topics of a workload with their planned places.
-func newRollout(run *runner, today *usage.Workload, planned []usage.Topic) *rollout {
-	o := &rollout{Permits: newPermits(run), sized: run.cluster.Disk() > 0, dirCounts: map[int32]int{}}
+func newRollout(run *runner, today *usage.Workload, planned []usage.Topic, waiting []string) *rollout {
+	o := &rollout{Permits: newPermits(run, waiting...), sized: run.cluster.Disk() > 0, dirCounts: map[int32]int{}}
 	o.Created, o.LeftOut = map[string][][]int32{}, map[permit.Obstacle][]placement.Partition{}
 	o.FewestReplicas, o.Raised = map[string]int{}, map[string]int{}
 	o.Partial, o.Limit, o.ListedTopics = o.realCluster.partial, o.realCluster.limit, o.realCluster.listedTopics
@@ -207,7 +210,26 @@ func newRollout(run *runner, today *usage.Workload, planned []usage.Topic) *roll
 		_, o.FullBefore = o.forecast(today)
 	}
 	o.Peak, o.Full = o.forecast(&exported)
+	o.FullWith = func(part *Result) calc.Millis {
+		_, full := o.forecast(placedAs(part.layout.runner.sizes(), exported.Topics))
+		return full
+	}
 	return o
+}
+
+// placedAs gives the topics of a workload the replicas of those with the same names.
+func placedAs(w *usage.Workload, placed []usage.Topic) *usage.Workload {
+	index := map[string]int{}
+	for i, t := range placed {
+		index[t.Name] = i
+	}
+	for i, t := range w.Topics {
+		if k, exists := index[t.Name]; exists && len(placed[k].Profiles) == len(t.Profiles) {
+			w.Topics[i] = placed[k]
+			w.Topics[i].Profiles = t.Profiles
+		}
+	}
+	return w
 }
 
 func (o *rollout) isRemoved(id int32) bool { return slices.Contains(o.Removed, id) }

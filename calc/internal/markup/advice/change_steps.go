@@ -2,7 +2,9 @@ package advice
 
 import (
 	"fmt"
+	"strings"
 
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
@@ -11,6 +13,25 @@ import (
 // RunScript is the step that changes and creates topics.
 func RunScript(script string) Step {
 	return Step{Text: "Run the commands that change the topics, unless you already have.", Code: script, File: "change.sh"}
+}
+
+// CutConfigs divides the commands for one topic into that of [Export] and that of [ExportPartitions].
+func CutConfigs(script string) (configs, partitions string) {
+	configs, _, _ = strings.Cut(script, "kafka-topics.sh"+exportedServer)
+	return configs, script[len(configs):]
+}
+
+// OnePerLine returns a script as the Code of a step without a file.
+func OnePerLine(script string) string {
+	return strings.TrimSpace(strings.ReplaceAll(script, nextLine, " "))
+}
+
+// StartsMoves reports whether a step has the command that starts a reassignment.
+func StartsMoves(s Step) bool { return strings.Contains(s.Code, " --execute ") }
+
+// ChangedValue returns words such as "retention.ms of topic orders from 7 days to 8 days".
+func ChangedValue(topic, key, before, after string) string {
+	return fmt.Sprintf("%s of %s from %s to %s", key, topic, format.SpellOut(valueText(key, before)), format.SpellOut(valueText(key, after)))
 }
 
 // AwaitDeletion is the step between a deletion and the moves that rely on its space. level is that of the fullest disk by then, or "".

@@ -20,7 +20,10 @@ const wholeListing = "The files have the sizes of only some topics, so it is unk
 const (
 	NeedsScan = "The change needs a reassignment, but the input does not show where the replicas are. " +
 		`Run "partsize scan --bootstrap-server HOST:PORT --save snapshot.json", and use that file as today's cluster.`
-	FewerDirs = "Partsize does not export the moves that empty a log directory. Move its replicas with kafka-reassign-partitions.sh before you remove it."
+	FewerDirs = "Partsize does not export the moves that empty a log directory. " +
+		"First add it to the broker's cordoned.log.dirs (Kafka 4.3 or later), or new partitions can still go there. " +
+		`Then move its replicas with kafka-reassign-partitions.sh, and name a remaining path for each in log_dirs, because "any" leaves a replica where it is. ` +
+		"Remove the directory only when kafka-log-dirs.sh shows that it is empty."
 	StayEmpty = "Kafka moves no replica to a new broker or disk. Add it to the cluster, scan again, and export with placement=balanced."
 )
 

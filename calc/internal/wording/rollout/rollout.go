@@ -25,9 +25,9 @@ type Guide struct {
 	version calc.Version
 }
 
-// Of returns the guide for a result, or nil if it has Kafka's placement.
-func Of(r *cluster.Result) *Guide {
-	o := cluster.RolloutOf(r)
+// Of returns the guide for a result, or nil if it has Kafka's placement. waiting is as in [cluster.RolloutOf].
+func Of(r *cluster.Result, waiting ...string) *Guide {
+	o := cluster.RolloutOf(r, waiting...)
 	if o == nil {
 		return nil
 	}
@@ -245,8 +245,14 @@ func (g *Guide) Level(l cluster.Level) string {
 
 // Configs is the part of a change that is no move.
 type Configs struct {
-	Script  string // the commands that come before the moves
-	Deletes bool   // they free space
+	Script     string // the commands that come before the moves
+	Deletes    bool   // they free space
+	After      string // the commands that follow the moves
+	Stops      *Stops // may be nil
+	NeedsDisks bool   // After needs space, and the figures are for larger disks
+
+	Losing, LosingAfter []string // the topics that can lose records by Script, and by After
+	NewTopics           []string
 
 	Minimums []advice.Minimum        // after the script
 	Later    map[string]int          // the values of min.insync.replicas that need the new replicas, by topic
@@ -304,7 +310,7 @@ func (g *Guide) Steps(c Configs) (steps []advice.Step) {
 		return nil
 	}
 	if c.Script != "" {
-		steps = append(steps, advice.RunScript(c.Script))
+		steps = append(steps, g.scriptStep(c))
 	}
 	if g.Freed > 0 && g.Copies > 0 {
 		steps = append(steps, advice.AwaitDeletion(g.Level(g.Now)))
@@ -312,9 +318,7 @@ func (g *Guide) Steps(c Configs) (steps []advice.Step) {
 		steps = append(steps, advice.AwaitDeletion(""))
 	}
 	if g.HasFile() {
-		m := g.moves()
-		m.Minimums, m.Requested = c.Minimums, g.requested(c)
-		steps = append(steps, m.Steps()...)
+		steps = append(steps, g.moveSteps(c)...)
 	}
 	if g.isEmptied() {
 		steps = append(steps, advice.CheckEmptied(brokerNames(g.Removed), g.Removed, g.Down != nil))

@@ -1,0 +1,187 @@
+package answer
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/export"
+	"github.com/partsize/partsize/calc/fleet"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/internal/wording/rollout"
+)
+
+// This file orders a change by its simulated sizes: what frees space precedes a move, and what needs space follows it.
+// A caution cannot decide that. A size limit may delete records, and yet free nothing.
+
+// space is what the configs of a topic do to its size, as a whole.
+type space int
+
+const (
+	unknownSpace space = iota
+	needsSpace
+	keepsSpace
+	freesSpace
+)
+
+// exportPart is what an export does to one topic.
+type exportPart struct {
+	topic               string // "" if it has no name
+	text                string
+	configs, partitions []calc.Pair // of a topic that exists, as topic:key
+	current             []calc.Pair // its values in the files, if they keep more than those of the baseline
+	deletes             bool        // the configs may take records off the disks
+	loses               bool        // they may delete records that are retained today
+	space               space
+}
+
+func (p exportPart) name() string { return cmp.Or(p.topic, cluster.DefaultTopic) }
+
+// follows reports whether the configs wait for the moves. They stay in one command, because half of them can delete records.
+func (p exportPart) follows() bool {
+	return p.space != freesSpace && slices.ContainsFunc(p.configs, func(c calc.Pair) bool { return names.WithoutTopic(c.Key) != minInSync })
+}
+
+func (p exportPart) grows() bool { return p.space == needsSpace }
+
+func (p exportPart) isUnweighed() bool { return p.follows() && p.space == unknownSpace }
+
+// mayDelete reports whether there can be a deletion to wait for.
+func (p exportPart) mayDelete() bool {
+	return p.deletes && (p.space == freesSpace || p.space == unknownSpace)
+}
+
+// topicsThat returns the names of some parts.
+func (o exportOrder) topicsThat(is func(exportPart) bool) (topics []string) {
+	for _, p := range o.parts {
+		if is(p) {
+			topics = append(topics, p.name())
+		}
+	}
+	return topics
+}
+
+// reassigns reports whether the simulated result needs replicas to be moved, added or removed.
+func (r *resolvedPlan) reassigns() bool {
+	if g := r.guide; g != nil {
+		return g.Copies > 0 || g.Incomplete()
+	}
+	return r.needs.Needed || r.order.copies
+}
+
+// weigh finds what the configs of each topic do to its size, if the order can matter.
+func (r *resolvedPlan) weigh(ctx context.Context) {
+	if r.order.topicsThat(exportPart.follows) == nil || !r.reassigns() && !r.needs.ChangesDirs && !r.source.isBalanced() {
+		return
+	}
+	var configs, current []calc.Pair
+	for _, p := range r.order.parts {
+		configs = append(configs, p.configs...)
+		current = append(current, p.current...)
+	}
+	s := r.stopAfter(ctx, configs)
+	if s == nil {
+		return
+	}
+	before, after := s.unchanged.laterSizes(), s.changed.laterSizes()
+	if current != nil {
+		before = cmp.Or(r.stopAfter(ctx, current), s).changed.laterSizes()
+	}
+	for i, p := range r.order.parts {
+		if _, isNamed := before[p.topic]; !isNamed {
+			p.topic = ""
+		}
+		if p.configs != nil {
+			r.order.parts[i].space = spaceBetween(before[p.topic], after[p.topic])
+		}
+	}
+}
+
+// spaceBetween compares two sizes of a topic. A difference of 1 % can come from the times at which segments roll.
+func spaceBetween(before, after calc.Bytes) space {
+	switch noise := before / 100; {
+	case before == 0 || after == 0:
+		return unknownSpace
+	case after-before > noise:
+		return needsSpace
+	case before-after > noise:
+		return freesSpace
+	}
+	return keepsSpace
+}
+
+// withoutLaterDeletions checks the moves again if they count on space that is only freed after them.
+func (r *resolvedPlan) withoutLaterDeletions(ctx context.Context) error {
+	if r.guide.Freed == 0 || !r.isChange() {
+		return nil
+	}
+	_, err := r.writeTopics(ctx, KafkaTopics)
+	if later := r.order.topicsThat(exportPart.follows); later != nil {
+		r.guide = rollout.Of(r.simulated.Detail.(*fleet.Result), later...)
+	}
+	return err
+}
+
+// arrange divides the commands around the moves, and notes the steps that bring a full disk forward. Topics and partitions are
+// always created first, because the moves may name them.
+func (r *resolvedPlan) arrange(ctx context.Context, c *rollout.Configs) {
+	var script string
+	var first []calc.Pair
+	for _, p := range r.order.parts {
+		first = append(first, p.partitions...)
+		losing := &c.Losing
+		if p.follows() {
+			configs, rest := advice.CutConfigs(p.text)
+			c.After += configs
+			script += rest
+			losing = &c.LosingAfter
+		} else {
+			script += p.text
+			first = append(first, p.configs...)
+			c.Deletes = c.Deletes || p.mayDelete()
+		}
+		if p.loses {
+			*losing = append(*losing, p.name())
+		}
+	}
+	c.NewTopics = r.newTopics
+	c.NeedsDisks = r.needs.GrowsDisks && r.order.topicsThat(exportPart.grows) != nil
+	if c.After != "" {
+		c.Script, c.After = advice.OnePerLine(script), advice.OnePerLine(c.After)
+	} else if first == nil {
+		return
+	}
+	if s := r.stopAfter(ctx, first); s != nil {
+		c.Stops = &rollout.Stops{Script: s.fills(), Before: s.changed.fullAt(), Moved: r.guide.FullWith(s.changed.Detail.(*fleet.Result))}
+	}
+}
+
+// warnOfOrder starts the warnings of a config export with what must wait for the rest of the change, and what happens otherwise.
+func (r *resolvedPlan) warnOfOrder(ctx context.Context, e *Exported, format export.Format) {
+	if e.Text == "" {
+		return
+	}
+	var warnings []string
+	if r.reassigns() && !r.needs.AddsBrokers { // added brokers have their own warning
+		warnings = nonEmpty(rollout.MovesFirst(r.order.topicsThat(exportPart.grows)), rollout.ProducersLast(r.newTopics))
+		if r.order.topicsThat(exportPart.isUnweighed) != nil {
+			e.warn(rollout.SpaceDecides)
+		}
+	}
+	var applied []calc.Pair
+	for _, p := range r.order.parts {
+		applied = append(append(applied, p.partitions...), p.configs...)
+	}
+	if format == export.Properties {
+		applied = append(applied, asBrokerDefaults(applied)...)
+	}
+	if isPartial := e.Incomplete || r.reassigns() || r.needs.AddsDirs || r.needs.GrowsDisks; isPartial && applied != nil {
+		if filling := r.stopAfter(ctx, applied).fills(); filling != nil {
+			warnings = slices.Insert(warnings, 0, filling.WithoutTheRest())
+		}
+	}
+	e.Warnings = append(warnings, e.Warnings...)
+}

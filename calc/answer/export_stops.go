@@ -1,0 +1,107 @@
+package answer
+
+import (
+	"context"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/fleet"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/wording/rollout"
+)
+
+// This file simulates today's cluster with only a part of a change, because an operator may stop after any step.
+
+// stop is today's brokers and throughputs with some exported settings, and without them.
+type stop struct {
+	settings           []calc.Pair
+	changed, unchanged *Answer
+}
+
+// stopAfter simulates some settings, which are as topic:key or for the brokers. It returns nil unless today is a known and valid cluster.
+func (r *resolvedPlan) stopAfter(ctx context.Context, settings []calc.Pair) *stop {
+	if r.today == nil {
+		return nil
+	}
+	if i := slices.IndexFunc(r.stops, func(s *stop) bool { return slices.Equal(s.settings, settings) }); i >= 0 {
+		return r.stops[i]
+	}
+	today := (&Scenario{in: r.baseline(), progress: r.source.progress}).asToday()
+	c, err := today.in.Cluster()
+	if err != nil {
+		return nil
+	}
+	exists := map[string]bool{}
+	for i := range c.Topics {
+		exists[c.Topics[i].Name] = true
+	}
+	applied := r.explainingSettings()
+	for _, p := range settings {
+		if topic, key, isNamed := names.CutTopic(p.Key); isNamed && (topic == "" || !exists[topic] && len(exists) == 1) { // only the export names it
+			p.Key = key
+		}
+		applied = append(applied, p)
+	}
+	_, after := compared(ctx, today, today.With(nil, applied...), false)
+	simulate := func(in *scenario.Scenario) *Answer {
+		a, _ := Cluster{AnswerOnly: true}.ask(&job{ctx, (&Scenario{in: in, progress: today.progress}).forRetry()}) // nil if it is invalid
+		return a
+	}
+	s := &stop{settings, simulate(after.in), simulate(after.in.Unchanged())}
+	if s.changed == nil || s.unchanged == nil {
+		return nil
+	}
+	r.stops = append(r.stops, s)
+	return s
+}
+
+// explainingSettings returns the settings of the change that no command has, but without which compaction and tiering have no size.
+func (r *resolvedPlan) explainingSettings() (settings []calc.Pair) {
+	for _, p := range r.source.forSelected().in.SettingsSince(r.baseline()) {
+		topic, key, _ := names.CutTopic(p.Key)
+		row, _, _ := calc.SettingOf(key)
+		explains := (row.Own || row.Broker) && (row.Group == calc.Compacting || row.Group == calc.Tiering)
+		if explains && !slices.Contains(r.newTopics, topic) {
+			settings = append(settings, p)
+		}
+	}
+	return settings
+}
+
+// fills returns when a disk is full, if the settings bring that forward. The stop may be nil.
+func (s *stop) fills() *rollout.Filling {
+	if s == nil || !rollout.IsSooner(s.changed.fullAt(), s.unchanged.fullAt()) {
+		return nil
+	}
+	return &rollout.Filling{At: s.changed.fullAt(), IsDated: !s.changed.hasAssumedPace() && !s.changed.startsEmpty()}
+}
+
+// laterSizes returns what one copy of each topic of a [Cluster] answer needs in the second half of the simulation, when today's
+// records no longer count. The sum has the name "". A topic without a throughput or a measured size has 0.
+func (a *Answer) laterSizes() map[string]calc.Bytes {
+	result, isUnknown := a.Detail.(*fleet.Result), map[string]bool{}
+	for _, t := range cluster.UnknownRatesIn(result).Open {
+		isUnknown[t.Name] = t.Present == nil
+	}
+	w := cluster.EvaluationOf(result).Workload.Settled()
+	peaks := make([]calc.Bytes, len(w.Profiles))
+	for i, p := range w.Profiles {
+		if peaks[i] = p.Peak; p.High != nil {
+			peaks[i] = slices.Max(p.High.From(w.Len() / 2))
+		}
+	}
+	sizes := map[string]calc.Bytes{}
+	for _, t := range w.Topics {
+		for _, i := range t.Profiles {
+			sizes[t.Name] = intmath.Add(sizes[t.Name], peaks[i])
+		}
+		if isUnknown[t.Name] {
+			sizes[t.Name] = 0
+		}
+		sizes[""] = intmath.Add(sizes[""], sizes[t.Name])
+	}
+	return sizes
+}

@@ -1,0 +1,120 @@
+package rollout
+
+import (
+	"fmt"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
+)
+
+// This file says what must wait for the moves, and what happens if an operator stops halfway.
+
+// SpaceDecides is the order of configs whose effect on the disks is unknown.
+const SpaceDecides = "Apply a topic's configs before the reassignment only if they free space. Otherwise wait until it has ended."
+
+// MovesFirst is for the topics whose new configs need space, or "" without any.
+func MovesFirst(topics []string) string {
+	if topics == nil {
+		return ""
+	}
+	return fmt.Sprintf("The new configs of %s need more space. Apply them only after the reassignment has ended.", cluster.TopicList(topics))
+}
+
+// ProducersLast is for the topics that are created before the moves, or "" without any.
+func ProducersLast(topics []string) string {
+	if topics == nil {
+		return ""
+	}
+	return fmt.Sprintf("Start the producers of %s only after the reassignment has ended.", cluster.TopicList(topics))
+}
+
+// IsSooner reports whether a disk is full clearly sooner than before. Two simulations may round the same time differently.
+func IsSooner(full, before calc.Millis) bool { return full < before-before/50 }
+
+// Filling is a disk that a part of a change fills.
+type Filling struct {
+	At      calc.Millis
+	IsDated bool // At rests on today's data and throughput
+}
+
+func (f *Filling) clause() string {
+	if !f.IsDated {
+		return "a disk fills up"
+	}
+	return fmt.Sprintf("a disk is full %s", When(f.At))
+}
+
+// WithoutTheRest is the warning of an export that has only a part of the change.
+func (f *Filling) WithoutTheRest() string {
+	return fmt.Sprintf("If you apply this export without the rest of the change, %s.", f.clause())
+}
+
+// before starts a step with the warning. The filling may be nil.
+func (f *Filling) before(step advice.Step) advice.Step {
+	if f != nil {
+		step.Text = textfmt.Sentences(fmt.Sprintf("After this step, %s.", f.clause()), step.Text)
+	}
+	return step
+}
+
+// Stops is when the first disk is full without the configs that follow the moves.
+type Stops struct {
+	Script        *Filling    // nil unless the commands before the moves bring that forward
+	Before, Moved calc.Millis // before the moves, and after them
+}
+
+// stops returns those of a change. If none were simulated, its configs are the same on both sides of the moves.
+func (g *Guide) stops(c Configs) Stops {
+	if c.Stops == nil {
+		return Stops{Before: g.FullBefore, Moved: g.Full}
+	}
+	return *c.Stops
+}
+
+// scriptStep is the commands before the moves. A part of the config export is listed here, because no other output has it alone.
+func (g *Guide) scriptStep(c Configs) advice.Step {
+	step := advice.RunScript(c.Script)
+	if c.After != "" {
+		step = advice.Step{Text: "Make these changes before the move.", Code: c.Script}
+	}
+	step.Note = textfmt.Sentences(lossOf(c.Losing), ProducersLast(c.NewTopics))
+	filling := g.stops(c).Script
+	if filling != nil && g.Full == calc.Never {
+		step.Note = textfmt.Sentences("The move prevents the full disk, so do not delay it.", step.Note)
+	}
+	return filling.before(step)
+}
+
+// moveSteps returns the steps of the moves, and then the configs that have waited for them.
+func (g *Guide) moveSteps(c Configs) []advice.Step {
+	m, stops := g.moves(), g.stops(c)
+	m.Minimums, m.Requested = c.Minimums, g.requested(c)
+	steps := m.Steps()
+	for i, step := range steps {
+		if advice.StartsMoves(step) && IsSooner(stops.Moved, stops.Before) {
+			steps[i] = new(Filling).before(step)
+		}
+	}
+	if c.After == "" {
+		return steps
+	}
+	last := advice.Step{
+		Text: "Only when every move is complete, change these configs.", Code: c.After,
+		Note: textfmt.Sentences("They come last, so that they cannot fill a disk while the move waits or runs.", lossOf(c.LosingAfter)),
+	}
+	if IsSooner(g.Full, stops.Moved) {
+		last = (&Filling{At: g.Full, IsDated: true}).before(last)
+	} else if c.NeedsDisks {
+		last.Text = textfmt.Sentences("Unless you have enlarged the disks, this step can fill them.", last.Text)
+	}
+	return append(steps, last)
+}
+
+func lossOf(topics []string) string {
+	if topics == nil {
+		return ""
+	}
+	return fmt.Sprintf("This can delete records of %s.", cluster.TopicList(topics))
+}
