@@ -257,7 +257,7 @@ func (s *solver) balancingFix(balanced *attempt) brief.Fix {
 // addTodaysDisks says when the disks that a running cluster has now are full, beside the size that it needs.
 func (s *solver) addTodaysDisks(d *brief.Draft, a *attempt) {
 	w := a.workload.sizes
-	if s.target != Disk || s.disk == 0 {
+	if s.target != Disk || s.disk == 0 || d.UsesGrowth { // the simulated date would be too late
 		return
 	}
 	if len(s.template.Brokers) != a.brokers || !slices.ContainsFunc(w.Topics, isAssigned) {
@@ -475,7 +475,7 @@ func (s *solver) addLostBroker(d *brief.Draft, own *brief.Entry, r *Solution, a 
 	if a.limiting.kind != Normal { // a failure decides the answer, so it has that room
 		own.Headline.Only = append(own.Headline.Only, brief.WithRoomFor(failures[s.namedFailure(r, a)]))
 		if s.ordersVolumes() && !r.showsBoth() { // beside two figures, the step would not say which placement its size is for
-			without := s.sizeUp(s.smallestDisk(a, s.evaluate(a).WithMargin(r.diskCases[0].Fullest)))
+			without := s.sizeUp(s.smallestDisk(a, s.evaluate(a).WithMargin(r.diskCases[0].Fullest)+r.diskCases[0].added()*calc.Bytes(r.LogDirs)))
 			own.Next = append(own.Next, brief.Step{Type: "survive=none", For: fmt.Sprintf("%s, without that room", without)})
 		}
 	} else if s.survive != Normal && slices.ContainsFunc(a.workload.Topics, func(t cluster.WorkloadTopic) bool { return t.Replication < a.brokers }) {
@@ -489,7 +489,7 @@ func (s *solver) addLostBroker(d *brief.Draft, own *brief.Entry, r *Solution, a 
 		return // the caller wants no further cases, or the headline has two figures already
 	}
 	e := s.evaluate(a)
-	lost, err := e.Worst(usage.LogDir, usage.BrokerLost)
+	lost, err := e.WorstWith(s.diskGrowth(a), usage.BrokerLost)
 	if err != nil || lost.Scaled <= s.limit(a) {
 		return // a lost broker's replicas fit anyway
 	}
