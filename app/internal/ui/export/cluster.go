@@ -3,6 +3,7 @@ package export
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -97,6 +98,6 @@ func clusterSummary(p *ui.Page, out *view.Balancing) any {
 	for _, f := range p.ClusterFiles() {
 		names = append(names, view.FileName(f))
 	}
-	source := fmt.Sprintf("This is for the cluster of %s. If it has changed, drop newer output here.", strings.Join(names, ", "))
+	source := fmt.Sprintf("This is for the cluster of %s. If it has changed, drop newer output here.", strings.Join(slices.Compact(names), ", "))
 	return ui.When(names != nil && !awaitsNewBrokers(p.Plan, out), ui.El("p.small#export-cluster", out.Brokers, " ", source))
 }
