@@ -531,7 +531,7 @@ func (o *rollout) forecast(w *usage.Workload) (Level, calc.Millis) {
 // IsLevel reports whether a result has the balanced placement, and every replica is there already.
 func IsLevel(r *Result) bool {
 	run := r.layout.runner
-	if !run.d.balanced || run.d.realCluster.today == nil || run.d.realCluster.down() != nil || run.d.reassignment.Kept != nil {
+	if !run.d.balanced || run.d.realCluster.today == nil || run.d.realCluster.down() != nil || run.d.reassignment.Kept != nil || run.d.emptiedDirs != nil {
 		return false
 	}
 	for _, t := range run.unplanned {

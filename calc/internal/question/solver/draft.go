@@ -172,7 +172,8 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	// The next step sets the solved configs. They must be those of one topic, which it names beside others. An unlimited retention means that
 	// the user's size limits fit as they are, which leaves nothing to set.
 	solved := slices.IndexFunc(r.Topics, func(t TopicResult) bool {
-		return t.Config != nil && (a.neededLimits == nil || len(r.Topics) == 1 || t.Name == s.chosenName()) // others may need a limit too
+		isSolved := t.Config != nil && !s.question.holds(t.Name)
+		return isSolved && (a.neededLimits == nil || len(r.Topics) == 1 || t.Name == s.chosenName()) // others may need a limit too
 	})
 	ofOneTopic := solved >= 0 && (len(r.Topics) == 1 || s.chosenName() != "")
 	isGuessed := s.scenario.IsCompared() && s.mayLose(a) // it rests on an assumed retention
@@ -183,7 +184,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		if len(s.topics.Topics) > 1 {
 			prefix = calc.Printable(r.Topics[solved].Name) + ":"
 		}
-		purpose := brief.SetOnTopic{Deletes: s.deletes(a), MayDelete: replacesTotal || s.mayLose(a)}
+		purpose := brief.SetOnTopic{Deletes: s.deletes(a), MayDelete: replacesTotal || s.mayLose(a) || s.deletesIfYoung(a)}
 		step := brief.Step{Type: r.settingsOf(config, prefix), For: purpose.Phrase(d.Words()).String()}
 		if leading != a { // the configs are for the second figure of the headline
 			step.For = fmt.Sprintf("without balancing, %s", step.For)
@@ -248,7 +249,7 @@ func (s *solver) balancingFix(balanced *attempt) brief.Fix {
 	if cluster.NamesBrokers(s.topics) { // an export needs their IDs
 		fix.Effect = fmt.Sprintf(`%s; "partsize export" gives the commands`, s.figure(balanced))
 	}
-	if s.varied != nil && s.deletes(balanced) {
+	if s.varied != nil && (s.deletes(balanced) || s.deletesIfYoung(balanced)) {
 		fix.Change.Loss = effect.Retained
 	}
 	return fix
