@@ -26,8 +26,9 @@ func TestAPlanHasTheStepsOfItsComparison(t *testing.T) {
 		{topic: "replication.factor=3"},
 		{topic: "replication.factor=3&retention.ms=1d&min.insync.replicas=3"},
 		{cluster: "placement=balanced", topic: "retention.ms=1d"},
-		{cluster: "placement=balanced", topic: "retention.ms=9d&retention.bytes=2TB&partitions=6"},
+		{cluster: "placement=balanced", topic: "retention.ms=9d&retention.bytes=2TB"},
 		{cluster: "brokers=2", topic: "partitions=6"},
+		{cluster: "placement=balanced", topic: "replication.factor=3&retention.ms=8d"},
 	} {
 		p := openFiles(t, files)
 		p.planRunning()

@@ -72,7 +72,7 @@ func TestGuardsAListingSaysHowMuchIsOlderThanTheRetention(t *testing.T) {
 	g.partition.Readings = nil
 	assert.NotContains(t, g.lossOf(t, "orders:retention.ms=6d"), "listed segments")
 	log := &g.partition.Logs[0]
-	g.Brokers[0].UTCOffset = new(calc.Millis(0))
+	g.Brokers[0].UTCOffset = new(int32(0))
 	for n := range calc.Millis(7) {
 		log.Segments = append(log.Segments, snapshot.Segment{Base: calc.Offset(n), Bytes: log.Bytes / 7, Modified: g.TakenAt - (6-n)*day - hour})
 	}
