@@ -53,6 +53,13 @@ func (f FromToday) startsTiering() bool {
 	return slices.ContainsFunc(f.Topics(), cluster.TopicChange.StartsTiering)
 }
 
+// onlyCompacts reports whether a change touches some topics, and none whose records expire.
+func (f FromToday) onlyCompacts() bool {
+	compacts := func(t cluster.TopicChange) bool { return t.IsTouched && t.Log.Compact }
+	expires := func(t cluster.TopicChange) bool { return t.IsTouched && t.Log.Delete }
+	return slices.ContainsFunc(f.Topics(), compacts) && !slices.ContainsFunc(f.Topics(), expires)
+}
+
 // reassignment returns what the change needs beside its settings, or nil. Copies add to a disk before a deletion frees it, unless they wait.
 func (f FromToday) reassignment() brief.Part {
 	addsReplicas := func(t cluster.TopicChange) bool { return t.Was != nil && t.Replication > t.Was.Replication }
@@ -157,7 +164,11 @@ func (f FromToday) addWay(d *brief.Draft) {
 		if f.hasDates() {
 			stay.HighestAt = way.HighestAt()
 		}
-		d.Add(brief.Entry{Rank: brief.Cause, Causes: []brief.Part{stay}, Refutes: brief.ItsCause})
+		var cause brief.Part = stay
+		if f.onlyCompacts() {
+			cause = d.Words().Say("today's records stay until the log cleaner has compacted them")
+		}
+		d.Add(brief.Entry{Rank: brief.Cause, Causes: []brief.Part{cause}, Refutes: brief.ItsCause})
 	}
 	if f.Delta != nil && way.Highest.Peak < way.Highest.Size && way.Settled.Peak+f.Delta.Surplus >= way.Settled.Size {
 		says := fmt.Sprintf("The disks hold %s each beyond what the throughput explains. They fill up unless that expires.", d.Units.Size(f.Delta.Surplus))
