@@ -87,7 +87,11 @@ func (c *changeChart) chooseAxes() {
 			}
 		}
 	}
-	if farAbove := c.Size + c.Size*3/4; c.Size > 0 && c.Changed[0] < farAbove {
+	farAbove := c.Size + c.Size*3/4
+	if c.IsObserved && c.ChangesNothing { // a straight line shows nothing more, and the labels need the room
+		farAbove = c.Size + c.Size/6
+	}
+	if c.Size > 0 && c.Changed[0] < farAbove {
 		end = min(end, usage.FirstAt(c.Changed, farAbove, c.Span))
 	}
 	c.intervals = min(len(c.Changed), max(int(min(end/c.Span, math.MaxInt32))+1, fewestIntervals))

@@ -87,7 +87,8 @@ func (f FromToday) Qualify(verdict brief.Finding) brief.Finding {
 		full.Reassigning = true
 		verdict.Fact = full
 	}
-	if level, isUsage := verdict.Fact.(brief.Usage); isUsage && level.Basis == brief.Peak && level.Grown == 0 && f.Way != nil && f.Settles && !f.Way.IsJudged && f.Way.Overshoots() {
+	level, isUsage := verdict.Fact.(brief.Usage)
+	if isUsage && level.Basis == brief.Peak && level.Grown == 0 && f.Way != nil && f.Settles && !f.Way.IsJudged && f.Way.Overshoots() {
 		level.Basis = brief.Settles
 		verdict.Fact = level
 	}
