@@ -64,12 +64,12 @@ func (v *View) offeredFixes() []view.Action {
 	return v.answer.Fixes
 }
 
-// fixButtons draws the fixes with their effects and cautions.
+// fixButtons draws the fixes with their effects. A caution comes first, so that the screen's edge does not part it from its button.
 func (v *View) fixButtons() any {
 	fixes, trying := v.offeredFixes(), v.isTrying()
 	return ui.When(len(fixes) > 0, ui.El("div#fixes", ui.El("b.pill", "Try"), ui.El("ul", ui.Each(fixes, func(fix view.Action) ui.Node {
 		return ui.El("li.fix", ui.Button("", fix, "aria-pressed", ui.Bool(trying && fix.Value == v.tried.value), "aria-disabled", ui.If(!v.canFix(), "true")),
-			ui.El("span", strings.ReplaceAll(fix.Effect, " %", "\u00a0%"), " ", ui.When(fix.Caution != "", ui.El("span.caution", ui.Icon(view.Warning), fix.Caution))))
+			ui.El("span", ui.When(fix.Caution != "", ui.El("span.caution", ui.Icon(view.Warning), fix.Caution)), " ", strings.ReplaceAll(fix.Effect, " %", "\u00a0%")))
 	}))))
 }
 
@@ -125,7 +125,7 @@ func (v *View) folds() any {
 		sum = p.Fold("sum", sumTitle, "", v.breakdown)
 	}
 	return ui.El("div.folds", sum,
-		p.Fold("all-findings", title, ui.Int(count), func() any { return ui.Memo(a, drawFindings) }),
+		ui.When(count > 0, p.Fold("all-findings", title, ui.Int(count), func() any { return ui.Memo(a, drawFindings) })),
 		detail, ui.El("div.printed", ui.El("h2", title), ui.Memo(a, drawPrintedFindings), v.printedSettings()))
 }
 

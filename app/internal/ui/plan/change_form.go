@@ -78,6 +78,8 @@ func (v *View) clusterPairs() []pair {
 	}
 	if share := view.UsedShare(usage.Entry.Today, disk.Entry.Today); share != "" {
 		usage.Today.Note = "= " + share
+	} else if usage.Today.Problem != "" && view.IsSize(usage.Entry.Today) && view.IsSize(disk.Entry.Today) { // the core names a key that has no field here
+		usage.Today.Problem = "This is more than one disk holds. Enter the used space of the fullest disk, or a percentage such as 65%."
 	}
 	switch hasTopics := v.change.IsTyped() && view.TopicsOf(v.plan.Baseline) != nil; {
 	case hasTopics && usage.Entry.Today != "":

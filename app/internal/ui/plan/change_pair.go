@@ -213,7 +213,8 @@ func drawPairs(pairs []pair) ui.Node {
 func drawPair(p pair) ui.Node { return p.line(p.Today.cell(), p.Try.cell()) }
 
 func (p pair) line(cells ...any) ui.Node {
-	return ui.El("div.line", ui.El("span", p.Label), cells,
+	hasNoTry := p.Key == view.DiskGrowth && p.Try.IsOutput // its hint takes that place
+	return ui.El("div.line", ui.Attrs{"class", ui.If(hasNoTry, "no-try")}, ui.El("span", p.Label), cells,
 		ui.El("span.aside", cmp.Or(p.restoreButton(), any(p.Hint))), drawProblems([]field{p.Today, p.Try}))
 }
 

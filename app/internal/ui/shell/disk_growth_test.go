@@ -92,14 +92,13 @@ func TestAWrongUsageOrGrowthIsMarkedAtItsField(t *testing.T) {
 		{"produce.growth", "15 GB a day", "“Disk growth”"},
 		{growthToday, "5%", "Disk growth today"},
 		{growthToday, "fast", "Disk growth today"},
-		{usedToday, "15.6 TB", "Fullest disk usage today"},
+		{usedToday, "15.6 TB", "more than one disk holds"},
 	} {
 		v := growing(t)
 		v.enter(c.field, c.text)
 		assert.Equal(t, "true", v.field(c.field).attribute("aria-invalid"), "%+v", c)
 		require.Len(t, v.errors(), 1, "%+v", c)
 		assert.Contains(t, v.errors()[0], c.want)
-		t.Log(v.errors())
 	}
 	v := visit(t, store.PlanExamples[0].Link()).fill("produce.growth=15GB/day")
 	assert.Contains(t, fmt.Sprint(v.errors()), "select “Change a running cluster”")
