@@ -57,6 +57,30 @@ func BenchmarkWorker(b *testing.B) {
 		})
 	}
 	b.Run("20-topics-with-growth", benchmarkGrowth)
+	b.Run("disk-growth", benchmarkDiskGrowth)
+}
+
+// benchmarkDiskGrowth reports the time for an edit of the usage of six typed disks, and for an edit of their growth. Compare the latter with
+// the baseline's edit of the usage, because older releases draw no growth.
+func benchmarkDiskGrowth(b *testing.B) {
+	reportMedians(b, 5, func(s *site, p *tab) map[string]float64 {
+		p.load(s.url + planLink)
+		p.waitFor(disks)
+		p.run(`window.measured = await partsize.worker()`)
+		milliseconds := func(observed ...workerPair) float64 {
+			cluster, topics := append([]workerPair{{"brokers", "6"}, {"disk", "4TB"}}, observed...), []workerObject{{}}
+			today := workerObject{"Question": "fit", "Cluster": cluster, "Topics": topics}
+			return workerMilliseconds(b, p, "plan", workerObject{"Question": "fit", "Cluster": cluster, "Topics": topics, "Baseline": today})
+		}
+		var usage, fills, lasts []float64
+		for i := range 15 {
+			used := workerPair{"disk.used", "65%"}
+			usage = append(usage, milliseconds(workerPair{"disk.used", fmt.Sprintf("%d%%", 50+i)}))
+			fills = append(fills, milliseconds(used, workerPair{"disk.growth", fmt.Sprintf("%dGB/day", 15+i)}))
+			lasts = append(lasts, milliseconds(used, workerPair{"disk.growth", fmt.Sprintf("%dMB/day", 1000+10*i)}))
+		}
+		return map[string]float64{"usage-ms": percentile(usage, 50), "growth-fills-ms": percentile(fills, 50), "growth-lasts-ms": percentile(lasts, 50)}
+	})
 }
 
 // benchmarkGrowth reports the time for the headline and the curve of a change, after its growth was edited. That simulates a year of every topic.
