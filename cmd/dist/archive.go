@@ -18,11 +18,8 @@ type file struct {
 	mode    fs.FileMode
 }
 
-// modified is the time of every entry: the earliest that ZIP can store.
-var modified = time.Date(1980, 1, 1, 0, 0, 0, 0, time.UTC)
-
 // archivers pack files under one top-level directory, by file extension.
-var archivers = map[string]func(dir string, files []file) ([]byte, error){".tar.gz": tarGz, ".zip": zipped}
+var archivers = map[string]func(dir string, files []file, modified time.Time) ([]byte, error){".tar.gz": tarGz, ".zip": zipped}
 
 // readFiles reads the named files of dir. A directory stands for every file below it.
 func readFiles(dir string, names ...string) (files []file, err error) {
@@ -43,7 +40,7 @@ func readFiles(dir string, names ...string) (files []file, err error) {
 	return files, nil
 }
 
-func tarGz(dir string, files []file) ([]byte, error) {
+func tarGz(dir string, files []file, modified time.Time) ([]byte, error) {
 	var buffer bytes.Buffer
 	compressed := gzip.NewWriter(&buffer)
 	archive := tar.NewWriter(compressed)
@@ -60,7 +57,7 @@ func tarGz(dir string, files []file) ([]byte, error) {
 	return buffer.Bytes(), err
 }
 
-func zipped(dir string, files []file) ([]byte, error) {
+func zipped(dir string, files []file, modified time.Time) ([]byte, error) {
 	var buffer bytes.Buffer
 	archive := zip.NewWriter(&buffer)
 	for _, f := range files {

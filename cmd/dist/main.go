@@ -1,7 +1,7 @@
 // Command dist writes the release packages: the site as an archive, the CLI for each platform, and
 // their SHA-256 checksums. Run it with make dist, which builds the site first.
 //
-// Archives carry no timestamps or owners, so the same commit produces the same checksums.
+// Archives have the date of the commit and no owners, so the same commit produces the same checksums.
 package main
 
 import (
@@ -33,12 +33,16 @@ func run(site, out, version string, platforms []string) error {
 	if _, err := os.Stat(filepath.Join(site, "index.html")); err != nil {
 		return fmt.Errorf("no site in %s; run make site: %w", site, err)
 	}
+	date, err := releaseDate(".", os.Stderr)
+	if err != nil {
+		return err
+	}
 	if err := os.MkdirAll(out, 0o755); err != nil {
 		return err
 	}
 	var checksums strings.Builder
 	write := func(name, extension string, files []file) error {
-		archive, err := archivers[extension](name, files)
+		archive, err := archivers[extension](name, files, date)
 		if err != nil {
 			return err
 		}
