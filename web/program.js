@@ -31,6 +31,7 @@
     const view = of === "partition" || /(^|&)view=/.test(link) ? "" : `&view=${of}`;
     history.replaceState(history.state, "", `./${location.search}#${link}${view}`);
   }
+  if (typeof WebAssembly === "undefined") return; // web/host.js says so
   // The program is compiled from the response itself: only then may the browser keep
   // what it has compiled. A copy is for web/host.js to count; what a service worker has kept comes at once.
   const kept = performance.getEntriesByType("navigation")[0]?.workerStart > 0;
@@ -49,8 +50,8 @@
     ? WebAssembly.compile(await response.arrayBuffer())
     : WebAssembly.compileStreaming(response);
   window.partsizeProgram = {
-    copy: fetched.then((response) => kept ? null : response.clone().body, () => null),
+    copy: fetched.then((response) => kept ? null : response.clone().body),
     module: painted.then(() => fetched).then(compile),
   };
-  partsizeProgram.module.catch(() => {}); // web/host.js says so
+  Promise.allSettled(Object.values(partsizeProgram)); // web/host.js says so
 })();

@@ -26,7 +26,8 @@ var text = map[string]string{
 	"open":      "Open in Partsize",
 
 	"stopped":  "The simulator has crashed, so the results no longer update.",
-	"unloaded": "The simulator could not be loaded ({why}). The page shows only an example.",
+	"unloaded": "The simulator could not be loaded ({why}).",
+	"cutOff":   "the download failed",
 	"noWasm":   "WebAssembly is unavailable in this browser",
 	"kept":     "Your scenario is saved in the address.",
 	"reload":   "Reload",

@@ -85,8 +85,7 @@ func TestCardKeepsItsPictureIfLoadingFails(t *testing.T) {
 	detail(t)
 	s := serve(t)
 	const hurry = `const original = setTimeout; window.setTimeout = (f, delay) => delay === 30000 ? (window.giveUp = f, 0) : original(f, delay)`
-	p := newTab(t).allow(anyError).beforeLoad(hurry).navigate(hostPage(t, fmt.Sprintf(
-		`<script src="%sweb/card.js"></script><partsize-card><a href="%[1]s#v=1&amp;retention.ms=1d"><img src="%[1]sweb/icon.svg" alt="Card"></a></partsize-card>`, s.url)))
+	p := newTab(t).allow(anyError).beforeLoad(hurry).navigate(hostPage(t, cardOf(s.url)))
 	p.until(inCard(0, "img") + "?.naturalWidth")
 	s.setOffline(true)
 	p.run(inCard(0, "button") + ".click()")

@@ -139,6 +139,7 @@ func TestProgramFailsToLoad(t *testing.T) {
 	s.setOffline(true)
 	s.release()
 	p.waitFor("#crash[role=alert]")
+	assert.Contains(t, p.text("#crash"), "the download failed")
 	assert.Contains(t, p.text("#new"), newPlanDisk, "the prerendered page stays")
 }
 
