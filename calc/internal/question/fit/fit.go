@@ -1,5 +1,3 @@
-// Package fit says whether disks fit, why not, and what makes them fit. All questions use its words and its limit, so that
-// they give one verdict.
 package fit
 
 import (

@@ -1,0 +1,26 @@
+// Package scenario is the one way in for all input: files, settings and links. [Load] reads them once. Each kind of
+// question then takes its view of the same merge: [Scenario.Cluster], [Scenario.Topic], [Scenario.Service] or
+// [Scenario.Metadata].
+//
+// Whether input is valid depends on the question. A service check, for example, turns an invalid topic into a verdict. So
+// the views report the problems, all at once, and Load reports none.
+//
+// # Files
+//
+//   - Loading starts in scenario.go. notation.go, words.go and goals.go read the typed settings, and named_topics.go creates their topics.
+//   - The views are cluster.go, topic*.go, service*.go and metadata*.go.
+//   - Links are in link*.go and to_link.go, and plans in document*.go and form*.go. rules.go keeps the rules of their releases.
+//   - Disks are in disk_*.go, and kept_disks.go carries their sizes through a change.
+//   - A change is read in changes.go, and joined to its baseline in compared.go. own_values.go and named_values.go find its topics.
+//   - An export learns what exists from today.go, origin.go and export_*.go.
+//   - Missing, unused and invalid input is reported by gaps*.go, idle.go, overridden.go and problems.go.
+//
+// # Earlier scenarios
+//
+// A scenario can refer to four earlier ones:
+//
+//   - base is the one that [Scenario.With] has changed. Measured sizes belong to its settings. A fix has one too, without a comparison.
+//   - comparison.scenario is the baseline of a comparison, whose data is on the disks. It stays the same through further changes.
+//   - plan.before is the Today column of a plan. It is only a document, from which that baseline is loaded.
+//   - dirs.from has the log directories before a change. It is dropped once [Scenario.KeepingDisks] has copied their sizes.
+package scenario
