@@ -110,8 +110,14 @@ func benchmarkGrowth(b *testing.B) {
 // BenchmarkTieredEdit edits the throughput of a tiered partition whose metadata is never deleted. It reports the wall times until the
 // page shows the new headline and the new picture, and the CPU time of a worker for the picture. It needs Linux.
 func BenchmarkTieredEdit(b *testing.B) {
+	for _, retention := range []string{"30d", "365d"} {
+		b.Run(retention, func(b *testing.B) { measureTieredEdit(b, retention) })
+	}
+}
+
+func measureTieredEdit(b *testing.B, retention string) {
 	const edits = 7
-	settings := []workerPair{{"retention.ms", "30d"}, {"remote.storage.enable", "true"}, {"local.retention.ms", "1d"}}
+	settings := []workerPair{{"retention.ms", retention}, {"remote.storage.enable", "true"}, {"local.retention.ms", "1d"}}
 	link := "partition.html#v=1&produce=5MB/s"
 	for _, p := range settings {
 		link += "&" + p.Key + "=" + p.Value
