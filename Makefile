@@ -7,7 +7,8 @@
 #
 #   make dist          release archives of the site and the CLI, with checksums, in build/release/
 #   make test-quick    the everyday screens, the safeguards, and the tests of what decides a status, a finding or a fix
-#   make test-native   the native tests of all packages; needs only Go, and installs dash and BusyBox with apt-get if it can
+#   make test-native   the native tests of all packages; needs only Go, and installs dash, BusyBox and jq with apt-get if it can;
+#                      PACKAGES=./calc/sim and RUN=TestName select some
 #   make test-e2e      the browser tests only; RUN=TestName selects some
 #   make test-wasm     the engine's tests in WebAssembly
 #   make test-language check that a translated CLI gives the same statuses and figures
@@ -31,6 +32,7 @@ VERSION  ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo dev
 OUT      := dist
 PO       :=
 RUN      :=
+TESTFLAGS :=
 
 # Every command uses -trimpath and no cgo, so that builds and tests share one set of cached packages.
 # Tests skip vet because make lint runs it. Go's cache of results does not see variables that are read before the tests start.
@@ -38,7 +40,7 @@ export CGO_ENABLED = 0
 ENV    := GOOS=js GOARCH=wasm
 WASM   := $(ENV) go
 GORUN  := go run -trimpath
-TEST    = test -trimpath -vet=off -timeout 60m $(if $(PARTSIZE_TESTS)$(RAPID_SEED),-count=1)
+TEST    = test -trimpath -vet=off -timeout 60m $(if $(PARTSIZE_TESTS)$(RAPID_SEED),-count=1) $(TESTFLAGS)
 E2E    := cmd/site/e2e
 GODIRS := app calc cmd
 NESTED := $(E2E) cmd/compat
@@ -76,8 +78,9 @@ QUICK := $(if $(filter exhaustive,$(PARTSIZE_TESTS)),,-gcflags=all=-dwarf=false 
 	$(HOT:%=-gcflags=$(MODULE)/calc/%=-dwarf=false))
 
 # The checks compile each package once: with QUICK natively, and with GCFLAGS for the browser. GOFLAGS also reaches the
-# builds that a test or a linter starts. The first of GCFLAGS keeps QUICK out of the site.
-test-quick test-native test-language test-e2e lint-go compat: export GOFLAGS := $(shell go env GOFLAGS) -trimpath $(QUICK)
+# builds that a test or a linter starts. The first of GCFLAGS keeps QUICK out of the site. A version control stamp would fail
+# in a clone that another user owns.
+test-quick test-native test-language test-e2e lint-go compat: export GOFLAGS := $(shell go env GOFLAGS) -trimpath -buildvcs=false $(QUICK)
 
 # Without a version control stamp, a clone and a source archive build the same bytes.
 $(BUILD)/app.wasm: PROGRAM = ./cmd/wasm
@@ -92,13 +95,15 @@ dist: site
 # The slowest packages start first.
 PACKAGES := ./app/... ./cmd/... ./...
 
-# PARTSIZE_TESTS=full adds the slow tests, which CI requires.
-ifeq ($(PARTSIZE_TESTS),)
+# The tests of collect.sh and of the printed commands use these on Linux.
+SHELL_TOOLS := $(if $(filter Linux,$(shell uname)),dash busybox jq)
+need = for tool in $(1); do .ci/need.sh $$tool >/dev/null || [ -z "$$CI" ] || exit 1; done
+
+# PARTSIZE_TESTS=full adds the slow tests, which CI requires. The tools are installed first, because only one apt-get can run at a time.
 test:
-	@$(MAKE) --no-print-directory -j2 test-native test-e2e
-else
-test: test-native test-e2e
-endif
+	@$(call need,$(SHELL_TOOLS) chromium $(if $(PARTSIZE_TESTS),npm) $(if $(filter exhaustive,$(PARTSIZE_TESTS)),webkit))
+	@go build -trimpath $(QUICK) -buildvcs=false -o build/testreport ./cmd/internal/testreport
+	@PARTSIZE_NO_INSTALL=1 build/testreport -make '$(MAKE)' $(if $(PARTSIZE_TESTS),,-together) test-native test-e2e
 
 # Only this target draws new values for the property tests. Set RAPID_SEED to repeat a run.
 test-full:
@@ -114,10 +119,9 @@ test-quick:
 	@go $(TEST) $(addprefix ./calc/internal/,question/scan question/why question/remedy question/fit question/solver question/diff \
 	  load/observe load/scenario markup/advice model/effect model/permit parse/shell wording/brief wording/rollout)
 
-# The tests of collect.sh and of the printed commands also use dash and BusyBox, on Linux.
 test-native:
-	@[ "$$(uname)" != Linux ] || for shell in dash busybox; do .ci/need.sh $$shell >/dev/null || [ -z "$$CI" ] || exit 1; done
-	go $(TEST) $(PACKAGES)
+	@$(call need,$(SHELL_TOOLS))
+	go $(TEST) $(if $(RUN),-run '$(RUN)') $(PACKAGES)
 
 # It builds the CLI in a second language, so only the full counts include it.
 test-language:
@@ -148,7 +152,7 @@ test-e2e:
 	  echo "cd $(E2E) && go $(TEST)"; \
 	  cd $(E2E) && CHROMIUM="$$chromium" go $(TEST) -run '$(RUN)'; \
 	elif [ -n "$$CI" ]; then exit 1; \
-	else echo "SKIPPED: the browser tests"; fi
+	else echo "SKIPPED: the browser tests: Chromium is not installed"; fi
 
 # axe-core, eslint and tsc, at the versions of the lock file.
 js-tools: .ci/js/node_modules/.package-lock.json
@@ -159,7 +163,7 @@ js-tools: .ci/js/node_modules/.package-lock.json
 lint: lint-go lint-js lint-sh
 
 lint-sh:
-	shellcheck=$$(.ci/need.sh shellcheck) && "$$shellcheck" cmd/internal/collectscript/collect.sh
+	shellcheck=$$(.ci/need.sh shellcheck) && "$$shellcheck" cmd/internal/collectscript/collect.sh .ci/ordinary-user.sh
 
 lint-js:
 	.ci/lint-js.sh

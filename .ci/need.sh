@@ -1,5 +1,5 @@
 #!/bin/sh
-# need.sh TOOL prints the path of chromium, webkit (its WebDriver), node, npm, shellcheck, dash or busybox. A missing tool is
+# need.sh TOOL prints the path of chromium, webkit (its WebDriver), node, npm, shellcheck, dash, busybox or jq. A missing tool is
 # installed with apt-get if possible; otherwise the script says how to install it and fails.
 # Everything but the path goes to standard error.
 set -eu
@@ -48,6 +48,10 @@ find_busybox() {
 	command -v busybox
 }
 
+find_jq() {
+	command -v jq
+}
+
 case "${1:-}" in
 chromium) package="chromium fonts-dejavu-core" hint="install Chromium or Chrome, or set CHROMIUM to its path" ;;
 webkit) package="webkit2gtk-driver xvfb fonts-dejavu-core" hint="install WebKitGTK's WebKitWebDriver and Xvfb" ;;
@@ -56,12 +60,14 @@ npm) package=npm hint="install npm" ;;
 shellcheck) package=shellcheck hint="install ShellCheck" ;;
 dash) package=dash hint="install dash" ;;
 busybox) package=busybox hint="install BusyBox" ;;
+jq) package=jq hint="install jq" ;;
 *)
-	say "usage: need.sh chromium|webkit|node|npm|shellcheck|dash|busybox"
+	say "usage: need.sh chromium|webkit|node|npm|shellcheck|dash|busybox|jq"
 	exit 2
 	;;
 esac
 "find_$1" && exit
+[ -z "${PARTSIZE_NO_INSTALL:-}" ] || exit 1 # make test has tried already
 
 if ! command -v apt-get >/dev/null; then
 	say "$1 is missing and apt-get is not available: $hint"
@@ -76,9 +82,10 @@ else
 	exit 1
 fi
 
+# A new machine may still be installing its updates, so apt-get waits for the lock.
 say "installing $package with apt-get"
 # shellcheck disable=SC2086 # $root and $package are lists of words
-install() { $root env DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends $package >&2; }
+install() { $root env DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=300 install -y --no-install-recommends $package >&2; }
 install </dev/null || { $root apt-get update >&2 && install </dev/null; } || {
 	say "apt-get could not install $package: $hint"
 	exit 1

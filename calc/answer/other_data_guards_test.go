@@ -174,7 +174,7 @@ func TestGuardsNoStepNamesLiveData(t *testing.T) {
 func TestGuardsTheCommandOfAStepFindsLiveData(t *testing.T) {
 	t.Parallel()
 	if _, err := exec.LookPath("sh"); err != nil {
-		t.Skip("this needs a shell")
+		t.Skip("SKIPPED: this needs a shell")
 	}
 	const du = "$ du -sh /data/*\n68G\t/data/old files\n20G\t/data/kafka\n"
 	cluster := strings.ReplaceAll(pastedCluster(20), `"/data"`, `"/data/kafka"`)

@@ -102,7 +102,7 @@ exit $status
 func withStand(t *testing.T) (recorded string, o options) {
 	t.Helper()
 	if runtime.GOOS == "windows" || runtime.GOOS == "js" {
-		t.Skip("the stand-in for Java is a shell script")
+		t.Skip("SKIPPED: the stand-in for Java is a shell script")
 	}
 	programs := t.TempDir()
 	recorded = t.TempDir()

@@ -19,12 +19,41 @@ import (
 var update = flag.Bool("update", false, "rewrite the expected output in testdata; commit only what you can explain")
 
 func TestMain(m *testing.M) {
-	testscript.Main(m, map[string]func(){"partsize": main})
+	testscript.Main(m, map[string]func(){"partsize": func() {
+		if dir := os.Getenv(scriptInput); dir != "" {
+			replaceInputPipe(dir)
+		}
+		main()
+	}})
+}
+
+// scriptInput is set for the commands of [TestScripts]. Its value is a directory for their input.
+const scriptInput = "PARTSIZE_TEST_INPUT"
+
+// replaceInputPipe waits for the end of standard input, and replaces it by a file with that content. testscript closes its pipe from
+// a goroutine, so on busy cores a quick command would find it open, and warn of unread input.
+func replaceInputPipe(dir string) {
+	file, err := os.CreateTemp(dir, "input")
+	if err == nil {
+		_, err = io.Copy(file, os.Stdin)
+	}
+	if err == nil {
+		_, err = file.Seek(0, io.SeekStart)
+	}
+	if err != nil {
+		panic(err)
+	}
+	os.Stdin = file
 }
 
 func TestScripts(t *testing.T) {
+	inputs := t.TempDir()
+	setup := func(env *testscript.Env) error {
+		env.Setenv(scriptInput, inputs)
+		return traces(env)
+	}
 	testscript.Run(t, testscript.Params{
-		Dir: "testdata", UpdateScripts: *update, RequireExplicitExec: true, ContinueOnError: true, Setup: traces, Condition: condition,
+		Dir: "testdata", UpdateScripts: *update, RequireExplicitExec: true, ContinueOnError: true, Setup: setup, Condition: condition,
 	})
 }
 
@@ -73,6 +102,19 @@ func placements(env *testscript.Env) error {
 		return err
 	}
 	return os.WriteFile(env.WorkDir+"/misplaced.json", wrong, 0o666)
+}
+
+// loggedMessages returns a file for the standard error of a command. Its text is shown only if the test fails.
+func loggedMessages(t *testing.T) *os.File {
+	file, err := os.CreateTemp(t.TempDir(), "messages")
+	require.NoError(t, err)
+	t.Cleanup(func() {
+		file.Close()
+		if text, _ := os.ReadFile(file.Name()); len(text) > 0 {
+			t.Logf("%s", text)
+		}
+	})
+	return file
 }
 
 func TestParseArguments(t *testing.T) {

@@ -214,7 +214,7 @@ func runCommand(t *testing.T, args []string) (string, int) {
 	out, err := os.Create(path)
 	require.NoError(t, err)
 	defer out.Close()
-	code := (&terminal{in: strings.NewReader(""), out: out, err: os.Stderr}).run(args)
+	code := (&terminal{in: strings.NewReader(""), out: out, err: loggedMessages(t)}).run(args)
 	text, err := os.ReadFile(path)
 	require.NoError(t, err)
 	return string(text), code

@@ -4,9 +4,13 @@ import (
 	"bufio"
 	"io"
 	"os"
+	"time"
 )
 
 // This file decides what happens to a pipe that no argument names.
+
+// silentWait is how long a command waits for a pipe before it says so. Kafka's tools need some seconds to start.
+const silentWait = 10 * time.Second
 
 // hasPipedInput reports whether standard input is a pipe or a file with content. It waits for a pipe, but never for a terminal.
 func (t *terminal) hasPipedInput() bool {
@@ -17,8 +21,18 @@ func (t *terminal) hasPipedInput() bool {
 	}
 	buffered := bufio.NewReader(t.in)
 	t.in = buffered
-	_, err := buffered.Peek(1)
-	return err == nil
+	hasInput := make(chan bool)
+	go func() {
+		_, err := buffered.Peek(1)
+		hasInput <- err == nil
+	}()
+	select {
+	case has := <-hasInput:
+		return has
+	case <-time.After(silentWait):
+		t.report("waiting for the pipe on standard input; to scan something else, name a file or use --bootstrap-server")
+		return <-hasInput
+	}
 }
 
 // warnOfUnreadInput reports input that a command has left on standard input. It neither reads nor waits, because the input may

@@ -8,6 +8,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -78,5 +80,25 @@ func TestPipeIsReadOrNamed(t *testing.T) {
 	for _, line := range [][]string{{"version"}, {"size", "--help"}} {
 		_, messages, _ := runBehindPipe(t, pipedDF, true, line...)
 		assert.Empty(t, messages, line)
+	}
+}
+
+func TestScanSaysOnceThatItWaitsForAPipe(t *testing.T) {
+	for delay, notices := range map[time.Duration]int{9 * time.Second: 0, 11 * time.Second: 1, time.Hour: 1} {
+		synctest.Test(t, func(t *testing.T) { // its clock is simulated
+			r, w := io.Pipe()
+			time.AfterFunc(delay, func() {
+				_, err := io.WriteString(w, pipedDF)
+				w.CloseWithError(err)
+			})
+			term := &terminal{in: r, err: loggedMessages(t)}
+			require.True(t, term.hasPipedInput())
+			input, err := io.ReadAll(term.in)
+			require.NoError(t, err)
+			assert.Equal(t, pipedDF, string(input))
+			messages, err := os.ReadFile(term.err.Name())
+			require.NoError(t, err)
+			assert.Equal(t, notices, strings.Count(string(messages), "waiting for the pipe"), delay)
+		})
 	}
 }

@@ -27,7 +27,7 @@ func TestReadAsExpected(t *testing.T) {
 		data, err := os.ReadFile(name)
 		require.NoError(t, err)
 		exactly(t, data, &want)
-		readings, err := (&terminal{err: os.Stderr}).readEach([]string{inputs + want.File})
+		readings, err := (&terminal{err: loggedMessages(t)}).readEach([]string{inputs + want.File})
 		require.NoError(t, err)
 		data, err = json.Marshal(readings[0])
 		require.NoError(t, err)

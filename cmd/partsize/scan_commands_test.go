@@ -48,7 +48,7 @@ func brokerOnDisk(t *testing.T, dir string) string {
 // People who run the single commands get the same all-clear as with collect.sh.
 func TestTheOutputOfSingleCommandsCanBePasted(t *testing.T) {
 	if runtime.GOOS != "linux" {
-		t.Skip("the commands are those of GNU")
+		t.Skip("SKIPPED: the commands are those of GNU")
 	}
 	t.Parallel()
 	topics := strings.NewReplacer("ReplicationFactor: 2", "ReplicationFactor: 1", "1,2", "1", "2,1", "1", "Leader: 2", "Leader: 1").Replace(twoPartitions)

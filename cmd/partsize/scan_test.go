@@ -83,7 +83,7 @@ func TestScanOfAConnectionEqualsThatOfItsSnapshot(t *testing.T) {
 
 func TestInterruptedScanLeavesNoFile(t *testing.T) {
 	if runtime.GOOS == "windows" {
-		t.Skip("a process cannot be interrupted")
+		t.Skip("SKIPPED: a process cannot be interrupted")
 	}
 	cluster, dir, scanning := fakeCluster(t), t.TempDir(), make(chan struct{})
 	cluster.ControlKey(kmsg.DescribeLogDirs.Int16(), func(kmsg.Request) (kmsg.Response, error, bool) {

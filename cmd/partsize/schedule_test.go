@@ -87,7 +87,7 @@ func TestScheduleKubectlRun(t *testing.T) {
 func TestScheduleMetrics(t *testing.T) {
 	if _, err := exec.LookPath("jq"); err != nil {
 		require.Empty(t, os.Getenv("CI"), "jq is missing")
-		t.Skip("needs jq")
+		t.Skip("SKIPPED: needs jq")
 	}
 	metrics := func(prefix, connect string) string {
 		dir, _, code := runScheduleLine(t, prefix+scheduleBlock(t, "| jq"), connect)

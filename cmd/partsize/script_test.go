@@ -127,7 +127,7 @@ func inEveryShell(t *testing.T, test func(*madeUpBroker)) {
 		t.Run(name, func(t *testing.T) {
 			program, err := exec.LookPath(name)
 			if err != nil && os.Getenv("CI") == "" {
-				t.Skip("NOTICE: " + name + " is not installed")
+				t.Skip("SKIPPED: " + name + " is not installed")
 			}
 			require.NoError(t, err)
 			b := newMadeUpBroker(t)
@@ -317,7 +317,7 @@ func TestScriptIgnoresOpenFilesOfOtherVolumes(t *testing.T) {
 	var here, there syscall.Stat_t
 	require.NoError(t, syscall.Stat(b.volume, &here))
 	if err := syscall.Stat("/dev/shm", &there); err != nil || here.Dev == there.Dev {
-		t.Skip("NOTICE: /dev/shm is not a second volume")
+		t.Skip("SKIPPED: /dev/shm is not a second volume")
 	}
 	elsewhere := fmt.Sprint("/dev/shm/partsize-test-", os.Getpid())
 	holdDeleted(t, elsewhere, 11<<20)
@@ -327,7 +327,7 @@ func TestScriptIgnoresOpenFilesOfOtherVolumes(t *testing.T) {
 func TestScriptRunsNoOtherUsersProgramAsRoot(t *testing.T) {
 	testsize.Slow(t)
 	if os.Getuid() != 0 {
-		t.Skip("NOTICE: needs root")
+		t.Skip("SKIPPED: needs root")
 	}
 	for _, owned := range []string{"kafka", "kafka/bin", "kafka/bin/kafka-topics.sh", "kafka/libs/tools.jar"} {
 		b := newMadeUpBroker(t)
@@ -348,7 +348,12 @@ func TestScriptRunsNoOtherUsersProgramAsRoot(t *testing.T) {
 func (b *madeUpBroker) alone(commands string, args ...string) scriptOutput {
 	isolated := []string{"unshare", "--map-root-user", "--pid", "--fork", "--mount-proc"}
 	if out, err := exec.Command(isolated[0], append(isolated[1:], "true")...).CombinedOutput(); err != nil {
-		b.Skipf("NOTICE: this user cannot create namespaces: %v %s", err, out)
+		b.Skipf("SKIPPED: this user cannot create namespaces: %v %s", err, out)
+	}
+	if user := os.Getuid(); user != 0 {
+		// The user is root only in the namespace, where the directories of the real root seem to belong to a stranger. Believing
+		// itself root, the script would refuse to run the tools below them.
+		b.standIn("id", fmt.Sprint("echo ", user))
 	}
 	prelude := `java='` + b.java() + `'; stay='echo; sleep 3600; :'; started() { { "$@" 2>&1 & } | read -r line; }` + "\n"
 	run := b.scriptRun

@@ -26,6 +26,9 @@ import (
 // nobody is the ID of a user without rights, and of its group.
 const nobody = 65534
 
+// That user must be able to enter the directories of a test, whatever the umask of root is.
+func init() { syscall.Umask(0o022) }
+
 // scriptRun says how collect.sh runs.
 type scriptRun struct {
 	shell    []string // the default is sh

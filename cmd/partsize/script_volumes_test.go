@@ -97,6 +97,7 @@ func TestScriptLeavesOutAReadOnlyVolume(t *testing.T) {
 		out := b.alone(`mount -t tmpfs -o ` + options + ` none '` + b.ownLogs() + `'
 			started "$java" -c "$stay" '-Dkafka.logs.dir=` + b.ownLogs() + `' kafka.Kafka '` + b.properties + `'`)
 		require.Zero(t, out.code, out.terminal)
+		assert.Equal(t, options == "rw", out.lines("/dev/sdc ") != nil, out.text)
 		assert.Equal(t, status, out.scan(t).Brief.Status, out.text)
 	}
 }

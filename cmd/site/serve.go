@@ -20,13 +20,18 @@ func serve(dir, address, prefix string) error {
 	}
 	listener, err := net.Listen("tcp", address)
 	if err != nil {
-		return fmt.Errorf("-serve %s: %w; give another port, or :0 for any free one", address, err)
+		return fmt.Errorf("-serve %s: %w; choose another port, as in make run PORT=9000", address, err)
 	}
-	_, port, err := net.SplitHostPort(listener.Addr().String())
-	if err != nil {
-		return err
-	}
-	fmt.Printf("serving http://localhost:%s%s\n", port, prefix)
+	fmt.Print(announcement(listener.Addr().(*net.TCPAddr), prefix))
 	server := &http.Server{Handler: newHost(dir, prefix), ReadHeaderTimeout: 10 * time.Second}
 	return server.Serve(listener)
+}
+
+// announcement says where the page is, and who can reach it. make run listens on every interface, because containers need that.
+func announcement(address *net.TCPAddr, prefix string) string {
+	text := fmt.Sprintf("serving http://localhost:%d%s\n", address.Port, prefix)
+	if !address.IP.IsLoopback() {
+		text += "Other machines on your network can reach this port too. Press Ctrl+C to stop.\n"
+	}
+	return text
 }

@@ -10,6 +10,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
+	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -62,11 +64,18 @@ func missingTool(t *testing.T, problem string) {
 	if os.Getenv("CI") != "" {
 		t.Fatal(problem)
 	}
-	fmt.Printf("SKIPPED: %s: %s\n", t.Name(), problem)
-	t.SkipNow()
+	if !testing.Verbose() { // go test would then hide the reason
+		fmt.Printf("SKIPPED: %s: %s\n", t.Name(), problem)
+	}
+	t.Skip("SKIPPED: " + problem)
 }
 
+// mostParallel limits the default of -parallel. Each test at a time needs a profile that compiles the program, and a container may
+// have far fewer cores than it shows.
+const mostParallel = 4
+
 func TestMain(m *testing.M) {
+	_ = flag.Set("test.parallel", strconv.Itoa(min(runtime.GOMAXPROCS(0), mostParallel))) // it is a number
 	flag.Parse()
 	if err := runTests(m); err != nil {
 		fmt.Fprintln(os.Stderr, "e2e:", err)
@@ -102,7 +111,13 @@ func runTests(m *testing.M) (err error) {
 	defer proxy.Close()
 	proxyURL = proxy.URL
 	var stopBrowser func()
-	if chromium, stopBrowser, err = startChromium(); err != nil {
+	chromium, stopBrowser, err = startChromium()
+	if err != nil && hasSandbox && sandboxFailure.MatchString(err.Error()) {
+		fmt.Println("Chromium cannot create its sandbox here, so it runs without one. The tests load only their own pages.")
+		hasSandbox = false
+		chromium, stopBrowser, err = startChromium()
+	}
+	if err != nil {
 		return err
 	}
 	defer stopBrowser()
@@ -120,6 +135,12 @@ var lessWork = []chromedp.ExecAllocatorOption{
 	// Chromium composes only what its window shows. The size of a page is emulated; see [tab.asWindow].
 	chromedp.WindowSize(200, 200),
 }
+
+// Chromium refuses its sandbox to root. Other users need namespaces for it, which containers and some systems forbid.
+var (
+	hasSandbox     = os.Geteuid() != 0
+	sandboxFailure = regexp.MustCompile(`(?i)sandbox|new namespace`)
+)
 
 // startChromium starts a browser with a new profile on disk.
 func startChromium() (browser context.Context, stop func(), err error) {
@@ -158,8 +179,8 @@ func startChromium() (browser context.Context, stop func(), err error) {
 	if flag.Lookup("test.bench").Value.String() == "" {
 		options = append(options, lessWork...)
 	}
-	if os.Geteuid() == 0 {
-		options = append(options, chromedp.NoSandbox) // Chromium refuses to run as root otherwise
+	if !hasSandbox {
+		options = append(options, chromedp.NoSandbox)
 	}
 	allocator, stopAllocator := chromedp.NewExecAllocator(context.Background(), options...)
 	browser, closeBrowser := chromedp.NewContext(allocator)

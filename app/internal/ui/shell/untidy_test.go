@@ -22,7 +22,7 @@ const refused = "refused"
 
 func buildCLI(t *testing.T) cli {
 	path := filepath.Join(t.TempDir(), "partsize.exe")
-	out, err := exec.Command("go", "build", "-trimpath", "-ldflags=-s -w", "-o", path, "github.com/partsize/partsize/cmd/partsize").CombinedOutput()
+	out, err := exec.Command("go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", path, "github.com/partsize/partsize/cmd/partsize").CombinedOutput()
 	require.NoError(t, err, string(out))
 	return cli(path)
 }

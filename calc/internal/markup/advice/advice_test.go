@@ -77,7 +77,7 @@ func TestDeleteRecordsNeedsTheRequestTheStorageAndOffsets(t *testing.T) {
 
 func TestCheckRoomFailsWithoutRoom(t *testing.T) {
 	if _, err := exec.LookPath("df"); err != nil {
-		t.Skip("needs a shell, df and awk")
+		t.Skip("SKIPPED: needs a shell, df and awk")
 	}
 	passes := func(dir string, size calc.Bytes) bool {
 		return exec.Command("sh", "-c", CheckRoom(dir, size)).Run() == nil

@@ -40,7 +40,7 @@ func inEveryShell(t *testing.T, test func(newHost func() *host)) {
 		t.Run(name, func(t *testing.T) {
 			program, err := exec.LookPath(name)
 			if err != nil && os.Getenv("CI") == "" {
-				t.Skip("NOTICE: " + name + " is not installed")
+				t.Skip("SKIPPED: " + name + " is not installed")
 			}
 			require.NoError(t, err)
 			shell, path := []string{program}, os.Getenv("PATH")

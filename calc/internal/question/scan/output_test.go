@@ -71,7 +71,7 @@ func TestLongPathsKeepOneLinePerRow(t *testing.T) {
 
 func TestNamesStayTextInCommands(t *testing.T) {
 	if _, err := exec.LookPath("sh"); err != nil {
-		t.Skip("needs a shell")
+		t.Skip("SKIPPED: needs a shell")
 	}
 	const hostile = `a b'; echo "$(id)" >x; \ ` + "`id` | --y"
 	c := newCluster(1, 2, TiB).add(topic{name: hostile, rate: 1e5, age: 7 * day, history: true})

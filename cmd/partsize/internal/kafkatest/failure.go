@@ -37,7 +37,7 @@ func MountVolume(t testing.TB, mebibytes int) Volume {
 	v := Volume{filepath.Join(t.TempDir(), "volume"), "data"}
 	script := `mkdir "$0" && truncate -s "$1"M "$0.img" && mkfs.ext4 -q -b 4096 -m 0 "$0.img" && mount -o loop "$0.img" "$0"`
 	if out, err := exec.Command("sh", "-c", script, v.Mount, strconv.Itoa(mebibytes)).CombinedOutput(); err != nil {
-		t.Skipf("NOTICE: no disk is filled, because this user cannot mount a loop device with ext4: %s", out)
+		t.Skipf("SKIPPED: no disk is filled, because this user cannot mount a loop device with ext4: %s", out)
 	}
 	t.Cleanup(func() {
 		out, err := exec.Command("umount", v.Mount).CombinedOutput()
