@@ -156,9 +156,7 @@ func (d Disks) moreBalancedBrokers(e *usage.Evaluation) []brief.Fix {
 		return nil
 	}
 	racks := max(len(e.Racks()), 1)
-	room, growth := d.limit().Of(e.Disk()), d.growth.with(nil, e.Cluster)
-	forGrowth := min(intmath.MulDiv(int64(growth.After(growth.Time)), int64(e.DirCount()), int64(max(room, 1))), usage.MaxDirs)
-	least := max(e.EvenBrokers(room)+int(forGrowth), len(e.Brokers)+1)
+	least := d.leastBrokers(e)
 	least = (least + racks - 1) / racks * racks
 	for count := least; count <= min(least+racks, usage.ReasonableBrokers(len(e.Brokers))); count += racks {
 		settings := []string{"brokers=" + strconv.Itoa(count), balancedSetting}
@@ -174,7 +172,7 @@ func (d Disks) moreBalancedBrokers(e *usage.Evaluation) []brief.Fix {
 func (d Disks) fewestBrokers(e *usage.Evaluation, most int, placement ...string) (count int) {
 	search := usage.BrokerSearch{
 		Workload: e.Workload, Limit: d.limit().Of(e.Disk()), Survive: d.Goals.OfDisks().Survive, Racks: len(e.Racks()), Dirs: e.FewestDirs(),
-		Least: len(e.Brokers) + 1, Most: most, Spread: d.AssumesCounts,
+		Least: d.leastBrokers(e), Most: most, Spread: d.AssumesCounts,
 		WholeRacks: d.Scenario != nil && cmp.Or(d.ServiceID, d.Inventory.Service) != "",
 	}
 	if !d.AssumesCounts { // the same logs only need another placement
@@ -196,4 +194,11 @@ func (d Disks) fewestBrokers(e *usage.Evaluation, most int, placement ...string)
 // onBrokers places the logs of an evaluation on another number of brokers.
 func onBrokers(e *usage.Evaluation, count int) *usage.Evaluation {
 	return usage.Evaluate(e.Workload, usage.NewPlacement(e.Resized(count), e.Topics))
+}
+
+// leastBrokers returns the first count that a fix needs to try. Fewer could not hold the data and its growth, even if both were spread evenly.
+func (d Disks) leastBrokers(e *usage.Evaluation) int {
+	room, growth := d.limit().Of(e.Disk()), d.growth.with(nil, e.Cluster)
+	forGrowth := min(intmath.MulDiv(int64(growth.After(growth.Time)), int64(e.DirCount()), int64(max(room, 1))), usage.MaxDirs)
+	return max(e.EvenBrokers(room)+int(forGrowth), len(e.Brokers)+1)
 }
