@@ -6,9 +6,9 @@
 //   - The verdict is in fit.go. topic.go, cluster.go and service*.go apply it to one topic, a cluster and a managed service.
 //   - Fixes are searched for in search.go, fixes.go and cluster_fixes.go, verified in again.go, and ordered in fix_order.go.
 //   - A comparison starts in compare.go or compare_cluster.go. transition.go and course.go follow its disks, and change_cause.go,
-//     raised.go and change_fixes.go find what overfills them.
-//   - Lost records are listed in shortened.go. change_effect.go says when a change is shown to delete none.
-//   - Disks that store data today are in running.go, disk_used.go and disk_growth.go.
+//     raised.go and change_fixes.go find what overfills them. change_list.go lists what changes.
+//   - Lost records are listed in shortened.go. change_effect.go and harmless_limit.go say when a change is shown to delete none.
+//   - Disks that store data today are in running.go, disk_used.go and disk_growth*.go.
 //   - Missing input limits a verdict in unknown*.go and assumed_today.go, and unlimited growth in endless.go and projection.go.
 //   - qualify.go and faults.go add the findings about topics. Most other files have one finding each.
 package fit

@@ -84,7 +84,7 @@ func (s *solver) topicList(names []string) string {
 }
 
 // explainSharing says which topics do not share the solved value.
-func (s *solver) explainSharing(r *Solution, _ *attempt) {
+func (s *solver) explainSharing(r *Solution) {
 	if spared := s.question.spared; len(spared) > 0 {
 		r.say(fmt.Sprintf("The requested retention stays for %s, because a shared value would keep fewer records.", s.topicList(spared)))
 	}

@@ -68,7 +68,7 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	}
 	r.Sentence = strings.TrimSpace(r.order+" "+r.Sentence) + cluster.Premise(r.Assumed, len(r.Topics)) + "."
 	r.gist = r.Sentence
-	s.explainSharing(r, a)
+	s.explainSharing(r)
 	s.explainQuota(r, a)
 
 	// The notes say what the figure includes, and what it assumes.
