@@ -21,7 +21,9 @@ import (
 type statedLimits struct{ lowered, raised []string }
 
 func (s *statedLimits) add(t *TopicChange) {
-	stated, read, after := effect.SetIn(t.Before), effect.SetIn(t.today.Input()), effect.SetIn(t.After)
+	stated := effect.SetIn(t.Before)
+	read := effect.SetIn(t.today.Input())
+	after := effect.SetIn(t.After)
 	maps.Copy(stated, t.keptBeyond(stated))
 	for _, key := range []string{"retention.ms", "retention.bytes"} {
 		isKnown := func(c effect.Config) bool { return cmp.Or(c[key], effect.Unknown) != effect.Unknown }

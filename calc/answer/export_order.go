@@ -46,7 +46,9 @@ func (o *exportOrder) add(t *TopicChange, text string) {
 	for _, key := range slices.Sorted(maps.Keys(kept)) {
 		part.current = append(part.current, calc.Pair{Key: names.WithTopic(t.Name, key), Value: kept[key]})
 	}
-	if from, to := countIn(t.Before, "partitions"), countIn(t.After, "partitions"); 0 < from && from < to {
+	from := countIn(t.Before, "partitions")
+	to := countIn(t.After, "partitions")
+	if 0 < from && from < to {
 		part.partitions = []calc.Pair{{Key: names.WithTopic(t.Name, "partitions"), Value: strconv.Itoa(to)}}
 	}
 	part.deletes = slices.ContainsFunc(t.effectOf(t.After, effect.ConfigOf).Changes, func(c effect.Change) bool {

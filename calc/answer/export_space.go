@@ -150,7 +150,8 @@ func (r *resolvedPlan) arrange(ctx context.Context, c *rollout.Configs) {
 	c.NewTopics = r.newTopics
 	c.NeedsDisks = r.needs.GrowsDisks && r.order.topicsThat(exportPart.grows) != nil
 	if c.After != "" {
-		c.Script, c.After = advice.OnePerLine(script), advice.OnePerLine(c.After)
+		c.Script = advice.OnePerLine(script)
+		c.After = advice.OnePerLine(c.After)
 	} else if first == nil {
 		return
 	}

@@ -89,7 +89,8 @@ func (a *Answer) laterSizes() map[string]calc.Bytes {
 	w := cluster.EvaluationOf(result).Workload.Settled()
 	peaks := make([]calc.Bytes, len(w.Profiles))
 	for i, p := range w.Profiles {
-		if peaks[i] = p.Peak; p.High != nil {
+		peaks[i] = p.Peak
+		if p.High != nil {
 			peaks[i] = slices.Max(p.High.From(w.Len() / 2))
 		}
 	}

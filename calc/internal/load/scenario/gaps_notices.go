@@ -77,7 +77,8 @@ var observed = []kafkaconf.Kind{kafkaconf.Unused, kafkaconf.PartialBroker, kafka
 
 // settles reports whether the user's settings supply what a notice says is missing.
 func (s *Scenario) settles(n inventory.Notice) bool {
-	disk, brokers := names.HasKey(s.Settings, "disk"), names.HasKey(s.Settings, "brokers")
+	disk := names.HasKey(s.Settings, "disk")
+	brokers := names.HasKey(s.Settings, "brokers")
 	switch n.Effect {
 	case kafkaconf.NoCapacity:
 		return disk

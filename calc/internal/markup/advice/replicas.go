@@ -40,7 +40,8 @@ type MoveSteps struct {
 // Reassign moves replicas. It returns the same steps twice: as plain lists for JSON, and numbered for a person. back restores the
 // present assignment: before Kafka 4.2, the one that the tool prints omits the log directories. cautions are further sentences.
 func (p Printer) Reassign(plan, back Plan, units format.Units, cautions ...string) (a Advice, shown MoveSteps) {
-	steps, backSteps := p.stepsOf(plan, "move.json"), p.stepsOf(back, "move-back.json")
+	steps := p.stepsOf(plan, "move.json")
+	backSteps := p.stepsOf(back, "move-back.json")
 	warnings := append(plan.Warnings(units), cautions...)
 	// The way back has other destinations, so it can need precautions of its own.
 	ownWarnings := slices.DeleteFunc(back.Warnings(units), func(text string) bool { return slices.Contains(warnings, text) })

@@ -141,7 +141,9 @@ func (d Disks) relativeChanges(before Disks) (all [][3]string) {
 	for _, p := range d.Factors() {
 		all = append(all, [3]string{p.Key, "1x", p.Value}) //text:no
 	}
-	if old, now := before.Cluster.FewestDirs(), d.Cluster.FewestDirs(); d.KeepsDisks() && old != now && d.Given("log.dirs", "volumes") == nil {
+	old := before.Cluster.FewestDirs()
+	now := d.Cluster.FewestDirs()
+	if d.KeepsDisks() && old != now && d.Given("log.dirs", "volumes") == nil {
 		all = append(all, [3]string{"log.dirs", strconv.Itoa(old), strconv.Itoa(now)})
 	}
 	if d.AddDir != before.AddDir {

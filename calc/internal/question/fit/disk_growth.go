@@ -89,7 +89,8 @@ func (c *Cluster) continueFromToday(g *observedGrowth) {
 			peak -= share.Bytes
 		}
 	}
-	g.Explained, g.ExplainedIn = max(peak-today.Used, 0), g.Time
+	g.Explained = max(peak-today.Used, 0)
+	g.ExplainedIn = g.Time
 	if added != nil {
 		return
 	}
@@ -174,7 +175,8 @@ func (c *Cluster) growBar(bar *brief.Bar, i int, full calc.Millis) {
 	bar.Peak = intmath.Add(bar.Peak, g.Added(cluster.AsDisk(dir), c.result.Span))
 	switch at := g.fullByDir[i]; {
 	case bar.Peak >= dir.Size && at < full:
-		bar.Status, bar.Note = brief.Fails, brief.FullAt{At: at}.Phrase(brief.Words{}).String()
+		bar.Status = brief.Fails
+		bar.Note = brief.FullAt{At: at}.Phrase(brief.Words{}).String()
 	case full == calc.Never && bar.Used > 0:
 		bar.Note = fmt.Sprintf("%s within %s", format.Share(bar.Peak, dir.Size), format.Horizon(g.Time))
 	}
@@ -269,7 +271,9 @@ func (c *Cluster) growthDates() brief.ObservedGrowth {
 
 // growthFact is [Cluster.growthDates], or the level if no date decides.
 func (c *Cluster) growthFact() brief.Part {
-	g, dates, worst := c.growth, c.growthDates(), c.level()
+	g := c.growth
+	dates := c.growthDates()
+	worst := c.level()
 	lossDecides := worst.Failure != usage.NoFailure && g.exceedsLimit() && g.fullAt > g.Time
 	hasDate := dates.Full != calc.Never || dates.IsTight && dates.Above.Beside(dates.Full) != nil
 	if lossDecides || !hasDate {

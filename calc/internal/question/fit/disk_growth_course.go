@@ -35,7 +35,9 @@ func (c *Cluster) withGrowth(course *usage.Course) *usage.Course {
 	if g == nil {
 		return course
 	}
-	disk, span, end := c.Deciding(), course.Span, g.Time
+	disk := c.Deciding()
+	span := course.Span
+	end := g.Time
 	// A long retention may fill up later, and the level of the answer includes that.
 	if early := course.Changed[:min(end/span+1, calc.Millis(len(course.Changed)))]; usage.Differ(slices.Max(early), slices.Max(course.Changed)) {
 		end = usage.FirstAt(course.Changed, slices.Max(course.Changed), span) + span
@@ -74,22 +76,27 @@ func (c *Cluster) withGrowth(course *usage.Course) *usage.Course {
 
 // dateCourse marks when a course with the growth passes the limit, and when its disk is full. span is that of the simulation.
 func (c *Cluster) dateCourse(course *usage.Course, span, end calc.Millis) {
-	disk, dates, w := c.Deciding(), c.growthDates(), brief.Words{}
+	disk := c.Deciding()
+	dates := c.growthDates()
+	w := brief.Words{}
 	var inCase brief.Part
 	above, full := dates.Above.At, min(dates.Full, firstFull(c.result))
 	if disk.Failure != usage.NoFailure { // those dates are for normal operation
 		growth := c.growth.In(disk.Failure)
 		inCase = w.Say("with %s", brief.Lost(disk.Failure))
-		above, full = growth.At(c.limit().Of(disk.Size)+1, disk.Fullest, span), growth.At(disk.Size, disk.Fullest, span)
+		above = growth.At(c.limit().Of(disk.Size)+1, disk.Fullest, span)
+		full = growth.At(disk.Size, disk.Fullest, span)
 	}
 	if drawn := usage.FirstAt(course.Changed, c.limit().Of(course.Size)+1, course.Span); drawn > 0 && drawn < above-above/10 { // the logs gain more
 		above = drawn
 	}
-	course.AboveAt, course.Above = above, format.Date(above)
+	course.AboveAt = above
+	course.Above = format.Date(above)
 	switch {
 	case full >= course.FullAt:
 	case full <= end:
-		course.FullAt, course.Full = full, w.Join(" ", brief.FullAt{At: full}, inCase).Capital()
+		course.FullAt = full
+		course.Full = w.Join(" ", brief.FullAt{At: full}, inCase).Capital()
 	default:
 		course.FullLater = w.Join(" ", w.Say("%s", format.Date(full)), inCase).String()
 	}

@@ -71,7 +71,8 @@ func ChangeWithoutBaseline(goals scenario.Goals, today calc.LogConfig, d *cluste
 	if today.RetentionMs != cluster.CurrentLog(d, t).RetentionMs { // it covers the oldest record
 		_ = current.Set("retention.ms", today.RetentionMs.Text()) // it is from a valid config
 	}
-	if c.Limit = judgeLimit(goals, current, side, side); c.Limit.IsHarmless {
+	c.Limit = judgeLimit(goals, current, side, side)
+	if c.Limit.IsHarmless {
 		c.Effect = c.Without("retention.bytes")
 	}
 	return c

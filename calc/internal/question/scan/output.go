@@ -83,7 +83,8 @@ func (r *Result) writeOptions(l layout.Writer) {
 	l.Heading(heading)
 	for i := range r.Free {
 		o := &r.Free[i]
-		marker, effect := fmt.Sprintf("%d.", i+1), sentences(r.outcome(o), o.Loss, r.UnreadText(o))
+		marker := fmt.Sprintf("%d.", i+1)
+		effect := sentences(r.outcome(o), o.Loss, r.UnreadText(o))
 		if o.Move.Steps != nil {
 			writeMove(l, marker, o.Title, effect, o.Move)
 			continue

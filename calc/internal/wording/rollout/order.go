@@ -90,7 +90,8 @@ func (g *Guide) scriptStep(c Configs) advice.Step {
 // moveSteps returns the steps of the moves, and then the configs that have waited for them.
 func (g *Guide) moveSteps(c Configs) []advice.Step {
 	m, stops := g.moves(), g.stops(c)
-	m.Minimums, m.Requested = c.Minimums, g.requested(c)
+	m.Minimums = c.Minimums
+	m.Requested = g.requested(c)
 	steps := m.Steps()
 	for i, step := range steps {
 		if advice.StartsMoves(step) && IsSooner(stops.Moved, stops.Before) {
