@@ -92,6 +92,8 @@ func TestGuardsASizeLimitInDoubtIsALoss(t *testing.T) {
 		{size, "throughput=50GB/d", limitLoses},
 		{size, "retention=9d", limitLoses},
 		{size + "oldest.record=6d", "", limitLoses},
+		{rate + "retention=5d disk.growth=1GB/d", "", limitLoses},
+		{rate + "retention=5d disk.growth=0", "", limitKeeps},
 		{rate + "retention=5d", "retention=30d", limitKeeps},
 		{rate + "log.retention.hours=120", "retention=30d", limitKeeps},
 		{rate + "log.retention.hours=480", "retention=30d", limitLoses},

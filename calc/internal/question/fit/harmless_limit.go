@@ -87,7 +87,7 @@ func judgeLimit(goals scenario.Goals, today calc.Input, before, after changedSid
 	}
 	stored := before.size
 	isInferred := stored.Applies()
-	if isInferred && (goals.Growth > 0 || stored.IsDiskUsage || !stored.IsListed && !stored.IsTotal) {
+	if goals.Growth > 0 || isInferred && (stored.IsDiskUsage || !stored.IsListed && !stored.IsTotal) {
 		return l // nobody knows which topic grows, or how large each partition is
 	}
 	if after.size.Applies() && !isInferred {
