@@ -282,3 +282,9 @@ func (c *Change) Removed() (rows []int) {
 
 // OKIfSteady is the icon of an answer that fits, if today's usage is steady.
 const OKIfSteady Level = "ok-if-steady"
+
+// IsByteRate reports whether a text is a throughput in bytes, such as 15GB/day.
+func IsByteRate(text string) bool {
+	rate, err := calc.ParseRate(text)
+	return err == nil && !rate.Records()
+}

@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -59,8 +58,7 @@ func (v *View) misplacedGrowth(key, text string) string {
 		return ""
 	}
 	text = strings.TrimLeft(text, "+ ")
-	rate, err := calc.ParseRate(text)
-	isSizePerPeriod := err == nil && !rate.Records() && !store.IsPlainNumber(text)
+	isSizePerPeriod := view.IsByteRate(text) && !store.IsPlainNumber(text)
 	switch {
 	case !isSizePerPeriod && !view.IsSize(text):
 		return ""
