@@ -1,6 +1,8 @@
 package engine_test
 
 import (
+	"encoding/json"
+	"fmt"
 	"runtime"
 	"testing"
 
@@ -10,14 +12,31 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 )
 
-// BenchmarkTieredYear draws a log with a year of remote segments, and reports the memory that the worker keeps for it.
+// BenchmarkTieredYear draws a log with a year of remote segments, moves the cursor, and reports the memory that the worker then keeps.
+// The simulation is not timed, because the headline needs it first. The memory is that of the process, so run one case at a time, once.
 func BenchmarkTieredYear(b *testing.B) {
-	settings := view.Pairs{}.With("produce", "5MB/s").With("retention.ms", "365d").With("remote.storage.enable", "true").With("local.retention.ms", "1d")
-	var e *engine.Engine
-	for b.Loop() {
-		e = new(engine.Engine)
-		r := e.Handle(view.Request{Panel: view.LogPanel.Name, Settings: settings}, func(int) bool { return true })
-		require.Contains(b, string(r.Data), "Remote peak")
+	for _, jumps := range []view.Millis{0, 4} {
+		b.Run(fmt.Sprintf("%d-jumps", jumps), func(b *testing.B) { drawTieredYear(b, jumps) })
+	}
+}
+
+func drawTieredYear(b *testing.B, jumps view.Millis) {
+	settings := view.Pairs{}.With("retention.ms", "365d").With("remote.storage.enable", "true").With("local.retention.ms", "1d")
+	e := new(engine.Engine)
+	ask := func(panel string, cursor view.Millis) string {
+		return e.Handle(view.Request{Panel: panel, Settings: settings, Cursor: cursor, Stage: view.Stage{Width: 920}}, func(int) bool { return true }).Data
+	}
+	for edit := 0; b.Loop(); edit++ {
+		b.StopTimer()
+		settings = settings.With("produce", fmt.Sprintf("%dkB/s", 5000+edit)) // a repeated scenario would be remembered
+		require.NotEmpty(b, ask(view.AnswerPanel.Name, view.AutoCursor))
+		b.StartTimer()
+		var log view.Log
+		require.NoError(b, json.Unmarshal([]byte(ask(view.LogPanel.Name, view.AutoCursor)), &log))
+		require.Contains(b, ask(view.FramePanel.Name, view.AutoCursor), "svg")
+		for i := range jumps {
+			require.Contains(b, ask(view.FramePanel.Name, log.Window.To*(i+1)/(jumps+1)), "svg")
+		}
 	}
 	var memory runtime.MemStats
 	runtime.GC()

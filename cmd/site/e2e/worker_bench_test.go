@@ -108,7 +108,7 @@ func benchmarkGrowth(b *testing.B) {
 }
 
 // BenchmarkTieredEdit edits the throughput of a tiered partition whose metadata is never deleted. It reports the wall times until the
-// page shows the new headline and the new picture, and the CPU time of a worker for the picture. It needs Linux.
+// page shows the new headline and the new picture, and the CPU time of a worker for the simulation and then for the picture. It needs Linux.
 func BenchmarkTieredEdit(b *testing.B) {
 	for _, retention := range []string{"30d", "365d"} {
 		b.Run(retention, func(b *testing.B) { measureTieredEdit(b, retention) })
@@ -125,7 +125,7 @@ func measureTieredEdit(b *testing.B, retention string) {
 	rate := func(edit int) string { return fmt.Sprintf("5.%dMB/s", edit+1) }
 	reportMedians(b, 3, func(s *site, p *tab) map[string]float64 {
 		p.load(s.url + link).waitInstalled()
-		var headlines, pictures, cpu []float64
+		var headlines, pictures, simulating, drawing []float64
 		for i := range edits {
 			times := evalBody[[]float64](p, changeAndWait+`
 				await whenIdle();
@@ -146,10 +146,17 @@ func measureTieredEdit(b *testing.B, retention string) {
 		}
 		p.run(`window.measured = await partsize.worker()`)
 		for i := range edits {
-			request := workerObject{"Panel": "log", "Settings": append(settings, workerPair{"produce", rate(i)})}
-			cpu = append(cpu, requestMilliseconds(b, p, request, "Remote peak"))
+			milliseconds := func(panel, want string) float64 {
+				edited := append(settings, workerPair{"produce", rate(i)})
+				return requestMilliseconds(b, p, workerObject{"Panel": panel, "Settings": edited, "Cursor": -1, "Stage": workerObject{"Width": 920}}, want)
+			}
+			simulating = append(simulating, milliseconds("answer", "Figures"))
+			drawing = append(drawing, milliseconds("log", "Remote peak")+milliseconds("frame", "svg"))
 		}
-		return map[string]float64{"headline-ms": percentile(headlines, 50), "picture-ms": percentile(pictures, 50), "picture-cpu-ms": percentile(cpu, 50)}
+		return map[string]float64{
+			"headline-ms": percentile(headlines, 50), "picture-ms": percentile(pictures, 50),
+			"simulation-cpu-ms": percentile(simulating, 50), "picture-cpu-ms": percentile(drawing, 50),
+		}
 	})
 }
 
