@@ -27,6 +27,8 @@ func TestAPlanHasTheStepsOfItsComparison(t *testing.T) {
 		{topic: "replication.factor=3&retention.ms=1d&min.insync.replicas=3"},
 		{cluster: "placement=balanced", topic: "retention.ms=1d"},
 		{cluster: "placement=balanced", topic: "retention.ms=9d&retention.bytes=2TB"},
+		// Without a skew, Plan keeps today's uneven writes among more partitions, and a comparison assumes even ones.
+		{cluster: "placement=balanced", topic: "retention.ms=9d&retention.bytes=2TB&partitions=6&skew=even"},
 		{cluster: "brokers=2", topic: "partitions=6"},
 		{cluster: "placement=balanced", topic: "replication.factor=3&retention.ms=8d"},
 	} {
