@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -221,9 +222,9 @@ func (r *resolvedPlan) place(ctx context.Context, a *Answer) (err error) {
 		a = nil
 	}
 	if a != nil {
-		if result, ok := a.Detail.(*fleet.Result); ok {
+		if _, ok := a.Detail.(*fleet.Result); ok {
 			r.simulated = a
-			r.guide = rollout.Of(result)
+			r.guide = a.rolloutGuide()
 		}
 	}
 	if r.guide == nil {
@@ -231,7 +232,7 @@ func (r *resolvedPlan) place(ctx context.Context, a *Answer) (err error) {
 		if err != nil {
 			return err
 		}
-		r.guide = rollout.Of(r.simulated.Detail.(*fleet.Result))
+		r.guide = r.simulated.rolloutGuide()
 	}
 	g := r.guide
 	if g == nil { // the real brokers have replaced those of the plan
@@ -244,6 +245,18 @@ func (r *resolvedPlan) place(ctx context.Context, a *Answer) (err error) {
 			"Add brokers and scan again, or change the plan.", sized, len(g.Brokers), g.Level(g.Peak))
 	}
 	return r.withoutLaterDeletions(ctx)
+}
+
+// rolloutGuide is [rollout.Of] for a [Cluster] answer, with its disk.growth.
+func (a *Answer) rolloutGuide(waiting ...string) *rollout.Guide {
+	g, growth := rollout.Of(a.Detail.(*fleet.Result), waiting...), a.disks.Growth()
+	if g == nil || growth.Daily == 0 {
+		return g
+	}
+	g.Forecast(cmp.Or(a.disks.Baseline, a.disks).Growth().DiskGrowth, growth.DiskGrowth)
+	// Partitions that are left out can fill a disk sooner than [Answer.fullOtherwise] says.
+	g.IsFullReported = a.disks.FillsAsObserved() && !rollout.IsSooner(g.Full, a.disks.FullAt())
+	return g
 }
 
 // onRealBrokers returns the plan for a new cluster without the counts and sizes that its files show.

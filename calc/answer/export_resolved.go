@@ -7,7 +7,6 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -196,8 +195,8 @@ func (a *Answer) fullDisk() []string {
 	if a.failsAtUpperEnd {
 		return []string{"After this change, a disk may fill up: it does at the upper end of the measured throughput."}
 	}
-	first := a.fullAt()
-	if first == calc.Never {
+	first := a.disks.FullAt()
+	if first == calc.Never || a.disks.FillsAsObserved() {
 		if warnings := a.fullOtherwise(); warnings != nil || !a.disks.RisesAboveLimit() {
 			return warnings
 		}
@@ -213,16 +212,7 @@ func (a *Answer) fullDisk() []string {
 	return nonEmpty(fmt.Sprintf(sentence, rollout.When(first)), a.sharedVolume)
 }
 
-// fullAt returns when the first disk of a [Cluster] answer is full, or Never.
-func (a *Answer) fullAt() calc.Millis {
-	first := calc.Never
-	for _, dir := range a.Detail.(*fleet.Result).Dirs {
-		first = min(first, dir.Crosses[len(dir.Crosses)-1])
-	}
-	return first
-}
-
-// hasAssumedPace reports whether that time rests on an assumed age of today's records.
+// hasAssumedPace reports whether the time of a full disk rests on an assumed age of today's records.
 func (a *Answer) hasAssumedPace() bool {
 	delta := cluster.DeltaOf(a.disks.Description())
 	return delta != nil && slices.ContainsFunc(delta.Topics(), cluster.TopicChange.HasAssumedPace)

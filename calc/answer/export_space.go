@@ -120,7 +120,7 @@ func (r *resolvedPlan) withoutLaterDeletions(ctx context.Context) error {
 	}
 	_, err := r.writeTopics(ctx, KafkaTopics)
 	if later := r.order.topicsThat(exportPart.follows); later != nil {
-		r.guide = rollout.Of(r.simulated.Detail.(*fleet.Result), later...)
+		r.guide = r.simulated.rolloutGuide(later...)
 	}
 	return err
 }
@@ -156,7 +156,8 @@ func (r *resolvedPlan) arrange(ctx context.Context, c *rollout.Configs) {
 		return
 	}
 	if s := r.stopAfter(ctx, first); s != nil {
-		c.Stops = &rollout.Stops{Script: s.fills(), Before: s.changed.fullAt(), Moved: r.guide.FullWith(s.changed.Detail.(*fleet.Result))}
+		moved := r.guide.FullWith(s.changed.Detail.(*fleet.Result), r.simulated.disks.Growth().AtTodaysRetention())
+		c.Stops = &rollout.Stops{Script: s.fills(), Before: s.changed.disks.FullAt(), Moved: moved}
 	}
 }
 

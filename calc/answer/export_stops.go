@@ -73,10 +73,10 @@ func (r *resolvedPlan) explainingSettings() (settings []calc.Pair) {
 
 // fills returns when a disk is full, if the settings bring that forward. The stop may be nil.
 func (s *stop) fills() *rollout.Filling {
-	if s == nil || !rollout.IsSooner(s.changed.fullAt(), s.unchanged.fullAt()) {
+	if s == nil || !rollout.IsSooner(s.changed.disks.FullAt(), s.unchanged.disks.FullAt()) {
 		return nil
 	}
-	return &rollout.Filling{At: s.changed.fullAt(), IsDated: !s.changed.hasAssumedPace() && !s.changed.startsEmpty()}
+	return &rollout.Filling{At: s.changed.disks.FullAt(), IsDated: !s.changed.hasAssumedPace() && !s.changed.startsEmpty()}
 }
 
 // laterSizes returns what one copy of each topic of a [Cluster] answer needs in the second half of the simulation, when today's

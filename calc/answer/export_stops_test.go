@@ -132,6 +132,44 @@ func TestGuardsItIsSafeToStopAfterAnyStep(t *testing.T) {
 	}
 }
 
+// A longer retention scales the data and its growth alike, so arithmetic gives each date.
+func TestGuardsEveryStopIncludesTheDiskGrowth(t *testing.T) {
+	t.Parallel()
+	number := func(pattern, text string) float64 {
+		found := regexp.MustCompile(pattern).FindStringSubmatch(text)
+		require.NotNil(t, found, "%s in %s", pattern, text)
+		n, err := strconv.ParseFloat(found[1], 64)
+		require.NoError(t, err)
+		return n
+	}
+	const longer, days = 7.5 / 7, `^[^.]*a disk is full in about (\d+) days`
+	for seed := range testsize.Pick(4, 20) {
+		random := rand.New(rand.NewPCG(3, uint64(seed)))
+		c, fills := halfEmptyCluster(random), seed%2 == 0
+		daily := 0.01 + 0.05*random.Float64() // in GiB, of which a disk has 1,000
+		if fills {
+			daily = 2 + 2*random.Float64()
+		}
+		var used float64
+		for _, topic := range c.Topics {
+			used += 4 * float64(topic.Partitions[0].Logs[0].Bytes/calc.GiB)
+		}
+		today := load(fmt.Sprintf("%s disk.growth=%.0fMiB/day", steadyShop, 1024*daily), c.file())
+		e := exportBoth(t, changeTo(today, "placement=balanced logs:retention=180h clicks:retention=180h orders:retention=180h"))
+		last := e.moves.Steps[len(e.moves.Steps)-1].Text
+		moved := 10 * number(`(\d+) % afterwards`, e.moves.Summary)
+		assert.InEpsilon(t, longer*(moved+365*daily), 10*number(`future peak is (\d+) %`, e.moves.Summary), 0.05, seed)
+		if !fills {
+			assert.NotContains(t, fmt.Sprint(e.script.Warnings, e.moves.Warnings, e.moves.Steps), "is full", seed)
+			continue
+		}
+		// The arithmetic has no segments, and dates are rounded down, so it may be up to 4 % short of a full disk. A date is never late.
+		assert.InDelta(t, 980, longer*(used+daily*number(days, e.script.Warnings[0])), 20, seed)
+		assert.InDelta(t, 980, longer*(moved+daily*number(days, last)), 20, seed)
+		assert.Equal(t, 1, strings.Count(fmt.Sprint(e.moves.Warnings), "is full"), e.moves.Warnings)
+	}
+}
+
 func TestGuardsAPartOfAChangeSaysWhatItFills(t *testing.T) {
 	const (
 		typed         = "brokers=3 disk=1TB throughput=3MB/s replicas=3 partitions=6 retention=3d " // at 78 %

@@ -71,8 +71,8 @@ type Rollout struct {
 	Now, During, After Level // of the fullest log directory, with today's data
 	Peak               Level // of the fullest log directory afterwards, until the horizon
 	FullBefore, Full   calc.Millis
-	// FullWith is Full for the topics and sizes of another result, which has only a part of the change.
-	FullWith func(*Result) calc.Millis
+
+	forecaster forecaster
 }
 
 // Proof says whether the files confirm a [Rollout]. Only one that is [Proven] may be exported.
@@ -206,30 +206,9 @@ func newRollout(run *runner, today *usage.Workload, planned []usage.Topic, waiti
 	o.Targets = slices.Compact(o.Targets)
 	o.Receivers = slices.Compact(convert(o.Targets, func(p permit.Place) int32 { return p.Broker }))
 	o.addLevels()
-	if o.Replicas > 0 {
-		_, o.FullBefore = o.forecast(today)
-	}
-	o.Peak, o.Full = o.forecast(&exported)
-	o.FullWith = func(part *Result) calc.Millis {
-		_, full := o.forecast(placedAs(part.layout.runner.sizes(), exported.Topics))
-		return full
-	}
+	o.forecaster = forecaster{run, today, &exported}
+	o.Forecast(usage.DiskGrowth{}, usage.DiskGrowth{})
 	return o
-}
-
-// placedAs gives the topics of a workload the replicas of those with the same names.
-func placedAs(w *usage.Workload, placed []usage.Topic) *usage.Workload {
-	index := map[string]int{}
-	for i, t := range placed {
-		index[t.Name] = i
-	}
-	for i, t := range w.Topics {
-		if k, exists := index[t.Name]; exists && len(placed[k].Profiles) == len(t.Profiles) {
-			w.Topics[i] = placed[k]
-			w.Topics[i].Profiles = t.Profiles
-		}
-	}
-	return w
 }
 
 func (o *rollout) isRemoved(id int32) bool { return slices.Contains(o.Removed, id) }
@@ -516,16 +495,6 @@ func (o *rollout) addLevels() {
 			raise(&o.After, Level{d.Used + d.Incoming - d.Outgoing, d.Size})
 		}
 	}
-}
-
-// forecast returns the fullest log directory for topics that stay where they are, and when the first is full.
-func (o *rollout) forecast(w *usage.Workload) (Level, calc.Millis) {
-	c := o.run.cluster.Planned()
-	c.Brokers, c.Balanced, c.Seeds = o.run.d.withRemovedBrokers(), false, 1
-	e := usage.Evaluate(w, usage.NewPlacement(c, w.Topics))
-	fullest, _ := e.Fullest(usage.LogDir, usage.NoFailure) // the run has placed these topics
-	full, _ := e.FullAt()
-	return Level{fullest.Peak, fullest.Size}, full
 }
 
 // IsLevel reports whether a result has the balanced placement, and every replica is there already.

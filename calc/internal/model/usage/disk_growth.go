@@ -125,3 +125,23 @@ func (e *Evaluation) WorstWith(g DiskGrowth, survive Failure) (Case, error) {
 	}
 	return grown.Worst(LogDir, survive)
 }
+
+// FullWith is [Evaluation.FullAt] for log directories that also grow. The growth counts only for its Time.
+func (e *Evaluation) FullWith(g DiskGrowth) (units.Millis, error) {
+	first, err := e.FullAt()
+	if err != nil || g.Daily == 0 {
+		return first, err
+	}
+	layouts, err := e.chosenLayouts()
+	for _, l := range layouts {
+		for i, dir := range e.Dirs {
+			if dir.Size == 0 || len(l.partitionsOf[i]) == 0 {
+				continue
+			}
+			if at := g.Reaches(dir.Size-dir.Other, e.sumIn(l, i), e.Span); at <= g.Time {
+				first = min(first, at)
+			}
+		}
+	}
+	return first, err
+}

@@ -251,6 +251,14 @@ func (c *Cluster) FillsAsObserved() bool {
 	return c.growth != nil && c.growth.status == brief.Fails && c.growth.fullAt < firstFull(c.result)
 }
 
+// FullAt returns when the simulation or disk.growth fills the first disk, or Never.
+func (c *Cluster) FullAt() calc.Millis {
+	if c.FillsAsObserved() {
+		return c.growth.fullAt
+	}
+	return firstFull(c.result)
+}
+
 // GrowthAlarm says when disk.growth takes a disk above the limit. It is nil unless that is within the time to plan for.
 func (c *Cluster) GrowthAlarm() brief.Part {
 	if !c.growth.exceedsLimit() {

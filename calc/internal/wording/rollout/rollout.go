@@ -21,6 +21,8 @@ import (
 // Guide has the words for a rollout.
 type Guide struct {
 	*cluster.Rollout
+	IsFullReported bool // another warning has the date of Full
+
 	units   format.Units
 	version calc.Version
 }
@@ -31,7 +33,7 @@ func Of(r *cluster.Result, waiting ...string) *Guide {
 	if o == nil {
 		return nil
 	}
-	return &Guide{o, cluster.UnitsOf(r), r.Version}
+	return &Guide{Rollout: o, units: cluster.UnitsOf(r), version: r.Version}
 }
 
 // Title says what is done.
@@ -175,7 +177,7 @@ func (g *Guide) Warnings() (all []string) {
 			cluster.TopicList(g.Unsized)))
 	}
 	switch {
-	case g.Full == calc.Never:
+	case g.Full == calc.Never, g.IsFullReported:
 	case g.Full >= g.FullBefore:
 		all = append(all, fmt.Sprintf("Even with this placement, a disk is full %s.", When(g.Full)))
 	case g.FullBefore == calc.Never:
