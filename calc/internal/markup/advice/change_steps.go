@@ -26,9 +26,6 @@ func OnePerLine(script string) string {
 	return strings.TrimSpace(strings.ReplaceAll(script, nextLine, " "))
 }
 
-// StartsMoves reports whether a step has the command that starts a reassignment.
-func StartsMoves(s Step) bool { return strings.Contains(s.Code, " --execute ") }
-
 // ChangedValue returns words such as "retention.ms of topic orders from 7 days to 8 days".
 func ChangedValue(topic, key, before, after string) string {
 	return fmt.Sprintf("%s of %s from %s to %s", key, topic, format.SpellOut(valueText(key, before)), format.SpellOut(valueText(key, after)))

@@ -22,6 +22,8 @@ type Moves struct {
 	Minimums []Minimum
 	// Requested has the min.insync.replicas that some topics get once their new replicas exist.
 	Requested map[string]int
+	// StartWarning opens the step that starts the moves, or is "".
+	StartWarning string
 }
 
 // Reassignments is what is known about reassignments in progress.
@@ -60,6 +62,9 @@ func (m Moves) Warnings(units format.Units) (all []string) {
 func (m Moves) Steps() (steps []Step) {
 	exported := func(program string, args ...string) string { return Command(program+exportedServer, args...) }
 	for _, s := range (reassignment{m, MovesFile, exported}).steps() {
+		if s.starts {
+			s.text = textfmt.Sentences(m.StartWarning, s.text)
+		}
 		if s.starts && !m.BrokerDown {
 			s.note = textfmt.Sentences(m.wayBack(), s.note)
 		}

@@ -51,10 +51,12 @@ func (f *Filling) WithoutTheRest() string {
 	return fmt.Sprintf("If you apply this export without the rest of the change, %s.", f.clause())
 }
 
+func (f *Filling) afterStep() string { return fmt.Sprintf("After this step, %s.", f.clause()) }
+
 // before starts a step with the warning. The filling may be nil.
 func (f *Filling) before(step advice.Step) advice.Step {
 	if f != nil {
-		step.Text = textfmt.Sentences(fmt.Sprintf("After this step, %s.", f.clause()), step.Text)
+		step.Text = textfmt.Sentences(f.afterStep(), step.Text)
 	}
 	return step
 }
@@ -92,12 +94,10 @@ func (g *Guide) moveSteps(c Configs) []advice.Step {
 	m, stops := g.moves(), g.stops(c)
 	m.Minimums = c.Minimums
 	m.Requested = g.requested(c)
-	steps := m.Steps()
-	for i, step := range steps {
-		if advice.StartsMoves(step) && IsSooner(stops.Moved, stops.Before) {
-			steps[i] = new(Filling).before(step)
-		}
+	if IsSooner(stops.Moved, stops.Before) {
+		m.StartWarning = new(Filling).afterStep()
 	}
+	steps := m.Steps()
 	if c.After == "" {
 		return steps
 	}
