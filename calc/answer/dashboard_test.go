@@ -3,6 +3,7 @@ package answer_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -140,6 +141,20 @@ func TestDashboardGrowthOfZeroIsASteadyState(t *testing.T) {
 	want := ask(t, dashboardOf(sixtyPercent+"today=steady-state"), answer.Cluster{}).Brief()
 	for _, zero := range []string{"0", "0GB/day"} {
 		assert.Equal(t, want, ask(t, dashboardOf(sixtyPercent+"disk.growth="+zero), answer.Cluster{}).Brief())
+	}
+}
+
+func TestDashboardGrowthWithTwoMeaningsOffersBoth(t *testing.T) {
+	t.Parallel()
+	const disks = "brokers=3 disk=2TB disk.used=50% "
+	for _, growth := range []string{"300G/mo", "15G/day", "1T/year", "900k/h", "15Gb/day", "1,500GB/year"} {
+		_, err := answer.Ask(t.Context(), load(disks+"disk.growth="+growth), answer.Cluster{AnswerOnly: true})
+		require.Error(t, err, growth)
+		offered := regexp.MustCompile(`(disk.growth=\S+) (?:for|if) `).FindAllStringSubmatch(err.Error(), -1)
+		assert.Len(t, offered, 2, err.Error())
+		for _, spelling := range offered {
+			ask(t, load(disks+spelling[1]), answer.Cluster{AnswerOnly: true})
+		}
 	}
 }
 

@@ -95,7 +95,7 @@ func (p *parser) judgeLetter() *Error {
 	if letter != "b" && p.Unit.Class != 0 {
 		return p.unexpected(p.letter)
 	}
-	if p.want == Size {
+	if p.want == Size || p.Context.OnlyBytes && letter != "b" {
 		binary, decimal := p.in(Lookup(letter+"ib")), p.in(Lookup(letter+"b"))
 		return &Error{Problem: fmt.Sprintf("%s could be decimal or binary", p.letter), Nearest: binary,
 			Readings: Readings{{binary, "for powers of 1024"}, {decimal, "for powers of 1000"}}}

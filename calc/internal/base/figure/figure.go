@@ -41,6 +41,8 @@ type Context struct {
 	Mark   byte // the decimal separator, or 0 if it is not known
 	Signed bool // the value may be negative; a growth always may
 	Scoped bool // the caller checks [Figure.Scope]
+
+	OnlyBytes bool // a rate cannot count records
 }
 
 // Figure is the meaning of a text.

@@ -21,6 +21,9 @@ const GrowthKey = "disk.growth"
 func parseGrowth(p calc.Pair) (calc.Bytes, *calc.FieldError) {
 	rate, err := calc.ParseRate(p.Value)
 	if err != nil || rate.Records() || rate.Amount() < 0 {
+		if r, problem := notation.Read(GrowthKey, p.Value); r.IsAmbiguous {
+			return 0, problem
+		}
 		return 0, invalid(p, "is not a size per period", "specify how fast each disk grows, such as 40GB/day")
 	}
 	return calc.Bytes(intmath.MulDiv(rate.Amount(), int64(calc.Day), max(int64(rate.Per()), 1))), nil

@@ -138,6 +138,8 @@ func (f Field) Context() figure.Context {
 	switch {
 	case f.Key == "produce.growth":
 		c.Want = figure.Growth
+	case f.Key == "disk.growth":
+		c.OnlyBytes = true
 	case f.Key == names.Topics:
 		c.Want = figure.Count
 	case f.Key == names.Headroom, f.Key == names.Overhead:
