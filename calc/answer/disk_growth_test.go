@@ -119,7 +119,7 @@ func TestASolvedRetentionWithObservedGrowth(t *testing.T) {
 		assert.Equal(t, days < 7, strings.Contains(a.Brief().Headline, "deletes"), a.Brief().Headline)
 	}
 	b := solvedFromToday(t, today+"10GB/d", "retention=8d", answer.Size{For: sizing.Retention, AnswerOnly: true}).Brief()
-	assert.Contains(t, sentencesOfBrief(b), "1 year of the observed growth would use 3.65 TB")
+	assert.Contains(t, sentencesOfBrief(b), "1 year of the observed growth would use 3.65 TB, but a disk of 2 TB allows 1.60 TB")
 }
 
 func TestObservedGrowthHasNoDateBeyondLogsThatStillGrow(t *testing.T) {
