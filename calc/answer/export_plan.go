@@ -505,7 +505,7 @@ func (p *planExport) review() {
 	p.Warnings = slices.Concat(deletions, first, p.Warnings)
 	isExpected := p.describesToday && p.losing == nil // a change is meant to alter topics
 	if p.existing != nil && p.Text != "" && p.format != export.Properties && !isExpected {
-		p.Text = p.heading(slices.Concat(deletions, nonEmpty(p.brokersWarning()))) + p.Text
+		p.Text = p.heading(slices.Concat(deletions, nonEmpty(p.brokersWarning(), p.movesFirst()))) + p.Text
 	}
 }
 

@@ -161,14 +161,25 @@ func (r *resolvedPlan) arrange(ctx context.Context, c *rollout.Configs) {
 	}
 }
 
+// awaitsOnlyMoves is [resolvedPlan.reassigns] without added brokers, which have their own warning.
+func (r *resolvedPlan) awaitsOnlyMoves() bool { return r.reassigns() && !r.needs.AddsBrokers }
+
+// movesFirst names the topics whose configs must wait for the moves, or is "".
+func (r *resolvedPlan) movesFirst() string {
+	if !r.awaitsOnlyMoves() {
+		return ""
+	}
+	return rollout.MovesFirst(r.order.topicsThat(exportPart.grows))
+}
+
 // warnOfOrder starts the warnings of a config export with what must wait for the rest of the change, and what happens otherwise.
 func (r *resolvedPlan) warnOfOrder(ctx context.Context, e *Exported, format export.Format) {
 	if e.Text == "" {
 		return
 	}
 	var warnings []string
-	if r.reassigns() && !r.needs.AddsBrokers { // added brokers have their own warning
-		warnings = nonEmpty(rollout.MovesFirst(r.order.topicsThat(exportPart.grows)), rollout.ProducersLast(r.newTopics))
+	if r.awaitsOnlyMoves() {
+		warnings = nonEmpty(r.movesFirst(), rollout.ProducersLast(r.newTopics))
 		if r.order.topicsThat(exportPart.isUnweighed) != nil {
 			e.warn(rollout.SpaceDecides)
 		}

@@ -47,6 +47,8 @@ func TestAPlanHasTheStepsOfItsComparison(t *testing.T) {
 
 		script := get(p, view.PlanExportPanel, func(r *view.Request) { r.Item = view.ExportCommand })
 		assert.Equal(t, hasSteps, script.NeedsMoves, c)
+		isLonger := slices.Contains([]string{"8d", "9d"}, settings.Get("orders:retention.ms"))
+		assert.Equal(t, isLonger, strings.Contains(script.Text, "need more space"), "a saved script has the order: %v", c)
 		assert.Equal(t, hasSteps, slices.ContainsFunc(p.plan().Actions, func(a view.Action) bool { return a.Value == view.ExportMoves }), c)
 		if hasSteps {
 			assert.Equal(t, withoutComments(moves.Steps), withoutComments(get(p, view.BalancingPanel).Steps), c)
