@@ -75,7 +75,8 @@ func (m *Menu) balancingDialog(p *ui.Page) (title string, content any) {
 	}
 	return cmp.Or(out.Title, anyTitle), ui.El("div.sub#balancing",
 		ui.When(figures != nil, ui.Figures(figures, true)), clusterSummary(p, out), b.notices(p), ui.When(steps != nil, ui.El("ol.way-out", steps)),
-		p.UndoCommands(undo), ui.When(out.NeedsScan && !view.HasToday(p.Plan), alternatives(p)),
+		ui.When(undo != nil, ui.El("details", ui.El("summary", "To undo the configs"), p.UndoCommands(undo))), // open, it looks like the last step
+		ui.When(out.NeedsScan && !view.HasToday(p.Plan), alternatives(p)),
 		ui.El("p.small#export-dialog-said", ui.Attrs{"role", "status"}, m.status))
 }
 
