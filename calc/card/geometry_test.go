@@ -264,9 +264,9 @@ func TestTodayAndTry(t *testing.T) {
 	for _, c := range []struct{ link, try, today, tried, sentence string }{
 		{"partition.size=300MB&oldest.record=6d&retention.ms=2d", "segment.ms=1d", "^300 MB in 1 segment, up to 6 d old", "^300 MB in 1 segment; falls to 100 MB in 2 d", "still being written"},
 		{"partitions=12&replication.factor=3&topic.size=2.4TB&retention.ms=7d", "retention.ms=3d", "^66.7 GB", `^66.7 GB .* falls to 2[89].\d GB in 1 min 30 s`, "stays for another"},
-		{"partition.size=50GB&oldest.record=40d&retention.ms=7d", "retention.ms=1d", "^50.0 GB .* 40 d old", "may be deleted$", "no deletion is predicted"},
+		{"partition.size=50GB&oldest.record=40d&retention.ms=7d", "retention.ms=1d", "^50.0 GB .* 40 d old", "may be deleted$", "its deletions cannot be predicted"},
 		{"oldest.record=6d&retention.ms=1d", "segment.ms=1h", "in 1 segment, up to 6 d old", "in 1 segment;", "still being written"},
-		{"oldest.record=20d&retention.ms=1d", "", "20 d old", "may be deleted$", "no deletion is predicted"},
+		{"oldest.record=20d&retention.ms=1d", "", "20 d old", "may be deleted$", "its deletions cannot be predicted"},
 		{"partition.size=30GB&cleanup.policy=compact", "", "^30.0 GB in 28 segments$", "^30.0 GB", "Enter a throughput"},
 		{"partition.size=10.5GB&retention.bytes=10GB", "retention.bytes=5GB", "^10.5 GB", "check leaves 5.13 GB", "Enter the age"},
 		{"produce=45kB/s&retention.ms=21d&remote.storage.enable=true&local.retention.ms=18h&rlmm.config.remote.log.metadata.topic.retention.ms=10d",

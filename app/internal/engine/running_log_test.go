@@ -86,7 +86,7 @@ func TestAListingShowsItsOwnSegments(t *testing.T) {
 		assert.Equal(t, "unknown", log.Finding.Status)
 		assert.Regexp(t, `500 MiB.*4000000.log.*200 MiB.*4500000.log.*500 MiB`, parts[view.PartToday])
 		assert.Contains(t, parts[view.PartWhy], "do not show the topic")
-		for retention, want := range map[string]string{"4d": "stays for another 12 h", "1d": "no deletion is predicted"} {
+		for retention, want := range map[string]string{"4d": "stays for another 12 h", "1d": "its deletions cannot be predicted"} {
 			p.Set("retention.ms", retention)
 			log, parts = p.scannedLog()
 			assert.Equal(t, retention == "1d", log.Finding != nil, "the headline must not call an overdue segment expected")

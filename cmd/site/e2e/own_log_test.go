@@ -37,7 +37,7 @@ func TestThePictureIsTheEnteredLog(t *testing.T) {
 
 	p.follow("#v=1&partition.size=50GB&oldest.record=40d&retention.ms=7d")
 	p.waitText(todayTotal, "50.0 GB in 47 segments, up to 40 d old")
-	p.waitText(sentence, "no deletion is predicted")
+	p.waitText(sentence, "its deletions cannot be predicted")
 	assert.Zero(t, p.count("#log-play, #peak"))
 
 	p.follow("#v=1&oldest.record=6d&retention.ms=1d")

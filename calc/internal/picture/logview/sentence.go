@@ -94,7 +94,7 @@ func (r *Row) localSentence() string {
 func (r *Row) unpredicted() string {
 	switch source := r.log.source; {
 	case source.Outlook == present.Unexplained:
-		return "These settings *do not explain this log*, so no deletion is predicted."
+		return "These settings *do not explain this log*, so its deletions cannot be predicted."
 	case source.Outlook == present.NoRetention:
 		return "The files do not show the topic's retention. *Enter* `retention.ms` to see what is deleted next."
 	case source.Undated && !r.config.Compact:
