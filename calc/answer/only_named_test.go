@@ -108,7 +108,7 @@ func solveChange(t *testing.T, today *answer.Scenario, changes string, target si
 	return a, solved
 }
 
-func TestSolvingAChangeLeavesUnnamedTopicsAlone(t *testing.T) {
+func TestGuardsSolvingAChangeLeavesUnnamedTopicsAlone(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(3, 4))
 	for n := range testsize.Pick(4, 24) {
@@ -194,13 +194,29 @@ func TestGuardsARepeatedDefaultNamesNoTopic(t *testing.T) {
 	}
 }
 
+func TestGuardsASolvedRetentionSparesWhatIsKeptForever(t *testing.T) {
+	t.Parallel()
+	const brokers = "brokers=1 replicas=1 partitions=2 disk=1TB a:throughput=1MB/s a:retention=1d "
+	for _, c := range []struct{ today, change, varied string }{
+		{"b:throughput=1kB/s b:retention=1d", "b:retention=40d", "a b"},
+		{"b:throughput=1kB/s b:retention=-1", "b:retention=400d", "a"},
+		{"b:throughput=1kB/s b:retention=1d b:cleanup.policy=compact b:keys=1000", "b:retention=40d", "a"},
+		{"b:throughput=1kB/s b:retention=1d b:cleanup.policy=compact b:keys=1000", "b:retention=40d b:cleanup.policy=delete", "a"},
+		{"app-b-repartition:throughput=1kB/s app-b-repartition:retention=1d", "app-b-repartition:retention=40d", "a"},
+		{"", "new:throughput=1kB/s new:partitions=1 disk=5TB", "new"},
+	} {
+		_, solved := solveChange(t, load(brokers+c.today), "a:retention=40d "+c.change, sizing.Retention)
+		assert.ElementsMatch(t, strings.Fields(c.varied), solved.Varied, c)
+	}
+}
+
 func TestAChangeThatCannotFitNamesItsTopic(t *testing.T) {
 	t.Parallel()
 	a, _ := solveChange(t, threeRunningTopics(false), "clicks:throughput=5x audit:retention=60d", sizing.Retention)
 	assert.Regexp(t, "does not fit .* audit", a.Brief().Headline)
 }
 
-func TestALongerRemoteRetentionLeavesTheLocalOneAlone(t *testing.T) {
+func TestGuardsALongerRemoteRetentionLeavesTheLocalOneAlone(t *testing.T) {
 	t.Parallel()
 	today := answer.Load(answer.Input{Settings: pairs("brokers=3 replicas=3 partitions=24 retention=2d disk=8TB a:throughput=2MB/s b:throughput=1MB/s b:remote.storage.enable=true b:local.retention.ms=1d")})
 	for changes, varied := range map[string]string{"a:retention=90d b:retention=90d": "a", "retention=90d": "a", "a:retention=90d b:local.retention.ms=2d": "a b"} {
@@ -209,7 +225,7 @@ func TestALongerRemoteRetentionLeavesTheLocalOneAlone(t *testing.T) {
 	}
 }
 
-func TestASharedSizeLimitCutsNoTopicNeedlessly(t *testing.T) {
+func TestGuardsASharedSizeLimitCutsNoTopicNeedlessly(t *testing.T) {
 	t.Parallel()
 	// A partition of audit has 130 GB. Three topics could share 110 GB on these disks, and 176 GB on the larger ones.
 	for disk, varied := range map[string]string{"disk=2.5TB": "orders clicks", "disk=4TB": "orders clicks audit"} {

@@ -110,6 +110,7 @@ func TestGuardsASolvedValueDeletesNoRecordUnannounced(t *testing.T) {
 		"its default may be unlimited":       {askAbout(Retention, disk+slow, orders(""), even), mayDelete},
 		"only its sizes are known":           {askAbout(Retention, disk+slow, even), mayDelete},
 		"a measured topic has its own week":  {askAbout(Retention, disk+slow, week, even), keeps},
+		"its oldest record is younger":       {askAbout(Retention, disk+slow+"oldest.record=3d", even), keeps},
 		"a typed topic may exist":            {askAbout(Retention, disk+fast), mayDelete},
 		"a young topic is kept forever":      {askAbout(Retention, disk+slow+"oldest.record=1d", orders("retention.ms=-1")), deletes},
 		"a young topic is kept for a week":   {askAbout(Retention, disk+fast+"oldest.record=1d", week), deletes},
