@@ -100,6 +100,20 @@ func TestDashboardGrowthDecidesTheFullestDisk(t *testing.T) {
 	assertGrowsTo(t, a, float64(first.Used), float64(first.Used)+365*2e9)
 }
 
+func TestDashboardGrowthDrawsNoDiskAboveTheFullest(t *testing.T) {
+	t.Parallel()
+	random := rand.New(rand.NewPCG(5, 6))
+	for range testsize.Pick(8, 40) {
+		today := fmt.Sprintf("brokers=%d partitions=%d replicas=2 disk=2TB throughput=2MB/s retention=3d disk.growth=%dGB/day survive=broker",
+			3+random.IntN(4), 4+random.IntN(9), 1+random.IntN(5))
+		for _, c := range solvedFromToday(t, today, "retention=4d", answer.Size{For: "disk"}).Plan().Cases {
+			for _, disk := range c.Disks {
+				assert.LessOrEqual(t, disk.Peak, c.Disks[c.Fullest].Peak*101/100, "%s: %s", today, c.Kind)
+			}
+		}
+	}
+}
+
 func TestDashboardGrowthGivesADateWithAnySettings(t *testing.T) {
 	t.Parallel()
 	for service, more := range map[string]string{"": "retention=-1", "msk": ""} {

@@ -123,16 +123,9 @@ func (c DiskCase) DiskOf(dir usage.Contents) usage.Fullest {
 		return c.Fullest
 	}
 	disk := usage.Fullest{Broker: dir.Broker, Path: dir.Path, Size: dir.Size, Peak: dir.Peak, Series: dir.Series}
-	own := 0
-	for _, share := range dir.Shares {
-		if share.Moved {
-			disk.Received += share.Replicas
-		} else {
-			own += share.Replicas
-		}
-	}
-	if disk.Received > 0 {
-		disk.Partitions = make([]int32, own) // only their number counts
+	// A disk that receives replicas grows like the fullest, as in the verdict. Its own counts would overstate a disk with few replicas.
+	if slices.ContainsFunc(dir.Shares, func(s usage.Share) bool { return s.Moved }) {
+		disk.Partitions, disk.Received = c.Fullest.Partitions, c.Fullest.Received
 	}
 	return disk
 }
