@@ -1,31 +1,10 @@
 package scenario
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-
-	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/cluster"
 )
-
-func typedSettings(text string) (settings []calc.Pair) {
-	for word := range strings.FieldsSeq(text) {
-		key, value, _ := strings.Cut(word, "=")
-		settings = append(settings, calc.Pair{Key: key, Value: value})
-	}
-	return settings
-}
-
-func loadWithFile(settings, file string) *Scenario {
-	var in Input
-	in.Settings = typedSettings(settings)
-	if file != "" {
-		in.Files = []cluster.File{{Name: "output.txt", Data: []byte(file)}}
-	}
-	return Load(in)
-}
 
 func TestGuardsAChangeOfHardwareSaysWhatItNeeds(t *testing.T) {
 	const listed = `{"version":1,"brokers":[{"broker":1,"logDirs":[{"logDir":"/a","error":null,"partitions":[` +
@@ -44,21 +23,21 @@ func TestGuardsAChangeOfHardwareSaysWhatItNeeds(t *testing.T) {
 		{listed, "", "log.dirs=/a,/b,/c", Reassignment{ChangesDirs: true, AddsDirs: true}},
 		{listed, "", "log.dirs=/a", Reassignment{Needed: true, ChangesDirs: true, DropsDirs: true}},
 	} {
-		today := loadWithFile(c.today, c.file)
-		assert.Equal(t, c.want, today.With(nil, typedSettings(c.change)).ReassignmentFrom(today), "%s --with %s", c.today, c.change)
+		today := Load(inputWith(c.file, c.today))
+		assert.Equal(t, c.want, today.With(nil, pairsOf(c.change)).ReassignmentFrom(today), "%s --with %s", c.today, c.change)
 	}
-	assert.Zero(t, loadWithFile("brokers=3 placement=balanced", "").ReassignmentFrom(nil), "a new cluster has nothing to move")
+	assert.Zero(t, Load(inputWith("", "brokers=3 placement=balanced")).ReassignmentFrom(nil), "a new cluster has nothing to move")
 }
 
 // A minimum that is taken too low lets a move stop the writes.
 func TestGuardsTheHighestMinInSyncCounts(t *testing.T) {
 	const excerpt = "All configs for topic orders are:\n" +
 		"  min.insync.replicas=2 sensitive=false synonyms={STATIC_BROKER_CONFIG:min.insync.replicas=2}\n"
-	s := loadWithFile("", excerpt)
+	s := Load(inputWith(excerpt, ""))
 	assert.Zero(t, s.MinInSyncOf("orders", &s.Inventory.Topics[0], nil), "an incomplete config leaves it unknown")
 
-	s = loadWithFile("", excerpt+"  retention.ms=604800000 sensitive=false synonyms={}\n  retention.bytes=-1 sensitive=false synonyms={}\n"+
-		"  cleanup.policy=delete sensitive=false synonyms={}\n")
+	s = Load(inputWith(excerpt+"  retention.ms=604800000 sensitive=false synonyms={}\n  retention.bytes=-1 sensitive=false synonyms={}\n"+
+		"  cleanup.policy=delete sensitive=false synonyms={}\n", ""))
 	for stated, want := range map[string]MinInSync{
 		"":                             {2, true},
 		"min.insync.replicas=1":        {2, true},
@@ -66,6 +45,6 @@ func TestGuardsTheHighestMinInSyncCounts(t *testing.T) {
 		"orders:min.insync.replicas=1": {2, true},
 		"orders:min.insync.replicas=3": {3, false},
 	} {
-		assert.Equal(t, want, s.MinInSyncOf("orders", &s.Inventory.Topics[0], typedSettings(stated)), stated)
+		assert.Equal(t, want, s.MinInSyncOf("orders", &s.Inventory.Topics[0], pairsOf(stated)), stated)
 	}
 }
