@@ -115,13 +115,13 @@ fuzz:
 
 test-quick:
 	@go $(TEST) -run '^TestEverydayScreens$$' ./cmd/partsize
-	@go $(TEST) -run '^Test(Decisions|Guards)' ./calc/answer ./calc/internal/cluster
-	@go $(TEST) $(addprefix ./calc/internal/,question/scan question/why question/remedy question/fit question/solver question/diff \
+	@PATH=$$(.ci/test-path.sh) go $(TEST) -run '^Test(Decisions|Guards)' ./calc/answer ./calc/internal/cluster
+	@PATH=$$(.ci/test-path.sh) go $(TEST) $(addprefix ./calc/internal/,question/scan question/why question/remedy question/fit question/solver question/diff \
 	  load/observe load/scenario markup/advice model/effect model/permit parse/shell wording/brief wording/rollout)
 
 test-native:
 	@$(call need,$(SHELL_TOOLS))
-	go $(TEST) $(if $(RUN),-run '$(RUN)') $(PACKAGES)
+	PATH=$$(.ci/test-path.sh) go $(TEST) $(if $(RUN),-run '$(RUN)') $(PACKAGES)
 
 # It builds the CLI in a second language, so only the full counts include it.
 test-language:
@@ -163,7 +163,7 @@ js-tools: .ci/js/node_modules/.package-lock.json
 lint: lint-go lint-js lint-sh
 
 lint-sh:
-	shellcheck=$$(.ci/need.sh shellcheck) && "$$shellcheck" cmd/internal/collectscript/collect.sh .ci/ordinary-user.sh
+	shellcheck=$$(.ci/need.sh shellcheck) && "$$shellcheck" cmd/internal/collectscript/collect.sh .ci/ordinary-user.sh .ci/test-path.sh
 
 lint-js:
 	.ci/lint-js.sh
