@@ -23,7 +23,9 @@ const (
 	FewerDirs = "Partsize does not export the moves that empty a log directory. " +
 		"First add it to the broker's cordoned.log.dirs (Kafka 4.3 or later), or new partitions can still go there. " +
 		`Then move its replicas with kafka-reassign-partitions.sh, and name a remaining path for each in log_dirs, because "any" leaves a replica where it is. ` +
-		"Remove the directory only when kafka-log-dirs.sh shows that it is empty."
+		"Remove the directory only when kafka-log-dirs.sh shows that it is empty. " +
+		"That tool never lists __cluster_metadata-0, the KRaft metadata log, which is in the first log directory by default. " +
+		"If the directory has it, keep the directory until you have moved that log while the node is stopped."
 	StayEmpty = "Kafka moves no replica to a new broker or disk. Add it to the cluster, scan again, and export with placement=balanced."
 )
 
