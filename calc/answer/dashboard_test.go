@@ -184,7 +184,7 @@ func TestDashboardErrorsNameTheWayOut(t *testing.T) {
 		"disk=1TB disk.free=200GB":                      "disk.used",
 		"disk=1TB disk.usage=200GB":                     "disk.used",
 		"disk=1TB disk.used=780GB disk.growth=1%/month": "10GB/month 7.8GB/month",
-		"disk=1TB disk.used=50% disk.growth=-1GB/d":     "40GB/day",
+		"disk=1TB disk.used=50% disk.growth=-1GB/d":     "negative",
 	} {
 		_, err := answer.Ask(t.Context(), dashboardOf("brokers=3 "+settings), answer.Cluster{})
 		for want := range strings.FieldsSeq(wants) {

@@ -135,7 +135,7 @@ func clusterSettings() (infos []settingInfo) {
 		sizing.Option{Key: "cluster.produce", Label: "Write throughput (all topics)",
 			Doc: "Total throughput before replication. The topics with a measured size and no throughput of their own share it."},
 		sizing.Option{Key: "disk.used", Label: "Disk usage today",
-			Doc: "Used space of the fullest disk, such as 60% or 1.2TB. It includes the topics that you describe, and needs brokers and disk."},
+			Doc: "Size of the fullest disk minus its available space, such as 60% or 1.2TB. It includes the topics that you describe, and needs brokers and disk."},
 		sizing.Option{Key: "today", Label: "State of today's usage",
 			Doc: "Set it to steady-state to confirm that the measured topics have stopped growing. It changes no figure."},
 		sizing.Option{Key: "disk.growth", Label: "Disk growth",

@@ -36,7 +36,7 @@ Unless a file has topics, each such name creates a topic.
   retention.ms=TIME       retention time (default 7d)
   brokers=N               number of brokers
   disk=SIZE               disk size per broker
-  disk.used=SIZE|PERCENT  used space of the fullest disk today
+  disk.used=SIZE|PERCENT  the fullest disk's size minus its available space
   disk.growth=RATE        how fast each disk grows, such as 15GB/day, or 0
   volumes=N               separate disks per broker; disk is then that of each
   racks=N                 number of racks or zones (default 1)

@@ -233,6 +233,9 @@ func (p *parser) readDivisor(operator string) (err *Error) {
 	return err
 }
 
+// DiskScope is the [Figure.Scope] of "per disk". Elsewhere that word is only a filler, as in "2 TB disk".
+const DiskScope = "disk"
+
 // readPer reads the period or the scope after a slash or "per".
 func (p *parser) readPer(operator string) *Error {
 	p.Plain = p.Plain && (operator == "/" || operator == "per")
@@ -261,6 +264,8 @@ func (p *parser) readPer(operator string) *Error {
 		return nil
 	case w.Class == Part || w.Symbol == "record":
 		return p.setScope(w.Symbol, "/"+token)
+	case strings.EqualFold(token, DiskScope):
+		return p.setScope(DiskScope, "/"+token)
 	case p.want == Rate && p.each == "" && token != "" && (slices.Contains(p.counted, singular(token)) || isTimed && (w.Class == 0 || w.Class == Records)):
 		p.each, p.Plain = token, false
 		return nil

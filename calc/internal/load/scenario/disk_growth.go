@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -24,9 +25,26 @@ func parseGrowth(p calc.Pair) (calc.Bytes, *calc.FieldError) {
 		if r, problem := notation.Read(GrowthKey, p.Value); r.IsAmbiguous {
 			return 0, problem
 		}
+		if _, err := figure.Parse(p.Value, figure.Context{Want: figure.Rate}); err != nil && err.Problem == figure.ProblemNegative {
+			return 0, invalid(p, "cannot be negative", "use 0 if the used space has stopped growing")
+		}
 		return 0, invalid(p, "is not a size per period", "specify how fast each disk grows, such as 40GB/day")
 	}
 	return calc.Bytes(intmath.MulDiv(rate.Amount(), int64(calc.Day), max(int64(rate.Per()), 1))), nil
+}
+
+// checkGrowthOfBroker rejects a growth per broker unless each broker has one disk. A change keeps the growth of its baseline's disks.
+func (s *Scenario) checkGrowthOfBroker() {
+	typed := s.words.brokerGrowth
+	s.words.brokerGrowth = calc.Pair{}
+	if typed.Key == "" || s.plan != nil && s.plan.isTyped && s.plan.before.Cluster.Get(GrowthKey) == typed.Value {
+		return
+	}
+	if brokers := cluster.BrokersOf(s.mergeAll(false).Description); brokers.DirCount() > len(brokers.Brokers) {
+		problem := invalid(typed, "is per broker, but a broker has several disks", "divide it by their number, or use the growth of the fullest disk")
+		s.unreadable = append(slices.Clip(s.unreadable), problem)
+		s.InvalidGoals = append(s.InvalidGoals, problem)
+	}
 }
 
 // explainGrowthInPercent gives the problem of such a growth the size for each of its meanings, as far as the disks are known.

@@ -4,10 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/names"
@@ -76,7 +74,11 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 	if names.HasKey(s.Settings, "topic.size", "partition.size", name+":topic.size", name+":partition.size") {
 		return invalid(typed, "cannot be combined with a measured size that names no topic", "remove one of them, or use NAME:topic.size")
 	}
-	d := s.mergeAll(false).Description
+	merged := s.mergeAll(false)
+	if s.hasInvalidDisks(merged) { // the question reports that, and any other problem would only follow from it
+		return nil
+	}
+	d := merged.Description
 	brokers := cluster.BrokersOf(d)
 	if brokers.Disk() == 0 || d.BrokersAssumed() {
 		hint := "set brokers and disk, such as brokers=6 disk=2TB"
@@ -91,12 +93,12 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 	case bytes > 0 && disk == 0:
 		return invalid(typed, "is a size, but the disks differ in size", "use the percentage of the fullest disk, such as 80%")
 	case bytes > disk:
-		return invalid(typed, fmt.Sprintf("is more than a disk of %s holds", format.Disk(units, disk)),
-			"use the used space of the fullest disk, or set topic.size to the total of all brokers instead")
+		return invalid(typed, fmt.Sprintf("is more than a disk of %s holds", format.Disk(units, disk)), useOneDisk)
 	case bytes > 0:
 		share = intmath.MulDivUp(int64(bytes), Whole, int64(disk))
 		total = calc.Bytes(intmath.Mul(int64(bytes), int64(brokers.DirCount())))
 	}
+	s.warnOfPlainUsed(typed, share, disk, units)
 	others := cluster.BesideDiskUsage(d, name)
 	hasSharedLoad := slices.ContainsFunc(s.Settings, func(p calc.Pair) bool {
 		return notation.IsLoad(p) && isTopicSetting(p) && p.Key != cluster.TotalKey
@@ -130,23 +132,19 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 	return nil
 }
 
-// parseUsed returns either a share or a size. A plain number is a share.
-func (s *Scenario) parseUsed(typed calc.Pair) (share int64, bytes calc.Bytes, problem *calc.FieldError) {
-	share, problem = parseUsage(typed, strings.ToLower(strings.TrimSpace(typed.Value)))
-	size, err := figure.Parse(typed.Value, figure.Context{Want: figure.Size, Scoped: true})
-	switch {
-	case problem == nil || err == nil && size.Bare || err != nil && err.Readings == nil:
-		return share, 0, problem
-	case err != nil:
-		return 0, 0, invalid(typed, err.Problem, err.Readings.Hint(typed.Key))
-	case size.Value <= 0:
-		return 0, 0, invalid(typed, "must be above 0", "use the used space of the fullest disk, such as 1.6TB")
-	case size.Copies > 0 || size.Scope != "":
-		return 0, 0, invalid(typed, "is not the used space of one disk", "use only the size for the fullest disk, or set topic.size to the total of all brokers instead")
-	case size.Doubt != nil:
-		s.warn("%s=%s is read as %s", UsedKey, calc.Printable(typed.Value), size.Doubt[0].Text)
+// hasInvalidDisks reports whether the number of brokers or the size of their disks is set to a value that cannot be used.
+func (s *Scenario) hasInvalidDisks(m *cluster.Merged) bool {
+	isOfDisks := func(p *calc.FieldError) bool {
+		return p != nil && slices.ContainsFunc(notation.FieldsOf(p.Key), func(f notation.Field) bool {
+			return f.Use >= names.IfReadable && (f.Key == "brokers" || f.Key == "disk")
+		})
 	}
-	return 0, calc.Bytes(size.Value), nil
+	for _, cause := range m.Problems {
+		if isOfDisks(cause) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(s.unreadable, isOfDisks)
 }
 
 // sizeOfEachDisk returns the size of every log directory, or 0 if they differ or one is not known.
@@ -160,14 +158,6 @@ func sizeOfEachDisk(brokers usage.Cluster) calc.Bytes {
 		}
 	}
 	return size
-}
-
-// UsedText returns the value of [UsedKey] for a screen. A size is followed by its share.
-func (in *Input) UsedText(units format.Units) string {
-	if u := in.used; u.bytes > 0 {
-		return fmt.Sprintf("%s (%s)", format.OnDisk(units, u.bytes, u.disk), format.Share(u.bytes, u.disk))
-	}
-	return strings.Replace(in.DiskUsed(), "%", " %", 1)
 }
 
 // inWholeReplicas returns the size of a topic whose fullest log directory has an even share of some data. The others may have a replica less.

@@ -29,6 +29,8 @@ type words struct {
 	equalTopics int64    // topics=N, or 0
 	factors     []peakFactor
 	limit       calc.Pair // a name with two meanings, and the usage limit that it has set
+	// brokerGrowth is a disk.growth that was typed per broker, until [Scenario.checkGrowthOfBroker] has seen the disks.
+	brokerGrowth calc.Pair
 }
 
 // peakFactor is a daily peak that was typed as a multiple of the throughput, such as 3x.
@@ -66,6 +68,9 @@ func (in *Input) noteWords(p calc.Pair, topic string, r notation.Reading, servic
 	if notation.MayMeanToday(name, r.Key) {
 		in.words.limit = calc.Pair{Key: name, Value: r.Value}
 		in.warn("%s", limitReading(in.words.limit))
+	}
+	if r.IsGrowthOfBroker() {
+		in.words.brokerGrowth = p
 	}
 	isOfService := service != "" && KafkaKey(name) != name
 	if key := notation.RealKey(name, r.Key); key != "" && !isOfService {

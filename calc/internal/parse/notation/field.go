@@ -25,10 +25,13 @@ type Field struct {
 // clusterKeys are the keys that are not in the table of settings. Those that take words have no quantity.
 var clusterKeys = map[string]figure.Quantity{
 	"racks": figure.Count, "volumes": figure.Count, "log.dirs": figure.Count, "cluster.produce": figure.Rate,
-	maxUsage: figure.Share, "disk.price": figure.Decimal, "disk.growth": figure.Rate, "survive": 0, "placement": 0, "today": 0,
+	maxUsage: figure.Share, "disk.price": figure.Decimal, diskGrowth: figure.Rate, "survive": 0, "placement": 0, "today": 0,
 }
 
-const maxUsage = "max.disk.usage"
+const (
+	maxUsage   = "max.disk.usage"
+	diskGrowth = "disk.growth"
+)
 
 // IsKey reports whether a name is exactly a key.
 func IsKey(name string) bool {
@@ -138,7 +141,7 @@ func (f Field) Context() figure.Context {
 	switch {
 	case f.Key == "produce.growth":
 		c.Want = figure.Growth
-	case f.Key == "disk.growth":
+	case f.Key == diskGrowth:
 		c.OnlyBytes = true
 	case f.Key == names.Topics:
 		c.Want = figure.Count

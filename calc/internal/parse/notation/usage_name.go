@@ -27,6 +27,6 @@ func pointToDiskUsed(problem *calc.FieldError, f Field, text string) {
 	}
 	if size, err := figure.Parse(text, figure.Context{Want: figure.Size}); err == nil && !size.Bare {
 		problem.Problem = "sets the usage limit, and needs a percentage"
-		problem.Hint = "for today's level, set disk.used to the used space of the fullest disk"
+		problem.Hint = "for today's level, set disk.used to the size of the fullest disk minus its available space"
 	}
 }
