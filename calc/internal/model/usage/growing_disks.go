@@ -20,8 +20,11 @@ func (g GrowingDisks) In(f Failure) GrowingDisks {
 	return g
 }
 
-// base returns the usage on top of which a disk grows, and that growth.
+// base returns the usage on top of which a disk grows, and that growth. A disk without replicas does not grow.
 func (g GrowingDisks) base(disk Fullest) ([]units.Bytes, DiskGrowth) {
+	if disk.Peak == 0 {
+		return disk.Series, DiskGrowth{Time: g.Time}
+	}
 	if used, isUnchanged := g.Today[DirID{disk.Broker, disk.Path}]; isUnchanged {
 		g.Explained = 0
 		return []units.Bytes{used}, g.DiskGrowth
@@ -29,9 +32,9 @@ func (g GrowingDisks) base(disk Fullest) ([]units.Bytes, DiskGrowth) {
 	return disk.Series, g.on(disk)
 }
 
-// Added returns by how much the growth raises the peak of a disk. One that a change leaves empty does not grow.
+// Added returns by how much the growth raises the peak of a disk.
 func (g GrowingDisks) Added(disk Fullest, span units.Millis) units.Bytes {
-	if g.Daily == 0 || disk.Peak == 0 && g.Today == nil {
+	if g.Daily == 0 {
 		return 0
 	}
 	series, growth := g.base(disk)
