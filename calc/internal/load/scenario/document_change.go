@@ -175,7 +175,10 @@ func (s *Scenario) DroppedSince(before *Scenario) link.Pairs {
 	})
 }
 
-// ChangesNothing reports whether the scenario is a plan whose values are all those of today.
+// ChangesNothing reports whether the scenario is a plan or the new side of a comparison, and all its values are those of today.
 func (s *Scenario) ChangesNothing() bool {
+	if s.plan == nil && s.comparison != nil {
+		return s.isSameAs(s.comparison.scenario)
+	}
 	return s.plan != nil && !s.plan.modifies && s.changes == nil && deletedFromFiles(s.Input) == nil
 }
