@@ -94,6 +94,8 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 	}
 	if size, ok := q.(Size); ok && size.For == "" {
 		return a.leadingWithFit(j, size)
+	} else if ok {
+		a.addOwnDeadline(j, size)
 	}
 	return a, nil
 }
@@ -173,6 +175,7 @@ type Answer struct {
 	topic      *fit.Topic      // of a [Partition]
 	judged     *fit.Topic      // the same, or the new side of a [Compare]
 	disks      *fit.Cluster    // of a [Cluster]
+	solved     *fit.Cluster    // the solution of a [Size] as a change of a running cluster, or nil
 	service    *render.Service // of a [Service]
 	balanced   bool            // a [Size] or a [Cluster] is for balanced replicas
 	screenOnly bool            // Text has no details

@@ -126,6 +126,8 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 		warnings = slices.Concat(topic.warnings, cmp.Or(c.Running, c.After).deletions(changed))
 		if o.Text != "" {
 			warnings = append(warnings, c.applied(topic.Name, changed).fullDisk(ctx, c.After.in.BeforeChange())...)
+		} else {
+			warnings = append(warnings, c.After.forSelected().deadlineOf(ctx, c.After.in.BeforeChange())...)
 		}
 		c.nameOtherTopics(&o, topic.Name, format)
 		r.warnOfOrder(ctx, &o, format)

@@ -180,7 +180,7 @@ func (s *Scenario) isBalanced() bool {
 func (r *resolvedPlan) missing() []string { return nonEmpty(r.guide.Missing(), r.shortfall) }
 
 func (r *resolvedPlan) caveats() []string {
-	return slices.Concat(r.simulated.fullOtherwise(), nonEmpty(r.simulated.sharedVolume), r.pendingConfigs())
+	return slices.Concat(withDeadline(r.movesDeadline(), r.simulated.fullOtherwise()), nonEmpty(r.simulated.sharedVolume), r.pendingConfigs())
 }
 
 // pendingConfigs warns if the moves were planned for configs that the cluster may not have yet.
@@ -250,7 +250,11 @@ func (r *resolvedPlan) place(ctx context.Context, a *Answer) (err error) {
 // rolloutGuide is [rollout.Of] for a [Cluster] answer, with its disk.growth.
 func (a *Answer) rolloutGuide(waiting ...string) *rollout.Guide {
 	g, growth := rollout.Of(a.Detail.(*fleet.Result), waiting...), a.disks.Growth()
-	if g == nil || growth.Daily == 0 {
+	if g == nil {
+		return nil
+	}
+	g.Deadline = a.deadline()
+	if growth.Daily == 0 {
 		return g
 	}
 	g.Forecast(cmp.Or(a.disks.Baseline, a.disks).Growth().DiskGrowth, growth.DiskGrowth)
@@ -277,6 +281,7 @@ func (s *Scenario) onRealBrokers() *Scenario {
 func (r *resolvedPlan) addPlacement(ctx context.Context, e *Exported, format export.Format) {
 	g := r.guide
 	var needs []string
+	full := r.simulated.fullOtherwise()
 	switch {
 	case format == export.Properties:
 		return
@@ -288,7 +293,7 @@ func (r *resolvedPlan) addPlacement(ctx context.Context, e *Exported, format exp
 		}
 		needs = r.missing()
 		if e.Text != "" && !g.HasFile() {
-			needs = append(needs, r.simulated.fullDisk()...)
+			full = r.simulated.fullDisk()
 		}
 	case g.Copies > 0 && g.Removed == nil && !g.RaisesFactor:
 		needs = []string{"The balanced placement also moves existing replicas. Export the reassignment for the same input too."}
@@ -307,7 +312,7 @@ func (r *resolvedPlan) addPlacement(ctx context.Context, e *Exported, format exp
 	}
 	e.Incomplete = e.Incomplete || needs != nil || g.Stranded != nil
 	e.Warnings = slices.Concat(nonEmpty(rollout.Outage(g.Down)), needs, e.Warnings, g.Warnings())
-	e.warn(r.simulated.fullOtherwise()...)
+	e.warn(withDeadline(r.movesDeadline(), full)...)
 }
 
 // warnOfDisks starts the warnings with the disks that must come before any command.

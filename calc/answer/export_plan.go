@@ -62,6 +62,10 @@ func (r *resolvedPlan) export(ctx context.Context, format export.Format) (Export
 		e.warn(r.simulated.sharedVolume)
 	case e.Text != "" && (r.answer == nil || r.answer.Status == Fails):
 		e.Warnings = append(e.Warnings, r.solved().fullDisk(ctx, r.today)...)
+	case r.answer != nil:
+		e.warn(withDeadline(r.answer.deadline(), nil)...)
+	default:
+		e.warn(r.solved().deadlineOf(ctx, r.today)...)
 	}
 	if err == nil && r.guide == nil && format == KafkaTopics {
 		r.addUnplanned(&e)

@@ -7,7 +7,6 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -187,7 +186,7 @@ func (s *Scenario) fullDisk(ctx context.Context, today *scenario.Scenario) []str
 	if err != nil {
 		return nil // a change of one topic does not need a valid cluster
 	}
-	return a.fullDisk()
+	return withDeadline(a.deadline(), a.fullDisk())
 }
 
 // fullDisk returns a warning if a disk of a [Cluster] answer fills up, or if a change takes it above the limit.
@@ -243,7 +242,10 @@ func (a *Answer) fullOtherwise() []string {
 		return []string{"After this change, a broker leads more throughput than its upload quota allows, so the disks fill up."}
 	}
 	if alarm := a.disks.GrowthAlarm(); alarm != nil {
-		return []string{format.SpellOut(brief.Words{}.Sentences(alarm))}
+		if a.disks.ShrinksUsedSpace() {
+			alarm = brief.Finding{Fact: alarm, Premise: brief.IfAllFollows{}}
+		}
+		return []string{inWords(alarm)}
 	}
 	worst := a.disks.Worst
 	if worst.Failure == usage.NoFailure || worst.Size == 0 || worst.Peak < worst.Size {

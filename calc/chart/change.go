@@ -206,8 +206,8 @@ func (c *changeChart) drawLimits(o Outlook) {
 	hasOldSize := c.FullAt == calc.Never && 0 < c.Today.Size && c.Today.Size <= c.high && usage.Differ(c.Today.Size, c.Size)
 	if hasOldSize {
 		c.level("today-curve", c.y(c.Today.Size))
-		flags = append(flags, c.fullWithoutChange()...)
 	}
+	flags = append(flags, c.fullWithoutChange()...)
 	c.drawFlags(flags)
 	for _, f := range flags {
 		c.summary = append(c.summary, f.text)
@@ -234,14 +234,20 @@ func (c *changeChart) distantDate(at, other calc.Millis) string {
 	return brief.DistantDate(at, other)
 }
 
-// fullWithoutChange marks when today's disks would be full, if they ever are.
+// fullWithoutChange marks when today's disks are full, if the chart has that point.
 func (c *changeChart) fullWithoutChange() []flag {
-	at := usage.FirstAt(c.shown(c.Unchanged), c.Today.Size, c.Span)
-	if at == 0 || at == calc.Never || c.Undated {
+	if c.Deadline == "" {
 		return nil
 	}
-	text := fmt.Sprintf("Without it: full after %s", cmp.Or(c.distantDate(at, calc.Never), format.Date(at)))
-	return []flag{{point{c.x(at), c.y(c.Today.Size)}, "at-size", text}}
+	text := fmt.Sprintf("Without it: %s", c.Deadline)
+	if date := c.distantDate(c.DeadlineAt, calc.Never); date != "" {
+		text = fmt.Sprintf("Without it: full after %s", date)
+	}
+	if c.DeadlineAt > c.end() || c.Today.Size > c.high || c.Undated {
+		c.summary = append(c.summary, text)
+		return nil
+	}
+	return []flag{{point{c.x(c.DeadlineAt), c.y(c.Today.Size)}, "at-size", text}}
 }
 
 // shareOf returns the usage of a disk, and names its size unless that is the one after the change.

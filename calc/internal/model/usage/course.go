@@ -24,6 +24,9 @@ type Course struct {
 	Full   string
 	// FullLater is the time until disk.growth fills a disk, if that is after the end of the series.
 	FullLater string
+	// Deadline says when today's disks are full without the change, which is at DeadlineAt. It is "" if they last.
+	Deadline   string
+	DeadlineAt units.Millis
 	// IsObserved reports that the series include disk.growth, whose dates are never rounded to months.
 	IsObserved bool
 	// AboveAt is Never unless the usage exceeds its maximum. Above is then that time as the headline prints it.

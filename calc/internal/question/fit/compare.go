@@ -178,6 +178,7 @@ func compareBars(d *brief.Draft, before, after *Topic) *Sides {
 		return nil
 	}
 	sides := &Sides{Title: after.titleOfSides(before.Worst, after.Worst), Before: before.Bar(before.Worst, calc.Never), After: after.Bar(after.Worst, calc.Never)}
+	sides.Deadline = after.deadline(before)
 	if len(d.Bars) == 1 && after.input.HasThroughput() {
 		sides.After = d.Bars[0] // it says when the disk is full
 	}

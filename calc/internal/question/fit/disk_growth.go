@@ -23,6 +23,7 @@ type observedGrowth struct {
 	observedOn  int // log directories
 
 	aboveAt, fullAt calc.Millis // of the first disk; Never
+	isAtLimit       bool        // that disk is at the limit today, so aboveAt is 0
 	fullByDir       []calc.Millis
 	first           [2]usage.Fullest // the disks of aboveAt and fullAt
 	fullest         usage.Case       // the case that the growth makes the worst, without the growth
@@ -58,6 +59,13 @@ func (c *Cluster) observeGrowth() *observedGrowth {
 		if g.fullByDir[i] < g.fullAt {
 			g.fullAt, g.first[1] = g.fullByDir[i], disk
 		}
+	}
+	if first := g.first[0]; g.Today != nil && first.Size > 0 {
+		room := c.limit().Of(first.Size) - g.Today[usage.DirID{Broker: first.Broker, Path: first.Path}]
+		g.isAtLimit = max(room, -room) <= first.Size/10_000 // the limit has hundredths of a percent
+	}
+	if g.isAtLimit {
+		g.aboveAt = 0
 	}
 	worst := c.grownWorst(g)
 	g.fullest, g.worst = c.Worst, worst
@@ -271,6 +279,7 @@ func (c *Cluster) GrowthAlarm() brief.Part {
 func (c *Cluster) growthDates() brief.ObservedGrowth {
 	g := c.growth
 	dates := brief.ObservedGrowth{Disk: c.Fullest(), Above: brief.AlsoAbove{Limit: c.limit(), At: g.aboveAt}, Full: g.fullAt, IsTight: g.status == brief.Tight}
+	dates.IsAtLimit, dates.IsChanged = g.isAtLimit, c.IsCompared() && !c.ChangesNothing()
 	if until := c.HoldsUntil(); c.IsCompared() && until > 0 && g.fullAt > max(until, g.Time) { // the logs grow on, so the disk is full sooner
 		dates.Full = calc.Never
 	}
@@ -290,20 +299,29 @@ func (c *Cluster) growthFact() brief.Part {
 	return dates
 }
 
-// addGrowthDates adds the dates as a finding, if a disk ever fills up.
-func (c *Cluster) addGrowthDates(d *brief.Draft) {
-	if dates := c.growthDates(); dates.Full < firstFull(c.result) && !c.fullNow {
-		d.Add(brief.Entry{Rank: brief.Risk, Says: dates})
+// laterDates returns [Cluster.growthDates] if they say more than the simulation, and otherwise nil.
+func (c *Cluster) laterDates() brief.Part {
+	if c.growth == nil {
+		return nil
 	}
+	if dates := c.growthDates(); dates.Full < firstFull(c.result) && !c.fullNow {
+		return dates
+	}
+	return nil
 }
 
-// addGrowthToSolution adds the dates of a solved change. It warns if the disks do not hold the growth after all, because a search does not
-// follow scheduled changes.
-func (c *Cluster) addGrowthToSolution(d *brief.Draft) {
+// addDatesToSolution adds the dates of a solved change, and that of today's disks. It warns if the disks do not hold the growth after all,
+// because a search does not follow scheduled changes.
+func (c *Cluster) addDatesToSolution(d *brief.Draft) {
+	dates := c.laterDates()
 	if worst := c.level(); c.growth.exceedsLimit() && worst.Peak-worst.Size/100 > c.limit().Of(worst.Size) {
 		d.Add(brief.Entry{Rank: brief.Failure, Status: c.growth.status, Clause: c.growthFact()})
-	} else if c.growth != nil {
-		c.addGrowthDates(d)
+		dates = nil
+	}
+	if deadline := c.Deadline(); deadline != nil && !d.NamesDeadline {
+		d.Add(brief.Entry{Rank: brief.Failure, Says: deadline.Before(dates)})
+	} else {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: dates})
 	}
 }
 
@@ -317,28 +335,29 @@ func (c *Cluster) addObservedGrowth(d *brief.Draft, hasFixes bool) {
 	d.UsesGrowth = true
 	inLevels := brief.GrowthInLevels{Observed: g.Daily, Changed: g.PerDay(), Time: g.Time}
 	fits := c.limit().Status(c.Worst.Peak, c.Worst.Size) == brief.OK
-	passesLimit := !c.Fails() && g.exceedsLimit() && (fits || g.aboveAt > 0 && c.level().Failure == usage.NoFailure)
+	passesLimit := !c.Fails() && g.exceedsLimit() && (fits || (g.aboveAt > 0 || g.isAtLimit) && c.level().Failure == usage.NoFailure)
 	hasSameDates := c.IsCompared() && c.result.Full() && g.After(firstFull(c.result)) == 0 // the simulation has all of the growth until then
 	if hasSameDates || !c.FillsAsObserved() && !passesLimit {
-		c.addGrowthDates(d)
+		d.Add(brief.Entry{Rank: brief.Risk, Says: c.laterDates()})
 		if c.IsCompared() && (c.Fails() || usage.Differ(inLevels.Observed, inLevels.Changed)) {
 			d.Add(brief.Entry{Rank: brief.Risk, Says: inLevels})
 		}
 		return
 	}
 	entry := brief.Entry{Rank: brief.Failure, Status: g.status, Headline: brief.Finding{Fact: c.growthFact()}, Refutes: brief.ItsCause}
+	dates, hasDates := entry.Headline.Fact.(brief.ObservedGrowth)
+	if hasDates {
+		entry.Headline = dates.Headline()
+	}
 	entry.Holds = entry.Headline
 	if !hasFixes && !c.AnswerOnly && c.placed != nil && c.result.Growing == nil { // the observation stands for the unknown throughputs
 		entry.Fixes = g.dated(c.Hardware(c.placed))
 	}
-	_, hasDates := entry.Headline.Fact.(brief.ObservedGrowth)
 	if c.IsCompared() && !c.ChangesNothing() {
 		entry.Causes = []brief.Part{inLevels}
-	} else if g.fullAt <= g.Time {
-		entry.Headline.Verdict = brief.Fit{Status: brief.Fails}
 	}
 	d.Add(entry)
 	if !hasDates {
-		c.addGrowthDates(d)
+		d.Add(brief.Entry{Rank: brief.Risk, Says: c.laterDates()})
 	}
 }

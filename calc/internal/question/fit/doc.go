@@ -8,7 +8,8 @@
 //   - A comparison starts in compare.go or compare_cluster.go. transition.go and course.go follow its disks, and change_cause.go,
 //     raised.go and change_fixes.go find what overfills them. change_list.go lists what changes.
 //   - Lost records are listed in shortened.go. change_effect.go and harmless_limit.go say when a change is shown to delete none.
-//   - Disks that store data today are in running.go, disk_used.go and disk_growth*.go.
+//   - Disks that store data today are in running.go, disk_used.go and disk_growth*.go. deadline.go has their date without a change, and
+//     used_space.go the condition of a change that shrinks them.
 //   - Missing input limits a verdict in unknown*.go and assumed_today.go, and unlimited growth in endless.go and projection.go.
 //   - qualify.go and faults.go add the findings about topics. Most other files have one finding each.
 package fit

@@ -35,6 +35,8 @@ type Sides struct {
 	Others        []brief.Bar // fuller disks that the change does not affect; the levels on the way would be theirs
 	// Grown is the time for which both sides include disk.growth, or 0. The usage then settles nowhere.
 	Grown calc.Millis
+	// Deadline is when a disk is full without the change. It may be nil.
+	Deadline *brief.Deadline
 }
 
 // Topics returns what the change does to each topic.
@@ -131,6 +133,7 @@ func (f FromToday) AddTo(d *brief.Draft, sides *Sides) {
 		}
 		d.Change.After = brief.Amount{Bytes: sides.After.Peak, Size: sides.After.Size}
 		d.Change.Growth = cmp.Or(d.Change.Growth, sides.Grown)
+		d.Change.HasDeadline = sides.Deadline != nil
 		d.WasMeasured = isMeasured(d)
 		d.BarsTitle = cmp.Or(sides.Title, sides.After.Label)
 		d.Bars = f.bars(*sides)
@@ -239,25 +242,36 @@ func (f FromToday) bars(sides Sides) []brief.Bar {
 	after := sides.After
 	before.Label, after.Label = "Before", "After" //text:yes
 	before.Aside = true
-	if way == nil || len(sides.Others) > 0 {
-		return append([]brief.Bar{before, after}, sides.Others...)
+	if sides.Grown > 0 {
+		within := fmt.Sprintf("within %s", format.Horizon(sides.Grown))
+		before.Note = within
+		if after.Status != brief.Fails { // otherwise it has its date
+			after.Note = within
+		}
+	}
+	if sides.Deadline != nil {
+		before.Note = sides.Deadline.FullAt.Phrase(brief.Words{}).String()
 	}
 	aside := func(label string, c usage.Case, at calc.Millis) brief.Bar {
 		return brief.Bar{Label: label, Peak: c.Peak, Size: c.Size, Aside: true, Note: f.noteOfTime(at)}
 	}
-	today := usage.Case{Fullest: usage.Fullest{Peak: way.Today.Used, Size: way.Today.Size}}
+	var start usage.Start
+	if way != nil {
+		start = way.Today
+	} else if f.Delta != nil && sides.Grown > 0 {
+		start = f.Delta.Start
+	}
+	today := usage.Case{Fullest: usage.Fullest{Peak: start.Used, Size: start.Size}}
 	bars := []brief.Bar{before, after}
 	// A baseline that still fills up, or whose throughput grows, peaks far above today's level.
-	if f.Delta.Unknown == nil && today.Peak > 0 && !way.Today.SwingsTo(before.Peak) {
+	if today.Peak > 0 && f.Delta.Unknown == nil && len(sides.Others) == 0 && !start.SwingsTo(before.Peak) {
 		before.Caption = "Without it"
 		bars = []brief.Bar{aside("Today", today, 0), before, after}
 	}
+	if way == nil || len(sides.Others) > 0 {
+		return append(bars, sides.Others...)
+	}
 	if sides.Grown > 0 {
-		for i := len(bars) - 2; i < len(bars); i++ {
-			if bars[i].Status != brief.Fails { // otherwise it has its date
-				bars[i].Note = fmt.Sprintf("within %s", format.Horizon(sides.Grown))
-			}
-		}
 		if way.Highest.Peak > after.Peak && (way.Climbs() || way.Highest.Size != today.Size) {
 			bars = append(bars, aside("Highest", way.Highest, way.HighestAt()))
 		}

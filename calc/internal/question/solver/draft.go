@@ -107,6 +107,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		d.Add(brief.Entry{Rank: brief.Warning, Says: keysInAll(s.sum(r, a))})
 	}
 	d.Add(s.faults(r, a)...)
+	s.addShrunkSpace(&d, r, a)
 	own.Headline = r.finding()
 	if slices.ContainsFunc(r.only, isBeforeCompression) {
 		own.Covers = append(own.Covers, "compression.ratio")
@@ -266,7 +267,9 @@ func (s *solver) addTodaysDisks(d *brief.Draft, a *attempt) {
 	}
 	at, err := usage.Evaluate(w, usage.NewPlacement(s.template, w.Topics)).FullAt()
 	if err == nil && at != calc.Never {
-		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.TodaysDisksFill(at)})
+		fill := brief.TodaysDisksFill{FullAt: brief.FullAt{At: at}, IsChanged: s.scenario.IsCompared() && !s.scenario.ChangesNothing()}
+		d.NamesDeadline = !fill.IsChanged
+		d.Add(brief.Entry{Rank: brief.Risk, Clause: fill})
 	}
 }
 

@@ -121,7 +121,7 @@ func (s *solver) exceedsMaps(a *attempt) bool {
 }
 
 func (s *solver) fix(settings []calc.Pair, answer string) testedFix {
-	return testedFix{settings, answer, s.effectOf(settings)}
+	return testedFix{settings, s.onUsedSpace(settings, answer), s.effectOf(settings)}
 }
 
 // sets reports whether a fix changes a key, for any topic.

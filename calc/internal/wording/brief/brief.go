@@ -122,6 +122,7 @@ type Brief struct {
 
 	causeIsInSum bool   // Cause only names the largest topic, which is also the first row of the sum
 	causes       []Part // the sentences of Cause
+	then         Part   // the [Finding.Then] of the headline, which Cause has too; may be nil
 }
 
 // Brief ranks the entries, decides the status, and writes the headline. If a gap can turn the verdict, the status is Unknown.

@@ -27,6 +27,8 @@ type Change struct {
 	NamesDisks bool
 	// IsEmpty reports that nothing has been changed yet.
 	IsEmpty bool
+	// HasDeadline reports that the disks fill up without the change too, so a date must say that it includes the change.
+	HasDeadline bool
 }
 
 // sayAsChange rewords a verdict on the disks. It leaves any other finding as it is.
@@ -46,6 +48,9 @@ func (h *headline) sayAsChange(c Change) {
 		known.distant = c.date(known.At, c.AboveFrom)
 		c.BeforeFull.distant = c.date(c.BeforeFull.At, known.At)
 		f.Verdict, fact = c.full(h.Words, known)
+		if c.HasDeadline && f.When == nil && f.Verdict == nil {
+			f.When = WithChange{}
+		}
 		f.Also = slices.DeleteFunc(slices.Clone(f.Also), is[MoreFillUp])
 		if c.showsDates() {
 			f.Only = append(c.BeforeFull.Beside(known.At), f.Only...)

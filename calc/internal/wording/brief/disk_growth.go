@@ -10,23 +10,78 @@ import (
 
 // ObservedGrowth is when disk.growth takes a disk above the limit, and when it fills it.
 type ObservedGrowth struct {
-	Disk    Fullest
-	Above   AlsoAbove
-	Full    calc.Millis // Never if it is not known; the disk is then tight
-	IsTight bool        // only the limit is passed within the time to plan for
+	Disk      Fullest
+	Above     AlsoAbove
+	Full      calc.Millis // Never if it is not known; the disk is then tight
+	IsTight   bool        // only the limit is passed within the time to plan for
+	IsAtLimit bool        // the disk is at the limit today, so Above has no date
+	IsChanged bool        // the dates are those of a changed cluster
+
+	namesNoGrowth bool // a sentence beside it does
+	hasOneDate    bool // see [ObservedGrowth.Headline]
 }
 
 // Phrase leads with the date that decides.
 func (o ObservedGrowth) Phrase(w Words) Phrase {
 	full, above := FullAt{At: o.Full}, o.Above.Beside(o.Full)
-	var fact Part = Finding{Fact: FillsUp{Disk: o.Disk, FullAt: full}, Only: above}
-	if o.IsTight && above != nil {
+	var fact Part = FillsUp{Disk: o.Disk, FullAt: full}
+	switch {
+	case o.hasOneDate:
+	case o.IsTight && o.IsAtLimit:
+		return w.Say("%s is at the %s limit today, and %s %s", o.Disk, o.Above.Limit, full, o.condition(w))
+	case o.IsTight && above != nil:
 		fact = w.Say("%s is above the %s limit after %s", o.Disk, o.Above.Limit, format.Date(o.Above.At))
 		if o.Full != calc.Never {
 			fact = w.Say("%s, and %s", fact, full)
 		}
+	default:
+		fact = Finding{Fact: fact, Only: above}
 	}
-	return w.Say("at the observed growth, %s", fact)
+	return w.Say("%s, %s", o.condition(w), fact)
+}
+
+func (o ObservedGrowth) condition(w Words) Part {
+	switch {
+	case !o.IsChanged:
+		return w.Say("at this growth")
+	case o.namesNoGrowth:
+		return WithChange{}
+	}
+	return w.Say("with the change and this growth")
+}
+
+// Abridged leaves the growth of a change to its cause.
+func (o ObservedGrowth) Abridged() Part {
+	if !o.IsChanged || o.namesNoGrowth {
+		return nil
+	}
+	o.namesNoGrowth = true
+	return o
+}
+
+// Headline returns the dates as a headline. That of a full disk stands alone, and the limit follows it.
+func (o ObservedGrowth) Headline() Finding {
+	if o.IsTight {
+		return Finding{Fact: o}
+	}
+	var w Words
+	var limit Part
+	switch {
+	case o.IsAtLimit:
+		limit = w.Say("the usage is at the %s limit today", o.Above.Limit)
+	case o.Above.Beside(o.Full) != nil:
+		limit = w.Say("the usage is above the %s limit after %s", o.Above.Limit, format.Date(o.Above.At))
+	case o.Above.At == 0 && !o.IsChanged:
+		limit = w.Say("the usage is above the %s limit today", o.Above.Limit)
+	}
+	o.hasOneDate = true
+	return Finding{Fact: o, Then: limit}
+}
+
+// standsAlone reports whether a fact is a date that shares its headline only with alerts and conditions.
+func standsAlone(fact Part) bool {
+	dates, _ := fact.(ObservedGrowth)
+	return dates.hasOneDate
 }
 
 // GrownTo is the level to which disk.growth takes a disk, where no date says more.

@@ -49,6 +49,10 @@ type Draft struct {
 	Unused  []string // keys that were specified, and that the question does not use
 	// UsesGrowth reports that the answer counts disk.growth.
 	UsesGrowth bool
+	// ShrinksUsedSpace reports that the answer holds only [IfAllFollows].
+	ShrinksUsedSpace bool
+	// NamesDeadline reports that an entry says when today's disks are full.
+	NamesDeadline bool
 
 	// The rest is only for the first screen of a terminal.
 	BarsInDetails bool // the first screen leaves out the bars

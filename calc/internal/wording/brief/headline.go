@@ -46,7 +46,13 @@ func (b *Brief) writeHeadline(causes []Part) {
 	if b.Change != nil {
 		h.sayAsChange(*b.Change)
 	}
+	if standsAlone(h.finding.Fact) {
+		h.cost = nil
+	}
 	h.condition = b.condition()
+	if b.ShrinksUsedSpace {
+		h.preferUsedSpace()
+	}
 	if h.condition != nil {
 		h.joinReassignment()
 	}
@@ -88,11 +94,20 @@ func (b *Brief) writeHeadline(causes []Part) {
 		sentences = append(sentences, caveat)
 	}
 	b.causes = append(sentences, h.costLeftOut(b.Price))
-	b.Cause = format.SpellOut(b.Words().Sentences(slices.Insert(slices.Clone(b.causes), ofLoss, b.Readings...)...))
+	b.then = h.finding.Then
+	b.Cause = format.SpellOut(b.Words().Sentences(slices.Insert(slices.Clone(b.causes), ofLoss, b.nextLines()...)...))
 	if isAlone := len(causes) == 1 && len(h.below)+len(caveats) == 0 && caveat == nil && b.Price == nil; isAlone {
 		largest, _ := causes[0].(LargestTopic)
 		b.causeIsInSum = largest.OnEveryDisk
 	}
+}
+
+// nextLines returns the sentences that a terminal has right below the headline.
+func (b *Brief) nextLines() []Part {
+	if b.then == nil {
+		return b.Readings
+	}
+	return append([]Part{b.then}, b.Readings...)
 }
 
 // undecided returns the finding for input with a gap that can turn the verdict. If the disks were measured, a fact leads, and
@@ -292,6 +307,9 @@ func (h *headline) moveLastFact() {
 }
 
 func (h *headline) moveFinding() {
+	if h.finding.Then != nil {
+		h.moveBelow(h.finding.Then)
+	}
 	h.moveBelow(h.Join(", ", h.finding, h.condition))
 	h.finding = Finding{}
 }

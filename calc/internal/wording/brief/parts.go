@@ -40,6 +40,7 @@ type Finding struct {
 	Reason  Reason
 	Premise Part   // assumptions; the first part to be left out, because they also have their own line
 	Also    []Part // further facts, which can stand alone, such as "1 more fills up too"
+	Then    Part   // a sentence for the line below the headline; it is no part of the phrase
 }
 
 // Phrase returns the finding with all its parts, so that it can be a part of another.

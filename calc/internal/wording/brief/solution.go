@@ -321,15 +321,22 @@ func (l AllReplicasLost) Phrase(w Words) Phrase {
 	return w.Say("%s has only one replica, so data is lost", l.Topic)
 }
 
-// TodaysDisksFill is when the first disk of a running cluster is full, unless it gets the solved size.
-type TodaysDisksFill calc.Millis
+// TodaysDisksFill is when the first disk of a running cluster is full, unless it gets the solved value.
+type TodaysDisksFill struct {
+	FullAt
+	IsChanged bool // the date includes the rest of a change
+}
 
 // Phrase returns the clause.
-func (at TodaysDisksFill) Phrase(w Words) Phrase {
-	if at == 0 {
-		return w.Say("today's disks are too small")
+func (f TodaysDisksFill) Phrase(w Words) Phrase {
+	fact := w.Say("one of today's disks is %s", f.FullAt)
+	if f.At == 0 && !f.Now {
+		fact = w.Say("today's disks are too small")
 	}
-	return w.Say("one of today's disks is %s", FullAt{At: calc.Millis(at)})
+	if f.IsChanged {
+		return w.Join(", ", WithChange{}, fact)
+	}
+	return fact
 }
 
 // TooSmallToday precedes a highest throughput that is below the measured one.

@@ -15,13 +15,15 @@ import (
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/placement"
 )
 
 // Guide has the words for a rollout.
 type Guide struct {
 	*cluster.Rollout
-	IsFullReported bool // another warning has the date of Full
+	IsFullReported bool            // another warning has the date of Full
+	Deadline       *brief.Deadline // of today's disks; may be nil
 
 	units   format.Units
 	version calc.Version
@@ -179,7 +181,8 @@ func (g *Guide) Warnings() (all []string) {
 	switch {
 	case g.Full == calc.Never, g.IsFullReported:
 	case g.Full >= g.FullBefore:
-		all = append(all, fmt.Sprintf("Even with this placement, a disk is full %s.", When(g.Full)))
+		var w brief.Words
+		all = append(all, format.SpellOut(w.Sentences(g.Deadline.Before(w.Say("even with this placement, a disk is full %s", When(g.Full))))))
 	case g.FullBefore == calc.Never:
 		all = append(all, fmt.Sprintf("After this change, a disk is full %s. Without it, none fills up.", When(g.Full)))
 	default:

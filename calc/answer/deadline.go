@@ -1,0 +1,93 @@
+package answer
+
+import (
+	"context"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file tells a solved value and an export when today's disks are full. A comparison has that date in a bar.
+
+// addOwnDeadline adds that date to a solution for measured sizes, unless it is compared with a baseline.
+func (a *Answer) addOwnDeadline(j *job, q Size) {
+	if j.in.IsCompared() || j.in.IsRetry || !j.in.HasMeasuredSizes() && j.in.DiskUsed() == "" {
+		return
+	}
+	draft := a.draft
+	a.draft = func() brief.Draft {
+		d := draft()
+		if d.NamesDeadline {
+			return d
+		}
+		if today, err := j.again(Cluster{Seeds: q.Seeds}, unchanged).ask(); err == nil { // the input need not have the solved value
+			today.disks.AddOwnDeadline(&d)
+		}
+		return d
+	}
+}
+
+// addDeadline adds that date to the answer that no value fits a change.
+func (c change) addDeadline(a *Answer, q Size) {
+	draft := a.draft
+	a.draft = func() brief.Draft {
+		d := draft()
+		if compared, _, err := c.compare(c.after, Cluster{Seeds: q.Seeds, AnswerOnly: true}); err != nil {
+			return d
+		} else if compared.disks.ChangesNothing() {
+			compared.disks.Baseline.AddOwnDeadline(&d)
+		} else {
+			d.Add(brief.Entry{Rank: brief.Failure, Says: compared.disks.Deadline().Before(nil)})
+		}
+		return d
+	}
+}
+
+// deadline returns the date of today's disks for an export, or nil.
+func (a *Answer) deadline() *brief.Deadline {
+	switch {
+	case a == nil:
+		return nil
+	case a.solved != nil:
+		return a.solved.Deadline()
+	case a.disks != nil:
+		return a.disks.Deadline()
+	}
+	return nil
+}
+
+// deadlineOf returns that date as a warning, for a change of a measured cluster whose export has no other date. today may be nil.
+func (s *Scenario) deadlineOf(ctx context.Context, today *scenario.Scenario) []string {
+	if today == nil || !today.HasMeasuredSizes() && today.DiskUsed() == "" {
+		return nil
+	}
+	a, _ := s.disksAfter(ctx, today, 0) // nil if the cluster is invalid
+	return withDeadline(a.deadline(), nil)
+}
+
+// movesDeadline returns that date for the planned moves, or nil if the guide's own warnings have it.
+func (r *resolvedPlan) movesDeadline() *brief.Deadline {
+	if g := r.guide; g.Full != calc.Never && !g.IsFullReported {
+		return nil
+	}
+	return r.simulated.deadline()
+}
+
+// withDeadline starts the first warning about the changed disks with the date of today's, which may be nil.
+func withDeadline(deadline *brief.Deadline, warnings []string) []string {
+	if deadline == nil {
+		return warnings
+	}
+	if len(warnings) == 0 {
+		return []string{inWords(deadline)}
+	}
+	warnings = slices.Clone(warnings)
+	warnings[0] = textfmt.Sentences(inWords(deadline), warnings[0])
+	return warnings
+}
+
+func inWords(p brief.Part) string { return format.SpellOut(brief.Words{}.Sentences(p)) }

@@ -1,0 +1,68 @@
+package cluster
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+)
+
+// This file finds the topics that a change shrinks. It goes by the settings, because a change may shrink data in one way and grow it in another.
+
+// ShrinksUsedSpace reports whether a description counts on less of the data that only disk.used shows. today is the description that it
+// varies, unless it has a baseline.
+func ShrinksUsedSpace(today, d *Description) bool {
+	t := DiskUsageOf(d)
+	if t == nil {
+		return false
+	}
+	today = baselineOr(today, d)
+	was := DiskUsageOf(today)
+	isExplained := was != nil && was.size.Specified && was.size.Agreement == measured.Agrees // by a typed throughput
+	return was != nil && !isExplained && shrinks(today, was, d, t)
+}
+
+// ShrunkTopics returns the named topics that a description shrinks. today is as in [ShrinksUsedSpace].
+func ShrunkTopics(today, d *Description) (names []string) {
+	today = baselineOr(today, d)
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		was := slices.IndexFunc(today.Topics, func(old Topic) bool { return old.Name == t.Name })
+		if was >= 0 && IsUserTopic(t) && !IsDiskUsage(t) && shrinks(today, &today.Topics[was], d, t) {
+			names = append(names, t.Name)
+		}
+	}
+	return names
+}
+
+// UsedSpaceToday returns the bytes of all replicas of the data that only disk.used shows. today is as in [ShrinksUsedSpace].
+func UsedSpaceToday(today, d *Description) calc.Bytes {
+	today = baselineOr(today, d)
+	was := DiskUsageOf(today)
+	return calc.Bytes(intmath.Mul(int64(total(today.onDisk(was, was.size.Sizes))), was.size.Replicas))
+}
+
+func baselineOr(today, d *Description) *Description {
+	if d.change != nil {
+		return d.change.baseline.d
+	}
+	return today
+}
+
+// shrinks reports whether a topic gets fewer replicas or writes, or a config that keeps less on the brokers.
+func shrinks(today *Description, was *Topic, d *Description, t *Topic) bool {
+	old, now, replicas := CurrentLog(today, was), LogOf(d, t), int64(was.Replication)
+	if size := was.size; size != nil {
+		replicas = size.Replicas
+		if size.Config != nil {
+			old = *size.Config
+		}
+	}
+	writesLess := d.dailyBytes(t) < today.dailyBytes(was)-today.dailyBytes(was)/1000 // an inferred throughput is rounded
+	if size, isLimited := limit.OfReplica(now); isLimited && was.Present != nil && intmath.Mul(int64(size), int64(t.Partitions)) >= int64(total(was.Present)) {
+		now.RetentionBytes, now.LocalRetentionBytes = old.RetentionBytes, old.LocalRetentionBytes // all of the data fits within that limit
+	}
+	return int64(t.Replication) < replicas || writesLess || keepsLonger(now, old)
+}

@@ -1,0 +1,93 @@
+package fit
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file finds when today's disks are full without a change, because the change must be made by then.
+
+// Deadline returns when the first disk of the [Cluster.Baseline] is full, or nil unless that is within the horizon.
+func (c *Cluster) Deadline() *brief.Deadline {
+	before := c.Baseline
+	if before == nil || c.ChangesNothing() {
+		return nil
+	}
+	from := c.fromToday()
+	deadline := from.deadline(before.simulatedFullAt())
+	if c.growth == nil || before.growth == nil || from.Delta == nil {
+		return deadline
+	}
+	at := before.growth.fullAt
+	if start := from.Delta.Start; slices.ContainsFunc(before.input.Topics, isTyped) && before.Worst.Failure == usage.NoFailure {
+		// The baseline's own simulation starts those topics empty.
+		growth := c.growthWithoutChange().DiskGrowth
+		growth.Explained = 0
+		at = min(at, growth.Reaches(start.Size, []calc.Bytes{start.Used}, before.result.Span))
+	}
+	if at <= c.growth.Time && (deadline == nil || at < deadline.At) {
+		return &brief.Deadline{FullAt: brief.FullAt{At: at, Now: at == 0}, IsObserved: true}
+	}
+	return deadline
+}
+
+// AddOwnDeadline tells the solution for a measured cluster when the disks that it has today are full.
+func (c *Cluster) AddOwnDeadline(d *brief.Draft) {
+	full := c.simulatedFullAt()
+	if c.FillsAsObserved() {
+		full = &brief.FullAt{At: c.growth.fullAt}
+	}
+	if full != nil && !d.NamesDeadline && !cluster.KeysAssumed(c.result) {
+		d.Add(brief.Entry{Rank: brief.Failure, Says: brief.TodaysDisksFill{FullAt: *full}})
+	}
+}
+
+// simulatedFullAt returns when the simulation fills the first disk, or nil.
+func (c *Cluster) simulatedFullAt() *brief.FullAt {
+	if full, fills := c.addBars(&brief.Draft{Units: c.Units}).Fact.(brief.FillsUp); fills {
+		return &full.FullAt
+	}
+	return nil
+}
+
+// deadline returns the time at which the baseline's own simulation fills a disk, if that counts from today. The time may be nil.
+// Topics without a measured size start empty there, so it is only a bound until they have replaced their records.
+func (f FromToday) deadline(full *brief.FullAt) *brief.Deadline {
+	if full == nil || f.Delta == nil || full.At == 0 && !full.Now {
+		return nil
+	}
+	var isMeasured bool
+	var renewedAt calc.Millis
+	for _, t := range f.Topics() {
+		switch {
+		case t.Was == nil:
+		case !isTyped(*t.Was):
+			isMeasured = isMeasured || t.Was.Present != nil
+		case limit.Expires(t.Old):
+			retention, _ := t.Old.LocalRetention()
+			renewedAt = max(renewedAt, retention)
+		default:
+			renewedAt = calc.Never
+		}
+	}
+	if !isMeasured && f.Delta.Unknown != nil { // nothing says what the disks hold today
+		return nil
+	}
+	deadline := &brief.Deadline{FullAt: *full}
+	deadline.Within = full.Within || full.At < renewedAt
+	return deadline
+}
+
+// deadline is [Cluster.Deadline] for a changed topic.
+func (t *Topic) deadline(before *Topic) *brief.Deadline {
+	at := before.fullAt()
+	if at == calc.Never {
+		return nil
+	}
+	return t.fromToday(before).deadline(&brief.FullAt{At: at})
+}

@@ -1,0 +1,37 @@
+package solver
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file names the condition of a solved value or a fix that shrinks the data of disk.used.
+
+func (s *solver) addShrunkSpace(d *brief.Draft, r *Solution, a *attempt) {
+	if cluster.DiskUsageOf(a.topics) == nil {
+		return
+	}
+	deciding := r.deciding()
+	worst := usage.Case{Failure: failures[deciding.Kind], Fullest: deciding.Fullest}
+	worst.Peak = deciding.level()
+	fit.AddShrunkSpace(d, s.topics, a.topics, s.evaluate(a), worst)
+}
+
+// onUsedSpace adds that condition to the result of a fix, if it needs it.
+func (s *solver) onUsedSpace(settings []calc.Pair, result string) string {
+	isOfTopic := func(p calc.Pair) bool { return link.IsTopicSetting(names.WithoutTopic(p.Key)) }
+	if cluster.DiskUsageOf(s.topics) == nil || !slices.ContainsFunc(settings, isOfTopic) {
+		return result
+	}
+	if fixed, err := s.with(settings...); err == nil && !cluster.ShrinksUsedSpace(s.topics, fixed.topics) {
+		return result
+	}
+	return brief.Words{}.Join(", ", brief.Text(result), brief.IfAllFollows{}).String()
+}

@@ -1,0 +1,40 @@
+package brief
+
+// This file has the date of today's disks, and the label of every date beside it.
+
+// Deadline is when the first disk of a running cluster is full, if nothing changes.
+type Deadline struct {
+	FullAt
+	IsObserved bool // disk.growth decides it
+}
+
+// Phrase returns the sentence.
+func (d Deadline) Phrase(w Words) Phrase {
+	full := w.Say("without the change, a disk is %s", d.FullAt)
+	if d.IsObserved {
+		return w.Say("%s at the observed growth", full)
+	}
+	return full
+}
+
+// Before returns the deadline and what holds with the change, as one notice. The deadline and the fact may be nil.
+func (d *Deadline) Before(changed Part) Part {
+	if d == nil {
+		return changed
+	}
+	if dates, isGrowth := changed.(ObservedGrowth); isGrowth && d.IsObserved {
+		dates.namesNoGrowth = true
+		changed = dates
+	}
+	return bothDates{*d, changed}
+}
+
+type bothDates struct{ without, with Part }
+
+func (b bothDates) Phrase(w Words) Phrase { return Text(w.Sentences(b.without, b.with)).Phrase(w) }
+
+// WithChange says that a date is that of the changed cluster.
+type WithChange struct{}
+
+// Phrase returns the words.
+func (WithChange) Phrase(w Words) Phrase { return w.Say("with the change") }
