@@ -9,7 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 )
 
-func TestOnlyALimitThatIsNeverReachedDeletesNothing(t *testing.T) {
+func TestOnlyALimitThatIsNeverReachedHasAThreshold(t *testing.T) {
 	for _, c := range []struct {
 		baseline, change string
 		deletes          bool
@@ -37,7 +37,8 @@ func TestOnlyALimitThatIsNeverReachedDeletesNothing(t *testing.T) {
 	} {
 		a := comparedWith(t, answer.Input{Settings: pairs(c.baseline)}, c.change)
 		headline := a.Brief().Headline
-		assert.Equal(t, c.deletes, strings.Contains(headline, "deletes records"), "%v: %s", c, headline)
+		assert.Equal(t, c.deletes, strings.Contains(headline, "change deletes records"), "%v: %s", c, headline)
+		assert.Equal(t, !c.deletes, hasThreshold.MatchString(headline), "%v: %s", c, headline)
 		assert.Equal(t, c.deletes, a.Effect().LosesData, c)
 		assert.NotEmpty(t, a.Effect().Caution, c)
 	}

@@ -77,7 +77,7 @@ func TestComparedClustersHaveTheFiguresOfEachSide(t *testing.T) {
 		"retention=3d":           "The change deletes records older than 3 days",
 		"topic-2:retention=3d":   "The change deletes records of topic-2.",
 		"retention.bytes=1GB":    "The change deletes records",
-		"retention.bytes=50GB":   "the size limit deletes nothing",
+		"retention.bytes=50GB":   "the size limit deletes records if a partition exceeds 50",
 		"retention=14d disk=1GB": "The change does not fit",
 	} {
 		b := comparedClusters(t, baseline, change)

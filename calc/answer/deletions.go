@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/export"
-	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -16,20 +15,12 @@ import (
 // This file tells exports and questions what a change deletes from the logs that the files show.
 
 // deletion is [scan.Logs.Deletion] for the scenario's running cluster, if it has one.
-func (s *Scenario) deletion(settings []calc.Pair) (text string, unread bool) {
+func (s *Scenario) deletion(settings []calc.Pair) scan.Deletion {
 	c := cluster.Observed(s.in.Inventory)
 	if c == nil || len(settings) == 0 {
-		return "", false
+		return scan.Deletion{}
 	}
 	return new(scan.Lender).Logs(c, s.in.RunningInventory(c), settings).Deletion()
-}
-
-// deletions is [Scenario.deletion] as a list of warnings.
-func (s *Scenario) deletions(settings []calc.Pair) []string {
-	if text, _ := s.deletion(settings); text != "" {
-		return []string{format.SpellOut(text)}
-	}
-	return nil
 }
 
 // addUnread adds the records that the settings of a question delete before a consumer group has read them.
@@ -48,7 +39,7 @@ func (j *job) addUnread(d *brief.Draft, q Question, a *Answer) {
 			settings[i].Key = selected + ":" + p.Key
 		}
 	}
-	if text, unread := j.deletion(settings); unread {
-		d.Say(brief.Loss, text)
+	if deletion := j.deletion(settings); deletion.IsUnread {
+		d.Say(brief.Loss, deletion.Text)
 	}
 }

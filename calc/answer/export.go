@@ -107,12 +107,15 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 		}
 		written := write(topic)
 		o.join(written, format)
+		losses := exportLosses{limits: c.sizeLimits(ctx)}
 		if written.Text != "" {
+			losses.add(topic)
 			var stated statedLimits
 			if c.After.link == nil { // its values may be an example's
-				stated.add(topic)
+				stated.add(topic, losses.hasThreshold(topic))
 			}
-			o.warn(append(stated.warnings(), c.After.tieringWarning(topic))...)
+			o.warn(stated.warnings())
+			o.warn(c.After.tieringWarning(topic))
 		}
 		r.order.add(topic, written.Text)
 		r.weigh(ctx)
@@ -123,7 +126,8 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 		if format == export.Properties {
 			changed = asBrokerDefaults(changed)
 		}
-		warnings = slices.Concat(topic.warnings, cmp.Or(c.Running, c.After).deletions(changed))
+		said := losses.state(cmp.Or(c.Running, c.After), changed, nil)
+		warnings = slices.Concat(topic.warnings, said.take(&o, ""))
 		if o.Text != "" {
 			warnings = append(warnings, c.applied(topic.Name, changed).fullDisk(ctx, c.After.in.BeforeChange())...)
 		} else {

@@ -194,7 +194,7 @@ func TestGuardsOfAnExportedChange(t *testing.T) {
 		},
 		"a longer retention for all": {change: "retention=9d", script: "logs", notInScript: "__consumer_offsets"},
 		"deletion comes first": {
-			change: "orders:retention=1d clicks:replicas=3", script: "delete records of topic orders", hasMoves: true, says: "change the topics.*" + waits + ".*--execute.*--verify",
+			change: "orders:retention=1d clicks:replicas=3", script: "lost: the records of orders", hasMoves: true, says: "change the topics.*" + waits + ".*--execute.*--verify",
 		},
 		"no deletion": {change: "orders:retention=8d clicks:replicas=3", hasMoves: true, neverSays: waits + "|" + emptied},
 		"min.insync.replicas needs the new replicas": {
@@ -251,7 +251,7 @@ func TestGuardsOfAnExportedChange(t *testing.T) {
 		"moves copy what compaction is about to delete":   {change: "orders:cleanup.policy=compact orders:keys=1000 brokers=4", hasMoves: true, says: waits + ".*--execute"},
 		"compaction of unique keys fills the disks first": {change: "orders:cleanup.policy=compact brokers=4", hasMoves: true, says: "--execute.*cleanup.policy=compact", neverSays: waits},
 		"a typed baseline hides a loss": {
-			today: "retention=1d", change: "orders:retention=3d clicks:retention=8d brokers=4", script: `delete records of topic orders\.`, hasMoves: true, says: waits,
+			today: "retention=1d", change: "orders:retention=3d clicks:retention=8d brokers=4", script: "lost: the records of orders that", hasMoves: true, says: waits,
 		},
 		"a lagging replica blocks a drain":  {edit: lagging, change: "brokers=4", hasMoves: true, says: emptied, neverSays: "out of sync"},
 		"balancing moves a lagging replica": {edit: lagging, change: "clicks:replicas=3 placement=balanced", hasMoves: true, says: "out of sync: orders-4"},

@@ -57,7 +57,7 @@ func TestGuardsASettingForAllTopicsSparesKafkasOwn(t *testing.T) {
 	} {
 		e, err := answer.ExportTopics(t.Context(), c.Scenario, nil, c.format)
 		require.NoError(t, err)
-		assert.Regexp(t, `\A# .* alters existing topics: orders\.\n# It can delete records of topic orders`, e.Text, "%s, %s", c.origin, c.format)
+		assert.Regexp(t, `\A# .* alters existing topics: orders\.\n# (This export can delete records of topic orders|Permanently lost)`, e.Text, "%s, %s", c.origin, c.format)
 		for name := range kafkasOwn {
 			assert.NotContains(t, e.Text, strings.TrimLeft(name, "_"), "%s, %s", c.origin, c.format)
 		}

@@ -20,7 +20,7 @@ import (
 // outdated, so they withdraw no caution.
 type statedLimits struct{ lowered, raised []string }
 
-func (s *statedLimits) add(t *TopicChange) {
+func (s *statedLimits) add(t *TopicChange, hasThreshold bool) {
 	stated := effect.SetIn(t.Before)
 	read := effect.SetIn(t.today.Input())
 	after := effect.SetIn(t.After)
@@ -28,6 +28,9 @@ func (s *statedLimits) add(t *TopicChange) {
 	for _, key := range []string{"retention.ms", "retention.bytes"} {
 		isKnown := func(c effect.Config) bool { return cmp.Or(c[key], effect.Unknown) != effect.Unknown }
 		if isKnown(read) || !isKnown(stated) || !isKnown(after) || after[key] == effect.SetIn(t.Before)[key] || after[key] == stated[key] {
+			continue
+		}
+		if key == "retention.bytes" && hasThreshold { // that has the new value
 			continue
 		}
 		list := &s.raised
@@ -38,15 +41,16 @@ func (s *statedLimits) add(t *TopicChange) {
 	}
 }
 
-func (s statedLimits) warnings() (all []string) {
+// warnings returns a sentence for each of the two lists, or "" for an empty one.
+func (s statedLimits) warnings() (lowered, raised string) {
 	const most = 3
 	if s.lowered != nil {
-		all = append(all, fmt.Sprintf("According to your input, this lowers %s. The records beyond a new limit are lost.", textfmt.And(textfmt.First(s.lowered, most))))
+		lowered = fmt.Sprintf("According to your input, this lowers %s. The records beyond a new limit are lost.", textfmt.And(textfmt.First(s.lowered, most)))
 	}
 	if s.raised != nil {
-		all = append(all, fmt.Sprintf("According to your input, this raises %s.", textfmt.And(textfmt.First(s.raised, most))))
+		raised = fmt.Sprintf("According to your input, this raises %s.", textfmt.And(textfmt.First(s.raised, most)))
 	}
-	return all
+	return lowered, raised
 }
 
 // tieringWarning names what the brokers need if a topic starts tiering, unless the input shows that they have it. A service sets that itself.

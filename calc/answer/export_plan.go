@@ -97,6 +97,7 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 		return Exported{}, s.invalid(ctx, err, warnings)
 	}
 	p := planExport{resolvedPlan: r, format: format, current: func(string) effect.Config { return nil }}
+	p.losses.limits = r.sizeLimits(ctx)
 	if r.today != nil {
 		p.current = r.baseline().CurrentConfigs()
 	}
@@ -139,7 +140,6 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	}
 	r.newTopics = p.created
 	r.weigh(ctx)
-	p.warn(p.stated.warnings()...)
 	p.review()
 	p.warn(warnings...) // what the commands do matters more than how the files were read
 	p.Warnings = slices.Concat(s.Risks(ctx), p.Warnings)
@@ -226,6 +226,7 @@ type planExport struct {
 	typedToday map[string]scenario.TypedToday
 	compared   comparedTopics
 	stated     statedLimits
+	losses     exportLosses
 	current    func(topic string) effect.Config // see [TopicChange.startFrom]
 
 	// Names of topics, for the warnings.
@@ -376,7 +377,11 @@ func changeFromToday(t scenario.StatedTopic, own link.Pairs) *TopicChange {
 
 // noteLoss notes a topic that exists if its change deletes records. read is as in [TopicChange.effectOf].
 func (p *planExport) noteLoss(t *TopicChange, read func(calc.Input) effect.Config) {
-	if t.effectOf(t.After, read).Loss == effect.Retained {
+	e := t.effectOf(t.After, read)
+	if e.LosesBy("retention.bytes") && p.losses.hasThreshold(t) {
+		e = e.Without("retention.bytes")
+	}
+	if e.Loss == effect.Retained {
 		p.losing = append(p.losing, t.Name)
 	}
 }
@@ -402,7 +407,8 @@ func (p *planExport) write(t *TopicChange) {
 	if exists {
 		t.Read = cmp.Or(t.Read, p.read[t.Name])
 		p.order.postponeMinInSync(t, p.today != nil)
-		p.stated.add(t)
+		p.stated.add(t, p.losses.hasThreshold(t))
+		p.losses.add(t)
 	}
 	whole := *t // its text may leave the replicas to the moves
 	o := p.textOf(t)
@@ -490,7 +496,6 @@ func (p *planExport) review() {
 			first = append(first, fmt.Sprintf(sentence, cluster.TopicList(topics)))
 		}
 	}
-	about(p.losing, "This export can delete records of %s.")
 	about(p.assumedPartitions, "The partition count was assumed for %s. Check it, because Kafka cannot lower it later.")
 	about(p.assumedReplicas, "The replication factor was assumed for %s. With one replica, a lost disk loses records.")
 	about(p.defaultRetention, "No retention time is set for %s. Check that the brokers' default is the one that the plan assumes.")
@@ -505,11 +510,14 @@ func (p *planExport) review() {
 		first = append(first, "Changes to the existing topics are not included, because the plan has only their disk usage.")
 		p.Incomplete = true
 	}
-	deletions := append(p.source.deletions(p.altered), nonEmpty(p.orderWarning())...)
-	p.Warnings = slices.Concat(deletions, first, p.Warnings)
-	isExpected := p.describesToday && p.losing == nil // a change is meant to alter topics
+	lowered, raised := p.stated.warnings()
+	p.warn(raised)
+	said := p.losses.state(p.source, p.altered, p.losing)
+	losses := said.take(&p.Exported, lowered)
+	p.Warnings = slices.Concat(losses, nonEmpty(p.orderWarning()), first, p.Warnings)
+	isExpected := p.describesToday && p.losing == nil && said.threshold == "" // a change is meant to alter topics
 	if p.existing != nil && p.Text != "" && p.format != export.Properties && !isExpected {
-		p.Text = p.heading(slices.Concat(deletions, nonEmpty(p.brokersWarning(), p.movesFirst()))) + p.Text
+		p.Text = p.heading(nonEmpty(said.records, said.threshold, p.orderWarning(), p.brokersWarning(), p.movesFirst())) + p.Text
 	}
 }
 
@@ -542,17 +550,14 @@ func (p *planExport) onlyDescribed() (assigned []string, scheduled bool) {
 }
 
 // heading returns the comment that starts an export which alters existing topics. A saved file is read without the warnings.
-func (p *planExport) heading(deletions []string) (comment string) {
+func (p *planExport) heading(cautions []string) (comment string) {
 	const mostNames = 10
 	names := textfmt.And(textfmt.First(p.existing, mostNames))
 	sentences := []string{fmt.Sprintf("This script alters existing topics: %s.", names)}
 	if p.format != KafkaTopics {
 		sentences[0] = fmt.Sprintf("Applying this file alters existing topics: %s.", names)
 	}
-	if p.losing != nil {
-		sentences = append(sentences, fmt.Sprintf("It can delete records of %s.", cluster.TopicList(p.losing)))
-	}
-	for _, sentence := range append(sentences, deletions...) {
+	for _, sentence := range append(sentences, cautions...) {
 		comment += fleet.Wrap(sentence, "# ", "# ")
 	}
 	return comment

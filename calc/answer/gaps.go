@@ -88,7 +88,8 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	if _, isCluster := q.(Cluster); !isCluster && !solved && disk.Peak < disk.Size {
 		fit.AddOverrun(d, o.Description, usage.Fullest{Peak: disk.Peak, Size: disk.Size})
 	}
-	if !plan.OneTopic && cluster.Sizes(o.Description) == nil {
+	comparesLimit := s.IsCompared() && s.Given("retention.bytes") != nil // that must hold the oldest record
+	if !plan.OneTopic && cluster.Sizes(o.Description) == nil && !comparesLimit {
 		d.Unused = append(d.Unused, s.Given("oldest.record")...)
 	}
 	addCompressed(d, j, q, o.Description)

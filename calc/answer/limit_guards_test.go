@@ -3,6 +3,7 @@ package answer_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -13,23 +14,28 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 )
 
-// The verdicts on a lower size limit.
-const limitLoses, limitKeeps, limitKeepsIfSteady = "loses", "keeps", "keeps if steady"
+// The verdicts on a lower size limit. All but the first have a threshold. One that is in doubt still counts as a loss.
+const limitLoses, limitInDoubt, limitKeeps, limitKeepsIfSteady = "loses", "in doubt", "keeps", "keeps if steady"
+
+var hasThreshold = regexp.MustCompile(`deletes records if a partition (of topic \w+ )?exceeds`)
 
 func limitVerdict(t *testing.T, b answer.Brief) string {
 	t.Helper()
 	headline := plainSpaces(b.Headline)
-	assert.Equal(t, b.Shortened != nil, strings.Contains(headline, "deletes records"), headline)
-	assert.LessOrEqual(t, strings.Count(headline, "filling up"), 1, headline)
+	said := plainSpaces(b.Headline + " " + b.Cause)
+	assert.LessOrEqual(t, strings.Count(said, "filling up"), 1, said)
+	isConditional := hasThreshold.MatchString(said)
 	switch {
-	case b.Shortened != nil:
+	case b.Shortened != nil && !isConditional && strings.Contains(headline, "deletes records"):
 		return limitLoses
-	case strings.Contains(strings.ToLower(headline+b.Cause), "at this throughput, the size limit"):
-		return limitKeeps
-	case strings.Contains(headline, "filling up") && strings.Contains(headline+b.Cause, "size limit"):
+	case !isConditional || strings.Contains(said, "change deletes records"):
+		return said
+	case b.Shortened != nil:
+		return limitInDoubt
+	case strings.Contains(said, "filling up"):
 		return limitKeepsIfSteady
 	}
-	return headline
+	return limitKeeps
 }
 
 // assertLimitVerdict compares one topic, and the whole cluster.
@@ -94,6 +100,24 @@ func TestGuardsASizeLimitInDoubtIsALoss(t *testing.T) {
 		{size + "oldest.record=6d", "", limitLoses},
 		{rate + "retention=5d disk.growth=1GB/d", "", limitLoses},
 		{rate + "retention=5d disk.growth=0", "", limitKeeps},
+		{rate + "retention=5d disk.growth=500MB/d", "", limitInDoubt},
+		{rate + "retention=5d disk.growth=500MB/d", "throughput=1.2x", limitLoses}, // the growth rises with it
+		{"partitions=30 throughput=1200GB/d retention=5d disk.growth=5GB/d", "", limitInDoubt},
+		{"partitions=30 throughput=1200GB/d retention=5d disk.growth=6GB/d", "", limitLoses},
+		{"throughput=40GB/d retention=5d disk.growth=600MB/d", "", limitLoses}, // the partition count is assumed
+		{"partitions=6 topic.size=1.2TB retention=5d", "", limitLoses},
+		{"partitions=6 topic.size=1.2TB retention=5d", "skew=even", limitLoses},
+		{"partitions=6 topic.size=1.2TB retention=5d skew=even", "", limitInDoubt},
+		{"partitions=6 topic.size=3TB retention=5d skew=even", "", limitLoses},
+		{"partitions=2 topic.size=200GB retention=5d skew=even", "", limitKeepsIfSteady},
+		{"partitions=1 throughput=10GB/d retention=5d oldest.record=11d", "", limitKeeps},
+		{"partitions=1 throughput=10GB/d retention=5d oldest.record=13d", "", limitLoses}, // retention does not delete them
+		{rate + "retention=5d oldest.record=11d", "", limitLoses},
+		{rate + "retention=5d backlog=1GB", "", limitLoses},
+		{rate + "retention=5d remote.storage.enable=true", "", limitKeeps},
+		{rate + "retention=5d remote.storage.enable=true remote.log.copy.disable=true", "", limitLoses},
+		{size + "retention=5d remote.storage.enable=true", "", limitLoses}, // a service may keep only one day locally
+		{size + "retention=5d remote.storage.enable=true local.retention.ms=4d", "", limitKeepsIfSteady},
 		{rate + "retention=5d", "retention=30d", limitKeeps},
 		{rate + "log.retention.hours=120", "retention=30d", limitKeeps},
 		{rate + "log.retention.hours=480", "retention=30d", limitLoses},
@@ -111,11 +135,140 @@ func TestGuardsASizeLimitInDoubtIsALoss(t *testing.T) {
 	}
 }
 
-func TestGuardsALimitThatALongerRetentionReachesDeletesSomething(t *testing.T) {
+func TestGuardsAListedSizeHidesNoRemoteSegments(t *testing.T) {
 	t.Parallel()
-	for retention, isUnreached := range map[string]bool{"6d": true, "30d": false} {
-		b := change(t, "partitions=1 throughput=40GB/d retention=5d disk=1TB brokers=1 replicas=1", "retention.bytes=400GB retention="+retention)
-		assert.Equal(t, isUnreached, strings.Contains(b.Headline, "deletes nothing"), b.Headline)
+	const month = "retention.ms=2592000000"
+	sizes := logDirsOfOrders(40, 40, 40)
+	withMetadata := strings.Replace(sizes, `"partitions":[`, `"partitions":[{"partition":"__remote_log_metadata-0","size":1000,"offsetLag":0,"isFuture":false},`, 1)
+	for _, c := range []struct {
+		settings string
+		files    []string
+		want     string
+	}{
+		{"", []string{sizes, ordersWith(month)}, limitKeepsIfSteady},
+		{"", []string{sizes, ordersWith(month + ",confluent.tier.enable=false")}, limitKeepsIfSteady},
+		{"", []string{sizes, ordersWith(month + ",confluent.tier.enable=true")}, limitLoses},
+		{"", []string{sizes, ordersWith(month + ",redpanda.remote.write=true")}, limitLoses},
+		{"", []string{sizes, ordersWith(month + ",remote.storage.enable=true,remote.log.copy.disable=true")}, limitLoses},
+		{"orders:retention=30d", []string{sizes}, limitKeepsIfSteady},
+		{"orders:retention=30d", []string{withMetadata}, limitLoses},
+		{"orders:retention=30d remote.log.storage.system.enable=true", []string{sizes}, limitLoses},
+		{"orders:retention=30d orders:remote.storage.enable=false", []string{withMetadata}, limitKeepsIfSteady},
+		{"", []string{withMetadata, ordersWith(month)}, limitKeepsIfSteady},
+	} {
+		today := load("disk=1TB "+c.settings, c.files...)
+		a, err := answer.CompareClusters(t.Context(), today, today.With(nil, pairs("orders:retention.bytes=100GB")...))
+		require.NoError(t, err)
+		assert.Equal(t, c.want, limitVerdict(t, a.Brief()), c)
+	}
+}
+
+func TestGuardsOneLimitedTopicAmongSeveralKeepsItsOldRecords(t *testing.T) {
+	t.Parallel()
+	const topics = "a:throughput=1MB/s b:throughput=1MB/s partitions=4 retention=3d replicas=3 brokers=3 disk=2TB "
+	for age, want := range map[string]string{"3d": limitKeeps, "5d": limitLoses, "20d": limitLoses} {
+		b := change(t, topics+"a:oldest.record="+age, "a:retention.bytes=70GB")
+		assert.Equal(t, want, limitVerdict(t, b), age)
+		assert.NotContains(t, b.Unused, "a:oldest.record", age)
+	}
+}
+
+func TestGuardsALimitBelowADisksUsedSpaceIsALoss(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ settings, changes, want string }{
+		{"retention=4d", "retention.bytes=1.39TB", limitLoses},
+		{"retention=4d", "retention.bytes=1.45TB", limitInDoubt},
+		{"retention=4d partitions=600", "retention.bytes=1TB", limitLoses},
+		{"retention=4d", "retention.bytes=1.45TB throughput=3x", limitLoses},
+		{"retention=4d disk.growth=1GB/d", "retention.bytes=1.7TB", limitLoses},
+		{"retention=4d disk.growth=1GB/d", "retention.bytes=1.85TB", limitInDoubt},
+		{"retention=-1", "retention.bytes=3TB", limitLoses},
+	} {
+		assert.Equal(t, c.want, limitVerdict(t, change(t, "brokers=6 disk=2TB disk.used=70% replicas=3 "+c.settings, c.changes)), c)
+	}
+}
+
+func TestGuardsAThresholdNamesWhatItRestsOn(t *testing.T) {
+	t.Parallel()
+	const rate, broker = "partitions=4 throughput=160GB/d ", "node.id=1\nlog.retention.hours=168\n"
+	const two = "a:throughput=160GB/d b:throughput=40GB/d partitions=4 retention=5d"
+	week := ordersWith("retention.ms=604800000")
+	oneBroker := logDirsOfOrders(50)
+	for _, c := range []struct {
+		settings, changes string
+		files             []string
+		says              string
+		isInDoubt         bool
+	}{
+		{rate + "retention=5d", "", nil, `exceeds 400 GB With even writes, each partition has 20[01] GB\.$`, false},
+		{rate + "retention=5d", "retention=6d", nil, `exceeds 400 GB within 5 days With even writes, each partition has 20[01] GB\.`, false},
+		{rate + "retention=5d", "retention=-1", nil, `exceeds 400 GB within 5 days`, false},
+		{rate + "retention=5d", "throughput=1.5x", nil, `each partition has 30[01] GB`, false},
+		{rate + "retention=5d", "throughput=0.5x", nil, `each partition has 20[01] GB`, false},
+		{rate + "retention=5d", "retention=2d", nil, `older than 2 days.* The size limit deletes records if a partition exceeds 400 GB\. With even`, true},
+		{rate + "retention=5d", "skew=zipf", nil, `With this skew, the largest partition has 38\d GB`, false},
+		{rate + "retention=5d disk.growth=100MB/d", "", nil, `has 20[01] GB, and 22\d GB after a year`, true},
+		{rate, "", nil, `has 28\d GB\. This assumes that the retention time is 7 days`, false},
+		{rate, "retention=8d", nil, `exceeds 400 GB With even writes, each partition has 32\d GB\. This assumes`, false},
+		{"partitions=4 topic.size=200GB retention=5d", "", nil, `all of the topic's writes has 2\d\d GB\..* may still be filling up`, false},
+		{"", "", []string{week, logDirsOfOrders(50, 90, 70)}, `The largest listed partition has 90 GB today\.`, false},
+		{"today=steady-state", "throughput=2x", []string{week, logDirsOfOrders(50, 90, 70)}, `has 90 GB today, and may reach 18\d GB\.`, false},
+		{"", "", []string{broker, logDirsOfOrders(50, 90, 70)}, `No file shows the retention time of topic orders`, true},
+		{"orders:retention=7d", "", []string{oneBroker}, `may lack some partitions of topic orders`, true},
+		{"throughput=20GB/d", "", []string{week, logDirsOfOrders(40, 40)}, `may lack some partitions`, true},
+		{two, "", nil, `if a partition exceeds 400 GB.* tightest for topic a\. With even writes, each partition has 20[01] GB`, false},
+		{two, "b:retention.bytes=60GB", nil, `exceeds it, such as 60 GB in topic b.* each partition has 50`, false},
+		{two, "b:retention.bytes=-1", nil, `if a partition of topic a exceeds 400 GB`, false},
+		{two, "b:retention=9d", nil, `exceeds 400 GB The limit`, false},
+	} {
+		today := load("brokers=3 disk=50TB replicas=1 "+c.settings, c.files...)
+		a, err := answer.CompareClusters(t.Context(), today, today.With(nil, pairs("retention.bytes=400GB "+c.changes)...))
+		require.NoError(t, err, c)
+		b := a.Brief()
+		said := b.Headline + " " + b.Cause + " "
+		for _, f := range b.Findings {
+			said += fmt.Sprint(f)
+		}
+		assert.Regexp(t, c.says, plainSpaces(said), c)
+		assert.Equal(t, c.isInDoubt, b.Shortened != nil, c)
+	}
+}
+
+func TestGuardsASolvedLimitIsTheSmallestWithAThreshold(t *testing.T) {
+	t.Parallel()
+	for topic, isEven := range map[string]bool{
+		"throughput=10MB/s partitions=24": true, "throughput=4MB/s partitions=6 skew=zipf": false, "topic.size=2TB partitions=6 skew=even": true,
+	} {
+		today := topic + " retention=3d replicas=1 brokers=3"
+		headline := plainSpaces(ask(t, load(today), answer.Size{For: "retention.bytes"}).Brief().Headline)
+		assert.Equal(t, isEven, strings.Contains(headline, "writes are even"), headline)
+		var limit int
+		_, err := fmt.Sscanf(headline, "retention.bytes=%dGB", &limit)
+		require.NoError(t, err, headline)
+		for gigabytes, loses := range map[int]bool{limit: false, limit - 1: true} {
+			b := change(t, today, fmt.Sprintf("retention.bytes=%dGB", gigabytes))
+			assert.Equal(t, loses, limitVerdict(t, b) == limitLoses, "%s: %d GB", topic, gigabytes)
+		}
+	}
+}
+
+func TestGuardsAnExportWordsASizeLimitAsAComparisonDoes(t *testing.T) {
+	t.Parallel()
+	const topic, other = "t:throughput=160GB/d t:partitions=4 t:retention=5d brokers=3 disk=9TB ", "u:throughput=1GB/d u:partitions=1 u:retention=5d "
+	const threshold, loss = `deletes records if a partition (of topic t )?exceeds 400 GB`, `(?i)permanently|are lost|can delete records`
+	for name, c := range map[string]exportCase{
+		"a threshold reads as a loss":        {topic + "--with t:retention.bytes=400GB", threshold + `\. With even writes`, loss},
+		"a typed old limit makes it one":     {topic + "t:retention.bytes=1TB --with t:retention.bytes=400GB", threshold, loss},
+		"a doubt makes it one":               {topic + "disk.growth=1MB/d --with t:retention.bytes=400GB", threshold, loss},
+		"a loss reads as a threshold":        {topic + "--with t:retention.bytes=100GB", "permanently", "if a partition"},
+		"a threshold hides a shorter time":   {topic + "--with t:retention.bytes=400GB t:retention=2d", "permanently.*" + threshold, ""},
+		"it hides the loss of its own topic": {topic + other + "--with t:retention.bytes=400GB t:retention=2d u:segment.ms=9d", "can delete records of topic t.*permanently", ""},
+		"it hides that of another topic":     {topic + other + "--with t:retention.bytes=400GB u:retention.bytes=1GB", "can delete records of topic u\\..*" + threshold, ""},
+		"a saved script lacks it":            {topic + other + "--with t:retention.bytes=400GB u:segment.ms=9d", "^0 # .* " + threshold + ".* WARNINGS .*" + threshold, loss},
+		"an unknown time is cut in silence":  {"t:throughput=160GB/d t:partitions=4 --with t:retention.bytes=400GB t:retention=8d", "higher retention.ms", ""},
+		"a listing makes it a loss":          {"spare disk=9TB --with orders:retention.bytes=400GB", threshold, loss},
+	} {
+		t.Run(name, c.check)
 	}
 }
 

@@ -95,7 +95,7 @@ func TestGuardsAComparisonNamesOnlyALossThatHappens(t *testing.T) {
 	for limit, deletes := range map[string]bool{"retention.bytes=100MB": true, "retention.bytes=100GB": false} {
 		a, err := answer.CompareClusters(t.Context(), today, today.With(nil, pairs(limit)...))
 		require.NoError(t, err)
-		assert.Equal(t, deletes, strings.Contains(a.Brief().Headline, "deletes records"), a.Brief().Headline)
+		assert.Equal(t, deletes, strings.Contains(a.Brief().Headline, "change deletes records"), a.Brief().Headline)
 	}
 	for step, deletes := range map[string]bool{"9d retention.ms=1d": true, "9d retention.ms=8d": false} {
 		b := ask(t, today, answer.Compare{With: today.With(nil, link.Pairs{}.With("steps", step)...)}).Brief()

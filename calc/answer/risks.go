@@ -56,7 +56,7 @@ func (s *Scenario) Risks(ctx context.Context) (sentences []string) {
 		sentences = append(sentences, w.Sentences(fit.MetadataCauses(risk)...))
 	}
 	o := s.in.Omissions(scenario.Plan{OneTopic: true})
-	if cut := fit.CutOf(s.in, o.Description, o.Selected, j.alive); cut.Shrinks() && cut.Losses() != nil {
+	if cut := fit.CutOf(s.in, o.Description, o.Selected, j.alive).Worded(); cut.Shrinks() && cut.Losses() != nil {
 		sentences = append(sentences, w.Sentences(cut.Causes()...))
 	}
 	for _, loss := range fit.Losses(j.suspects(), w.Units) {

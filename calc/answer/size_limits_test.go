@@ -39,7 +39,7 @@ func TestALimitBelowASegmentComesWithASegmentSize(t *testing.T) {
 	const topic = "throughput=900MB/day retention=4d partitions=6 "
 	q := answer.Size{For: "retention.bytes"}
 	b := ask(t, load(topic), q).Brief()
-	assert.Equal(t, "retention.bytes=600MB per partition keeps 4 days of data", b.Headline)
+	assert.Equal(t, "retention.bytes=601MB per partition keeps 4 days of data, if the writes are even", b.Headline)
 	require.Len(t, b.Fixes, 1)
 	assert.Equal(t, []string{"segment.bytes=128MiB"}, b.Fixes[0].Settings)
 	assert.Empty(t, ask(t, load(topic+"segment.bytes=128MiB"), q).Brief().Fixes)

@@ -61,7 +61,7 @@ func TestASolvedSizeLimitCutsACompactedTopicOnlyIfItsKeysReachIt(t *testing.T) {
 	for keys, cuts := range map[string]bool{"record.keys=10000": false, "record.keys=1000000": false, "record.keys=1000000000": true, "": true} {
 		b := ask(t, load(plan+keys), answer.Size{For: "retention.bytes"}).Brief()
 		assert.Equal(t, cuts, strings.Contains(b.Headline, "The change deletes records"), b.Headline)
-		assert.Equal(t, !cuts, strings.Contains(fmt.Sprint(b.Cause, b.Findings), "no partition reaches the limit"), keys)
+		assert.Equal(t, !cuts, strings.Contains(fmt.Sprint(b.Cause, b.Findings), "If a partition exceeds the limit"), keys)
 	}
 }
 

@@ -19,8 +19,8 @@ func TestGuardsTheStepOfASolvedChangeHasItsTopicAndItsCaution(t *testing.T) {
 		target         sizing.Target
 		want           string
 	}{
-		{size, "retention=7d", "retention.bytes", "set this on the topic; deletes any older"},
-		{size + "oldest.record=5d", "retention=7d", "retention.bytes", "set this on the topic [^;]*$"},
+		{size, "retention=7d", "retention.bytes", "set this on the topic; deletes records if a partition exceeds"},
+		{size + "disk.growth=5MB/d", "retention=7d", "retention.bytes", "set this on the topic; deletes records if a partition exceeds"},
 		{"a:throughput=100kB/s a:retention=30d b:throughput=1MB/s b:retention=1d", "a:retention=400d b:retention=20d", "retention", `b:retention.ms=\d+ set this`},
 	} {
 		a, _ := solveChange(t, load("partitions=1 replicas=1 brokers=1 disk=1TB "+c.today), c.changes, c.target)

@@ -63,7 +63,7 @@ func TestUsualKeysWorkAtAService(t *testing.T) {
 	}
 	for _, service := range []string{"", "--service ibm-event-streams", "--service confluent-cloud"} {
 		headline := briefOfLine(t, "size --for retention.bytes topic.produce=200MB/d retention.ms=5d partitions=10 "+service).Headline
-		assert.Contains(t, headline, "retention.bytes=100MB")
+		assert.Contains(t, headline, "retention.bytes=101MB")
 		assert.NotContains(t, headline, "deletes")
 	}
 	assert.Contains(t, briefOfLine(t, "simulate --service apsaramq oldest.record=30h").Headline, "85 %")

@@ -87,7 +87,7 @@ func TestTheSizeLimitIsAnsweredOnEveryKindOfPlatform(t *testing.T) {
 		p.RunOn(service, "")
 		assert.Contains(t, store.Questions(p.Plan.Cluster), "retention.bytes", service)
 		p.SolveFor("retention.bytes")
-		assert.Regexp(t, "retention.bytes=(600MB|573MiB) per partition keeps 4 days", p.headline(), service)
+		assert.Regexp(t, "retention.bytes=(601MB|57[34]MiB) per partition keeps 4 days", p.headline(), service)
 		assert.NotEmpty(t, p.plan().Solved, service)
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 )
 
-func TestAHarmlessSizeLimitIsNoLossOnThePage(t *testing.T) {
+func TestASizeLimitAboveThePartitionsHasAThresholdOnThePage(t *testing.T) {
 	t.Parallel()
 	const cluster = `"format": "partsize-cluster/1", "question": "fit", "brokers": [{"count": 1, "size": "1TB"}],
 		"topics": [{"name": "orders", "partitions": 1, "replication.factor": 1, "settings": {"topic.size": "200GB", "retention.ms": "5d"`
@@ -17,13 +17,14 @@ func TestAHarmlessSizeLimitIsNoLossOnThePage(t *testing.T) {
 		b := newBrowserTab(t, newStorage(), "")
 		b.openFile("{" + cluster + `, "retention.bytes": "` + limit + `"}}], "baseline": {` + cluster + "}}]}}")
 		headline := plain(b.plan().Headline)
-		assert.Equal(t, loses, strings.Contains(headline, "deletes records"), headline)
-		assert.Equal(t, !loses, strings.Contains(headline, "deletes nothing"), headline)
+		assert.Contains(t, headline, "deletes records")
+		assert.Equal(t, !loses, strings.Contains(headline, "deletes records if a partition exceeds 400 GB"), headline)
 
 		p := open(t, "v=1&view=partition&topic.size=200GB&retention.ms=5d&partitions=1")
 		p.SetTry("retention.bytes", limit)
 		trial := get(p, view.LogPanel).Try
 		assert.Equal(t, loses, trial.LosesData, limit)
-		assert.NotEmpty(t, trial.Caution, limit)
+		assert.Contains(t, trial.Caution, "deletes records")
+		assert.Equal(t, !loses, strings.Contains(trial.Caution, "if a partition exceeds 400 GB"), trial.Caution)
 	}
 }

@@ -474,7 +474,7 @@ func (d *decoder) topic() Topic {
 			}
 			t.Produce, t.unset.produce = quantity(d, calc.ParseRate), false
 		case "skew":
-			t.Skew = d.skew()
+			t.Skew, t.hasSkew = d.skew(), true
 		case "weights":
 			t.Skew.Kind = Weights
 			d.Array(maxPartitions, func(int) {

@@ -547,6 +547,7 @@ func (t *Topic) Set(key, value string) error {
 		t.unset.produce = false
 	case "skew":
 		t.Skew, _ = ParseSkew(value)
+		t.hasSkew = true
 	default:
 		t.Settings = append(t.Settings, calc.Pair{Key: key, Value: value})
 	}

@@ -102,6 +102,14 @@ func (t *Topic) CurrentInput() calc.Input {
 	return cluster.CurrentInput(t.merged.Description, &t.merged.Topics[t.merged.Selected])
 }
 
+// Merged returns the topic in the description that it was selected from. Both are nil if it has none.
+func (t *Topic) Merged() (*cluster.Description, *cluster.Topic) {
+	if t.merged == nil {
+		return nil, nil
+	}
+	return t.merged.Description, &t.merged.Topics[t.merged.Selected]
+}
+
 // WithSeries returns a description in which a topic has the series from a file, or nil if there is none.
 func (s *Scenario) WithSeries() *cluster.Description {
 	if s.Series == nil && len(s.Inventory.Series) == 0 {

@@ -65,7 +65,7 @@ func (r *Result) finding(q quote, total []brief.Part) brief.Finding {
 	for _, b := range r.brokerChanges {
 		parts = append(parts, b)
 	}
-	parts = slices.Concat(parts, r.topicParts(q), r.limitParts(), total)
+	parts = slices.Concat(parts, r.topicParts(q), r.limitParts(q), total)
 	if r.ExceedsMaxIncrease() {
 		parts = append(parts, changes.ExceedsIncrease(*r.MaxIncrease))
 	}

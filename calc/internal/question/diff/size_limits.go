@@ -6,28 +6,41 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
-// This file keeps a harmless retention.bytes from counting as a loss.
+// This file gives a lower retention.bytes its threshold, if no partition is known to reach it.
 
-// judgeLimit notes whether a lower size limit keeps all that a topic does today.
+// judgeLimit notes what a lower size limit does to a topic.
 func (t *Topic) judgeLimit(before, after *side) {
 	if effect.OfLogs(t.before.log, t.after.log).LosesBy("retention.bytes") {
-		t.limit = fit.SizeLimitOf(after.Goals, before.Description, &t.before.Topic, after.Description, &t.after.Topic)
+		t.limit = fit.SizeLimitOf(before.Cluster, &t.before.Topic, after.Cluster, &t.after.Topic)
 	}
 }
 
-// harmlessLimits returns what holds for all harmless size limits.
-func (r *Result) harmlessLimits() (all fit.SizeLimit) {
-	for i := range r.Topics {
-		all = all.And(r.Topics[i].limit)
+// sizeLimit returns what holds for all size limits that have a threshold.
+func (r *Result) sizeLimit(q quote) (all fit.SizeLimit) {
+	for _, t := range r.Topics {
+		t.limit.Topic = q(t.Name)
+		all = all.And(t.limit)
 	}
 	return all
 }
 
 // limitParts returns the clause for those limits, unless records are lost anyway.
-func (r *Result) limitParts() []brief.Part {
-	limits := r.harmlessLimits()
-	if !limits.IsHarmless || r.some(func(t *Topic) bool { return t.loss() != "" }) || r.defaultsLoss() != "" {
+func (r *Result) limitParts(q quote) []brief.Part {
+	limit := r.sizeLimit(q)
+	if !limit.HasThreshold || r.some(func(t *Topic) bool { return t.loss() != "" }) || r.defaultsLoss() != "" {
 		return nil
 	}
-	return []brief.Part{limits.HarmlessLimit}
+	return []brief.Part{limit.Threshold}
+}
+
+// limitFinding returns what the headline does not say about those limits, or "".
+func (r *Result) limitFinding(q quote) string {
+	limit, w := r.sizeLimit(q), r.words()
+	switch {
+	case !limit.HasThreshold:
+		return ""
+	case r.limitParts(q) == nil:
+		return limit.Sentences(w)
+	}
+	return w.Sentences(limit.Grounds(w)...)
 }

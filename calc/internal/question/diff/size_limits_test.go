@@ -1,6 +1,7 @@
 package diff_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -9,17 +10,20 @@ import (
 	pr "github.com/partsize/partsize/calc/internal/load/pullrequest/changetest"
 )
 
-func TestGuardsAHarmlessSizeLimitIsNoLoss(t *testing.T) {
+func TestGuardsASizeLimitHasAThresholdOnlyAboveThePartitions(t *testing.T) {
 	t.Parallel()
-	for settings, want := range map[string]string{
-		"topic.produce=40GB/d": "the size limit deletes nothing",
-		"topic.produce=90GB/d": "deletes records",
-		"topic.size=600GB":     "deletes nothing if no topic is still filling up",
-		"topic.size=1.5TB":     "deletes records",
-		"":                     "deletes records",
+	for settings, grounds := range map[string]string{
+		"topic.produce=40GB/d": "all of the topic's writes has 200",
+		"topic.produce=90GB/d": "",
+		"topic.size=600GB":     "may still be filling up",
+		"topic.size=1.5TB":     "",
+		"":                     "",
 	} {
 		r, b := compare(t, pr.YAML(topic("retention.ms: 432000000", "retention.bytes: «-1|400000000000»")).With(settings), nil)
-		assert.Contains(t, b.Headline, want, settings)
-		assert.Equal(t, want == "deletes records", strings.Contains(string(r.Markdown(b)), "deletes records"), settings)
+		for _, text := range []string{fmt.Sprint(b.Headline, b.Cause, b.Findings), string(r.Markdown(b))} {
+			assert.Equal(t, grounds != "", strings.Contains(text, "deletes records if a partition exceeds"), text)
+			assert.Equal(t, grounds == "", strings.Contains(text, "deletes records of"), text)
+			assert.Contains(t, text, grounds)
+		}
 	}
 }

@@ -17,7 +17,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/changes"
-	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file has the wording that the text and the Markdown share. Only names and paths come from the input, and a quote
@@ -78,7 +77,7 @@ func (t *Topic) loss() string {
 // logToday returns the config against which a loss is measured.
 func (t *Topic) logToday() calc.LogConfig {
 	log := *cmp.Or(t.today, &t.before.log)
-	if t.limit.IsHarmless {
+	if t.limit.HasThreshold {
 		log.RetentionBytes = t.logAfter().RetentionBytes
 	}
 	return log
@@ -111,9 +110,6 @@ func (r *Result) lostRecords(q quote) string {
 	}
 	if losses != nil {
 		sentences = append(sentences, fmt.Sprintf("The change deletes records of %s.", textfmt.And(textfmt.First(losses, 3))))
-	}
-	if r.harmlessLimits().MayBeFillingUp() {
-		sentences = append(sentences, string(explain.LimitCutsIfYoung))
 	}
 	return strings.Join(sentences, " ")
 }
@@ -156,7 +152,7 @@ func (r *Result) findings(q quote, headline ...brief.Part) (paragraphs []string)
 	if !slices.ContainsFunc(headline, r.tellsWholeLoss) {
 		paragraphs = append(paragraphs, r.lostRecords(q))
 	}
-	paragraphs = append(paragraphs, r.rejectedWrites(q)...)
+	paragraphs = append(append(paragraphs, r.limitFinding(q)), r.rejectedWrites(q)...)
 	for _, f := range []struct {
 		flag Flag
 		text string

@@ -5,7 +5,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -37,11 +36,25 @@ type changedSide struct {
 	input        calc.Input
 	countAssumed bool
 	size         *measured.Size // may be nil
-	age          calc.Millis    // of the oldest record, or 0
+	isEven       bool           // see [cluster.IsStatedEven]
+
+	// Both are nil for a simulation that has no scenario around it.
+	d     *cluster.Description
+	topic *cluster.Topic
 }
 
 func sideOf(d *cluster.Description, t *cluster.Topic) changedSide {
-	return changedSide{input: cluster.InputOf(d, t), countAssumed: cluster.CountAssumed(t), size: cluster.SizeOf(t)}
+	return newSide(cluster.InputOf(d, t), cluster.CountAssumed(t), cluster.SizeOf(t), d, t)
+}
+
+func newSide(in calc.Input, countAssumed bool, size *measured.Size, d *cluster.Description, t *cluster.Topic) changedSide {
+	return changedSide{input: in, countAssumed: countAssumed, size: size, isEven: t != nil && cluster.IsStatedEven(t), d: d, topic: t}
+}
+
+// age returns that of the oldest record, or 0.
+func (t changedSide) age() calc.Millis {
+	age, _ := calc.ParseMillis(t.input.Get("oldest.record")) // the question reports an invalid one
+	return age
 }
 
 // Change returns the effect of the change, if the topic has been compared with a baseline. Otherwise it is empty.
@@ -55,7 +68,8 @@ func (t *Topic) Change() Change {
 // changeFrom returns the effect of the change from a baseline. A topic has only one.
 func (t *Topic) changeFrom(before *Topic) Change {
 	side := func(t *Topic) changedSide {
-		return changedSide{t.answer.Scenario.Input(), slices.ContainsFunc(t.input.Assumed, cluster.IsCountAssumption), t.input.Measured, t.input.Age}
+		d, topic := t.input.Merged()
+		return newSide(t.answer.Scenario.Input(), slices.ContainsFunc(t.input.Assumed, cluster.IsCountAssumption), t.input.Measured, d, topic)
 	}
 	if t.change == nil {
 		e := effect.OfRuns(before.answer, t.answer)
@@ -64,7 +78,7 @@ func (t *Topic) changeFrom(before *Topic) Change {
 			sinceToday.OldLife, sinceToday.NewLife = e.OldLife, e.NewLife
 			e = sinceToday.Or(e)
 		}
-		t.change = new(changeOf(e, t.Scenario.Goals, t.input.CurrentInput(), side(before), side(t), t.hasSafeMetadata))
+		t.change = new(changeOf(e, judgeOf(t.Scenario), t.input.CurrentInput(), side(before), side(t), t.hasSafeMetadata))
 		if link.Pairs(before.Settings).Get(metadataTopicRetention) != link.Pairs(t.Settings).Get(metadataTopicRetention) {
 			t.change.SafeMetadata = t.hasSafeMetadata()
 		}
@@ -73,7 +87,7 @@ func (t *Topic) changeFrom(before *Topic) Change {
 }
 
 // changeOf rules out what it can of an effect. today has the config of the running topic.
-func changeOf(e effect.Effect, goals scenario.Goals, today calc.Input, before, after changedSide, hasSafeMetadata func() bool) Change {
+func changeOf(e effect.Effect, limits limitJudge, today calc.Input, before, after changedSide, hasSafeMetadata func() bool) Change {
 	c := Change{Effect: e}
 	if before.input.IsSet("steps") || after.input.IsSet("steps") { // the effect may be that of a step
 		return c
@@ -87,7 +101,7 @@ func changeOf(e effect.Effect, goals scenario.Goals, today calc.Input, before, a
 		return c
 	}
 	if c.LosesBy("retention.bytes") {
-		c.Limit = judgeLimit(goals, today, before, after)
+		c.Limit = limits.judge(today, before, after)
 	}
 	c.UnreachedTime = c.LosesBy("retention.ms") && before.staysYounger(c.Retention) && after.staysYounger(c.Retention)
 	c.SafeMetadata = c.LosesBy(effect.MetadataRetention) && hasSafeMetadata()
@@ -121,22 +135,29 @@ func (d Disks) hasSafeMetadata() bool {
 func (t changedSide) staysYounger(age calc.Millis) bool {
 	s, err := calc.NewScenario(t.input)
 	countUnknown := t.countAssumed || t.input.IsSet("topic.produce") && !t.input.IsSet("partitions")
-	if err != nil || !t.input.HasThroughput() || countUnknown || t.size != nil || t.age > age {
+	if err != nil || !t.input.HasThroughput() || countUnknown || t.size != nil || t.age() > age {
 		return false
 	}
 	longest, known := limit.LongestAge(s)
 	return known && longest <= age
 }
 
+// worded returns the change as its words have it: a size limit with a threshold is no plain loss.
+func (c Change) worded() Change {
+	if c.Limit.HasThreshold {
+		c.Effect = c.Without("retention.bytes")
+	}
+	return c
+}
+
 // Caution is [advice.Caution], with the conditions under which a loss that is ruled out would occur.
 func (c Change) Caution() string {
-	switch caution := advice.Caution(c.Effect); {
+	c = c.worded()
+	switch caution, w := advice.Caution(c.Effect), c.Limit.Words(); {
+	case c.Limit.HasThreshold && c.Loss != effect.Retained:
+		return w.Join("; ", c.Limit.Caution(w), brief.Text(caution)).String()
 	case caution != "":
 		return caution
-	case c.Limit.MayBeFillingUp():
-		return "deletes records if the topic grows"
-	case c.Limit.IsHarmless:
-		return "deletes records at a higher throughput"
 	case c.UnreachedTime:
 		return "deletes records at a lower throughput"
 	case c.SafeMetadata:

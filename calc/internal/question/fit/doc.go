@@ -7,7 +7,8 @@
 //   - Fixes are searched for in search.go, fixes.go and cluster_fixes.go, verified in again.go, and ordered in fix_order.go.
 //   - A comparison starts in compare.go or compare_cluster.go. transition.go and course.go follow its disks, and change_cause.go,
 //     raised.go and change_fixes.go find what overfills them. change_list.go lists what changes.
-//   - Lost records are listed in shortened.go. change_effect.go and harmless_limit.go say when a change is shown to delete none.
+//   - Lost records are listed in shortened.go. change_effect.go says when a change is shown to delete none, and harmless_limit.go when a
+//     size limit gets a threshold.
 //   - Disks that store data today are in running.go, disk_used.go and disk_growth*.go. deadline.go has their date without a change, and
 //     used_space.go the condition of a change that shrinks them.
 //   - Missing input limits a verdict in unknown*.go and assumed_today.go, and unlimited growth in endless.go and projection.go.

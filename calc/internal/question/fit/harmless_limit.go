@@ -4,178 +4,215 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
-	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
-	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
-	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/inventory"
 )
 
-// This file decides whether a lower retention.bytes is harmless: the largest partition, with its remote segments, must stay below it for
-// today's whole retention time. No simulation shows that, because its horizon may be shorter. In any doubt, the limit counts as a loss.
+// This file chooses between the two wordings of a lower retention.bytes. It gets a threshold if the largest partition, with its remote
+// segments, stays below it for today's whole retention time. No simulation shows that, because its horizon may be shorter. In any other
+// case, and in any doubt, it deletes records. below_limit.go estimates that partition.
 
-// SizeLimit is what a lower retention.bytes does. The zero value rules out no loss.
+// SizeLimit is what a lower retention.bytes does. The zero value deletes records.
 type SizeLimit struct {
+	// HasThreshold reports that no partition is known to reach the limit. It decides only the words.
+	HasThreshold bool
+	// IsHarmless reports that the input also bounds every partition. Only then does the limit count as no loss in statuses and fixes.
 	IsHarmless bool
-	brief.HarmlessLimit
+	brief.Threshold
 }
 
-// MayBeFillingUp reports whether the limit is harmless only if the topic has reached its steady state.
-func (l SizeLimit) MayBeFillingUp() bool { return l.IsHarmless && !l.IsRateKnown }
-
-// And returns what holds for all harmless limits among two.
+// And returns what holds for those of two limits that have a threshold.
 func (l SizeLimit) And(other SizeLimit) SizeLimit {
-	if !l.IsHarmless {
+	switch {
+	case !l.HasThreshold:
 		return other
+	case !other.HasThreshold:
+		return l
 	}
-	if other.IsHarmless {
-		l.IsNeverReached = l.IsNeverReached && other.IsNeverReached
-		l.IsRateKnown = l.IsRateKnown && other.IsRateKnown
-	}
-	return l
+	return SizeLimit{HasThreshold: true, IsHarmless: l.IsHarmless && other.IsHarmless, Threshold: l.Threshold.And(other.Threshold)}
 }
 
-// addTo says under which condition the limit is harmless. Beside another loss, the headline has no such clause.
+// addTo adds the threshold. Beside another loss, it follows the headline.
 func (l SizeLimit) addTo(d *brief.Draft, losesOthers bool) {
-	entry := brief.Entry{Rank: brief.Risk}
-	if l.IsHarmless && !losesOthers {
-		entry.Clause, entry.Says = l.HarmlessLimit, explain.LimitCutsLater
+	switch {
+	case !l.HasThreshold:
+	case losesOthers:
+		d.Say(brief.Risk, l.Sentences(d.Words()))
+	default:
+		d.Add(brief.Entry{Rank: brief.Risk, Clause: l.Threshold})
 	}
-	if l.MayBeFillingUp() {
-		entry.Says = explain.LimitCutsIfYoung
-	}
-	if entry.Says != nil {
-		d.Add(entry)
-	}
+}
+
+// limitJudge has what a scenario says about all its topics.
+type limitJudge struct {
+	scenario.Goals
+	notices   []inventory.Notice
+	usedShare int64 // see [scenario.Input.UsedShare]
+}
+
+func judgeOf(s *scenario.Scenario) limitJudge {
+	return limitJudge{Goals: s.Goals, notices: s.Inventory.Warnings, usedShare: s.UsedShare()}
 }
 
 // SizeLimitOf judges the size limit of a changed topic against the topic as it was.
-func SizeLimitOf(goals scenario.Goals, baseline *cluster.Description, was *cluster.Topic, d *cluster.Description, t *cluster.Topic) SizeLimit {
-	return judgeLimit(goals, cluster.CurrentInBaseline(baseline, was), sideOf(baseline, was), sideOf(d, t))
+func SizeLimitOf(before *scenario.Cluster, was *cluster.Topic, after *scenario.Cluster, t *cluster.Topic) SizeLimit {
+	j := limitJudge{Goals: after.Goals, notices: slices.Concat(before.Notices, after.Notices)}
+	return j.judge(cluster.CurrentInBaseline(before.Description, was), sideOf(before.Description, was), sideOf(after.Description, t))
 }
 
 // ChangeWithoutBaseline returns what the config of a topic does to one that has another today. Only the planned traffic is known, so a
 // measurement or a whole copy must stand for today's partitions, and nothing shows what remote storage has.
-func ChangeWithoutBaseline(goals scenario.Goals, today calc.LogConfig, d *cluster.Description, t *cluster.Topic) Change {
+func ChangeWithoutBaseline(s *scenario.Scenario, today calc.LogConfig, d *cluster.Description, t *cluster.Topic) Change {
 	c := Change{Effect: effect.OfLogs(today, cluster.LogOf(d, t))}
 	if !c.LosesBy("retention.bytes") || today.RemoteStorage || !today.Delete {
 		return c
 	}
 	side := sideOf(d, t)
-	side.countAssumed = side.size == nil || !side.size.IsListed
+	side.countAssumed = side.size == nil || !side.size.IsListed && (side.countAssumed || !side.isEven || !side.size.Applies())
 	current := cluster.CurrentInput(d, t)
 	if today.RetentionMs != cluster.CurrentLog(d, t).RetentionMs { // it covers the oldest record
 		_ = current.Set("retention.ms", today.RetentionMs.Text()) // it is from a valid config
 	}
-	c.Limit = judgeLimit(goals, current, side, side)
+	c.Limit = judgeOf(s).judge(current, side, side)
 	if c.Limit.IsHarmless {
 		c.Effect = c.Without("retention.bytes")
 	}
 	return c
 }
 
-// judgeLimit judges the size limit of the side after a change. today has the config of the running topic.
-func judgeLimit(goals scenario.Goals, today calc.Input, before, after changedSide) (l SizeLimit) {
-	size, sizeErr := calc.ParseBytes(after.input.Get("retention.bytes"))
-	retention, timeErr := calc.ParseMillis(today.Get("retention.ms"))
-	if sizeErr != nil || timeErr != nil {
-		return l
+// SmallestLimit returns the smallest retention.bytes that gets a threshold, if the writes to a topic without a skew are even. It is 0 if
+// every limit deletes records.
+func SmallestLimit(s *scenario.Scenario, d *cluster.Description, t *cluster.Topic) calc.Bytes {
+	side := sideOf(d, t)
+	side.countAssumed, side.isEven = false, true
+	threshold, isBounded := judgeOf(s).estimate(side.input, side, side)
+	if !isBounded {
+		return 0
 	}
+	return intmath.Add(threshold.Needs(), 1)
+}
+
+// judge judges the size limit of the side after a change. today has the config of the running topic.
+func (j limitJudge) judge(today calc.Input, before, after changedSide) SizeLimit {
+	size, err := calc.ParseBytes(after.input.Get("retention.bytes"))
+	t, isBounded := j.estimate(today, before, after)
+	if err != nil || !isBounded || t.Needs() >= size {
+		return SizeLimit{}
+	}
+	t.Limit = size
+	isDoubtful := j.Growth > 0 || t.Basis == brief.UsedOnDisk // nobody knows which topic grows, or which ones use the disks
+	if before.isEven || after.isEven {                        // a total has room for a hot partition, whatever was typed
+		before.isEven, after.isEven = false, false
+		uneven, _ := j.estimate(today, before, after)
+		isDoubtful = isDoubtful || uneven.Needs() >= size
+	}
+	if d := before.d; d != nil {
+		t.Topic, t.NamesTopic = cluster.InWords(d, before.topic.Name), len(d.Topics) > 1
+		if cluster.LacksOwnRetention(d, before.topic) && !cluster.IsDiskUsage(before.topic) {
+			t.Basis = brief.RetentionUnknown
+		} else if cluster.MayLackPartitions(d, before.topic) {
+			t.Basis = brief.SomeUnlisted
+		}
+	}
+	return SizeLimit{HasThreshold: true, IsHarmless: !isDoubtful && t.HasFigure(), Threshold: t}
+}
+
+// estimate returns the size of the largest partition on both sides of a change, and its grounds.
+func (j limitJudge) estimate(today calc.Input, before, after changedSide) (t brief.Threshold, isBounded bool) {
+	retention, err := calc.ParseMillis(today.Get("retention.ms"))
+	if err != nil || j.hidesRemote(today, before) || !explainsBothSides(before, after) {
+		return t, false
+	}
+	stored, used := before.size, j.usedOnDisk(before)
+	old, isOldBounded := before.largestPartition(stored, used)
+	now, isNewBounded := after.largestPartition(stored, used)
+	if !isOldBounded || !isNewBounded || stored == nil && old.hasOverdue(retention) {
+		return t, false
+	}
+	kept := now.simulated.Log().RetentionMs
+	if isTimeShown := today.IsSet("retention.ms") || stored != nil && !stored.RetentionAssumed; !isTimeShown {
+		t.AssumedRetention = retention
+	} else if kept < 0 || kept > retention { // today's retention deletes the older records too
+		kept, t.Within = retention, retention
+	}
+	oldSize, newSize := old.within(retention), now.within(kept)
+	t.Basis, t.Today, t.Largest = old.basis, old.measured, max(oldSize, newSize)
+	if newSize > oldSize && t.Today == 0 {
+		t.Basis = now.basis
+	}
+	if j.Growth > 0 { // it rises with the throughput
+		growth := intmath.MulDivUp(int64(j.yearOfGrowth(old)), int64(t.Largest), int64(max(oldSize, 1)))
+		t.Grown = intmath.Add(t.Largest, calc.Bytes(growth))
+	}
+	t.MayBeFillingUp = hasSteadySize(before) && !j.SteadyToday && j.Growth == 0
+	return t, t.Largest < unboundedSize
+}
+
+// hasSteadySize reports whether the throughput of a topic follows from a size without an age. That is the size of the whole retention
+// time, however long that is.
+func hasSteadySize(t changedSide) bool { return t.size.Applies() && t.size.Source == measured.FromSize }
+
+// explainsBothSides reports whether the input shows how large each partition is, and for how long it keeps its records.
+func explainsBothSides(before, after changedSide) bool {
 	stored := before.size
 	isInferred := stored.Applies()
-	if goals.Growth > 0 || isInferred && (stored.IsDiskUsage || !stored.IsListed && !stored.IsTotal) {
-		return l // nobody knows which topic grows, or how large each partition is
+	if isInferred && !stored.IsListed && !stored.IsTotal {
+		return false // some partitions were not measured
 	}
 	if after.size.Applies() && !isInferred {
-		return l // only today's config explains a size
+		return false // only today's config explains a size
 	}
-	// A steady size is that of the whole retention time, however long that is. Another throughput or retention needs that time.
-	isSteadySize := isInferred && stored.Source == measured.FromSize
 	isTimeUnknown := before.input.IsUnknown("retention.ms") || after.input.IsUnknown("retention.ms") || isInferred && stored.RetentionAssumed
-	if isTimeUnknown && !(isSteadySize && after.size.Applies() && !after.input.IsSet("retention.ms")) {
-		return l
-	}
-	old, isBounded := before.largestPartition(stored)
-	if !isBounded || !old.staysBelow(size, retention) {
-		return l
-	}
-	now, isBounded := after.largestPartition(stored)
-	if !isBounded {
-		return l
-	}
-	l.IsNeverReached = now.neverReaches(size)
-	isTimeShown := today.IsSet("retention.ms") || stored != nil && !stored.RetentionAssumed
-	l.IsHarmless = l.IsNeverReached || isTimeShown && now.staysBelow(size, retention)
-	l.IsRateKnown = !isSteadySize || goals.SteadyToday
-	return l
+	// Another throughput or retention needs that time.
+	return !isTimeUnknown || hasSteadySize(before) && after.size.Applies() && !after.input.IsSet("retention.ms")
 }
 
-// largestPartition bounds the size of any partition of a topic.
-type largestPartition struct {
-	changedSide
-	simulated calc.Scenario
-	permille  int64 // of the bytes that the simulated partition receives
+// hidesRemote reports whether a topic may have remote segments that are not simulated. retention.bytes counts them too.
+//
+// Kafka: RemoteLogManager.buildRetentionSizeData.
+func (j limitJudge) hidesRemote(today calc.Input, t changedSide) bool {
+	// The readers drop the settings of other products with a notice, which does not name the topic.
+	if slices.ContainsFunc(j.notices, func(n inventory.Notice) bool { return snapshot.IsForeignTiering(n.Key) }) {
+		return true
+	}
+	value := func(key string) string {
+		text, _ := today.KafkaValue(key)
+		return text
+	}
+	if value("remote.storage.enable") != "true" {
+		return t.d != nil && cluster.MayHideRemote(t.d, t.topic)
+	}
+	// Without a local retention, a measured size would stand for the whole log. But a service may have its own default.
+	keepsAllLocally := value("local.retention.ms") == "-2" && value("local.retention.bytes") == "-2"
+	return value("remote.log.copy.disable") == "true" || t.size != nil && keepsAllLocally
 }
 
-// largestPartition returns false unless the traffic is known, repeats, and explains the measured size. today is the size before the change,
-// and may be nil.
-func (t changedSide) largestPartition(today *measured.Size) (_ largestPartition, isBounded bool) {
-	in := t.input
-	in.Reset("horizon")
-	if !in.HasThroughput() || in.IsSet("backlog") || in.IsSet("steps") || !explainsSize(t.size) {
-		return largestPartition{}, false
+// usedOnDisk returns what the fullest disk holds today if a topic stands for the data of disk.used, and otherwise 0.
+func (j limitJudge) usedOnDisk(t changedSide) (used calc.Bytes) {
+	if t.d == nil || !cluster.IsDiskUsage(t.topic) {
+		return 0
 	}
-	s, err := calc.NewScenario(in)
-	if err != nil {
-		return largestPartition{}, false
+	for _, b := range cluster.BrokersOf(t.d).Brokers {
+		for _, dir := range b.Dirs {
+			used = max(used, calc.Bytes(intmath.MulDiv(int64(dir.Size), j.usedShare, scenario.Whole)))
+		}
 	}
-	p := largestPartition{changedSide: t, simulated: s, permille: 1000}
-	switch wholeCopy := 1000 * s.Partitions(); {
-	case t.countAssumed: // the real topic may have only one partition
-		p.permille = wholeCopy
-	case today == nil || s.Skewed(): // the busiest partition is simulated
-	case today.IsTotal && today.Applies(): // one partition may have it all
-		p.permille = wholeCopy
-	case today.IsListed && len(today.Sizes) > 0: // a hot key keeps its share, also among more partitions
-		p.permille = max(p.permille, intmath.MulDivUp(wholeCopy, int64(slices.Max(today.Sizes)), int64(max(today.Bytes, 1))))
-	}
-	if t.size.Applies() && t.size.Rate > 0 { // the highest throughput that gives the size
-		p.permille = intmath.MulDivUp(p.permille, int64(t.size.High), int64(t.size.Rate))
-	}
-	from, period, repeats := s.Steady()
-	return p, repeats && intmath.Add(from, period) <= s.Horizon()
+	return used
 }
 
-// explainsSize reports whether a throughput and the config account for all measured data, if there is any.
-func explainsSize(size *measured.Size) bool {
-	return size == nil || (size.Specified || size.Known()) && size.Agreement != measured.Larger && size.MaxAge == 0 && size.Limit == 0
-}
-
-// neverReaches is [largestPartition.staysBelow] for the topic's own retention time.
-func (p largestPartition) neverReaches(size calc.Bytes) bool {
-	return p.staysBelow(size, p.simulated.Log().RetentionMs)
-}
-
-// staysBelow reports whether the records of some retention time stay below a size limit. The oldest segment does not count, because Kafka
-// deletes it only if the others alone reach the limit.
-func (p largestPartition) staysBelow(size calc.Bytes, retention calc.Millis) bool {
-	s := p.simulated
-	log := s.Log()
-	log.RetentionMs = retention
-	log.LocalRetentionMs, log.LocalRetentionBytes = -2, -2 // retention.bytes also counts the remote segments
-	ages, expires := limit.AgesOf(s, log)
-	if !expires || ages.Merged {
-		return false
+// yearOfGrowth returns what a partition gains in a year if the replicas of its topic share all of disk.growth evenly.
+func (j limitJudge) yearOfGrowth(p largestPartition) calc.Bytes {
+	onDisk := intmath.Mul(int64(j.Growth), int64(format.Year/calc.Day))
+	if p.d == nil || p.d.BrokersAssumed() || p.basis == brief.WholeCopy || p.basis == brief.UsedOnDisk {
+		return calc.Bytes(onDisk)
 	}
-	time, week := max(ages.Most-ages.Segment, p.age), min(7*calc.Day, s.Horizon())
-	written := intmath.Add(outcome.Times(s.MostBytes(week), int64(time/week)), s.MostBytes(time%week))
-	most := calc.Bytes(intmath.MulDivUp(int64(written), p.permille, 1000))
-	if p.size != nil && len(p.size.Sizes) > 0 {
-		most = max(most, slices.Max(p.size.Sizes))
-	}
-	return most < size
+	replicas := p.simulated.Partitions() * p.simulated.ReplicationFactor()
+	return calc.Bytes(intmath.MulDivUp(onDisk, min(int64(cluster.BrokersOf(p.d).DirCount()), replicas), replicas))
 }

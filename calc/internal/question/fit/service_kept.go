@@ -96,8 +96,8 @@ func SetsUnreachedLimit(r provider.Request, f provider.Fix) bool {
 		if f.Key != "retention.bytes" && f.Key != t.Name+":retention.bytes" {
 			continue
 		}
-		largest, isBounded := changedSide{input: r.Input(i)}.largestPartition(nil)
-		if !t.Config.IsSet("retention.ms") || !isBounded || !largest.neverReaches(size) {
+		largest, isBounded := changedSide{input: r.Input(i)}.largestPartition(nil, 0)
+		if !t.Config.IsSet("retention.ms") || !isBounded || largest.within(largest.simulated.Log().RetentionMs) >= size {
 			return false
 		}
 		isSet = true

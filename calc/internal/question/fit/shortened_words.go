@@ -17,6 +17,7 @@ import (
 // if they are unknown.
 func (c Cut) AddTo(d *brief.Draft, brokers int, disk calc.Bytes) {
 	d.Shortened, d.ShortenedTo = c.Settings()
+	c = c.Worded()
 	var meanwhile brief.Part
 	if c.Shrinks() {
 		today := brief.StoredToday{Bytes: c.stored}
@@ -30,7 +31,7 @@ func (c Cut) AddTo(d *brief.Draft, brokers int, disk calc.Bytes) {
 		c.addToComparison(d)
 	} else {
 		causes := c.Causes()
-		c.together().Limit.addTo(d, causes != nil)
+		c.Limit().addTo(d, causes != nil)
 		if causes != nil {
 			d.Add(brief.Entry{Rank: brief.Loss, Alerts: []brief.Part{brief.DeletesRecords{}}, Causes: append(causes, meanwhile)})
 			return
@@ -38,6 +39,18 @@ func (c Cut) AddTo(d *brief.Draft, brokers int, disk calc.Bytes) {
 	}
 	d.Add(brief.Entry{Rank: brief.Risk, Says: meanwhile})
 }
+
+// Worded returns the cut without the losses by size limits that have a threshold.
+func (c Cut) Worded() Cut {
+	c.Topics = slices.Clone(c.Topics)
+	for i := range c.Topics {
+		c.Topics[i].Change = c.Topics[i].worded()
+	}
+	return c
+}
+
+// Limit returns what holds for all size limits that have a threshold.
+func (c Cut) Limit() SizeLimit { return c.together().Limit }
 
 // Causes says which records are deleted. Topics that lose the same ones share a sentence, and those beyond the third sentence are counted.
 func (c Cut) Causes() (causes []brief.Part) {
@@ -84,7 +97,7 @@ func (c Cut) addToComparison(d *brief.Draft) {
 	simulated := slices.IndexFunc(c.Topics, func(t TopicCut) bool { return t.isSimulated })
 	if simulated >= 0 && (losses == nil || len(losses) == 1 && losses[0].isSimulated) {
 		own := c.Topics[simulated].Change
-		own.Limit = c.together().Limit // a default of the brokers also limits the other topics
+		own.Limit = c.Limit() // a default of the brokers also limits the other topics
 		own.addTo(d)
 		return
 	}

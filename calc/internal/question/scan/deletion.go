@@ -21,6 +21,7 @@ import (
 type deletion struct {
 	records []string // noun phrases; nil if it deletes none that are retained today
 	groups  []string // that may not have read them
+	topics  []string // that lose them; only [model.whatIfDeletes] sets it
 }
 
 // deletionBy returns what a topic loses with another config.
@@ -123,33 +124,50 @@ func (m *model) whatIfDeletion() (text string, unread bool) {
 
 // whatIfLoss is [model.whatIfDeletion] with the sentence about the consumer groups apart.
 func (m *model) whatIfLoss() (loss, groups string, unread bool) {
-	var all deletion
-	var others []string
+	return m.lossOf(m.whatIfDeletes())
+}
+
+// whatIfDeletes returns what the what-ifs delete. The largest topic with a loss is described, and the others are only named.
+func (m *model) whatIfDeletes() (all deletion) {
 	for _, t := range m.largest {
 		d := m.deletionBy(t, t.planned.log)
 		all.groups = append(all.groups, d.groups...)
-		if all.records == nil { // the largest topic with a loss is described, and the others are only named
+		if all.records == nil {
 			all.records = d.records
-		} else if d.records != nil {
-			others = append(others, t.Name)
+		}
+		if d.records != nil {
+			all.topics = append(all.topics, t.Name)
 		}
 	}
+	if len(all.topics) > 1 {
+		all.records = append(all.records, fmt.Sprintf("records of %s", topicList(all.topics[1:])))
+	}
+	return all
+}
+
+func (m *model) lossOf(all deletion) (loss, groups string, unread bool) {
 	if all.records == nil {
 		return "", "", false
-	}
-	if others != nil {
-		all.records = append(all.records, fmt.Sprintf("records of %s", topicList(others)))
 	}
 	return advice.Lost(strings.Join(all.records, "; ")), m.unreadText(all.groups), all.groups != nil
 }
 
-// Deletion says which records the settings delete and who has not read them, or returns "". unread reports whether a
-// consumer group is known to be behind.
-func (l *Logs) Deletion() (text string, unread bool) {
-	if m := l.model(); m != nil {
-		return m.whatIfDeletion()
+// Deletion is what some settings delete. It is empty if they delete no retained record.
+type Deletion struct {
+	Text     string   // which records, and who has not read them
+	Topics   []string // that Text is about
+	IsUnread bool     // a consumer group is known to be behind
+}
+
+// Deletion returns what the settings delete.
+func (l *Logs) Deletion() Deletion {
+	m := l.model()
+	if m == nil {
+		return Deletion{}
 	}
-	return "", false
+	all := m.whatIfDeletes()
+	loss, groups, unread := m.lossOf(all)
+	return Deletion{Text: sentences(loss, groups), Topics: all.topics, IsUnread: unread}
 }
 
 // deletedUnread names the consumer groups whose committed offset is before the start of a log, or returns "".

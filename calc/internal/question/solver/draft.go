@@ -185,7 +185,11 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		if len(s.topics.Topics) > 1 {
 			prefix = calc.Printable(r.Topics[solved].Name) + ":"
 		}
-		purpose := brief.SetOnTopic{Deletes: s.deletes(a), MayDelete: replacesTotal || s.mayLose(a) || s.deletesIfYoung(a)}
+		cut := s.cutBy(a).Worded()
+		purpose := brief.SetOnTopic{Deletes: s.solvedLosses(a, cut) != nil, MayDelete: replacesTotal || s.mayLose(a)}
+		if limit := cut.Limit(); limit.HasThreshold && s.target == SizeLimit {
+			purpose.Threshold = &limit.Threshold
+		}
 		step := brief.Step{Type: r.settingsOf(config, prefix), For: purpose.Phrase(d.Words()).String()}
 		if leading != a { // the configs are for the second figure of the headline
 			step.For = fmt.Sprintf("without balancing, %s", step.For)

@@ -99,7 +99,7 @@ func TestGuardsASolvedValueDeletesNoRecordUnannounced(t *testing.T) {
 		"it holds less than one segment more":          {askAbout(SizeLimit, slow, week, sizesOfOrders(16e9, 15e9, 15e9, 15e9)), mayDelete},
 		"the throughput follows from the sizes":        {askAbout(SizeLimit, "", hourly, sizesOfOrders(16e9, 15e9, 15e9, 15e9)), mayDelete},
 		"the throughput follows from a typed size":     {askAbout(SizeLimit, "topic.size=1GB partitions=4 retention.ms=7d segment.ms=1h"), mayDelete},
-		"it holds eight hourly segments more":          {askAbout(SizeLimit, slow, hourly, sizesOfOrders(16e9, 15e9, 15e9, 15e9)), deletes},
+		"the limit covers eight hourly segments more":  {askAbout(SizeLimit, slow, hourly, sizesOfOrders(16e9, 15e9, 15e9, 15e9)), mayDelete},
 		"it holds less than an hourly segment more":    {askAbout(SizeLimit, slow, hourly, sizesOfOrders(15.21e9, 15e9, 15e9, 15e9)), mayDelete},
 
 		"the time is below today's":          {askAbout(Retention, disk+fast, week), deletes},
@@ -159,7 +159,7 @@ func TestGuardsAFixHasTheLossOfTheTopicThatLosesMost(t *testing.T) {
 	}
 }
 
-// A steady partition holds up to one segment more than its retention time. With a further segment, the limit for that time deletes one.
+// A steady partition holds up to one segment more than its retention time. The limit for that time covers it, or names the loss.
 func TestGuardsALimitDeletesNoSmallSegmentUnannounced(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(1, 1))
@@ -167,10 +167,10 @@ func TestGuardsALimitDeletesNoSmallSegmentUnannounced(t *testing.T) {
 		rate, roll := 1000*(1+random.Int64N(20)), 3600*(2+random.Int64N(23)) // per partition, and in seconds
 		retention := roll * (1 + random.Int64N(30))
 		topic := describedTopic("orders", fmt.Sprintf("retention.ms=%d000,segment.ms=%d000", retention, roll))
-		for segments, deletes := range map[int64]bool{1: false, 2: true} {
+		for _, segments := range []int64{1, 2, 9} {
 			size := rate*retention + segments*min(rate*roll, 1<<30) - rate*60
 			r := solutionOf(t, askAbout(SizeLimit, fmt.Sprintf("produce=%dB/s", rate), topic, sizesOfOrders(size, size, size, size)))
-			assert.Equal(t, deletes, r.Shortened != nil, "%d B/s, %d B: %s", rate, size, topic)
+			assert.Equal(t, int64(*r.RetentionBytes) < size, r.Shortened != nil, "%d B/s, %d B: %s", rate, size, topic)
 		}
 	}
 }

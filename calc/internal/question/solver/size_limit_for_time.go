@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -77,6 +78,12 @@ func (s *solver) sizeLimitsForTime() (*attempt, error) {
 	if err != nil {
 		return nil, err
 	}
+	for i := range limits { // a partition also has the writes between two retention checks, and may have more today
+		if t := &s.topics.Topics[i]; sizeKey(s.topics.TopicInput(t)) == "retention.bytes" {
+			needed, _ := calc.ParseBytes(s.units.SettingUp(fit.SmallestLimit(s.scenario, s.topics, t))) // SettingUp prints a valid size
+			limits[i] = max(limits[i], needed)
+		}
+	}
 	limited := *s
 	limited.topics = s.withSizeLimits(func(i int) calc.Bytes { return limits[i] })
 	limited.topics.Horizon = horizon
@@ -112,5 +119,8 @@ func (s *solver) summarizeLimitsForTime(r *Solution, a *attempt) {
 	if others != nil {
 		r.say(fmt.Sprintf("The other topics need %s.", textfmt.And(textfmt.First(others, mostNamed))))
 	}
-	r.say("If the throughput rises, the size limit deletes records before their retention time ends.")
+	if s.assumesEvenWrites(a) {
+		r.only = append(r.only, brief.WithEvenWrites)
+	}
+	r.say("If a partition receives more, the size limit deletes records before their retention time ends.")
 }

@@ -56,7 +56,7 @@ func (b *Brief) writeHeadline(causes []Part) {
 	if h.condition != nil {
 		h.joinReassignment()
 	}
-	h.shareCondition()
+	h.addGrounds()
 	h.keepOneCondition()
 	if _, isOpen := h.finding.Fact.(despite); isOpen { // the cause would read as that of the gap
 		h.moveReason()

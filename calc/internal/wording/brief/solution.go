@@ -286,6 +286,8 @@ func (s StoredToday) Phrase(w Words) Phrase {
 type SetOnTopic struct {
 	Deletes   bool // records that the topic has
 	MayDelete bool // if the topic exists, and has a longer retention
+	// Threshold is that of a size limit, and may be nil.
+	Threshold *Threshold
 }
 
 // Phrase returns the step with its loss.
@@ -293,6 +295,8 @@ func (s SetOnTopic) Phrase(w Words) Phrase {
 	switch {
 	case s.Deletes:
 		return w.Say("set this on the topic; deletes records")
+	case s.Threshold != nil:
+		return w.Say("set this on the topic; %s", s.Threshold.Caution(w))
 	case s.MayDelete:
 		return w.Say("set this on the topic; deletes any older records")
 	}

@@ -181,8 +181,6 @@ func (l Loss) Phrase(w brief.Words) brief.Phrase {
 
 // The words for changes that could delete records, and do not.
 const (
-	LimitCutsIfYoung   brief.Text    = "If a topic is still filling up, or its throughput rises, the size limit can shorten the retention."
-	LimitCutsLater     brief.Text    = "At a higher throughput, the size limit shortens the retention."
 	TimeNotReached     brief.Verdict = "at this throughput, the size limit deletes records before the new retention time ends"
 	TimeCutsLater      brief.Text    = "At a lower throughput, the new retention time deletes records sooner than before."
 	RemoteDataSafe     brief.Verdict = "the remote data stays safe"

@@ -32,7 +32,7 @@ type Service struct {
 
 	// KeptAfter returns for how long records stay if a fix leaves less than the retention time, or else nil. It may be nil.
 	KeptAfter func(provider.Fix) brief.Part
-	// IsUnreached reports whether a fix sets a size limit that deletes nothing at the specified throughput. It may be nil.
+	// IsUnreached reports whether a fix sets a size limit that no partition reaches at the specified throughput. It may be nil.
 	IsUnreached func(provider.Fix) bool
 }
 

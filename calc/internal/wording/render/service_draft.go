@@ -350,7 +350,9 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 		}
 		if c.IsUnreached != nil && c.IsUnreached(f) {
 			fix.Change = effect.Effect{}
-			note("no partition reaches it at this throughput")
+			limit, _ := calc.ParseBytes(f.Value) // it has been compared with the partitions
+			threshold := brief.Threshold{Limit: limit}
+			note(threshold.Caution(threshold.Words()).String())
 		}
 		if c.KeptAfter != nil {
 			if kept := c.KeptAfter(f); kept != nil {

@@ -1,0 +1,166 @@
+package answer
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+)
+
+// This file says once which records an export deletes, and words a size limit as a comparison does.
+
+// sizeLimits returns what the size limit of a topic does. "" is the selected topic.
+type sizeLimits func(topic string) fit.SizeLimit
+
+// sizeLimitsOf judges the size limits of a change on their first use, because that simulates today's cluster. before may be nil.
+func sizeLimitsOf(ctx context.Context, before, after *Scenario, oneTopic bool) sizeLimits {
+	var byTopic map[string]fit.SizeLimit
+	return func(topic string) fit.SizeLimit {
+		if byTopic != nil {
+			return byTopic[topic]
+		}
+		if before != nil {
+			_, after = compared(ctx, before.asToday(), after.asToday(), oneTopic)
+		}
+		o := after.in.Omissions(scenario.Plan{OneTopic: oneTopic})
+		byTopic = map[string]fit.SizeLimit{}
+		for i, t := range fit.CutOf(after.in, o.Description, o.Selected, (&job{ctx, after}).alive).Topics {
+			byTopic[t.Name] = t.Limit
+			if i == o.Selected || len(o.Description.Topics) == 1 {
+				byTopic[""] = t.Limit
+			}
+		}
+		return byTopic[topic]
+	}
+}
+
+// sizeLimits is [sizeLimitsOf] for all topics of a plan.
+func (r *resolvedPlan) sizeLimits(ctx context.Context) sizeLimits {
+	if r.today == nil {
+		return sizeLimitsOf(ctx, nil, r.solved(), false)
+	}
+	return sizeLimitsOf(ctx, &Scenario{in: r.baseline(), progress: r.source.progress}, r.solved(), false)
+}
+
+// sizeLimits is [sizeLimitsOf] for the export of one topic.
+func (c Change) sizeLimits(ctx context.Context) sizeLimits {
+	before := c.Before
+	if today := c.today(); today != nil {
+		before = &Scenario{in: today, progress: c.After.progress}
+	}
+	limits := sizeLimitsOf(ctx, before, c.After, true)
+	return func(string) fit.SizeLimit { return limits("") }
+}
+
+// exportLosses collects what the changes of existing topics delete.
+type exportLosses struct {
+	limits sizeLimits
+
+	limit   fit.SizeLimit // of all topics that have a threshold
+	limited []string      // those topics
+	lowered []loweredRetention
+}
+
+// loweredRetention is what the lower retention of one topic does, as far as its config shows.
+type loweredRetention struct {
+	topic string
+	effect.Effect
+}
+
+// hasThreshold reports whether a change lowers the size limit of a topic, and a comparison gives that a threshold.
+func (l *exportLosses) hasThreshold(t *TopicChange) bool {
+	return t.retentionEffect().LosesBy("retention.bytes") && l.limits(t.Name).HasThreshold
+}
+
+// retentionEffect returns what the changes of the retention time and the size limit can do. Only a value that is known for today rules out
+// a loss.
+func (t *TopicChange) retentionEffect() effect.Effect {
+	var settings []advice.Setting
+	known := effect.SetIn(t.today.Input())
+	for _, s := range t.Diff(t.Before).Settings {
+		if s.Key == "retention.ms" || s.Key == "retention.bytes" {
+			settings = append(settings, advice.Setting{Key: s.Key, Before: known[s.Key], After: s.After, Remove: s.Remove})
+		}
+	}
+	return advice.EffectOf(known, settings...)
+}
+
+// add notes the change of a topic that exists.
+func (l *exportLosses) add(t *TopicChange) {
+	e := t.retentionEffect()
+	if e.Loss != effect.Retained {
+		return
+	}
+	l.lowered = append(l.lowered, loweredRetention{t.Name, e})
+	if l.hasThreshold(t) {
+		l.limit = l.limit.And(l.limits(t.Name))
+		l.limited = append(l.limited, t.Name)
+	}
+}
+
+// statedLosses is the losses of an export in words. Each text may be "".
+type statedLosses struct {
+	records   string // which records are deleted, or else the topics that can lose some
+	threshold string
+
+	// repeats are the warnings about a lower retention that single topics have. general are those of them that still add a fact.
+	repeats, general []string
+}
+
+// state words the losses. running has the files of the cluster, altered are all changed configs as topic:key, and losing are the topics
+// to name.
+func (l *exportLosses) state(running *Scenario, altered []calc.Pair, losing []string) (s statedLosses) {
+	certain := slices.DeleteFunc(slices.Clone(altered), func(p calc.Pair) bool {
+		return names.WithoutTopic(p.Key) == "retention.bytes" && slices.Contains(l.limited, names.TopicOf(p.Key))
+	})
+	deletion := running.deletion(certain)
+	s.records = format.SpellOut(deletion.Text)
+	if others := slices.DeleteFunc(slices.Clone(losing), func(name string) bool { return slices.Contains(deletion.Topics, name) }); len(others) > 0 {
+		s.records = textfmt.Sentences(s.records, fmt.Sprintf("This export can delete records of %s.", cluster.TopicList(others)))
+	}
+	if l.limit.HasThreshold {
+		s.threshold = format.SpellOut(l.limit.Sentences(l.limit.Words()))
+	}
+	for _, t := range l.lowered {
+		t.Untiered = true // a warning that also names remote storage repeats nothing
+		warning, _ := advice.Consequences(t.Effect)
+		s.repeats = append(s.repeats, warning)
+		isOpen := func(c effect.Change) bool {
+			isDescribed := c.Before != effect.Unknown && slices.Contains(deletion.Topics, t.topic)
+			hasThreshold := c.Key == "retention.bytes" && slices.Contains(l.limited, t.topic)
+			return c.Loss == effect.Retained && !isDescribed && !hasThreshold
+		}
+		if slices.ContainsFunc(t.Changes, isOpen) {
+			s.general = append(s.general, warning)
+		}
+	}
+	return s
+}
+
+// take returns the warnings about the losses, and removes their repetitions from an export. stated continues the records, and may be "".
+func (s statedLosses) take(e *Exported, stated string) []string {
+	if cmp.Or(s.records, s.threshold, stated) == "" {
+		return nil
+	}
+	loss := []string{s.records, stated}
+	var others []string
+	for _, warning := range e.Warnings {
+		if slices.Contains(s.general, warning) {
+			loss = append(loss, warning)
+		} else if !slices.Contains(s.repeats, warning) {
+			others = append(others, warning)
+		}
+	}
+	e.Warnings = others
+	return nonEmpty(textfmt.Sentences(loss...), s.threshold)
+}
