@@ -3,6 +3,7 @@ package engine
 import (
 	"bytes"
 	"cmp"
+	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
@@ -45,7 +46,23 @@ func (j *job) exportPlan() view.Export {
 	v := j.shownExport(topics, err)
 	v.Needs = j.fieldsOf(topics.Needs)
 	v.NeedsMoves = topics.Moves != nil
+	v.Tool = onlyTool(v.Text)
 	return v
+}
+
+// onlyTool returns the tool that all commands of a script run, or "".
+func onlyTool(script string) (tool string) {
+	for line := range strings.Lines(script) {
+		command, _, _ := strings.Cut(line, " ")
+		if !strings.HasSuffix(command, ".sh") {
+			continue
+		}
+		if tool != "" && command != tool {
+			return ""
+		}
+		tool = command
+	}
+	return tool
 }
 
 // exportMoves returns the moves that an answer suggests within its brokers.

@@ -45,6 +45,7 @@ const ActExportBalanced = "export-balanced"
 // Export is an exported text, and what its user must know.
 type Export struct {
 	Text       string
+	Tool       string // the only one of Kafka's tools that the commands of a plan run, or ""
 	Warnings   []string
 	Incomplete bool // applying Text would not lead to the simulated result
 	NeedsMoves bool // Text is one of the steps of [BalancingPanel]

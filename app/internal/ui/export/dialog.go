@@ -37,6 +37,9 @@ func (m *Menu) dialog(p *ui.Page) []any {
 	result := store.Use(p.Store, c.config, r)
 	out := cmp.Or(result.Data, &view.Export{})
 	m.text = ui.If(!result.Stale && c.blocked == "", out.Text)
+	if m.format == view.ExportCommand && !result.Stale {
+		m.tool = out.Tool
+	}
 
 	intro := "The topic and broker settings that you entered. To export only a later change, enter it under Try in the Partition tab."
 	empty := "No setting to export in this format."
@@ -70,7 +73,7 @@ func (m *Menu) dialog(p *ui.Page) []any {
 	return []any{
 		ui.El("p.small", intro),
 		ui.When(out.NeedsMoves && p.IsValid(), ui.El("p", ui.Button("#export-steps", allSteps, "data-focus-after", dialogID))),
-		ui.When(!isMoves, ui.Switch("#export-formats", "Format", actFormat, "", slices.DeleteFunc(formatChoices(p, c), func(f view.Choice) bool { return f.Value == view.ExportMoves }), m.format)),
+		ui.When(!isMoves, ui.Switch("#export-formats", "Format", actFormat, "", m.formatTabs(p), m.format)),
 		ui.When(!isMoves && m.format != view.ExportProperties && !p.ShowsPlan(), topicField(p)),
 		ui.El("textarea.text.mono", ui.Attrs{
 			"id", textID, "data-text", "[" + text + "]", "readonly", "true", "spellcheck", "false", "wrap", "off", "aria-label", "Exported text",
@@ -119,6 +122,17 @@ func formatChoices(p *ui.Page, c *content) []view.Choice {
 	return choices
 }
 
+// formatTabs returns the formats of the dialog. The commands of a plan with existing topics may need either tool, or both.
+func (m *Menu) formatTabs(p *ui.Page) []view.Choice {
+	tabs := slices.DeleteFunc(formatChoices(p, m.content), func(f view.Choice) bool { return f.Value == view.ExportMoves })
+	for i := range tabs {
+		if tabs[i].Value == view.ExportCommand && p.ShowsPlan() {
+			tabs[i].Label = cmp.Or(m.tool, ui.If(view.HasToday(p.Plan), "Commands"), tabs[i].Label)
+		}
+	}
+	return tabs
+}
+
 // topicField edits the scenario's topic name.
 func topicField(p *ui.Page) ui.Node {
 	f := p.Field("topic.name")
@@ -135,7 +149,7 @@ func (m *Menu) openDialog(p *ui.Page, format string) {
 		browser.Focus("export") // the dialog returns the focus there
 		browser.HidePopovers()
 	}
-	m.format = format
+	m.format, m.tool = format, ""
 	m.balancing = balancing{}
 	p.ShowDialog(dialogID, "export-copy")
 }
