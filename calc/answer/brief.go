@@ -252,6 +252,7 @@ func (a *Answer) decide(j *job, q Question) *brief.Brief {
 		d.Readings = slices.Concat([]brief.Part{d.Words().Say("%s", reading)}, d.Readings)
 	}
 	a.addIgnoredKeys(&d, s.in, q)
+	a.addMissedRetention(&d, j, q)
 	a.weighRunningGaps(&d, j, q)
 	addMetadataRisk(&d, j, q)
 	return a.withExportStep(d.Brief(), j, q)

@@ -3,8 +3,11 @@ package answer
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/quote"
@@ -69,17 +72,44 @@ func addToleratedOutage(d *brief.Draft, j *job, q Question) {
 	entry.Next = []brief.Step{{Type: quote.Shell(arguments([]calc.Pair{step})), For: "count the outage"}}
 	withOutage := j.answerWith(q, step)
 	result := withOutage.mainFact()
-	if full, fills := result.(brief.FillsUp); fills && full.At > start {
-		entry.Clause = d.Words().Say("an outage of %s fills %s after %s", length, full.Disk, full.At-start)
-	} else if result != nil {
-		entry.Clause = d.Words().Say("with an outage of %s, %s", length, result)
+	if result == nil {
+		d.Add(entry)
+		return
 	}
-	if result != nil {
-		entry.Covers = []string{toleratedOutage}
-		if dir := withOutage.Fullest; dir != nil && dir.Size > 0 && d.Limit.Status(dir.Peak, dir.Size) != brief.OK {
-			needed := d.Units.Size(d.Units.Up(d.Limit.Disk(dir.Peak)))
-			entry.Says = d.Words().Say("to stay below %s during an outage of %s, each disk needs %s", d.Limit, length, needed)
-		}
+	entry.Covers = []string{toleratedOutage}
+	fact := d.Words().Say("with an outage of %s, %s", length, result)
+	if full, fills := result.(brief.FillsUp); fills && full.At > start {
+		fact = d.Words().Say("an outage of %s fills %s after %s", length, full.Disk, full.At-start)
+	}
+	dir := withOutage.Fullest
+	if dir == nil || d.Limit.Status(dir.Peak, dir.Size) == brief.OK {
+		entry.Clause = fact
+		d.Add(entry)
+		return
+	}
+	// The user has asked for room that the disks lack, so that leads.
+	entry.Alerts = []brief.Part{fact}
+	d.When = d.Words().Join(", ", d.Words().Say("without an outage"), d.When)
+	if counted := withOutage.draft(); d.Sum != nil {
+		d.Sum = counted.Sum
+	}
+	needed := d.Limit.Disk(dir.Peak)
+	if fix, found := j.diskForOutage(d, q, step, needed, dir.Size); found {
+		entry.Fixes = []brief.Fix{fix}
+	} else {
+		entry.Says = d.Words().Say("to stay below %s during an outage of %s, each disk needs %s", d.Limit, length, d.Units.Up(needed))
 	}
 	d.Add(entry)
+}
+
+// diskForOutage returns the fix that enlarges each log directory from its size to the needed one, if the outage of a step then fits.
+func (j *job) diskForOutage(d *brief.Draft, q Question, step calc.Pair, needed, size calc.Bytes) (_ brief.Fix, found bool) {
+	perBroker := cluster.BrokersOf(j.in.Omissions(scenario.Plan{}).Description).Disk()
+	settings := j.in.DiskSettings(calc.Bytes(intmath.MulDivUp(int64(perBroker), int64(needed), int64(size))), d.Units.SettingUp)
+	larger := j.answerWith(q, append(settings, step)...)
+	if larger == nil || larger.Fullest == nil || d.Limit.Status(larger.Fullest.Peak, larger.Fullest.Size) != brief.OK {
+		return brief.Fix{}, false
+	}
+	result := fmt.Sprintf("peaks at %s during the outage", format.Share(larger.Fullest.Peak, larger.Fullest.Size))
+	return brief.Fix{Settings: strings.Fields(arguments(settings)), Effect: result}, true
 }

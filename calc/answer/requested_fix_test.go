@@ -34,8 +34,9 @@ func TestAnOutageThatDoesNotFitHasItsDiskSize(t *testing.T) {
 	t.Parallel()
 	const tiered = "remote.storage.enable=true local.retention=8h retention=9d throughput=24MB/s partitions=30 replicas=3 brokers=6 remote.outage.tolerated=36h "
 	for disk, isTooSmall := range map[string]bool{"disk=1TB": true, "disk=3TB": false} {
-		said := plainSpaces(causeAndFindings(ask(t, load(tiered+disk), answer.Cluster{}).Brief()))
-		assert.Equal(t, isTooSmall, strings.Contains(said, "each disk needs 1.97 TB"), said)
+		b := ask(t, load(tiered+disk), answer.Cluster{}).Brief()
+		assert.Equal(t, isTooSmall, strings.Contains(fmt.Sprint(b.Fixes), "disk=1.97TB"), b.Fixes)
+		assert.Equal(t, isTooSmall, strings.HasPrefix(b.Headline, "An outage"), b.Headline)
 	}
 }
 

@@ -99,9 +99,19 @@ func (s *solver) reservationDraft(r *Solution, a *attempt, misfit func() brief.D
 		own.Headline.Only = []brief.Part{brief.Assuming{Values: []string{"partitions=" + r.Assumed[i].Value}}}
 		own.Covers = []string{"partitions"} // the list of assumptions does not repeat it
 	}
+	if s.leavesRetentionOpen() {
+		own.Next = []brief.Step{{Type: "--for retention", For: "the longest retention that this storage allows"}}
+	}
 	own.Holds = own.Headline
 	d.Add(own)
 	return s.withServiceStatus(d, r, a)
+}
+
+// leavesRetentionOpen reports whether the input has the storage and a throughput, but no retention time. Only the service's defaults then
+// decide the reservation.
+func (s *solver) leavesRetentionOpen() bool {
+	open, _, _ := s.retentionStates(false)
+	return open && s.service.Option("storage") != "" && !s.scenario.IsCompared()
 }
 
 // reservedUnits returns the units of a reservation. For a plan, the page draws the reservation within the storage to order, so it has

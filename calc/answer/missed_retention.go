@@ -1,0 +1,132 @@
+package answer
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/question/solver"
+	"github.com/partsize/partsize/calc/internal/question/why"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file is about a retention time that the user has typed, and that a size limit ends sooner. The headline says so, and the answer names
+// the limit that keeps the time, with what it costs. size_limit_fix.go does that for a service's default limit.
+
+// missedRetention is such a topic.
+type missedRetention struct {
+	topic  string // "" for the only one
+	cut    brief.CutShort
+	needed calc.Bytes // per partition
+}
+
+// addMissedRetention adds those topics to the answer to a plan.
+func (a *Answer) addMissedRetention(d *brief.Draft, j *job, q Question) {
+	plan, isPlan := a.planOf(q)
+	if !isPlan || j.in.IsRetry || j.in.IsCompared() || j.in.Given("retention.ms") == nil {
+		return
+	}
+	missed := j.missedRetentions(plan)
+	if missed == nil {
+		return
+	}
+	worst := missed[0]
+	var settings []calc.Pair
+	for _, m := range missed {
+		settings = append(settings, calc.Pair{Key: names.WithTopic(m.topic, "retention.bytes"), Value: d.Units.SettingUp(m.needed)})
+		if m.cut.Wanted-m.cut.Kept > worst.cut.Wanted-worst.cut.Kept {
+			worst = m
+		}
+	}
+	entry := brief.Entry{Rank: brief.Loss}
+	if !d.LeadsWithShortRetention() {
+		kept := brief.InTopic{Fact: brief.KeptOnly{Kept: worst.cut.Kept, Wanted: worst.cut.Wanted}}
+		if worst.topic != "" {
+			kept.Name = textfmt.Shown(worst.topic)
+		}
+		entry.Clause = kept
+	}
+	if _, isOfOne := q.(Partition); isOfOne {
+		settings = j.forMainTopic(settings)
+	}
+	if kept, err := j.again(q, changing(settings...)).ask(); err == nil {
+		with := kept.draft()
+		fix := brief.Fix{Settings: strings.Fields(arguments(settings))}
+		fix.Effect = d.Words().Join("; ", d.Words().Say("keeps the retention time"), with.Answer().Headline.Fact).String()
+		const mostListed = 3
+		if len(settings) > mostListed {
+			fix.Short = fix.Settings[0] + " …"
+			fix.Effect = fmt.Sprintf("%s, with limits for %d topics", fix.Effect, len(settings))
+		}
+		if isHarmless(*d) && isHarmless(with) {
+			entry.Fixes = []brief.Fix{fix}
+		} else { // it is no alternative to the fixes for a full disk, and must not fill one itself
+			entry.Next = []brief.Step{{Type: cmp.Or(fix.Short, arguments(settings)), For: fix.Effect}}
+		}
+	}
+	d.Add(entry)
+}
+
+// isHarmless reports whether no disk of a draft is too full, and nothing else is wrong with it.
+func isHarmless(d brief.Draft) bool {
+	d.Gaps = nil
+	return d.Brief().Status == brief.OK
+}
+
+// planOf returns the topics that a question is about. isPlan is false if it keeps neither their retention times nor their size limits as they are.
+func (a *Answer) planOf(q Question) (plan scenario.Plan, isPlan bool) {
+	switch q := q.(type) {
+	case Partition:
+		return scenario.Plan{OneTopic: true}, true
+	case Cluster:
+		return plan, true
+	case Service:
+		return scenario.Plan{Service: q.ID}, q.ID != "all"
+	case Size:
+		r, isSolved := a.Detail.(*solver.Result)
+		return plan, isSolved && (r.SolvedFor == solver.Disk || r.SolvedFor == solver.Brokers)
+	}
+	return plan, false
+}
+
+// missedRetentions returns the topics whose typed retention time is ended by a size limit that is no default of their service.
+func (j *job) missedRetentions(plan scenario.Plan) (missed []missedRetention) {
+	o := j.in.Omissions(plan)
+	for i := range o.Topics {
+		t := &o.Topics[i]
+		isTyped := names.HasKey(j.in.Settings, "retention.ms", t.Name+":retention.ms")
+		// Beside a measured size, the retention time describes today, and is no requirement.
+		if !isTyped || plan.OneTopic && i != o.Selected || cluster.SizeOf(t) != nil || cluster.LogOf(o.Description, t).RetentionBytes < 0 {
+			continue
+		}
+		in := cluster.InputOf(o.Description, t)
+		s, err := calc.NewScenario(in)
+		if err != nil || !in.HasThroughput() || in.IsSet("steps") || !j.hasOwnSizeLimit(t) {
+			continue
+		}
+		log := s.Log()
+		needed := max(s.MeanBytes(log.RetentionMs), s.MostBytes(log.RetentionMs))
+		// Kafka deletes a segment only if the log exceeds the limit by all of it.
+		segment := min(log.SegmentBytes, s.MeanBytes(log.SegmentMs))
+		if cut := why.CutShort(s); cut != nil && !log.Compact && needed-segment > log.RetentionBytes {
+			m := missedRetention{cut: *cut, needed: needed}
+			if len(o.Topics) > 1 || names.HasKey(j.in.Settings, t.Name+":retention.bytes") {
+				m.topic = t.Name
+			}
+			missed = append(missed, m)
+		}
+	}
+	return missed
+}
+
+// hasOwnSizeLimit reports whether the settings or the files have a retention.bytes for a topic.
+func (j *job) hasOwnSizeLimit(t *cluster.Topic) bool {
+	today := j.in.Today(t.Name)
+	inFiles := today.Overrides.Get("retention.bytes") != "" || today.Brokers.Get("log.retention.bytes") != ""
+	return inFiles || names.HasKey(j.in.Settings, "retention.bytes", "log.retention.bytes", t.Name+":retention.bytes")
+}

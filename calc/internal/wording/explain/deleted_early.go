@@ -1,0 +1,4 @@
+package explain
+
+// ShortensRetention implements [brief.ShortensRetention].
+func (DeletedEarly) ShortensRetention() {}
