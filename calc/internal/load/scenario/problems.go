@@ -118,6 +118,7 @@ func (r *Review) Merge(other *Review) {
 	missing := func(list []*calc.FieldError, p *calc.FieldError) bool {
 		return !slices.ContainsFunc(list, func(q *calc.FieldError) bool { return p.Error() == q.Error() })
 	}
+	r.NoSelection = r.NoSelection || other.NoSelection
 	for _, p := range other.Arguments {
 		if missing(r.Arguments, p) {
 			r.Arguments = append(r.Arguments, p)
