@@ -209,6 +209,9 @@ func checkOne(r *render.Service, c *scenario.ServiceCheck) {
 	}
 	r.KeptAfter = func(f provider.Fix) brief.Part {
 		kept, _ := fit.KeptAfter(r.Request, f)
+		if remote := fit.RemoteSegmentsAfter(r.Request, f); remote != "" {
+			return brief.Words{}.Join("; ", kept, brief.Text(remote))
+		}
 		return kept
 	}
 	r.Decides = provider.Decide(r.Verdicts)

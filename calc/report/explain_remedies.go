@@ -96,6 +96,9 @@ func remedyOf(before *outcome.Outcome, fix remedy.Fix, kind remedy.Kind) Remedy 
 		r.Peak = fix.After.Peak.Allocated.Bytes
 	}
 	effects := slices.Concat(advice.Cautions(fix.Change), advice.SideEffects(fix.Change), []string{w.Sentences(fix.Caveat)}, resultOf(before, fix, kind))
+	if remote := outcome.RemoteSegmentsWith(a.Scenario.Input(), fix.Settings); remote != "" {
+		effects = append(effects, fmt.Sprintf("The topic then has %s.", remote))
+	}
 	if fix.Until > 0 && kind.IsOfDisk() && !fix.OnlyHorizon() {
 		effects = append(effects, fmt.Sprintf("This holds %s, because disk usage keeps growing.", brief.OnlyUntil(fix.Until).Phrase(w)))
 	}

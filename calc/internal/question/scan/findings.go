@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/remedy"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -304,6 +305,7 @@ func (m *model) segmentNotRolled(t *topic) *Finding {
 		f.Cause = "Kafka deletes only whole segments, which roll at segment.bytes or after segment.ms."
 		f.Next = fmt.Sprintf("With a segment.ms of %s, Kafka deletes them sooner, if cleanup.policy includes delete.", format.Duration(t.fasterRoll()))
 	}
+	f.Next = sentences(f.Next, t.remoteSegmentsWith(t.fasterRoll()))
 	if t.today.log.SegmentMs <= retention { // today's config cannot be the reason, so a lower one would not help
 		f.Cause = "The oldest segment was written with a larger segment.ms, or it has records with old timestamps."
 		f.Next = "Kafka deletes the segment when its newest record expires."
@@ -316,6 +318,18 @@ func (m *model) segmentNotRolled(t *topic) *Finding {
 func (t *topic) fasterRoll() calc.Millis {
 	retention, _ := t.today.localTime()
 	return max(remedy.SegmentTime(retention), min(retention, 10*calc.Minute), calc.Second)
+}
+
+// remoteSegmentsWith returns the sentence with the number of remote segments if a segment.ms multiplies it, or else "".
+func (t *topic) remoteSegmentsWith(roll calc.Millis) string {
+	var remote outcome.RemoteSegments
+	for i := range t.partitions {
+		remote.AddLogs(t.today.log, written(t.partitions[i].rate.Mean, calc.Day), 1, []calc.Pair{{Key: "segment.ms", Value: roll.Text()}})
+	}
+	if clause := remote.Clause(); clause != "" {
+		return fmt.Sprintf("If that setting stays, topic %s gets %s.", t.Name, clause)
+	}
+	return ""
 }
 
 // cleanerStalled returns the finding for a topic that the log cleaner does not compact, or nil. Its evidence is a broker's log if that

@@ -58,6 +58,11 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 			// keeps new records for less time, which is noted from a fifth less on.
 			a.Notes = append(a.Notes, fmt.Sprintf("At the present throughput, the limit keeps only about %s of %s.", roundedDown(kept), t.Name))
 		}
+		if c.key == "segment.ms" {
+			if remote := t.remoteSegmentsWith(calc.Millis(c.value)); remote != "" {
+				a.Notes = append(a.Notes, remote)
+			}
+		}
 		for _, note := range a.Notes {
 			notes = appendNew(notes, note)
 		}

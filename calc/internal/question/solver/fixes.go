@@ -98,21 +98,38 @@ func (s *solver) test(a *attempt, settings []calc.Pair) (fix testedFix, ok bool)
 	return fix, true
 }
 
-// answerAfter returns the answer that some settings lead to. before is the attempt without them.
+// answerAfter returns the answer that some settings lead to, with its conditions and its price. before is the attempt without them.
 func (s *solver) answerAfter(before, found *attempt, settings []calc.Pair) string {
 	answer := s.shortAnswer(found)
-	if changesSegments(settings) && s.exceedsMaps(found) {
-		return fmt.Sprintf("%s, if you raise vm.max_map_count", answer)
+	if !slices.ContainsFunc(settings, func(p calc.Pair) bool { return names.WithoutTopic(p.Key) == "partitions" }) {
+		answer = withAssumedCounts(answer, before, found)
 	}
-	if _, addsBrokers := typedValue(settings, "brokers"); !addsBrokers {
+	if changesSegments(settings) && s.exceedsMaps(found) {
+		answer = fmt.Sprintf("%s, if you raise vm.max_map_count", answer)
+	}
+	if _, addsBrokers := typedValue(settings, "brokers"); addsBrokers {
+		return brief.OnMoreBrokers{Effect: answer}.Phrase(brief.Words{Units: s.units}).String()
+	}
+	return fit.WithRemoteSegments(answer, before.topics, settings)
+}
+
+// withAssumedCounts returns the answer of an attempt with its partition counts, if they differ from those of another. An assumed count follows
+// the brokers, their disks and the data, and the answer holds only with the new one.
+func withAssumedCounts(answer string, before, found *attempt) string {
+	topics := found.topics.Topics
+	if slices.EqualFunc(topics, before.topics.Topics, func(a, b cluster.Topic) bool { return a.Partitions == b.Partitions || cluster.IsDivisible(&a) }) {
 		return answer
 	}
-	// An assumed partition count follows the brokers, and the answer holds only with the new count. Several topics have no single count
-	// to name.
-	if t := found.topics.Topics; len(t) == 1 && t[0].Partitions != before.topics.Topics[0].Partitions {
-		answer = fmt.Sprintf("%s with partitions=%d", answer, t[0].Partitions)
+	if len(topics) == 1 {
+		return fmt.Sprintf("%s with partitions=%d", answer, topics[0].Partitions)
 	}
-	return brief.OnMoreBrokers{Effect: answer}.Phrase(brief.Words{Units: s.units}).String()
+	total := 0
+	for i := range topics {
+		if t := &topics[i]; !cluster.IsDivisible(t) {
+			total += t.Partitions * max(t.Count, 1)
+		}
+	}
+	return fmt.Sprintf("%s with %s partitions in total", answer, textfmt.Number(total))
 }
 
 // exceedsMaps reports whether a broker of an attempt needs more memory maps than Linux allows. No other fault of a topic is a failure.

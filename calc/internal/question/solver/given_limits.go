@@ -139,7 +139,8 @@ func (s *solver) limitsFixes(l *givenLimits) (fixes []brief.Fix) {
 	key, value, _ := strings.Cut(o.limitSetting(solved), "=")
 	settings = append(s.forAll(key, value), settings...)
 	if _, a := s.limitsWith(l, settings); a != nil && a.fits {
-		fixes = append(fixes, briefFix(settings, fmt.Sprintf("the limits allow %s", format.Share(a.limiting.Scaled, a.disk)), s.effectOf(settings)))
+		result := fmt.Sprintf("the limits allow %s", format.Share(a.limiting.Scaled, a.disk))
+		fixes = append(fixes, briefFix(settings, fit.WithRemoteSegments(result, s.topics, settings), s.effectOf(settings)))
 	}
 	return fixes
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -52,6 +53,7 @@ func (s *solver) addSegmentFix(r *Solution, a *attempt, topics []*cluster.Topic)
 	if s.limitsByTime() { // without a disk the limit stays the same, and only the peak falls
 		fix.Effect = fmt.Sprintf("a partition then peaks at %s", s.size(smaller.largestOf(topics)))
 	}
+	fix.Effect = fit.WithRemoteSegments(fix.Effect, a.topics, settings)
 	for _, p := range settings {
 		r.Alternatives = append(r.Alternatives, Fix{p.Key, p.Value, fmt.Sprintf("With %s=%s, %s.", p.Key, p.Value, fix.Effect)})
 	}

@@ -1,0 +1,55 @@
+package fit
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// This file adds to the effect of a suggestion what it costs beside the disks.
+
+// WithRemoteSegments returns the effect of some settings, followed by the number of remote segments if they multiply it.
+func WithRemoteSegments(effect string, d *cluster.Description, settings []calc.Pair) string {
+	if !slices.ContainsFunc(settings, func(p calc.Pair) bool { return strings.HasPrefix(names.WithoutTopic(p.Key), "segment.") }) {
+		return effect
+	}
+	var remote outcome.RemoteSegments
+	for i := range d.Topics {
+		if t := &d.Topics[i]; cluster.LogOf(d, t).RemoteStorage {
+			remote.Add(cluster.InputOf(d, t), max(t.Count, 1), reaching(t.Name, settings))
+		}
+	}
+	return withClause(effect, remote.Clause())
+}
+
+// RemoteSegmentsAfter returns the number of remote segments if the fix for a service multiplies it, or else "".
+func RemoteSegmentsAfter(r provider.Request, f provider.Fix) string {
+	var remote outcome.RemoteSegments
+	for i, t := range r.Topics {
+		remote.Add(r.Input(i), 1, reaching(t.Name, append([]calc.Pair{{Key: f.Key, Value: f.Value}}, f.Also...)))
+	}
+	return remote.Clause()
+}
+
+// reaching returns those of some settings that apply to a topic, without its name.
+func reaching(topic string, settings []calc.Pair) (own []calc.Pair) {
+	for _, p := range settings {
+		if name := names.TopicOf(p.Key); name == "" || name == topic {
+			own = append(own, calc.Pair{Key: names.WithoutTopic(p.Key), Value: p.Value})
+		}
+	}
+	return own
+}
+
+// withClause returns an effect with a further clause, which may be "".
+func withClause(effect, clause string) string {
+	if effect == "" || clause == "" {
+		return effect + clause
+	}
+	return effect + "; " + clause
+}
