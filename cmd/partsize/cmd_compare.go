@@ -29,7 +29,7 @@ See ` + manualSite + `changes.html
       --with fraud:throughput=2MB/s fraud:retention=3d
 
   --with key=value  Start of the changes
-  --for disk|brokers|retention|throughput
+  --for disk|brokers|retention|retention.bytes|throughput
                     Find the value with which the change fits. The output and
                     the exit code are those of "partsize size"
   --topic NAME      Topic to simulate, if the files contain several; with --for,
