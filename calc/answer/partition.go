@@ -87,8 +87,9 @@ type Compare struct {
 
 func (q Compare) ask(j *job) (*Answer, error) {
 	before := j.in.Topic(j.step)
-	isOpen := j.in.Selected == "" && (before.Failed() || j.in.InferredFrom() != nil)
-	if name := changedTopic(j.in.Settings, q.With.in.Settings); isOpen && j.in.HasTopic(name) {
+	name := changedTopic(j.in.Settings, q.With.in.Settings)
+	isOpen := j.in.Selected == "" && (before.Failed() || j.in.InferredFrom() != nil || before.Name != name)
+	if isOpen && j.in.HasTopic(name) {
 		selects := func(in *scenario.Input) { in.Selected, in.SharesSettings = name, true }
 		changed := *q.With
 		changed.in = changed.in.ReachingSomeTopic(j.in)

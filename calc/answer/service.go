@@ -207,7 +207,7 @@ func checkOne(r *render.Service, c *scenario.ServiceCheck) {
 	for i := range r.Verdicts {
 		r.Verdicts[i].Fixes = c.AsSettings(fit.KeepingFirst(r.Request, r.Verdicts[i].Fixes))
 	}
-	r.KeptAfter = func(f provider.Fix) brief.Part {
+	r.PriceOf = func(f provider.Fix) brief.Part {
 		kept, _ := fit.KeptAfter(r.Request, f)
 		if remote := fit.RemoteSegmentsAfter(r.Request, f); remote != "" {
 			return brief.Words{}.Join("; ", kept, brief.Text(remote))

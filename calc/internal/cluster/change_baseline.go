@@ -88,7 +88,11 @@ func (r *runner) storedBy(t *Topic, steady []steadyState) (stored []usage.Stored
 			if lender, borrows := r.lenders[class]; borrows {
 				class = lender
 			}
-			stored = append(stored, r.classes[class].past().Measured(t.Present[n], age))
+			data := r.classes[class].past().Measured(t.Present[n], age)
+			if t.observed == nil { // the forecast of a scan follows the timestamps itself
+				data.Ahead = r.classes[class].scenario.MostAhead()
+			}
+			stored = append(stored, data)
 		}
 		return stored, false
 	}

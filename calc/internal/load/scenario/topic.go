@@ -202,7 +202,7 @@ func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
 		file := inv.Files[0].Name
 		t.badArgument("--config", file, "contains no broker or topic settings", fmt.Sprintf(`add a file with settings; "partsize read %s" shows what this one contains`, observe.FileOf(file)))
 	case err == nil:
-	case name == "" && hasSettings && !declared(&d.Topics[indexes[0]]): // a new topic among measured ones
+	case name == "" && hasSettings && !declared(&d.Topics[indexes[0]]) && s.mayDescribeNewTopic(d.Topics): // a new topic among measured ones
 	case s.typedTopics.names != nil, len(s.Files) == 0 && s.words.equalTopics > 0:
 		t.NoSelection = name == ""
 		t.badArgument("--topic", name, fmt.Sprintf("the settings describe %s", cluster.TopicList(without(s.Topics, s.IsDiskUsage))), "select a topic with --topic NAME")

@@ -116,7 +116,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 
 	// How the answer depends on balancing. If one search takes seconds (costly), the first screen does not wait for the balanced answer.
 	if s.balancingHelps(r) && !choseBalanced && !a.costly {
-		own.Fixes = []brief.Fix{s.balancingFix(r.both.balanced)}
+		own.Fixes = []brief.Fix{s.balancingFix(a, r.both.balanced)}
 	}
 	own.Fixes = append(own.Fixes, morePartitions...)
 	for i, fix := range own.Fixes {
@@ -247,12 +247,12 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 
 const balancedSetting = "placement=balanced"
 
-// balancingFix returns the fix that leads to a balanced attempt. Its solved retention may still be shorter than today's.
-func (s *solver) balancingFix(balanced *attempt) brief.Fix {
-	fix := brief.Fix{Settings: []string{balancedSetting}}
-	fix.Effect = fmt.Sprintf("%s, if you assign the replicas yourself", s.figure(balanced))
+// balancingFix returns the fix that leads from an attempt to a balanced one. Its solved retention may still be shorter than today's.
+func (s *solver) balancingFix(a, balanced *attempt) brief.Fix {
+	fix, figure := brief.Fix{Settings: []string{balancedSetting}}, withAssumedCounts(s.figure(balanced), a, balanced)
+	fix.Effect = fmt.Sprintf("%s, if you assign the replicas yourself", figure)
 	if cluster.NamesBrokers(s.topics) { // an export needs their IDs
-		fix.Effect = fmt.Sprintf(`%s; "partsize export" gives the commands`, s.figure(balanced))
+		fix.Effect = fmt.Sprintf(`%s; "partsize export" gives the commands`, figure)
 	}
 	if s.varied != nil && (s.deletes(balanced) || s.deletesIfYoung(balanced)) {
 		fix.Change.Loss = effect.Retained
@@ -504,12 +504,13 @@ func (s *solver) addLostBroker(d *brief.Draft, own *brief.Entry, r *Solution, a 
 	step := brief.Step{Type: "survive=broker", For: "leave room for a lost broker's data"}
 	if s.ordersVolumes() && d.Gaps == nil { // with a missing throughput, a second figure would be as uncertain as the first
 		disk := s.smallestDisk(a, e.WithMargin(lost.Fullest))
+		size := s.sizeUp(disk)
 		if cluster.AssumedCounts(s.topics) > 0 { // assumed partition counts change with survive, so solve again
 			if other, _ := s.improvement(a, s.forAll("survive", "broker")); other != nil {
-				disk = other.disk
+				size = withAssumedCounts(s.sizeUp(other.disk), a, other)
 			}
 		}
-		step.For = fmt.Sprintf("%s, with room for a lost broker's data", s.sizeUp(disk))
+		step.For = fmt.Sprintf("%s, with room for a lost broker's data", size)
 	}
 	own.Next = append(own.Next, step)
 }

@@ -30,8 +30,8 @@ type Service struct {
 	// they are too full.
 	Disks brief.Entry
 
-	// KeptAfter returns for how long records stay if a fix leaves less than the retention time, or else nil. It may be nil.
-	KeptAfter func(provider.Fix) brief.Part
+	// PriceOf returns what a fix costs, such as a part of the retention time or many remote segments, or else nil. It may be nil.
+	PriceOf func(provider.Fix) brief.Part
 	// IsUnreached reports whether a fix sets a size limit that no partition reaches at the specified throughput. It may be nil.
 	IsUnreached func(provider.Fix) bool
 }

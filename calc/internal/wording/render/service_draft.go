@@ -354,9 +354,9 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 			threshold := brief.Threshold{Limit: limit}
 			note(threshold.Caution(threshold.Words()).String())
 		}
-		if c.KeptAfter != nil {
-			if kept := c.KeptAfter(f); kept != nil {
-				note(kept.Phrase(d.Words()).String())
+		if c.PriceOf != nil {
+			if price := c.PriceOf(f); price != nil {
+				note(price.Phrase(d.Words()).String())
 			}
 		}
 		if c.Decides.Effect != provider.Unknown && (fix.Change.Loss < effect.Retained || c.Decides.Effect < provider.Noted || tooFull) { // a note is not worth any records
