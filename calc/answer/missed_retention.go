@@ -20,7 +20,7 @@ import (
 
 // missedRetention is such a topic.
 type missedRetention struct {
-	topic  string // "" for the only one
+	topic  string // "" if its settings need no name
 	cut    brief.CutShort
 	needed calc.Bytes // per partition
 }
@@ -51,10 +51,11 @@ func (a *Answer) addMissedRetention(d *brief.Draft, j *job, q Question) {
 		}
 		entry.Clause = kept
 	}
-	if _, isOfOne := q.(Partition); isOfOne {
-		settings = j.forMainTopic(settings)
+	tried := settings
+	if plan.OneTopic {
+		tried = j.forMainTopic(settings)
 	}
-	if kept, err := j.again(q, changing(settings...)).ask(); err == nil {
+	if kept, err := j.again(q, changing(tried...)).ask(); err == nil {
 		with := kept.draft()
 		fix := brief.Fix{Settings: strings.Fields(arguments(settings))}
 		fix.Effect = d.Words().Join("; ", d.Words().Say("keeps the retention time"), with.Answer().Headline.Fact).String()
@@ -115,7 +116,8 @@ func (j *job) missedRetentions(plan scenario.Plan) (missed []missedRetention) {
 		segment := min(log.SegmentBytes, s.MeanBytes(log.SegmentMs))
 		if cut := why.CutShort(s); cut != nil && !log.Compact && needed-segment > log.RetentionBytes {
 			m := missedRetention{cut: *cut, needed: needed}
-			if len(o.Topics) > 1 || names.HasKey(j.in.Settings, t.Name+":retention.bytes") {
+			isMainOfLink := plan.OneTopic && j.in.IsOfLink() // its settings have no name
+			if !isMainOfLink && (len(o.Topics) > 1 || names.HasKey(j.in.Settings, t.Name+":retention.bytes")) {
 				m.topic = t.Name
 			}
 			missed = append(missed, m)
