@@ -79,7 +79,7 @@ func (v *View) clusterPairs() []pair {
 	if share := view.UsedShare(usage.Entry.Today, disk.Entry.Today); share != "" {
 		usage.Today.Note = "= " + share
 	} else if usage.Today.Problem != "" && view.IsSize(usage.Entry.Today) && view.IsSize(disk.Entry.Today) { // the core names a key that has no field here
-		usage.Today.Problem = "This is more than one disk holds. Enter the used space of the fullest disk, or a percentage such as 65%."
+		usage.Today.Problem = "This is more than one disk holds. Enter the size of the fullest disk minus its available space, or a percentage such as 65%."
 	}
 	switch hasTopics := v.change.IsTyped() && view.TopicsOf(v.plan.Baseline) != nil; {
 	case hasTopics && usage.Entry.Today != "":
@@ -87,7 +87,9 @@ func (v *View) clusterPairs() []pair {
 	case hasTopics:
 		usage.Hint = "from the topics below"
 	case v.change.IsTyped() && usage.Entry.Today == "":
-		usage.Hint = "or add your topics below"
+		usage.Hint = "size minus available, or add topics"
+	case v.change.IsTyped():
+		usage.Hint = "size minus available"
 	}
 	if cases := v.answer.Cases; len(cases) > 0 && v.problems == nil && (v.isChanged || v.answer.Solved != nil) {
 		usage.Try.Text = cases[0].Figure
