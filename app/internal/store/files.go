@@ -15,9 +15,9 @@ import (
 // of the same name, and a snapshot replaces all. Pasted text follows the earlier text.
 // Two outputs of collect.sh both stay, because kafka.txt may now be from another broker.
 func joined(earlier, files []view.File) (all []view.File, replaced []string) {
-	isWhole := slices.ContainsFunc(files, view.IsWholeCluster)
+	isWhole, isSaved := slices.ContainsFunc(files, view.IsWholeCluster), slices.ContainsFunc(earlier, view.IsExtract)
 	for _, old := range earlier {
-		if isWhole || slices.ContainsFunc(files, func(f view.File) bool { return isNewVersion(f, old) }) {
+		if isWhole || slices.ContainsFunc(files, func(f view.File) bool { return isNewVersion(f, old, isSaved) }) {
 			replaced = append(replaced, view.FileName(old))
 		} else {
 			all = append(all, old)
@@ -33,9 +33,10 @@ func joined(earlier, files []view.File) (all []view.File, replaced []string) {
 	return all, replaced
 }
 
-func isNewVersion(f, old view.File) bool {
-	mayBeOtherBroker := view.IsCollected(f) && view.IsCollected(old) && !bytes.Equal(f.Data, old.Data)
-	return f.Name != "" && f.Name == old.Name && !mayBeOtherBroker
+// isNewVersion reports whether a file replaces an old one. A saved plan has its files in parts, which do not show what has printed them.
+func isNewVersion(f, old view.File, isSaved bool) bool {
+	mayBeOtherBroker := view.IsCollected(f) && (isSaved || view.IsCollected(old)) && !bytes.Equal(f.Data, old.Data)
+	return f.Name != "" && (f.Name == old.Name || isSaved && f.Name == view.OriginalName(old)) && !mayBeOtherBroker
 }
 
 // withFile appends a file under a name that no other one has.

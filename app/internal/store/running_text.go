@@ -87,7 +87,7 @@ var fieldNewlines = strings.NewReplacer("\r\n", "\n", "\r", "\n")
 func withPaste(files []view.File, paste view.File) []view.File {
 	text, others := dataOf(files, ""), withData(files, "", nil)
 	switch {
-	case !view.IsTerminalText(paste):
+	case !view.IsTerminalText(paste) || hasSavedPaste(files):
 	case len(text)+len(paste.Data) <= view.MaxText:
 		return withData(others, "", appended(text, paste.Data))
 	case text != nil && !view.IsCollected(paste) && view.ListsSegments([]view.File{paste}):
@@ -96,6 +96,12 @@ func withPaste(files []view.File, paste view.File) []view.File {
 	}
 	paste.Name = fmt.Sprintf("Paste, %s", humanize.Bytes(uint64(len(paste.Data))))
 	return withFile(files, paste)
+}
+
+// hasSavedPaste reports whether the files without a name are what a saved plan has kept of a text, and so are no editable text.
+func hasSavedPaste(files []view.File) bool {
+	pasted := slices.DeleteFunc(slices.Clone(files), func(f view.File) bool { return view.OriginalName(f) != "" })
+	return len(pasted) > 1 || len(pasted) == 1 && (view.IsExtract(pasted[0]) || view.IsWholeCluster(pasted[0]))
 }
 
 // appended returns a text, which may be nil, and a paste below it.

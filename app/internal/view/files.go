@@ -19,9 +19,22 @@ const EachDisk = "each.disk"
 const MaxText = 100_000
 
 // FileName returns the name of a file for reading. Pasted text has none.
-func FileName(f File) string {
-	name, _, _ := strings.Cut(f.Name, " (from line ") // a saved plan has each output of a paste under such a name
-	return cmp.Or(Clip(name), "pasted text")
+func FileName(f File) string { return cmp.Or(Clip(OriginalName(f)), "pasted text") }
+
+// OriginalName returns the name under which a file was added. A saved plan has each output of a file under a name that starts with it.
+//
+//text:no
+func OriginalName(f File) string {
+	name, _, _ := strings.Cut(f.Name, " (from line ")
+	name, _, _ = strings.Cut(name, " (on ")
+	return name
+}
+
+// IsExtract reports whether a file has what a saved plan keeps of an output. No text can follow that.
+//
+//text:no
+func IsExtract(f File) bool {
+	return bytes.HasPrefix(f.Data, []byte("partsize-settings/")) || bytes.HasPrefix(f.Data, []byte("partsize-listing/"))
 }
 
 // SizeOf returns the bytes of some files.
@@ -46,7 +59,7 @@ func IsCollected(f File) bool {
 // IsTerminalText reports whether other output can follow a pasted text. A document must stay a file of its own.
 func IsTerminalText(f File) bool {
 	documents := []kafkaconf.Format{inventory.FormatTable, kafkaconf.FormatYAML, kafkaconf.FormatTerraform, kafkaconf.FormatSeries}
-	return !IsWholeCluster(f) && !slices.Contains(documents, inventory.Detect(f.Data, ""))
+	return !IsWholeCluster(f) && !IsExtract(f) && !slices.Contains(documents, inventory.Detect(f.Data, ""))
 }
 
 // IsWholeCluster reports whether a file is a snapshot or a description, as opposed to a listing that others complete.
