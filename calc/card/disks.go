@@ -98,7 +98,7 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 		b.describeCounts(a.Detail.(*cluster.Result))
 		return answer.PlanCase{}
 	}
-	if startsToday && !b.varied {
+	if startsToday && (!b.varied || b.variesToday) {
 		disk := deciding.Disks[deciding.Fullest]
 		b.drawCurve(chart.Outlook{
 			Usage: deciding.Course, Span: deciding.Span, Change: deciding.Change,
@@ -165,6 +165,8 @@ func (b *builder) drawCurve(o chart.Outlook) {
 func (b *builder) describeChange(a *answer.Answer) {
 	if b.given != nil {
 		a = b.given.said
+	} else if b.verbatim && b.isChange() { // as in the picture of its command
+		b.version = 0
 	}
 	b.note(format.Sentence(answer.UsualNames(a.Brief().Question)))
 	b.inputs, b.perTopic, b.shownOptions = nil, nil, b.shownOptions.Only(link.Survive)

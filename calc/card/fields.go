@@ -1,6 +1,7 @@
 package card
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -25,6 +26,8 @@ type Field struct {
 	// Fix searches for the nearest round value that suffices alone, and deletes no record. It returns "" if there is none, or if the card
 	// needs none. label offers that value in a few words.
 	Fix func() (value, label string)
+	// IsChange reports that the value applies from today on, as after --with, and does not describe today's cluster.
+	IsChange bool
 }
 
 // Fields returns the inputs that the option "fields" has chosen, and the usual ones to choose from.
@@ -33,9 +36,12 @@ func (c *Card) Fields() (chosen, offered []Field) {
 	if b == nil || !c.Linked {
 		return nil, nil
 	}
+	state, _ := link.Parse(b.Fragment)
+	authored := b.planOf(*cmp.Or(b.authored, &state))
 	convert := func(list []fields.Field) (all []Field) {
 		for _, f := range list {
-			all = append(all, Field{f.Name, f.Key, f.Value, func() (string, string) { return b.fix(f) }})
+			f.IsChange = fields.IsChange(authored, b.fieldList, f.Key)
+			all = append(all, Field{f.Name, f.Key, f.Value, func() (string, string) { return b.fix(f) }, f.IsChange})
 		}
 		return all
 	}
@@ -85,6 +91,14 @@ func (b *builder) form() fields.Form {
 	return form
 }
 
+// planOf is like [builder.inputsOf], but the disk has the same meaning on both sides of a change.
+func (b *builder) planOf(state link.State) planfile.Document {
+	if b.showsAllTopics() {
+		return planlink.Read(state.With(link.View, b.View.Tab()))
+	}
+	return b.inputsOf(state)
+}
+
 // inputsOf returns the plan of a [fields.Form].
 func (b *builder) inputsOf(state link.State) planfile.Document {
 	if b.showsAllTopics() {
@@ -102,6 +116,8 @@ func (b *builder) inputsOf(state link.State) planfile.Document {
 
 // edited returns a link with the values that a reader has entered into its fields.
 func (b *builder) edited(state link.State, edits link.Pairs) (link.State, error) {
+	b.authored = &state
+	authored := b.planOf(state)
 	var entered []fields.Field
 	var errs []error
 	for _, edit := range edits {
@@ -109,11 +125,17 @@ func (b *builder) edited(state link.State, edits link.Pairs) (link.State, error)
 		if problem, ok := errors.AsType[*calc.FieldError](err); ok {
 			err = errors.New(report.ProblemText(problem))
 		}
+		f.IsChange = fields.IsChange(authored, b.fieldList, f.Key)
 		entered, errs = append(entered, f), append(errs, err)
 	}
 	if err := errors.Join(errs...); err != nil {
 		return state, err
 	}
+	return b.withValues(state, entered...)
+}
+
+// withValues returns a link with the values of some fields.
+func (b *builder) withValues(state link.State, entered ...fields.Field) (link.State, error) {
 	if b.showsAllTopics() {
 		plan := fields.PlanOf(state.With(link.View, b.View.Tab()))
 		for _, f := range entered {
@@ -121,15 +143,22 @@ func (b *builder) edited(state link.State, edits link.Pairs) (link.State, error)
 		}
 		return fields.LinkOf(plan), nil
 	}
-	var changes link.Pairs
+	var today, changes link.Pairs
 	for _, f := range entered {
-		if link.IsOption(f.Key) {
+		switch name := names.WithTopic(f.Topic, f.Key); {
+		case link.IsOption(f.Key):
 			state = state.With(f.Key, f.Value)
-		} else {
-			changes = changes.With(names.WithTopic(f.Topic, f.Key), f.Value)
+		case f.IsChange:
+			changes = changes.With(name, f.Value)
+		default:
+			today = today.With(name, f.Value)
 		}
 	}
-	return b.changed(state, changes)
+	state, err := b.changed(state, today)
+	if err != nil || changes == nil {
+		return state, err
+	}
+	return b.changed(state, changes) // it starts from a size that was entered too
 }
 
 // fix is [Field.Fix].
@@ -147,18 +176,18 @@ func (b *builder) fix(f fields.Field) (value, label string) {
 // sufficientValue asks the card's own question, so the rules of a service count too.
 func (b *builder) sufficientValue(f fields.Field) string {
 	deletesRemoteData := b.View == Metadata && f.Key != fields.MetadataRetention
-	if !lacksRoom(b.answer.Brief()) || b.View == Sizing || deletesRemoteData {
+	if !lacksRoom(b.answer.Brief()) || b.View == Sizing || deletesRemoteData || fields.IsMeasuredHardware(b.form().Plan, f) {
 		return ""
 	}
 	steps := fields.Steps(f)
 	if checked, _ := b.answer.Detail.(*calc.MetadataFinding); checked != nil { // the command's advice has a margin
 		steps = []string{checked.Least.Advised.Text()}
 	}
-	i := firstThat(len(steps), func(i int) bool { return !lacksRoom(b.verdictWith(f.Name, steps[i])) })
+	i := firstThat(len(steps), func(i int) bool { return !lacksRoom(b.verdictWith(f, steps[i])) })
 	if i == len(steps) {
 		return ""
 	}
-	verdict := b.verdictWith(f.Name, steps[i])
+	verdict := b.verdictWith(f, steps[i])
 	if verdict.Status != answer.StatusOK && !hasVerdictIfSteady(verdict) || len(verdict.Shortened) > 0 {
 		return ""
 	}
@@ -186,12 +215,13 @@ func hasVerdictIfSteady(verdict answer.Brief) bool {
 }
 
 // verdictWith answers the card's question with another value of a field. The result has no status if that value is invalid.
-func (b *builder) verdictWith(name, value string) (none answer.Brief) {
+func (b *builder) verdictWith(f fields.Field, value string) (none answer.Brief) {
 	trial := &builder{Card: Card{View: b.View}, yield: b.yield}
 	trial.ctx, trial.cancel = context.WithCancel(context.Background())
 	defer trial.cancel()
 	state, _ := link.Parse(b.Fragment)
-	state, err := trial.edited(state, link.Pairs{{Key: name, Value: value}})
+	f.Value = value
+	state, err := trial.withValues(state, f)
 	if err != nil {
 		return none
 	}

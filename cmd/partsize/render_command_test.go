@@ -53,6 +53,7 @@ func drawValues(random *rand.Rand, text string) string {
 	return strings.NewReplacer(
 		"RATE", number(2, 20, "MB/s"), "DAYS", number(2, 9, "d"), "DISK", number(2, 8, "TB"), "USED", number(35, 70, "%"),
 		"COUNT", strconv.Itoa(3*(2+random.IntN(3))), "FACTOR", number(2, 5, "x"), "LIMIT", number(10, 400, "GB"),
+		"GROWTH", number(1, 30, "GB/day"), "SIZE", number(900, 1900, "GB"),
 	).Replace(text)
 }
 

@@ -57,7 +57,7 @@ func (j *job) card() (v view.Card) {
 
 func cardFields(fields []card.Field) (all []view.CardField) {
 	for _, f := range fields {
-		all = append(all, view.CardField{Name: f.Name, Key: f.Key, Value: f.Value})
+		all = append(all, view.CardField{Name: f.Name, Key: f.Key, Value: f.Value, IsChange: f.IsChange})
 	}
 	return all
 }

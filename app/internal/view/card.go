@@ -20,7 +20,10 @@ const (
 var CardFixesPanel = Panel[[]Action]{Name: "card-fixes", Background: true}
 
 // CardField is an input of a card. Name is KEY or TOPIC:KEY, with any name for the key.
-type CardField struct{ Name, Key, Value string }
+type CardField struct {
+	Name, Key, Value string
+	IsChange         bool // it does not describe today
+}
 
 // Card is a view's answer as a picture, with the snippets that embed it.
 type Card struct {

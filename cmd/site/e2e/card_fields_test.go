@@ -62,7 +62,7 @@ func TestCardWithFieldsAnswersLikeItsCommand(t *testing.T) {
 			assert.Equal(t, before, eval[[]float64](f, places), "the fields stay where they are")
 
 			f.set("#card-field-1", "fast")
-			f.waitText("#card-notices", "Write throughput “fast”:")
+			f.waitText("#card-notices", "Write throughput after the change “fast”:")
 			for _, wrong := range []string{"soon", ""} {
 				f.set("#card-field-1", wrong)
 				f.waitFor(".live-card.outdated #card-notices .notice")
@@ -71,6 +71,8 @@ func TestCardWithFieldsAnswersLikeItsCommand(t *testing.T) {
 				agrees("12MB/s", "4d")
 				f.waitGone(".live-card.outdated")
 			}
+			f.set("#card-field-2", "259200000") // the field shows it as 3 d
+			agrees("12MB/s", "3d")
 			assert.Contains(t, eval[string](f, `$(".whole a").href`), "12MB/s")
 			assert.NotContains(t, eval[string](f, `$(".whole a").href`), "fields")
 		})

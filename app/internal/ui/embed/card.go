@@ -42,7 +42,7 @@ func (c *Card) request(p *ui.Page) view.Request {
 	if !store.SameRequest(r, c.authored) {
 		c.authored, c.edits = r, nil
 	}
-	r.Options = r.Options.With(view.CardEdits, link.Encode(c.edits))
+	r.Options = r.Options.With(view.CardEdits, link.Encode(c.sentEdits()))
 	return r
 }
 

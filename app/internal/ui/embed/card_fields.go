@@ -92,13 +92,30 @@ func TopicOf(f view.CardField) string {
 	return ui.If(isNamed && f.Key != view.MetadataRetention, topic)
 }
 
-// labelAmong names the topic of a field, unless several fields are all about that topic.
+// labelAmong says whether a field is a change. It names its topic, unless several fields are all about that topic.
 func labelAmong(f view.CardField, all []view.CardField) string {
+	label := Label(f)
+	if f.IsChange {
+		label = fmt.Sprintf("%s after the change", label)
+	}
 	isOther := func(other view.CardField) bool { return TopicOf(other) != TopicOf(f) }
 	if TopicOf(f) == "" || len(all) > 1 && !slices.ContainsFunc(all, isOther) {
-		return Label(f)
+		return label
 	}
-	return fmt.Sprintf("%s (%s)", Label(f), TopicOf(f))
+	return fmt.Sprintf("%s (%s)", label, TopicOf(f))
+}
+
+// sentEdits returns the edits for the engine. A field shows a large plain number as milliseconds or bytes, which only Kafka's key reads so.
+func (c *Card) sentEdits() view.Pairs {
+	edits := slices.Clone(c.edits)
+	for i, edit := range edits {
+		for _, f := range c.shown.Fields {
+			if f.Name == edit.Key && store.RawReading(f.Key, edit.Value) != "" {
+				edits[i].Key = ui.If(TopicOf(f) != "", TopicOf(f)+":") + f.Key
+			}
+		}
+	}
+	return edits
 }
 
 var chosenLabels = map[string]string{

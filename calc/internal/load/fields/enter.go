@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
@@ -20,6 +19,10 @@ func Read(edit calc.Pair) (Field, error) {
 	if typed == "" {
 		return f, errors.New("enter a value in each field")
 	}
+	if f.Key == scenario.UsedKey || f.Key == scenario.GrowthKey { // the question explains a problem with the size of the disks
+		f.Value = typed
+		return f, nil
+	}
 	// A usual name refuses what is ambiguous. The key refuses its other meanings, such as a size for the retention time.
 	for _, name := range []string{f.Name, f.Key} {
 		value, problem := scenario.ReadChange(calc.Pair{Key: name, Value: typed})
@@ -29,7 +32,7 @@ func Read(edit calc.Pair) (Field, error) {
 		}
 		f.Value = value
 	}
-	if f.Key == growth || f.Key == scenario.GrowthKey { // the caption keeps its period
+	if f.Key == growth { // the caption keeps its period
 		f.Value = typed
 	}
 	return f, nil
@@ -40,9 +43,9 @@ func isFactor(key, value string) bool {
 	return is
 }
 
-// Enter returns a plan with the value of a field.
+// Enter returns a plan with the value of a field. Unless that is a change, today's cluster gets it too.
 func Enter(d planfile.Document, f Field) planfile.Document {
-	if d.Baseline == nil && ChangesMeasuredData(d, f.Key) {
+	if d.Baseline == nil && f.IsChange {
 		today := d
 		today.Question = planfile.Fit
 		d.Baseline = &today
@@ -63,25 +66,10 @@ func Enter(d planfile.Document, f Field) planfile.Document {
 	default:
 		d.Cluster = link.Override(d.Cluster, value)
 	}
-	if d.Baseline != nil && describesToday(f.Key) {
+	if d.Baseline != nil && !f.IsChange && !planfile.IsGoal(f.Key) {
 		d.Baseline = new(Enter(*d.Baseline, f))
 	}
 	return d
-}
-
-// describesToday reports whether a key is a measurement, which no change can alter.
-func describesToday(key string) bool {
-	return key == scenario.UsedKey || key == scenario.GrowthKey || slices.Contains(cluster.SizeKeys, key)
-}
-
-// ChangesMeasuredData reports whether a new value would explain a measured size anew, so that the disks would seem to stay as full as they are.
-func ChangesMeasuredData(d planfile.Document, key string) bool {
-	if describesToday(key) {
-		return false
-	}
-	isMeasured := func(r planfile.Row) bool { return len(r.Settings.Only("topic.size", "partition.size")) > 0 }
-	_, synonym, _ := calc.SettingOf(key)
-	return hasRemainder(d) || (link.IsTopicSetting(key) || synonym != nil) && slices.ContainsFunc(d.Topics, isMeasured)
 }
 
 // WithFactor multiplies today's throughput of a topic, or of all for "".

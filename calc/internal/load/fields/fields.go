@@ -1,5 +1,5 @@
 // Package fields names the inputs of a card that its readers can change, and enters their values. A field has the name and the meaning of
-// a command's argument. In a change to a running cluster, it is an argument after --with.
+// a command's argument. [IsChange] says whether that stands after --with.
 package fields
 
 import (
@@ -36,6 +36,7 @@ type Field struct {
 	Name       string // KEY or TOPIC:KEY, as the author has written it
 	Topic, Key string
 	Value      string
+	IsChange   bool // see [IsChange]
 }
 
 // Split separates TOPIC:KEY. The topic may be "".

@@ -70,6 +70,9 @@ func (d Document) BeforeChange() (_ Document, ok bool) {
 	return before, true
 }
 
+// IsGoal reports whether a key of the cluster has one value for both sides of a change.
+func IsGoal(key string) bool { return slices.Contains(judgingKeys, key) }
+
 // asInFiles returns a plan with only those of its values that complete the files.
 func (d Document) asInFiles() Document {
 	unshown := slices.DeleteFunc([]string{"disk", link.Racks}, func(key string) bool { return d.Today.Get(key) != "" })
