@@ -10,6 +10,8 @@ import (
 	"github.com/partsize/partsize/app/internal/browser"
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui/shell"
+	"github.com/partsize/partsize/app/internal/ui/start"
+	"github.com/partsize/partsize/calc/link"
 )
 
 // EmbedPath is the route of the page for iframes.
@@ -48,6 +50,7 @@ func Pages() map[string]string {
 	for _, tab := range shell.Tabs() {
 		pages[tab.Page()] = tab.Label
 	}
+	pages[start.GrowthPage] = pages[link.ClusterView]
 	return pages
 }
 
@@ -66,6 +69,7 @@ func Routes() {
 	for _, tab := range shell.Tabs() {
 		app.Route("/"+tab.Page(), func() app.Composer { return &Root{fragment: tab.Example()} })
 	}
+	app.Route("/"+start.GrowthPage, func() app.Composer { return &Root{fragment: store.GrowthExample.Link()} })
 	app.RouteWithRegexp(".*", func() app.Composer { return &Root{} })
 }
 

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -9,6 +10,8 @@ import (
 
 	"golang.org/x/net/html"
 	"golang.org/x/net/html/atom"
+
+	"github.com/partsize/partsize/calc/link"
 )
 
 // policy is the page's content security policy. It stands in a <meta>, since
@@ -52,6 +55,7 @@ func fixView(rendered []byte, view, title string) ([]byte, error) {
 		for n := range page.Descendants() {
 			if fragment := attr(n, "data-fragment"); fragment != "" { // the input that the page shows
 				setAttr(page, "data-example", fragment)
+				setAttr(page, "data-of", cmp.Or(link.Decode(fragment).Get(link.View), view)) // a view may have two pages
 			}
 		}
 		head.AppendChild(element(atom.Meta, "http-equiv", "Content-Security-Policy", "content", policy("'none'")))

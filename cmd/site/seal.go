@@ -29,6 +29,7 @@ var uncached = map[string]bool{
 var onDemand = map[string]bool{
 	readerWasm:         true,
 	"cluster.html":     true,
+	"growth.html":      true,
 	"partition.html":   true,
 	"running.html":     true,
 	"sizing.html":      true,

@@ -17,7 +17,7 @@ const loopLink = "v=1&produce=10KiB/s&retention.ms=3d" //text:no
 
 func init() {
 	handle(view.StartPanel, func(j *job) view.Start {
-		return view.Start{Loop: j.loop(), Plan: j.planPreview(), Running: j.runningPreview(), Partition: j.partitionPreview()}
+		return view.Start{Loop: j.loop(), Plan: j.planPreview(), Growth: j.growthPreview(), Partition: j.partitionPreview()}
 	})
 }
 
@@ -81,23 +81,25 @@ func previewDisk(disk answer.PlanDisk) (bar []view.PreviewPart) {
 	return bar
 }
 
-func (j *job) runningPreview() (v view.Preview) {
-	const shown = 2
-	ctx, progress := j.context()
-	a, _ := j.ask(ctx, answer.Load(answer.Input{Files: []view.File{view.ExampleSnapshot()}, Progress: progress}), answer.Scan{})
-	s := &scanned{ScanResult: a.Detail.(*answer.ScanResult), answer: a}
-	s.order = s.stackingOrder()
-	for _, d := range s.LogDirs[:shown] {
-		var bar []view.PreviewPart
-		for _, p := range s.parts(&d) {
-			bar = append(bar, previewPart(p.class, p.bytes, *d.Capacity))
-		}
-		v.Bars = append(v.Bars, append(bar, previewPart("growth", min(*peakOf(&d), *d.Capacity)-*d.VolumeUsed, *d.Capacity)))
+// growthPreview shows the fullest disk until it is full.
+func (j *job) growthPreview() view.Preview {
+	state, _ := link.Parse(j.Options.Get(view.StartGrowth))
+	example := view.DocumentOfLink(state)
+	ctx, scenario := j.loadPlan(example)
+	a, invalid := j.ask(ctx, scenario, scenario.Question())
+	if invalid != nil {
+		panic(invalid)
 	}
-	worst := s.LogDirs[0]
-	v.Text = view.Sprintf("Broker %s is at %s: %s", view.Number(int64(*worst.Broker)), percentOrDash(worst.VolumeUsed, worst.Capacity),
-		view.Strong(fmt.Sprintf("full in %s", s.FullInText(worst.Verdict, worst.FullIn))))
-	return v
+	normal := a.Plan().Cases[0]
+	j.check()
+	disk := normal.Disks[normal.Fullest]
+	share := func(used calc.Bytes) float64 { return 100 * float64(used) / float64(disk.Size) }
+	full := view.Count(int(disk.FullAt/calc.Day), "%s day", "%s days")
+	return view.Preview{
+		Text: view.Sprintf("At %s, plus %s: %s", normal.Change.Today, withSpacedUnit(example.Cluster.Get(view.DiskGrowth)),
+			view.Strong(fmt.Sprintf("full after %s", full))),
+		Curve: &view.PreviewCurve{Today: share(normal.Course[0]), Limit: share(a.UsageLimit(disk.Size)), Full: full},
+	}
 }
 
 func (j *job) partitionPreview() view.Preview {

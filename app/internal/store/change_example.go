@@ -1,7 +1,9 @@
 package store
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
@@ -46,10 +48,10 @@ func (s *Store) forgetTyped(field string) {
 		isAside := !view.IsTodayField(p.Key) && s.notes.Change != ""
 		return !isAside && !slices.Contains(now, p)
 	})
-	// Three replicas or six brokers may well be the user's, but a load or a change is not.
+	// Three replicas or six brokers may well be the user's, but a load or a change is not, nor any of the four figures.
 	isInvented := func(p view.Pair) bool {
 		_, key := view.ParseField(p.Key)
-		return !view.IsTodayField(p.Key) || slices.Contains(volumeKeys, key)
+		return !view.IsTodayField(p.Key) || slices.Contains(volumeKeys, key) || isExampleFigure(p)
 	}
 	if !slices.ContainsFunc(left, isInvented) {
 		left = nil
@@ -63,6 +65,32 @@ func (s *Store) ExampleFields() view.Pairs {
 		return nil
 	}
 	return link.Decode(s.notes.Example)
+}
+
+// isExampleFigure reports whether a field has one of the four figures of [GrowthExample].
+func isExampleFigure(field view.Pair) bool {
+	_, key := view.ParseField(field.Key)
+	return field.Key == view.TodayField(key) && field.Value == link.Decode(growingDisks).Get(key)
+}
+
+var figureNames = view.Pairs{
+	{Key: "brokers", Value: "number of brokers"}, {Key: "disk", Value: "disk size"},
+	{Key: view.UsedKey, Value: "disk usage"}, {Key: view.DiskGrowth, Value: "disk growth"},
+}
+
+// ExampleFigures returns a sentence that names the [Store.ExampleFields]. It is "" unless all are among the four figures.
+func (s *Store) ExampleFigures() string {
+	fields := s.ExampleFields()
+	var names []string
+	for _, figure := range figureNames {
+		if fields.Get(view.TodayField(figure.Key)) != "" {
+			names = append(names, figure.Value)
+		}
+	}
+	if names == nil || len(names) < len(fields) {
+		return ""
+	}
+	return fmt.Sprintf("Still from the example: %s.", strings.Join(names, ", "))
 }
 
 // ClearExample empties the [Store.ExampleFields], and removes the topics of which nothing was typed.

@@ -16,9 +16,9 @@ type Example struct {
 
 var examples = slices.Concat(planExamples, partitionExamples)
 
-// Two examples are in no menu. Only the start page links to them.
+// Three examples are in no menu. Only the start page links to them.
 var (
-	planExamples      = append(slices.Clip(PlanExamples), CountedDirsExample)
+	planExamples      = append(slices.Clip(PlanExamples), CountedDirsExample, GrowthExample)
 	partitionExamples = append(slices.Clip(partitionMenu), MetadataAtRiskExample)
 )
 

@@ -29,8 +29,12 @@ var CountedDirsExample = Example{view: link.ClusterView, link: countedDirs}
 var ChangeExample = Example{Name: "Change to a running cluster", view: link.ClusterView,
 	link: link.Encode(link.Decode(changedCluster).With("baseline.plan", "v=1&view=cluster&c-source=scenario&"+clusterToday))}
 
+// GrowthExample has the four figures of a dashboard, with which the start page asks when the disks are full.
+var GrowthExample = Example{view: link.ClusterView, link: ChangeLink(link.Decode(growingDisks))}
+
 //text:no
 const (
+	growingDisks   = "brokers=8&disk=3TB&disk.used=70%25&disk.growth=12GB/day"
 	clusterToday   = "topic.name=orders&topic.produce=10MB/s&retention.ms=3d&partitions=24&replication.factor=3&brokers=6&disk=2TB"
 	changedCluster = "topic.name=orders&topic.produce=2MB/s&retention.ms=12d&partitions=24&replication.factor=3&brokers=6&disk=2TB"
 

@@ -12,11 +12,36 @@ import (
 // This file moves a plan to a service. Values of an example adapt to the service, so that it does not fail for what nobody has chosen.
 
 // RunOn selects a service and one of its plans, or [view.AllServices]. Both may be empty. The question changes only if the
-// service cannot answer it, or if the size that it was about has no meaning there.
+// service cannot answer it, or if the size that it was about has no meaning there. The untouched example of another service is replaced.
 func (s *Store) RunOn(service, servicePlan string) {
 	if service == provider.Services()[0].ID { // self-managed Kafka
 		service = ""
 	}
+	before := s.Plan.Cluster.Get(link.Service)
+	if before == "" || before == service || s.Embedded || !sameValues(s.Plan, exampleOn(before, s.Plan.Cluster.Get(link.Plan))) {
+		s.moveTo(service, servicePlan)
+		return
+	}
+	s.editPlan("", func(plan *view.Document) { *plan = *exampleOn(service, servicePlan) })
+	s.notes.Example = link.Encode(fieldsOf(s.Plan))
+	s.renumberRows()
+}
+
+// exampleOn returns the example of a service. Unless that has its own, it is the new plan with a topic that the smallest instance accepts.
+func exampleOn(service, servicePlan string) *view.Document {
+	s := New(nil)
+	own := slices.IndexFunc(PlanExamples, func(e Example) bool { return openedExamples()[e].plan.Cluster.Get(link.Service) == service })
+	if service != "" && own >= 0 {
+		s.setPlan(openedExamples()[PlanExamples[own]].plan)
+	}
+	s.moveTo(service, servicePlan)
+	if service != "" && own < 0 {
+		s.SetFields("", view.Pair{Key: view.RowField(0, PerTopic), Value: "400kB/s"}, view.Pair{Key: view.RowField(0, "retention.ms"), Value: "1d"}) //text:no
+	}
+	return s.Plan
+}
+
+func (s *Store) moveTo(service, servicePlan string) {
 	s.editPlan("", func(plan *view.Document) {
 		defer moveTodayToo(plan, s.Plan)
 		plan.Cluster = plan.Cluster.With(link.Service, service).With(link.Plan, servicePlan)

@@ -6,13 +6,14 @@ var StartPanel = Panel[Start]{Name: "start"}
 // The options of [StartPanel].
 const (
 	StartPlan      = "start.plan"
+	StartGrowth    = "start.growth"
 	StartPartition = "start.partition"
 )
 
 // Start is the start page: a steady log, and the answers of three examples.
 type Start struct {
-	Loop                     Loop
-	Plan, Running, Partition Preview
+	Loop                    Loop
+	Plan, Growth, Partition Preview
 }
 
 // Loop is a steady log. It repeats with every roll.
@@ -25,8 +26,15 @@ type Loop struct {
 
 // Preview is the answer of an example, with a small picture.
 type Preview struct {
-	Text Words
-	Bars [][]PreviewPart // an empty bar is a lost disk
+	Text  Words
+	Bars  [][]PreviewPart // an empty bar is a lost disk
+	Curve *PreviewCurve   // in place of Bars
+}
+
+// PreviewCurve is a disk that grows evenly, from today until it is full. The levels are percentages.
+type PreviewCurve struct {
+	Today, Limit float64
+	Full         string // the time until then
 }
 
 // PreviewPart is a piece of a bar.

@@ -43,7 +43,7 @@ const sixBrokers = "compare brokers=6 disk=4TB "
 // startChange leads from the start page to a change of sixBrokers.
 func startChange(t *testing.T) *tab {
 	p := visit(t, "")
-	p.click(`a[href*="baseline.plan"]`)
+	p.click(`.also a[href*="baseline.plan"]`)
 	p.waitText("#sentence", "Enter your cluster as it is today")
 	p.typeAll("today.brokers=6 today.disk=4")
 	return p

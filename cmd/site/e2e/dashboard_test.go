@@ -3,18 +3,21 @@ package e2e
 import (
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 )
 
 // typeDashboard leads from the start page to six brokers that use 2.6 of 4 TB, and grow by 15 GB a day.
 func typeDashboard(t *testing.T) *tab {
 	p := visit(t, "")
-	p.click(`a[href*="baseline.plan"]`)
-	p.waitText("#sentence", "Enter your cluster as it is today")
+	p.click("#running a")
+	p.waitText("#sentence", "75 days")
 	for _, typed := range [][2]string{{"brokers", "6"}, {"disk", "4 TB"}, {"disk.used", "2.6 TB"}, {"disk.growth", "15 GB a day"}} {
-		p.pressOn(field("today."+typed[0]), typed[1])
+		p.waitFor("#is-example")
+		p.typeOver(field("today."+typed[0]), typed[1])
 	}
 	p.waitText("#sentence", "93 days")
+	p.waitGone("#is-example")
 	return p
 }
 
@@ -61,9 +64,53 @@ func TestFourFiguresGiveADateAndADiskSize(t *testing.T) {
 	})
 }
 
+func TestTheExampleDateNeedsNoProgram(t *testing.T) {
+	detail(t)
+	s, p := loading(t, "")
+	assert.Contains(t, p.text("#running"), "75 days", "900 GB are free, and 12 GB are added each day")
+	p.run(`setTimeout(() => $("#running a").click())`)
+	p.until(`$("#sentence")?.checkVisibility()`)
+	assert.Regexp(t, "Example: .*full after 75 days", p.text("#sentence"))
+	assert.True(t, p.is(`$$("#picture [role=img]").some((chart) => chart.checkVisibility() && chart.textContent.includes("Full after"))`))
+
+	p.set(field("today.disk.growth"), "9GB/day")
+	s.release()
+	p.ready().waitText("#sentence", "100 days")
+	assert.NotContains(t, p.text("#example-figures"), "growth")
+}
+
+func TestTheExampleLeavesAKeptPlanAndShareNamesItsFigures(t *testing.T) {
+	detail(t)
+	p := typeDashboard(t)
+	p.click(".brand")
+	p.click("#running a")
+	p.waitText("#sentence", "75 days")
+	p.typeAll("today.disk=5TB today.disk.growth=30")
+	p.waitText("#sentence", "50 days")
+	p.click("#share")
+	for _, place := range []string{"#example-figures", "#share-example"} {
+		p.waitText(place, "Still from the example: number of brokers, disk usage.")
+	}
+	p.press(kb.Escape)
+	p.click(".brand")
+	const keptLinks = `$$("main a[href*='document=']")`
+	p.wait(keptLinks + `.length === 2`)
+	p.run(keptLinks + `[1].click()`)
+	p.waitText("#sentence", "93 days")
+}
+
+func TestTheGrowthFitsItsFieldOnAPhone(t *testing.T) {
+	detail(t)
+	p := visit(t, "growth.html").resize(390, 844)
+	p.fill("today.disk.growth", "9 GiB per week")
+	p.waitText("#sentence", "fits")
+	assert.True(t, p.is(`(f => f.scrollWidth <= f.clientWidth)($("#f-today-disk-growth"))`))
+}
+
 func TestGrowingDisksAreAccessible(t *testing.T) {
 	detail(t)
 	axe, p := axeSource(t), typeDashboard(t)
+	visit(t, "growth.html").assertAccessible(axe, "dark", 390)
 	for _, c := range []struct{ growth, says string }{{"15", "93 days"}, {"1", "74 %"}} {
 		p.typeAll("today.disk.growth=" + c.growth)
 		p.waitText("#sentence", c.says)

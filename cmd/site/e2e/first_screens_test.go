@@ -57,7 +57,7 @@ func TestGrowthKeepsItsMonthsWithoutARetention(t *testing.T) {
 	detail(t)
 	p := visit(t, "#v=1&view=running&files=none").resize(1366, 850)
 	p.click(".estimate a")
-	p.waitFor(field("today.brokers"))
+	p.click("#clear-example")
 	p.typeAll("today.brokers=5 today.disk=3TB today.disk.used=58% today.produce.growth=3% throughput.factor=+25%")
 	p.waitText(headline, "full after about 10 months")
 	figure := strings.ReplaceAll(figureCLI(t)("render compare brokers=5 disk=3TB disk.used=58% growth=3%/month --with throughput=+25%"), "\u00a0", " ")

@@ -33,15 +33,24 @@ func TestStartPageIsCompleteWithoutTheProgram(t *testing.T) {
 	assert.Equal(t, "paused", eval[string](p, `getComputedStyle($(".reel > div")).animationPlayState`))
 
 	// Each way opens the answer that it shows.
-	for _, way := range [][2]string{{"#new", newPlanDisk}, {"#running", "3 to 6 d"}, {"#one", "8 d"}} {
+	for _, way := range [][2]string{{"#new", newPlanDisk}, {"#running", "75 days"}, {"#one", "8 d"}} {
 		p.waitText(way[0]+" b", way[1])
 		p.pressOn(way[0]+" a", kb.Enter)
-		if way[0] == "#running" { // it opens on its field
-			p.click("#running-example")
-		}
 		p.waitText("#sentence", way[1])
 		p.click(".brand")
 	}
+}
+
+func TestTheSecondLinkOpensTheExampleScan(t *testing.T) {
+	detail(t)
+	p := visit(t, "")
+	p.switchTo("running")
+	p.waitFor(".desk.empty .script")
+	p.click(".brand")
+	p.click("#running a + a")
+	p.waitText("#sentence", "3 to 6 d")
+	p.click("#running-own")
+	p.wait(`$("#running-text").checkVisibility() && $(".script").checkVisibility()`)
 }
 
 // Only an address without a scenario is the start page, and leaving a view for it loses nothing.

@@ -22,7 +22,7 @@ const visibleContent = `$$("main :is(h2, h3, p, dt, dd, label, button, input, se
 // The prerendered page shows what the program draws, so nothing moves when the program starts.
 func TestPrerenderedPage(t *testing.T) {
 	detail(t)
-	for path, want := range map[string]string{"": newPlanDisk, "partition.html": "678 MiB", "embed/": "594 GiB"} {
+	for path, want := range map[string]string{"": newPlanDisk, "growth.html": "75 days", "partition.html": "678 MiB", "embed/": "594 GiB"} {
 		t.Run(path, func(t *testing.T) {
 			s, p := loading(t, path)
 			assert.Contains(t, p.text("main"), want)
@@ -45,7 +45,7 @@ func TestPrerenderedAnswerWhileTheWorkerIsLate(t *testing.T) {
 		headline = `textOf("#sentence > p")`
 		drawings = `$$("main [role=img]").filter((e) => e.checkVisibility({contentVisibilityAuto: true}) && !e.closest(".stale")).length`
 	)
-	for _, page := range []string{"sizing.html", "cluster.html", "service.html", "partition.html", "tiered.html", "embed/"} {
+	for _, page := range []string{"sizing.html", "cluster.html", "growth.html", "service.html", "partition.html", "tiered.html", "embed/"} {
 		t.Run(page, func(t *testing.T) {
 			s := serve(t)
 			static := newTab(t).navigate(s.url + page + withoutProgram)

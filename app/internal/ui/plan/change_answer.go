@@ -24,7 +24,11 @@ func (v *View) summary() []any {
 	var text, button any
 	switch {
 	case len(v.example) > 0:
-		text = ui.When(!v.page.HasSampleTopics(), "The values in italics are still those of the example.")
+		if figures := v.page.ExampleFigures(); figures != "" {
+			text = ui.El("span#example-figures", figures)
+		} else {
+			text = ui.When(!v.page.HasSampleTopics(), "The values in italics are still those of the example.")
+		}
 		button = ui.Button(".solid#"+actClearExample, view.Action{Label: "Enter my cluster", Act: actClearExample})
 	case a.Incomplete:
 		text = ui.When(v.change != nil && a.Needed == nil && a.Course == nil && v.page.Embed == nil, ui.Anchor("#"+store.ChangeExample.Link(), "See an example"))

@@ -179,6 +179,8 @@ func (f field) cell(name ...any) ui.Node {
 	fitting := 8
 	if strings.HasSuffix(f.Key, "retention.ms") { // its column is narrower
 		fitting = 6
+	} else if strings.HasSuffix(f.Key, view.DiskGrowth) { // it spans both columns
+		fitting = 18
 	}
 	if f.Text == "" { // a placeholder is not bold
 		fitting += 2
@@ -213,7 +215,7 @@ func drawPairs(pairs []pair) ui.Node {
 func drawPair(p pair) ui.Node { return p.line(p.Today.cell(), p.Try.cell()) }
 
 func (p pair) line(cells ...any) ui.Node {
-	hasNoTry := p.Key == view.DiskGrowth && p.Try.IsOutput // its hint takes that place
+	hasNoTry := p.Key == view.DiskGrowth && p.Try.IsOutput // today's field takes that place
 	return ui.El("div.line", ui.Attrs{"class", ui.If(hasNoTry, "no-try")}, ui.El("span", p.Label), cells,
 		ui.El("span.aside", cmp.Or(p.restoreButton(), any(p.Hint))), drawProblems([]field{p.Today, p.Try}))
 }

@@ -19,7 +19,7 @@ func empty(p *ui.Page) []any {
 				ui.El("b", "The fullest broker is enough to start."))),
 		ui.El("div.notices#notices", ui.Each(notices, ui.Notice)),
 		p.Script(),
-		ui.El("p.summary.estimate", "Without a script,", " ", ui.Anchor("#"+store.EmptyChangeLink(), "estimate when your disks are full"), " ", //text:yes
+		ui.El("p.summary.estimate", "Without a script,", " ", ui.Anchor("#"+store.GrowthExample.Link(), "estimate when your disks are full"), " ", //text:yes
 			"from brokers, disk size, usage and growth."),
 		ui.El("p.also.small", ui.El("a#running-example", ui.Attrs{"href", example, "data-link", example}, "Show an example")),
 	}

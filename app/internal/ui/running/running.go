@@ -133,7 +133,9 @@ func (v *View) Render(p *ui.Page) (layout ui.Layout) {
 
 func (v *View) answer(s *state) ui.Layout {
 	p := s.page
-	example := ui.When(p.Running.Example, ui.El("p.small.example", ui.El("b.pill#running-is-example", "Example"), " ", "An invented cluster. Your first paste replaces it."))
+	own := "#" + store.StartOf(view.RunningView)
+	example := ui.When(p.Running.Example, ui.El("p.small.example", ui.El("b.pill#running-is-example", "Example"), " ", "An invented cluster.", " ",
+		ui.El("a#running-own", ui.Attrs{"href", own, "data-link", own}, "Paste your own output, or get the script")))
 	if s.Running == nil {
 		headline := view.Plain(cmp.Or(ui.If(s.problems != nil, "This input cannot be read"), "Reading…"))
 		return ui.Layout{Top: []any{example, ui.El("section.answer", ui.Attrs{"aria-label", "Result"}, ui.El("div.headline#sentence", ui.El("p.title", headline)), v.notices(s)),

@@ -51,6 +51,7 @@ func (d *Dialog) Render(p *ui.Page, heading string, result *view.Result) ui.Node
 		figure := d.figure(p)
 		return []any{
 			ui.When(p.ShowsScannedTopic(), ui.Notice(view.Noticef(view.Info, "A link holds the name and the settings of this topic, but not its scanned log."))),
+			exampleNotice(p),
 			snippet(linkID, "Link", "The scenario is in the part after the #, which is never sent to a server.", browser.SiteURL()+"#"+p.Link(), 2),
 			ui.El("div.choices", ui.El("h3", "Figure for your documentation"), d.themeChoices()),
 			d.fieldChoices(figure.Data), figureSection(figure),
@@ -59,6 +60,13 @@ func (d *Dialog) Render(p *ui.Page, heading string, result *view.Result) ui.Node
 			ui.El("p.small#share-said", ui.Attrs{"role", "status"}, d.status),
 		}
 	})
+}
+
+// exampleNotice names the values that are not the user's own. No link or figure marks them.
+func exampleNotice(p *ui.Page) any {
+	figures := p.ExampleFigures()
+	return ui.When(p.ShowsPlan() && figures != "", ui.El("div#share-example",
+		ui.Notice(view.Noticef(view.Warning, "%s Your readers will take these values for your cluster's.", view.Strong(figures)))))
 }
 
 // withoutLink draws the dialog for a result that no link leads to.

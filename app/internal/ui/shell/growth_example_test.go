@@ -1,0 +1,73 @@
+package shell
+
+import (
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+func TestTheAnswerNamesTheFiguresThatAreStillTheExamples(t *testing.T) {
+	t.Parallel()
+	// Its 8 brokers are the visitor's own once they are typed.
+	own := []struct{ typed, name string }{
+		{"today:brokers=8", "brokers"}, {"today:disk=4", "size"}, {"today:disk.used=65", "usage"}, {"today:disk.growth=15", "growth"},
+	}
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 4 {
+		random.Shuffle(len(own), func(i, j int) { own[i], own[j] = own[j], own[i] })
+		v := visit(t, store.GrowthExample.Link())
+		assert.Contains(t, v.text("sentence"), "75 days", "900 GB are free")
+		assert.Contains(t, v.text("picture"), "Full after")
+		for typed, next := range own {
+			assert.NotEmpty(t, v.text("is-example"))
+			for i, figure := range own {
+				assert.Equal(t, i >= typed, strings.Contains(v.text("example-figures"), figure.name), "%v: %s", own[:typed], v.text("sentence"))
+			}
+			v.fill(next.typed)
+		}
+		assert.Contains(t, v.text("sentence"), "93 days", "1.4 TB are free")
+		assert.NotContains(t, strings.ToLower(v.text("sentence")), "example")
+	}
+	assert.Equal(t, store.EmptyChangeLink(), visit(t, store.GrowthExample.Link()).click("Enter my cluster").Link())
+	assert.Equal(t, "4TB", visit(t, store.GrowthExample.Link()).fill("today:disk=4").click("Enter my cluster").shows("today:disk"))
+}
+
+func TestALostBrokerHasTheLevelOfToday(t *testing.T) {
+	t.Parallel()
+	// Seven brokers share the data of eight: 2.1 TB today, and 6.48 TB after a year.
+	v := visit(t, store.GrowthExample.Link())
+	assert.Equal(t, "Broker lost today 80 %", v.text("case-broker"))
+	assert.Regexp(t, `7.41 TB.*1 year.*80 %`, v.click("Broker lost").text("case-why"))
+
+	assert.Equal(t, "Broker lost today 40 %", v.fill("disk=6").text("case-broker"))
+	assert.Equal(t, "Broker lost 80 %", v.fill("disk= today:disk.growth=0").text("case-broker"))
+}
+
+func TestAnotherServiceReplacesOnlyAnUntouchedExample(t *testing.T) {
+	t.Parallel()
+	example := store.StartOf(link.ServiceView)
+	chain := visit(t, example)
+	for _, service := range provider.Services()[1:] {
+		for _, v := range []*visitor{visit(t, example), chain} {
+			v.RunOn(service.ID, "")
+			v.render()
+			assert.Equal(t, service.ID, v.Text(link.Service))
+			assert.Empty(t, v.errors(), service.ID)
+			assert.Equal(t, service.ID == "ibm-event-streams", len(v.Plan.Topics) > 1, service.ID)
+			assert.Empty(t, v.find(func(c control) bool { return c.attribute("data-verdict") == "fails" }), "%s: %s", service.ID, v.text("sentence"))
+		}
+	}
+	chain.enter(link.Service, "ibm-event-streams")
+	assert.Equal(t, visit(t, example).Link(), chain.Link())
+
+	edited := visit(t, example).fill("topics.1.partitions=6")
+	topics := edited.Plan.Topics
+	edited.enter(link.Service, "apsaramq")
+	assert.Equal(t, topics, edited.Plan.Topics)
+}
