@@ -142,7 +142,7 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	r.weigh(ctx)
 	p.review()
 	p.warn(warnings...) // what the commands do matters more than how the files were read
-	p.Warnings = slices.Concat(s.Risks(ctx), p.Warnings)
+	p.Warnings = slices.Concat(s.risks(ctx, p.losing), p.Warnings)
 	return p.Exported, nil
 }
 

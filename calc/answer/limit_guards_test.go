@@ -3,6 +3,7 @@ package answer_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -11,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 )
 
@@ -104,7 +106,8 @@ func TestGuardsASizeLimitInDoubtIsALoss(t *testing.T) {
 		{rate + "retention=5d disk.growth=500MB/d", "throughput=1.2x", limitLoses}, // the growth rises with it
 		{"partitions=30 throughput=1200GB/d retention=5d disk.growth=5GB/d", "", limitInDoubt},
 		{"partitions=30 throughput=1200GB/d retention=5d disk.growth=6GB/d", "", limitLoses},
-		{"throughput=40GB/d retention=5d disk.growth=600MB/d", "", limitLoses}, // the partition count is assumed
+		{"throughput=40GB/d retention=5d disk.growth=600MB/d", "", limitLoses},              // the partition count is assumed
+		{"partitions=30 topic.size=200GB retention=5d disk.growth=600MB/d", "", limitLoses}, // one partition may have it all
 		{"partitions=6 topic.size=1.2TB retention=5d", "", limitLoses},
 		{"partitions=6 topic.size=1.2TB retention=5d", "skew=even", limitLoses},
 		{"partitions=6 topic.size=1.2TB retention=5d skew=even", "", limitInDoubt},
@@ -193,7 +196,7 @@ func TestGuardsAThresholdNamesWhatItRestsOn(t *testing.T) {
 	const rate, broker = "partitions=4 throughput=160GB/d ", "node.id=1\nlog.retention.hours=168\n"
 	const two = "a:throughput=160GB/d b:throughput=40GB/d partitions=4 retention=5d"
 	week := ordersWith("retention.ms=604800000")
-	oneBroker := logDirsOfOrders(50)
+	oneBroker, lacksBroker := logDirsOfOrders(50), strings.Replace(logDirsOfOrders(50, 50, 50), "orders-2", "orders-0", 1)
 	for _, c := range []struct {
 		settings, changes string
 		files             []string
@@ -215,13 +218,14 @@ func TestGuardsAThresholdNamesWhatItRestsOn(t *testing.T) {
 		{"today=steady-state", "throughput=2x", []string{week, logDirsOfOrders(50, 90, 70)}, `has 90 GB today, and may reach 18\d GB\.`, false},
 		{"", "", []string{broker, logDirsOfOrders(50, 90, 70)}, `No file shows the retention time of topic orders`, true},
 		{"orders:retention=7d", "", []string{oneBroker}, `may lack some partitions of topic orders`, true},
+		{"orders:retention=7d", "", []string{lacksBroker}, `may lack some partitions`, true},
 		{"throughput=20GB/d", "", []string{week, logDirsOfOrders(40, 40)}, `may lack some partitions`, true},
 		{two, "", nil, `if a partition exceeds 400 GB.* tightest for topic a\. With even writes, each partition has 20[01] GB`, false},
 		{two, "b:retention.bytes=60GB", nil, `exceeds it, such as 60 GB in topic b.* each partition has 50`, false},
 		{two, "b:retention.bytes=-1", nil, `if a partition of topic a exceeds 400 GB`, false},
 		{two, "b:retention=9d", nil, `exceeds 400 GB The limit`, false},
 	} {
-		today := load("brokers=3 disk=50TB replicas=1 "+c.settings, c.files...)
+		today := load("brokers=3 disk=50TB "+c.settings, c.files...)
 		a, err := answer.CompareClusters(t.Context(), today, today.With(nil, pairs("retention.bytes=400GB "+c.changes)...))
 		require.NoError(t, err, c)
 		b := a.Brief()
@@ -289,11 +293,53 @@ func TestGuardsEveryQuestionJudgesASizeLimitAlike(t *testing.T) {
 		plan.Baseline = new(typedPlan(brokers, row))
 		assert.Equal(t, want, limitVerdict(t, askPlan(t, plan).Brief()), "a plan")
 	}
+	for settings, want := range map[string]string{"partitions=6": limitLoses, "partitions=6 skew=even": limitInDoubt, "skew=even": limitLoses} {
+		s := load("brokers=6 disk=9TB replicas=1 retention.bytes=400GB "+settings, "name,size,retention.ms,retention.bytes\norders,1.2TB,5d,-1\n")
+		assert.Equal(t, want, limitVerdict(t, ask(t, s, answer.Cluster{AnswerOnly: true}).Brief()), settings)
+	}
 	// Without a baseline, today's partitions may be fewer, and remote storage may have the records of a busier time.
 	for _, c := range []struct{ configs, limit, want string }{
 		{week, "250GB", limitKeeps}, {week, "100GB", limitLoses}, {week + ",remote.storage.enable=true", "250GB", limitLoses},
 	} {
 		s := load("brokers=3 disk=1TB throughput=30GB/d retention.bytes="+c.limit, ordersWith(c.configs))
 		assert.Equal(t, c.want, limitVerdict(t, ask(t, s, answer.Cluster{AnswerOnly: true}).Brief()), c)
+	}
+}
+
+func TestGuardsAThresholdStaysWithALongHeadline(t *testing.T) {
+	t.Parallel()
+	today := load("partitions=1 replicas=1 brokers=1 disk=1TB topic.size=200GB retention=5d")
+	a, _ := solveChange(t, today, "retention=7d", "retention.bytes")
+	b := a.Brief()
+	assert.Regexp(t, `deletes records if a partition exceeds \d+ GB within 5 days\.? A partition with all`, plainSpaces(b.Headline+" "+b.Reading))
+	assert.Equal(t, 1, strings.Count(b.Headline+b.Cause, "deletes records"), b.Cause)
+}
+
+func TestGuardsACompactedTopicGetsTheSolvedLimitOfItsWrites(t *testing.T) {
+	t.Parallel()
+	b := ask(t, load("throughput=10GB/d partitions=1 retention=3d cleanup.policy=compact,delete"), answer.Size{For: "retention.bytes"}).Brief()
+	assert.Regexp(t, `retention.bytes=30(\.\d)?GB`, b.Headline)
+}
+
+func TestGuardsAnExportOfAScannedClusterStatesEachLossOnce(t *testing.T) {
+	t.Parallel()
+	data, err := os.ReadFile("../../docs/examples/snapshot.json")
+	require.NoError(t, err)
+	plain := string(data)
+	tiered := strings.Replace(plain, `"broker_defaults":{`, `"broker_defaults":{"confluent.tier.enable":"true",`, 1)
+	loss := regexp.MustCompile(`(?i)permanently lost|permanently deletes|can delete records|deletes records if`)
+	for _, c := range []struct {
+		snapshot, changes string
+		want              []string
+	}{
+		{plain, "orders:retention=1d", []string{"Permanently lost"}},
+		{plain, "orders:retention=1d clicks:segment.ms=9d", []string{"Permanently lost"}},
+		{plain, "orders:retention.bytes=5TB", []string{"deletes records if"}},
+		{plain, "orders:retention.bytes=5TB clicks:retention=1h", []string{"Permanently lost", "deletes records if"}},
+		{tiered, "orders:retention.bytes=5TB", []string{"Permanently lost"}},
+	} {
+		e, err := changeTo(load("", c.snapshot), c.changes).Export(t.Context(), export.KafkaConfigs)
+		require.NoError(t, err, c.changes)
+		assert.Equal(t, c.want, loss.FindAllString(strings.Join(e.Warnings, " "), -1), e.Warnings)
 	}
 }

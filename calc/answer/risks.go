@@ -44,7 +44,10 @@ func addMetadataRisk(d *brief.Draft, j *job, q Question) {
 // Risks returns sentences about the ways in which the scenario loses records although its disks may fit: metadata that is deleted
 // before its remote segments, a retention below the measured one, and settings that end a retention time early.
 // The brief of every answer has them. This is for output without a brief, such as an exported change.
-func (s *Scenario) Risks(ctx context.Context) (sentences []string) {
+func (s *Scenario) Risks(ctx context.Context) (sentences []string) { return s.risks(ctx, nil) }
+
+// risks is [Scenario.Risks] for an output that has already said that some topics lose records.
+func (s *Scenario) risks(ctx context.Context, losing []string) (sentences []string) {
 	j := &job{ctx, s}
 	var w brief.Words
 	risk := s.in.MetadataRisk(j.alive)
@@ -56,7 +59,8 @@ func (s *Scenario) Risks(ctx context.Context) (sentences []string) {
 		sentences = append(sentences, w.Sentences(fit.MetadataCauses(risk)...))
 	}
 	o := s.in.Omissions(scenario.Plan{OneTopic: true})
-	if cut := fit.CutOf(s.in, o.Description, o.Selected, j.alive).Worded(); cut.Shrinks() && cut.Losses() != nil {
+	isUnsaid := func(t fit.TopicCut) bool { return !slices.Contains(losing, t.Name) }
+	if cut := fit.CutOf(s.in, o.Description, o.Selected, j.alive).Worded(); cut.Shrinks() && slices.ContainsFunc(cut.Losses(), isUnsaid) {
 		sentences = append(sentences, w.Sentences(cut.Causes()...))
 	}
 	for _, loss := range fit.Losses(j.suspects(), w.Units) {

@@ -27,3 +27,12 @@ func TestGuardsASizeLimitHasAThresholdOnlyAboveThePartitions(t *testing.T) {
 		}
 	}
 }
+
+func TestGuardsASizeLimitBesideForeignTieringIsALoss(t *testing.T) {
+	t.Parallel()
+	for _, tiering := range []string{"true", "«true|false»", "«false|true»"} {
+		files := pr.YAML(topic("retention.ms: 432000000", "confluent.tier.enable: "+tiering, "retention.bytes: «-1|400000000000»"))
+		_, b := compare(t, files.With("topic.size=600GB"), nil)
+		assert.Contains(t, b.Headline, "deletes records of", tiering)
+	}
+}

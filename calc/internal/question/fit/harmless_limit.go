@@ -28,7 +28,7 @@ type SizeLimit struct {
 	brief.Threshold
 }
 
-// And returns what holds for those of two limits that have a threshold.
+// And returns the words for those of two limits that have a threshold.
 func (l SizeLimit) And(other SizeLimit) SizeLimit {
 	switch {
 	case !l.HasThreshold:
@@ -36,7 +36,7 @@ func (l SizeLimit) And(other SizeLimit) SizeLimit {
 	case !other.HasThreshold:
 		return l
 	}
-	return SizeLimit{HasThreshold: true, IsHarmless: l.IsHarmless && other.IsHarmless, Threshold: l.Threshold.And(other.Threshold)}
+	return SizeLimit{HasThreshold: true, Threshold: l.Threshold.And(other.Threshold)}
 }
 
 // addTo adds the threshold. Beside another loss, it follows the headline.

@@ -16,7 +16,7 @@ type Draft struct {
 	Premise Part // the assumptions of a favourable answer
 	Price   Part // it ends any headline, or else the cause
 
-	// Readings say how input with two meanings was read. They follow the headline, and only a loss of records comes before them.
+	// Readings say how input with two meanings was read, or what a [Threshold] rests on. They follow the headline, and only a loss of records comes before them.
 	Readings []Part
 
 	Question string

@@ -56,7 +56,6 @@ func (b *Brief) writeHeadline(causes []Part) {
 	if h.condition != nil {
 		h.joinReassignment()
 	}
-	h.addGrounds()
 	h.keepOneCondition()
 	if _, isOpen := h.finding.Fact.(despite); isOpen { // the cause would read as that of the gap
 		h.moveReason()
@@ -71,6 +70,7 @@ func (b *Brief) writeHeadline(causes []Part) {
 			break
 		}
 	}
+	b.Readings = slices.Concat(b.Readings, h.takeGrounds())
 	b.Headline = plain(h.text())
 	if within(b.Headline, 3) != b.Headline { // a third line is better than half a sentence
 		b.Headline = within(b.Headline, 2)

@@ -2,6 +2,7 @@ package brief
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -136,14 +137,21 @@ func (t Threshold) figure(w Words) (p Phrase) {
 	return p
 }
 
-// addGrounds starts the line below the headline with the grounds of its threshold. It does not repeat the headline's condition.
-func (h *headline) addGrounds() {
-	for _, clause := range h.clauses {
-		if t, ok := clause.(Threshold); ok {
-			t.MayBeFillingUp = t.MayBeFillingUp && !is[ifSteady](h.condition)
-			h.below = append(h.below, t.Grounds(h.Words)...)
-		}
+// takeGrounds returns the grounds of a threshold, which follow the headline wherever that is shown. They start with the threshold if the
+// headline has had no room for it, and do not repeat the headline's condition.
+func (h *headline) takeGrounds() []Part {
+	all := slices.Concat(h.clauses, h.below)
+	i := slices.IndexFunc(all, is[Threshold])
+	if i < 0 {
+		return nil
 	}
+	t := all[i].(Threshold)
+	t.MayBeFillingUp = t.MayBeFillingUp && !is[ifSteady](h.condition)
+	sentences := h.Sentences(t.Grounds(h.Words)...)
+	if i >= len(h.clauses) {
+		sentences, h.below = t.Sentences(h.Words), slices.DeleteFunc(h.below, is[Threshold])
+	}
+	return []Part{Text(format.SpellOut(sentences))}
 }
 
 // WithEvenWrites is the condition of a solved size limit.
