@@ -44,7 +44,7 @@ type Brief struct {
 	Gist string `json:"-"`
 	// Shortened has today's value, in Kafka's notation, of each setting whose planned value deletes records. Its keys are TOPIC:key.
 	Shortened []calc.Pair `json:"-"`
-	// Reading is the part of Cause that says how input with two meanings was read, or "". Show it wherever the headline is shown.
+	// Reading is the part of Cause that says how input with two meanings was read, or what a threshold rests on, or "". Show it wherever the headline is shown.
 	Reading string `json:"-"`
 	// LargeCauses is the number of leading Findings that name a large cause of a scanned disk. A first screen always shows them.
 	LargeCauses int `json:"-"`
