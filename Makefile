@@ -117,7 +117,7 @@ test-quick:
 	@go $(TEST) -run '^TestEverydayScreens$$' ./cmd/partsize
 	@PATH=$$(.ci/test-path.sh) go $(TEST) -run '^Test(Decisions|Guards)' ./calc/answer ./calc/internal/cluster
 	@PATH=$$(.ci/test-path.sh) go $(TEST) $(addprefix ./calc/internal/,question/scan question/why question/remedy question/fit question/solver question/diff \
-	  load/observe load/scenario markup/advice model/effect model/permit parse/shell wording/brief wording/rollout)
+	  load/observe load/scenario markup/advice model/effect model/permit model/throttle parse/shell wording/brief wording/rollout)
 
 test-native:
 	@$(call need,$(SHELL_TOOLS))
