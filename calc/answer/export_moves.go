@@ -102,7 +102,7 @@ func (r *resolvedPlan) movesWith(configs rollout.Configs) Moves {
 		m.Warnings = slices.Concat(m.Warnings, r.caveats(), unset)
 		m.Incomplete = m.Incomplete || unset != nil || m.Steps == nil && m.Script != ""
 	}
-	m.Warnings = append(m.Warnings, r.simulated.Warnings...)
+	m.Warnings = slices.Concat(m.Warnings, nonEmpty(r.simulated.uploadFirst()), r.simulated.Warnings)
 	return m
 }
 
@@ -150,7 +150,7 @@ func suggestedMoves(ctx context.Context, s *Scenario, a *Answer) (_ Moves, err e
 	} else if d := a.disks.Description(); cluster.RemovedBrokers(d) != nil || cluster.Reassigns(d) || cluster.ChangesReplication(d) {
 		return refused(rollout.NeedsScan) // the moves would start from replicas that are not there yet
 	}
-	o := rollout.Suggested(a.Detail.(*fleet.Result), s.Inventory())
+	o := rollout.Suggested(a.Detail.(*fleet.Result), s.Inventory(), a.disks.FullAt())
 	o.Warnings = append(o.Warnings, a.Warnings...)
 	if o.File != "" && s.changesConfigs() {
 		o.Warnings = append(o.Warnings, notApplied)

@@ -70,7 +70,7 @@ func ExportPlacement(ctx context.Context, s *Scenario, a *Answer, scan ...invent
 	p := Placement{
 		Title: g.Title(), Summary: g.Summary(), Brokers: textfmt.Sentences(g.Removal(), g.Cluster()), Missing: r.missing(),
 		NeedsRacks: g.LacksOnlyRacks(), NeedsScan: g.LacksInput() || r.shortfall != "",
-		Warnings: slices.Concat(nonEmpty(rollout.Outage(g.Down)), g.Warnings(), r.caveats()),
+		Warnings: slices.Concat(nonEmpty(rollout.Outage(g.Down)), g.Warnings(), nonEmpty(r.simulated.uploadFirst()), r.caveats()),
 	}
 	if r.needs.GrowsDisks {
 		p.Warnings = slices.Insert(p.Warnings, 0, rollout.DisksFirst)
@@ -313,6 +313,7 @@ func (r *resolvedPlan) addPlacement(ctx context.Context, e *Exported, format exp
 	e.Incomplete = e.Incomplete || needs != nil || g.Stranded != nil
 	e.Warnings = slices.Concat(nonEmpty(rollout.Outage(g.Down)), needs, e.Warnings, g.Warnings())
 	e.warn(withDeadline(r.movesDeadline(), full)...)
+	e.warn(r.simulated.uploadFirst())
 }
 
 // warnOfDisks starts the warnings with the disks that must come before any command.

@@ -203,12 +203,20 @@ func (a *Answer) fullDisk() []string {
 	}
 	sentence := "After this change, a disk is full %s."
 	if a.hasAssumedPace() {
-		return nonEmpty("After this change, a disk fills up.", a.sharedVolume)
+		return nonEmpty("After this change, a disk fills up.", a.uploadFirst(), a.sharedVolume)
 	}
 	if a.startsEmpty() {
 		sentence = "After this change, a disk is full %s, or sooner if it has data already."
 	}
-	return nonEmpty(fmt.Sprintf(sentence, rollout.When(first)), a.sharedVolume)
+	return nonEmpty(fmt.Sprintf(sentence, rollout.When(first)), a.uploadFirst(), a.sharedVolume)
+}
+
+// uploadFirst returns the order in which a change fits that turns on tiered storage and takes away room, or "".
+func (a *Answer) uploadFirst() string {
+	if !a.disks.NeedsUploadsFirst() {
+		return ""
+	}
+	return rollout.UploadFirst
 }
 
 // hasAssumedPace reports whether the time of a full disk rests on an assumed age of today's records.

@@ -27,6 +27,9 @@ const (
 	freesSpace
 )
 
+// longestWait is how long a move may wait for the sizes to start dropping.
+const longestWait = calc.Day
+
 // exportPart is what an export does to one topic.
 type exportPart struct {
 	topic               string // "" if it has no name
@@ -36,6 +39,7 @@ type exportPart struct {
 	deletes             bool        // the configs may take records off the disks
 	loses               bool        // they may delete records that are retained today
 	space               space
+	keepsToday          bool // what it frees is future data, so no size drops within [longestWait]
 }
 
 func (p exportPart) name() string { return cmp.Or(p.topic, cluster.DefaultTopic) }
@@ -51,7 +55,7 @@ func (p exportPart) isUnweighed() bool { return p.follows() && p.space == unknow
 
 // mayDelete reports whether there can be a deletion to wait for.
 func (p exportPart) mayDelete() bool {
-	return p.deletes && (p.space == freesSpace || p.space == unknownSpace)
+	return p.deletes && !p.keepsToday && (p.space == freesSpace || p.space == unknownSpace)
 }
 
 // topicsThat returns the names of some parts.
@@ -90,12 +94,15 @@ func (r *resolvedPlan) weigh(ctx context.Context) {
 	if current != nil {
 		before = cmp.Or(r.stopAfter(ctx, current), s).changed.laterSizes()
 	}
+	keeping := cluster.KeepingToday(s.changed.Detail.(*fleet.Result), longestWait)
 	for i, p := range r.order.parts {
 		if _, isNamed := before[p.topic]; !isNamed {
 			p.topic = ""
 		}
 		if p.configs != nil {
 			r.order.parts[i].space = spaceBetween(before[p.topic], after[p.topic])
+			// If the files keep more than the baseline says, the simulation does not start from today's records.
+			r.order.parts[i].keepsToday = keeping[r.order.parts[i].name()] && p.current == nil
 		}
 	}
 }
@@ -148,7 +155,8 @@ func (r *resolvedPlan) arrange(ctx context.Context, c *rollout.Configs) {
 		}
 	}
 	c.NewTopics = r.newTopics
-	c.NeedsDisks = r.needs.GrowsDisks && r.order.topicsThat(exportPart.grows) != nil
+	c.Grows = r.order.topicsThat(exportPart.grows) != nil
+	c.NeedsDisks = r.needs.GrowsDisks && c.Grows
 	if c.After != "" {
 		c.Script = advice.OnePerLine(script)
 		c.After = advice.OnePerLine(c.After)

@@ -42,9 +42,13 @@ func (c operatedCluster) fullAfter(share float64) float64 {
 	for hour := 0.; hour < 4*week; hour++ {
 		used := map[int32]float64{}
 		for _, topic := range c.Topics {
-			kept := float64(week)
-			if retention, isSet := c.configs[topic.Name+":retention.ms"]; isSet {
-				kept = min(week+hour, retention/float64(calc.Hour))
+			retention, isSet := c.configs[topic.Name+":retention.ms"]
+			if !isSet {
+				retention, _ = strconv.ParseFloat(topic.Config["retention.ms"], 64)
+			}
+			kept := week + hour
+			if retention >= 0 {
+				kept = min(kept, retention/float64(calc.Hour))
 			}
 			for _, p := range topic.Partitions {
 				size := float64(p.Logs[0].Bytes) * kept / week
@@ -77,23 +81,30 @@ func TestGuardsItIsSafeToStopAfterAnyStep(t *testing.T) {
 	changes := []struct {
 		settings string
 		frees    bool
+		today    string // its retention.ms, if that is not the week that it has
 	}{
-		{"T:retention=16d", false},
-		{"T:retention=16d T:retention.bytes=400GB", false}, // the limit is harmless
-		{"T:retention=6d", true},
-		{"T:retention=16d T:retention.bytes=50GB", true},
-		{"T:retention.bytes=400GB", false},
-		{"T:retention=34d", false},
+		{"T:retention=16d", false, ""},
+		{"T:retention=16d T:retention.bytes=400GB", false, ""}, // the limit is harmless
+		{"T:retention=6d", true, ""},
+		{"T:retention=16d T:retention.bytes=50GB", true, ""},
+		{"T:retention.bytes=400GB", false, ""},
+		{"T:retention=34d", false, ""},
+		{"T:retention=8d", true, "1209600000"}, // the topic is young
+		{"T:retention=8d", true, "-1"},
 	}
 	saysFull := regexp.MustCompile(`^[^.]*a disk (is full|fills up)`)
-	for seed := range testsize.Pick(12, 60) {
+	for seed := range testsize.Pick(16, 64) {
 		random := rand.New(rand.NewPCG(2, uint64(seed)))
-		c, frees := halfEmptyCluster(random), map[string]bool{}
+		c, frees, shrinks := halfEmptyCluster(random), map[string]bool{}, false
 		settings := []string{"placement=balanced", "placement=balanced brokers=5", "placement=balanced logs:replicas=3"}[random.IntN(3)]
 		for i, n := range []int{seed, random.IntN(len(changes))}[:1+seed/len(changes)%2] {
 			topic, change := c.Topics[i].Name, changes[n%len(changes)]
 			settings += " " + strings.ReplaceAll(change.settings, "T:", topic+":")
 			frees[topic] = change.frees
+			shrinks = shrinks || change.frees && change.today == ""
+			if change.today != "" {
+				c.Topics[i].Config["retention.ms"] = change.today
+			}
 		}
 		t.Run(fmt.Sprint(seed, " ", settings), func(t *testing.T) {
 			e := exportBoth(t, changeTo(load(steadyShop, c.file()), settings))
@@ -109,6 +120,8 @@ func TestGuardsItIsSafeToStopAfterAnyStep(t *testing.T) {
 			}
 			alone := operatedCluster{c.movingCluster, map[string]float64{}}
 			check(alone, e.script.Warnings[0], func() { alone.alter(t, e.script.Text) })
+
+			assert.Equal(t, shrinks, strings.Contains(fmt.Sprint(e.moves.Steps), "sizes have dropped"), "only today's data can be awaited")
 
 			hasMoved, commands := false, 0
 			for _, step := range e.moves.Steps {
@@ -166,7 +179,7 @@ func TestGuardsEveryStopIncludesTheDiskGrowth(t *testing.T) {
 		// The arithmetic has no segments, and dates are rounded down, so it may be up to 4 % short of a full disk. A date is never late.
 		assert.InDelta(t, 980, longer*(used+daily*number(days, e.script.Warnings[0])), 20, seed)
 		assert.InDelta(t, 980, longer*(moved+daily*number(days, last)), 20, seed)
-		assert.Equal(t, 1, strings.Count(fmt.Sprint(e.moves.Warnings), "is full"), e.moves.Warnings)
+		assert.Equal(t, 1, strings.Count(fmt.Sprint(e.moves.Warnings), "broker is full"), e.moves.Warnings)
 	}
 }
 

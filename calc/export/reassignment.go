@@ -1,6 +1,7 @@
 package export
 
 import (
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/wording/rollout"
 	"github.com/partsize/partsize/calc/inventory"
@@ -19,7 +20,7 @@ func Reassignment(r *fleet.Result, files *inventory.Inventory) Output {
 	if g := rollout.Of(r); g != nil {
 		moves = g.Reassignment(rollout.Configs{})
 	} else {
-		moves = rollout.Suggested(r, files)
+		moves = rollout.Suggested(r, files, calc.Never)
 	}
 	return Output{Text: moves.File, Warnings: moves.Paragraphs(), Incomplete: moves.Incomplete}
 }

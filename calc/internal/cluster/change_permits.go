@@ -5,6 +5,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/permit"
+	"github.com/partsize/partsize/calc/internal/model/throttle"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -15,8 +16,9 @@ type Permits struct {
 	realCluster *realCluster
 	ledger      *permit.Ledger
 	sizes       map[replicaID]calc.Bytes
-	freed       calc.Bytes      // see [Rollout.Freed]
-	waits       map[string]bool // the topics whose configs change only after the moves
+	freed       calc.Bytes              // see [Rollout.Freed]
+	waits       map[string]bool         // the topics whose configs change only after the moves
+	writes      map[int]throttle.Writes // by class
 }
 
 type replicaID struct {
@@ -28,7 +30,7 @@ type replicaID struct {
 func PermitsOf(r *Result) *Permits { return newPermits(r.layout.runner) }
 
 func newPermits(run *runner, waiting ...string) *Permits {
-	p := &Permits{run: run, realCluster: &run.d.realCluster, sizes: map[replicaID]calc.Bytes{}, waits: map[string]bool{}}
+	p := &Permits{run: run, realCluster: &run.d.realCluster, sizes: map[replicaID]calc.Bytes{}, waits: map[string]bool{}, writes: map[int]throttle.Writes{}}
 	for _, topic := range waiting {
 		p.waits[topic] = true
 	}
@@ -186,12 +188,24 @@ func (p *Permits) Suggest(suggested placement.LevelMove, brokers []int32) permit
 	if obstacle != permit.None && !(obstacle == permit.Closed && isAdded) {
 		return obstacle
 	}
-	p.ledger.Add(m)
+	p.ledger.Add(p.withTraffic(m))
 	return permit.None
 }
 
 // Precautions returns those of the moves that were added.
 func (p *Permits) Precautions() permit.Precautions { return p.ledger.Precautions() }
+
+// Load returns the copies of the moves that were added.
+func (p *Permits) Load() throttle.Load { return p.ledger.Load() }
+
+// FullIn returns when a disk is full while those moves run. forecast is that time without them.
+func (p *Permits) FullIn(forecast calc.Millis) calc.Millis {
+	// A topic of unknown throughput can count at its size limit from the start, which says nothing about the time.
+	if p.run.cluster.Disk() == 0 || forecast == 0 && p.run.unknownRates.Limited != nil {
+		forecast = throttle.NoForecast
+	}
+	return p.ledger.FullIn(forecast)
+}
 
 // IsReassigning reports whether the files show a reassignment in progress.
 func (p *Permits) IsReassigning() bool {

@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/permit"
+	"github.com/partsize/partsize/calc/internal/model/throttle"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -58,6 +59,7 @@ type Rollout struct {
 
 	CrossesBrokers bool
 	Precautions    permit.Precautions
+	Load           throttle.Load
 
 	// FewRacks are the partitions that end in fewer racks than they had, or could have. LosesRacks is for the first case.
 	FewRacks   []placement.Partition
@@ -73,6 +75,7 @@ type Rollout struct {
 	FullBefore, Full   calc.Millis
 
 	forecaster forecaster
+	permits    *Permits
 }
 
 // Proof says whether the files confirm a [Rollout]. Only one that is [Proven] may be exported.
@@ -199,7 +202,7 @@ func newRollout(run *runner, today *usage.Workload, planned []usage.Topic, waiti
 	exported.Topics = slices.Clone(planned)
 	o.reassign(existing, today.Topics, exported.Topics)
 	o.countRacks(today.Topics, exported.Topics)
-	o.Rollout.Precautions = o.ledger.Precautions()
+	o.Rollout.Precautions, o.Rollout.Load, o.permits = o.ledger.Precautions(), o.ledger.Load(), o.Permits
 	stable.Sort(o.Targets, func(a, b permit.Place) int {
 		return cmp.Or(cmp.Compare(a.Broker, b.Broker), cmp.Compare(a.Path, b.Path))
 	})
@@ -418,7 +421,7 @@ func (o *rollout) add(m permit.Move) {
 			o.FewestReplicas[m.Topic] = min(cmp.Or(o.FewestReplicas[m.Topic], len(m.From)), len(m.From))
 		}
 	}
-	o.ledger.Add(m)
+	o.ledger.Add(o.withTraffic(m))
 	if len(m.To) > len(m.From) {
 		o.RaisesFactor, o.Raised[m.Topic] = true, len(m.To)
 	}

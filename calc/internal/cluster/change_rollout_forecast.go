@@ -1,7 +1,10 @@
 package cluster
 
 import (
+	"slices"
+
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
@@ -29,6 +32,14 @@ func (o *Rollout) FullWith(part *Result, growth usage.DiskGrowth) calc.Millis {
 	return full
 }
 
+// FullDuring returns when a disk is full while the moves run. forecast is that time without them.
+func (o *Rollout) FullDuring(forecast calc.Millis) calc.Millis {
+	if o.permits == nil {
+		return forecast
+	}
+	return o.permits.FullIn(forecast)
+}
+
 // forecast returns the peak of the fullest log directory, and when the first one is full.
 func (f forecaster) forecast(w *usage.Workload, growth usage.DiskGrowth) (Level, calc.Millis) {
 	c := f.run.cluster.Planned()
@@ -52,4 +63,18 @@ func placedAs(w *usage.Workload, placed []usage.Topic) *usage.Workload {
 		}
 	}
 	return w
+}
+
+// KeepingToday returns the measured topics of a comparison that lose less than 1 % of their size until some time.
+func KeepingToday(r *Result, until calc.Millis) map[string]bool {
+	run, keeping := r.layout.runner, map[string]bool{}
+	for _, t := range run.topics {
+		var today, lowest calc.Bytes
+		for partition, size := range t.beforeDeletion {
+			soon := run.classes[t.classes[partition]].high.Expanded(max(int(until/r.Span), 1) + 1) // the first interval starts with today's size
+			today, lowest = intmath.Add(today, size), intmath.Add(lowest, min(slices.Min(soon), t.presentAt(partition)))
+		}
+		keeping[t.Name] = today > 0 && lowest >= today-today/100
+	}
+	return keeping
 }

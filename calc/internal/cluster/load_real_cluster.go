@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -22,6 +23,7 @@ type realCluster struct {
 	topics    map[string]*inventory.Topic
 	recounted []string // see [loader.recounts]
 	sizes     []inventory.Size
+	observed  *estimate.Cluster                       // nil without a snapshot
 	obstacles map[placement.Partition]permit.Obstacle // of the partitions that must not move
 	lagging   map[placement.Partition]bool            // a replica on a running broker is out of sync, so balancing leaves them alone
 	partial   bool                                    // the sizes are those of only some topics
@@ -42,7 +44,7 @@ func (l *loader) addRealCluster(settings []calc.Pair) {
 		brokers: map[int32][]placement.DirSpec{}, racks: map[int32]string{}, oneRack: racks == 1,
 		topics: map[string]*inventory.Topic{}, sizes: l.Inventory.Sizes, limit: usage.Goals{MaxUsage: l.MaxUsage}.Limit(),
 		obstacles: map[placement.Partition]permit.Obstacle{}, lagging: map[placement.Partition]bool{},
-		version: ScannedVersion(l.Inventory, settings),
+		version: ScannedVersion(l.Inventory, settings), observed: Observed(l.Inventory),
 		partial: slices.ContainsFunc(l.Inventory.Warnings, func(n inventory.Notice) bool {
 			return n.Kind == kafkaconf.SomeReplicas && n.Effect != kafkaconf.Harmless
 		}),

@@ -96,9 +96,9 @@ type Choice struct {
 	Fulls  int                 // directories that get full
 }
 
-// Copy describes the replica copies of one change. Ongoing writes use part of the throttle, so a
-// copy never catches up if the throttle is not above the write rate (KIP-73). Later throughput
-// changes are ignored.
+// Copy describes the replica copies of one change. Ongoing writes use part of the throttle, and on a
+// leader they count again for each follower in sync (KIP-73). A copy never catches up if nothing is
+// left. Later throughput changes are ignored.
 type Copy struct {
 	Change   int
 	Replicas int

@@ -155,6 +155,8 @@ func (r Tables) ReplicaCopies() (t output.Table) {
 	for _, c := range r.Copies {
 		takes := "unthrottled" //text:yes
 		switch {
+		case c.Takes == calc.Never && c.Written < r.Changes[c.Change].Throttle:
+			takes = "never catches up, because followers in sync also use the throttle" //text:yes
 		case c.Takes == calc.Never:
 			takes = "never catches up with writes of " + r.Units.Rate(c.Written)
 		case c.Takes > 0:

@@ -174,6 +174,10 @@ func (r *runner) layOut(policy placement.Policy, result *Result) (*layout, bool)
 		for _, t := range p.transfers() {
 			before[t] = true
 		}
+		var leaders map[placement.Partition]int32
+		if change.Throttle > 0 {
+			leaders = p.leaders()
+		}
 		if err := c.Apply(do); err != nil {
 			p.problem(change.Place, "%v", err)
 			return nil, false
@@ -189,10 +193,8 @@ func (r *runner) layOut(policy placement.Policy, result *Result) (*layout, bool)
 		if len(started) == 0 {
 			continue
 		}
-		copied := p.copying(started, change.At, result.Span)
-		if copied.Change = i; change.Throttle > 0 {
-			copied.Takes = placement.CopyTime(copied.Bytes, max(0, change.Throttle-copied.Written))
-		}
+		copied := p.copying(started, change, result.Span, leaders)
+		copied.Change = i
 		if copied.Replicas > 0 { // a reassignment may only remove replicas
 			result.Copies = append(result.Copies, copied)
 		}
@@ -233,23 +235,6 @@ func (p *layout) transfers() (all []transfer) {
 		}
 	}
 	return all
-}
-
-// copying sums the size and throughput that the copies among some transfers have at a time.
-func (p *layout) copying(transfers []transfer, at, span calc.Millis) (sum Copy) {
-	for _, t := range transfers {
-		if !t.copying {
-			continue
-		}
-		sum.Replicas++
-		if n := p.topics[p.byName[t.partition.Topic]].classes[t.partition.Number]; n == internalClass {
-			sum.Bytes += usage.InternalReplicaBytes
-		} else {
-			sum.Bytes += p.classes[n].high.At(int(at / span))
-			sum.Written += p.classes[n].writtenAt(at)
-		}
-	}
-	return sum
 }
 
 // addPartitions returns the placement change for the partitions that change number i adds.

@@ -29,3 +29,22 @@ func TestReassignmentThatOnlyRemovesAReplicaFreesIt(t *testing.T) {
 	assert.Empty(t, r.Held(0, 11*calc.Day))
 	assert.Empty(t, r.Copies)
 }
+
+// A leader's throttle also counts what its followers in sync fetch. Each copy has about 441 GB, and receives 20 MB/s.
+func TestGuardsFollowersUseTheThrottleOfAStep(t *testing.T) {
+	for step, gains := range map[string]float64{
+		`"reassign":"a-0","to":[1,2,4],"throttle":"40MB/s"`:      0,
+		`"reassign":"a-0","to":[4,2,3],"throttle":"80MB/s"`:      20e6,
+		`"lose_broker":1,"throttle":"80MB/s"`:                    40e6,
+		`"move":"a-0","broker":1,"dir":"/b","throttle":"40MB/s"`: 20e6,
+	} {
+		r, _ := load(t, "horizon=5d", described(`"brokers":[{"id":1,"count":4,"log.dirs":["/a","/b"]}],"topics":[{"name":"a","produce":"20MB/s",`+
+			`"assignment":[[1,2,3]],"settings":{"retention.ms":"6h"}}],"steps":[{"at":"1d",`+step+`}]`))
+		c := r.Copies[0]
+		if gains == 0 {
+			assert.Equal(t, calc.Never, c.Takes)
+		} else {
+			assert.InEpsilon(t, 1000*float64(c.Bytes)/gains, float64(c.Takes), 0.05, step)
+		}
+	}
+}

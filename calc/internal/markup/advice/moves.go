@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/permit"
+	"github.com/partsize/partsize/calc/internal/model/throttle"
 )
 
 // This file has the steps of every reassignment, for the exports and for the scan.
@@ -16,6 +17,8 @@ import (
 // Moves is what the steps of a reassignment depend on.
 type Moves struct {
 	permit.Precautions
+	Load     throttle.Load
+	FullIn   calc.Millis // of the first disk while the moves run, or [throttle.NoForecast]
 	Others   Reassignments
 	Version  calc.Version // of the brokers, if they are to refuse a file that changes a replication factor
 	Reorders bool         // a preferred leader changes
@@ -193,35 +196,4 @@ func (r reassignment) start() moveStep {
 		notes = append(notes, fmt.Sprintf("Before Kafka 4.1, omit %s.", keepsFactor))
 	}
 	return moveStep{text: "Start the move.", note: textfmt.Sentences(notes...), commands: []string{command}, starts: true}
-}
-
-// mayThrottle reports whether the user can limit some copy.
-func (r reassignment) mayThrottle() bool { return r.Between && !r.BrokerDown || r.Within }
-
-// speedNotes explains the throttle, or says how to set one. Each of the two flags limits only one kind of copy.
-func (r reassignment) speedNotes() (notes []string) {
-	switch {
-	case r.Throttle > 0:
-		return []string{
-			"The throttle is in bytes per second, and replaces any earlier one. The move ends only if the partitions are written more slowly.",
-			fmt.Sprintf("Do not add %s, which keeps new replicas in the wrong log directory for longer.", withinThrottle),
-		}
-	case !r.Between && !r.Within:
-		return nil
-	}
-	notes = []string{"The copy is not throttled, and existing throttles stay."}
-	limitsBetween := r.Between && !r.BrokerDown
-	switch {
-	case limitsBetween && r.Within:
-		notes = append(notes, fmt.Sprintf("To limit it, add %s for copies between brokers, and a higher %s for copies between log directories, "+
-			"both in bytes per second.", betweenThrottle, withinThrottle))
-	case limitsBetween:
-		notes = append(notes, fmt.Sprintf("To limit it, add %s with bytes per second.", betweenThrottle))
-	case r.Within:
-		notes = append(notes, fmt.Sprintf("To limit the copies between log directories, add %s with bytes per second.", withinThrottle))
-	}
-	if r.Between && r.BrokerDown {
-		notes = append(notes, fmt.Sprintf("Do not add %s: the tool then fails, because a broker is down.", betweenThrottle))
-	}
-	return notes
 }

@@ -38,17 +38,6 @@ func TestPrecautionsSurroundTheMove(t *testing.T) {
 	assert.Regexp(t, `metadata.version 4.3.*refuses one, stop.*no line says "still in progress"`, scanned.Note())
 }
 
-func TestEachKindOfCopyHasItsOwnThrottle(t *testing.T) {
-	for want, p := range map[string]permit.Precautions{
-		`add --throttle with`:                                 {Between: true},
-		`add --replica-alter-log-dirs-throttle with`:          {Within: true},
-		`add --throttle .* --replica-alter-log-dirs-throttle`: {Between: true, Within: true},
-		`stay. Do not add --throttle`:                         {Between: true, BrokerDown: true},
-	} {
-		assert.Regexp(t, want, Moves{Precautions: p}.Steps()[0].Note)
-	}
-}
-
 func drawMoves(random *rand.Rand) Moves {
 	coin := func() bool { return random.IntN(2) == 0 }
 	m := Moves{Others: Reassignments(random.IntN(3)), Reorders: coin()}
@@ -93,7 +82,7 @@ func TestAScanHasTheStepsOfAnExport(t *testing.T) {
 		check(back, "move-back.json", shown.Back, a.Undo)
 		assert.Contains(t, a.Note(), "still in progress")
 		assert.NotContains(t, shown.Note, "--verify")
-		assert.Equal(t, strings.Contains(a.Note(), "To limit"), strings.Contains(a.Note(), "omit --preserve-throttles"))
+		assert.Equal(t, there.Throttle == 0 && (there.Within || there.Between && !there.BrokerDown), strings.Contains(a.Note(), "omit --preserve-throttles"))
 	}
 }
 

@@ -33,8 +33,8 @@ func newGuarded() *guarded {
 		g.Brokers = append(g.Brokers, Broker{ID: int32(i + 1), Rack: rack, State: Running, Dirs: dirs})
 	}
 	g.Move = Move{
-		placement.Partition{Topic: "orders"},
-		[]Replica{on(1, "/a"), on(2, "/a"), on(3, "/a")}, []Replica{on(4, "/b"), on(2, "/a"), on(3, "/a")},
+		Partition: placement.Partition{Topic: "orders"},
+		From:      []Replica{on(1, "/a"), on(2, "/a"), on(3, "/a")}, To: []Replica{on(4, "/b"), on(2, "/a"), on(3, "/a")},
 	}
 	return g
 }

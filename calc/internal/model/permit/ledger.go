@@ -139,7 +139,7 @@ func (l *Ledger) Back() *Ledger {
 	}
 	back := New(c)
 	for _, m := range l.moves {
-		back.Add(Move{m.Partition, m.To, m.From})
+		back.Add(Move{m.Partition, m.To, m.From, m.after(m)})
 	}
 	return back
 }

@@ -64,6 +64,7 @@ type Replica struct {
 type Move struct {
 	placement.Partition
 	From, To []Replica
+	Traffic
 }
 
 // Copies returns the replicas that the move creates.

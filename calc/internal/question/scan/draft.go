@@ -77,6 +77,9 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	r.addFindings(&d, named, beside)
 	// What the input leaves in doubt precedes the cause. No screen leaves these sentences out, as it may do with findings.
 	own.Causes = slices.Concat(r.addOtherData(&d), aboutReading, own.Causes, r.aboutIndexes(d.Words()))
+	if move := r.model.runningMove(); move != "" {
+		own.Causes = append(own.Causes, brief.Text(move))
+	}
 	if r.Failure != nil && deleted != "" { // the recovery steps displace the findings, but no cause
 		own.Causes = slices.Insert(own.Causes, 0, brief.Part(brief.Text(deleted)))
 	}
@@ -188,9 +191,8 @@ func (r *Result) addFindings(d *brief.Draft, named *Finding, beside []largeCause
 		// else is done. Uneven disks get the suggestion only if the screen has no more urgent subject: a result at risk has its first
 		// step (see [WithFirstStep]), and a what-if has its effect.
 		isOnlyUneven := f.ID == UnevenDisks && !r.AtRisk && len(r.WhatIf) == 0
-		// After a failure, the recovery comes first. A plan for balancing also counts on retention, which does not run on a replica
-		// that moves between log directories.
-		mayBalance := r.Failure == nil && !r.model.hasMovingReplica()
+		// After a failure, the recovery comes first. So does a move that is running, which may itself be the balancing.
+		mayBalance := r.Failure == nil && !r.model.isMoving()
 		if mayBalance && (f.ID == EmptyBroker || isOnlyUneven) {
 			d.Add(brief.Entry{Rank: rank, Next: []brief.Step{{Type: balancedSetting, For: "with partsize cluster, the disks after balancing"}}})
 		}

@@ -65,7 +65,7 @@ func WithFirstStep(r *Result, plan func() *Balanced, progress Progress) (*Result
 		return r, nil // there is time to ask for evidence, also on a service without a shell
 	} else if d != nil {
 		with.FirstStep = a.firstStep()
-	} else if step := a.balancing(); step != nil {
+	} else if step := a.balancing(); step != nil && !r.model.isMoving() {
 		with.FirstStep = step.finished()
 	}
 	if a.planner.stopped {
@@ -254,10 +254,10 @@ func Remedy(r *Result) *brief.Remedy {
 		return nil
 	}
 	remedy := &brief.Remedy{
-		Text: s.Text, Loss: s.Loss, Note: s.Note, Balances: s.Kind == FirstBalance, InFree: s.free > 0,
+		Text: s.Text, Loss: s.Loss, Note: s.Note, Balances: s.typed == balancedSetting, InFree: s.free > 0,
 		Step: brief.Step{Type: s.typed, For: sentences(s.Text, s.Loss, s.noteAlone)}, Fallback: s.fallback,
 	}
-	if s.Kind == FirstBalance {
+	if remedy.Balances {
 		remedy.Step.For = sentences(remedy.Step.For, "To plan them, pass this setting and the same input to partsize cluster.")
 	}
 	if s.Kind == FirstWait { // the later scan also closes the gap that asks for one

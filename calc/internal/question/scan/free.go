@@ -351,8 +351,10 @@ func (r *Result) UnreadText(o *Option) string {
 
 // WithinText returns how soon an option frees the space, such as "within 6 min".
 func (r *Result) WithinText(o *Option) string {
-	if o.Kind == KindMove {
-		return fmt.Sprintf("in about %s at %s", roundedUp(o.Within), format.Binary.Rate(calc.ByteRate(cmp.Or(o.throttle, moveSpeed))))
+	if o.needsPause {
+		return fmt.Sprintf("in about %s at %s, if the producers are paused", roundedUp(o.Within), format.Binary.Rate(o.speed))
+	} else if o.Kind == KindMove {
+		return fmt.Sprintf("in about %s at %s", roundedUp(o.Within), format.Binary.Rate(o.speed))
 	}
 	return fmt.Sprintf("within %s", roundedUp(o.Within))
 }

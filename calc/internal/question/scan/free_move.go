@@ -13,10 +13,10 @@ import (
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/throttle"
 )
 
 const (
-	moveSpeed = 100 * calc.MiB   // per second; an assumption
 	moveSetup = 30 * calc.Second // is added once to the time of an option
 	maxMoves  = 50               // in one option
 	maxTries  = 200              // replicas for which a destination is searched
@@ -277,10 +277,11 @@ func (r *replica) assignedAt(broker int32, dir string) advice.Assignment {
 	return a
 }
 
-// reassign returns the commands for some moves, and for the way back to the log directories that were observed.
-func (m *model) reassign(printer advice.Printer, moves []move, ledger *permit.Ledger) (advice.Advice, advice.MoveSteps) {
-	plan := m.planWith(ledger.Precautions())
-	back := m.planWith(ledger.Back().Precautions())
+// reassign returns the commands for some moves, and for the way back to the log directories that were observed. fullIn is when the
+// disk that they relieve is full, or [throttle.NoForecast].
+func (m *model) reassign(printer advice.Printer, moves []move, ledger *permit.Ledger, fullIn calc.Millis) (advice.Advice, advice.MoveSteps) {
+	plan := m.planOf(ledger, fullIn)
+	back := m.planOf(ledger.Back(), calc.Never)
 	for _, mv := range moves {
 		plan.Partitions = append(plan.Partitions, mv.assignedAt(mv.to.Broker.ID, mv.to.Path))
 		back.Partitions = append(back.Partitions, mv.assignedAt(mv.Broker, m.observedPath(mv.replica)))
@@ -314,15 +315,14 @@ func (m *model) minimumsOf(moves []move) (all []advice.Minimum) {
 	return all
 }
 
-// moveOption describes some moves. Their time is that of one copy after the other, plus the delay until the old files are deleted.
+// moveOption describes some moves. Their time is that of the printed command, plus the delay until the old files are deleted.
 func (p *planner) moveOption(moves []move) Option {
 	o := Option{Kind: KindMove, Loss: "Nothing is lost.", Unread: []string{}, Bounded: true}
 	ledger := p.newLedger()
 	for _, m := range moves {
 		ledger.Add(p.permitOf(m))
 	}
-	o.throttle = ledger.Precautions().Throttle // 0 unless a destination is nearly full
-	limit := cmp.Or(o.throttle, moveSpeed)
+	o.timeCopies(ledger)
 	var names, destinations []string
 	for _, m := range moves {
 		part := m.partition
@@ -330,16 +330,12 @@ func (p *planner) moveOption(moves []move) Option {
 		o.Settings = append(o.Settings, m.setting())
 		o.Topics = appendNew(o.Topics, part.topic.Name)
 		destinations = appendNew(destinations, m.to.name())
-		// The copy must also catch up with new records: at 100 MiB/s, it gains 70 MiB/s on a partition that receives 30 MiB/s.
-		// A tenth of the limit is the minimum, so that a partition that receives more than the limit still gets a time.
-		speed := max(limit-calc.Bytes(part.rate.High.PerSecond()), limit/10)
-		o.Within = sum(o.Within, scaled(calc.Second, m.Bytes, speed))
 	}
 	c := &moves[0].partition.topic.today
 	o.Within = sum(o.Within, moveSetup, max(c.broker.SegmentDeleteDelay, c.log.FileDeleteDelayMs))
 	o.Title = fmt.Sprintf("Move %s%s to %s", textfmt.Plural(len(moves), "replica ", "replicas "), firstOf(names, 3),
 		firstOf(destinations, 2))
-	a, shown := p.reassign(p.reassigner(), moves, ledger)
+	a, shown := p.reassign(p.reassigner(), moves, ledger, p.fullIn())
 	o.Move = shown
 	o.Commands = a.Commands
 	o.Undo = a.Undo
@@ -352,6 +348,26 @@ func (p *planner) moveOption(moves []move) Option {
 		o.noteFirst("The racks are unknown.")
 	}
 	return o
+}
+
+// timeCopies sets the speed of a move, and the time of its copies.
+func (o *Option) timeCopies(ledger *permit.Ledger) {
+	load := ledger.Load()
+	o.speed = cmp.Or(calc.ByteRate(ledger.Precautions().Throttle), load.Unthrottled()) // only a nearly full destination gets a throttle
+	o.Within = load.TakesWith(o.speed)
+	if o.needsPause = o.Within == calc.Never; o.needsPause {
+		o.Within = load.WithoutWrites().TakesWith(o.speed)
+	}
+}
+
+// fullIn returns when the target can be full, or [throttle.NoForecast].
+func (p *planner) fullIn() calc.Millis {
+	v := p.dir.volume
+	full := p.firstFull(v, v.usage)
+	if v.total == 0 || full == calc.Never && v.unmeasured != nil {
+		return throttle.NoForecast
+	}
+	return full
 }
 
 func appendNew(list []string, item string) []string {

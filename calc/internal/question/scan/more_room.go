@@ -118,7 +118,9 @@ func (a *adviser) balancing() *FirstStep {
 		Kind: FirstBalance, Text: w.Sentences(effect), Note: "The moves delete nothing.", Settings: []string{balancedSetting},
 		typed: balancedSetting, within: byHand, enough: lasts && m.limit().Status(b.Fullest.Bytes, b.Fullest.Size) == brief.OK,
 	}
-	if b.Copied > 0 {
+	if m.isMoving() { // the plan would leave the moving partitions out, and count them twice
+		step.Text, step.Note, step.typed = "Scan again to check that the move advances. Balance the disks only after its end.", "", ""
+	} else if b.Copied > 0 {
 		step.Note = fmt.Sprintf("The moves copy %s, and delete nothing.", r.Units.Size(b.Copied))
 	}
 	return step
@@ -157,7 +159,7 @@ func (a *adviser) losslessOption() *FirstStep {
 			find = p.localOptions
 		}
 		for _, o := range find() {
-			if !o.Enough || o.crowds { // crowds: a move would take its destination above the usage limit
+			if !o.Enough || o.crowds || o.needsPause { // crowds: a move would take its destination above the usage limit
 				continue
 			}
 			o.forecast()

@@ -7,8 +7,11 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/throttle"
+	"github.com/partsize/partsize/calc/internal/model/traffic"
 	"github.com/partsize/partsize/calc/placement"
 )
 
@@ -90,7 +93,7 @@ func (m *model) observedPath(r *replica) string { return m.Broker(r.Broker).LogD
 // permitOf returns a move with all replicas of its partition. The copy is as large as the leader's, which may be ahead.
 func (m *model) permitOf(mv move) permit.Move {
 	part := mv.partition
-	whole := permit.Move{Partition: placement.Partition{Topic: part.topic.Name, Number: part.ID}}
+	whole := permit.Move{Partition: placement.Partition{Topic: part.topic.Name, Number: part.ID}, Traffic: part.traffic()}
 	for _, id := range part.Replicas {
 		from := permit.Replica{Place: permit.Place{Broker: id}}
 		to := from
@@ -103,6 +106,26 @@ func (m *model) permitOf(mv move) permit.Move {
 		whole.To = append(whole.To, to)
 	}
 	return whole
+}
+
+// traffic returns what decides how fast a partition is copied.
+func (p *partition) traffic() permit.Traffic {
+	mean := calc.ByteRate(p.rate.Mean.PerSecond())
+	t := permit.Traffic{Leader: p.Leader}
+	if p.rate.Known() && !p.estimated {
+		t.Writes = throttle.Writes{Mean: mean, Peak: scaled(mean, estimate.PeakRatio(p.topic.estimate), traffic.Whole), Known: true}
+	}
+	if p.ISR != nil {
+		t.OutOfSync = slices.DeleteFunc(slices.Clone(p.Replicas), func(id int32) bool { return slices.Contains(p.ISR, id) })
+	}
+	return t
+}
+
+// planOf returns the reassignment of a ledger, without its partitions. forecast is as in [permit.Ledger.FullIn].
+func (m *model) planOf(ledger *permit.Ledger, forecast calc.Millis) advice.Plan {
+	plan := m.planWith(ledger.Precautions())
+	plan.Load, plan.FullIn = ledger.Load(), ledger.FullIn(forecast)
+	return plan
 }
 
 // planWith returns a reassignment without its partitions.

@@ -338,12 +338,13 @@ type Option struct {
 	// Settings are the what-ifs that have the same effect.
 	Settings []calc.Pair `json:"-"`
 
-	throttle  calc.Bytes               // per second, if the commands of a move set one
-	estimated bool                     // Freed is no bound
-	judge     func() (Verdict, Period) // simulates Verdict and FullIn; nil once they are set
-	ofCause   bool                     // it changes the topic that is to blame, and others only if that is not enough
-	crowds    bool                     // a move takes its destination above the usage limit
-	lost      int64                    // see [lossOf]
+	speed      calc.ByteRate            // of a move: its throttle, or what is assumed without one
+	needsPause bool                     // its throttle is too low for the writes, so Within is for paused producers
+	estimated  bool                     // Freed is no bound
+	judge      func() (Verdict, Period) // simulates Verdict and FullIn; nil once they are set
+	ofCause    bool                     // it changes the topic that is to blame, and others only if that is not enough
+	crowds     bool                     // a move takes its destination above the usage limit
+	lost       int64                    // see [lossOf]
 }
 
 // The kinds of options, from the best to the worst.

@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/permit"
+	"github.com/partsize/partsize/calc/internal/model/throttle"
 )
 
 // This file has the what-ifs about log directories, and the commands that would carry out any what-if.
@@ -161,7 +162,7 @@ func Changes(r *Result, mayDelete bool) (changes []Change) {
 			c.Settings = append(c.Settings, mv.setting())
 		}
 		if ledger, permitted := m.triedLedger(); permitted {
-			a, shown := m.reassign(m.printer(), m.moved, ledger)
+			a, shown := m.reassign(m.printer(), m.moved, ledger, throttle.NoForecast)
 			c.Move = shown
 			c.Commands = a.Commands
 			c.Undo = a.Undo

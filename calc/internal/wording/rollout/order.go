@@ -14,6 +14,9 @@ import (
 // SpaceDecides is the order of configs whose effect on the disks is unknown.
 const SpaceDecides = "Apply a topic's configs before the reassignment only if they free space. Otherwise wait until it has ended."
 
+// UploadFirst is the order of a change that turns on tiered storage, and takes away the room that today's records still need.
+const UploadFirst = "The change fits if you upload first: enable tiering now, and export the rest from new files once the uploads have finished."
+
 // MovesFirst is for the topics whose new configs need space, or "" without any.
 func MovesFirst(topics []string) string {
 	if topics == nil {
@@ -92,6 +95,7 @@ func (g *Guide) scriptStep(c Configs) advice.Step {
 // moveSteps returns the steps of the moves, and then the configs that have waited for them.
 func (g *Guide) moveSteps(c Configs) []advice.Step {
 	m, stops := g.moves(), g.stops(c)
+	m.FullIn = g.FullDuring(stops.Before)
 	m.Minimums = c.Minimums
 	m.Requested = g.requested(c)
 	if IsSooner(stops.Moved, stops.Before) {
@@ -105,12 +109,22 @@ func (g *Guide) moveSteps(c Configs) []advice.Step {
 		Text: "Only when every move is complete, change these configs.", Code: c.After,
 		Note: textfmt.Sentences("They come last, so that they cannot fill a disk while the move waits or runs.", lossOf(c.LosingAfter)),
 	}
+	if g.endsWayBack(c) {
+		last.Note = textfmt.Sentences(last.Note, "This step ends the way back, because the earlier assignment can then fill a disk.")
+	}
 	if IsSooner(g.Full, stops.Moved) {
 		last = (&Filling{At: g.Full, IsDated: true}).before(last)
 	} else if c.NeedsDisks {
 		last.Text = textfmt.Sentences("Unless you have enlarged the disks, this step can fill them.", last.Text)
 	}
 	return append(steps, last)
+}
+
+// endsWayBack reports whether the configs after the moves need more room than today's placement has. With a broker down, the steps offer
+// no way back.
+func (g *Guide) endsWayBack(c Configs) bool {
+	mayOverfill := c.Grows && g.Now.Size == 0 || IsSooner(g.FullBefore, g.stops(c).Before)
+	return mayOverfill && !g.Precautions.BrokerDown
 }
 
 func lossOf(topics []string) string {

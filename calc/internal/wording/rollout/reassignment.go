@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -44,8 +45,9 @@ func (r *Reassignment) fail(warnings ...string) {
 	r.Incomplete = r.Incomplete || len(warnings) > 0
 }
 
-// Suggested returns the export of the moves that a result suggests within its brokers. files may be nil.
-func Suggested(r *cluster.Result, files *inventory.Inventory) (o Reassignment) {
+// Suggested returns the export of the moves that a result suggests within its brokers. files may be nil. growthFills is when
+// disk.growth fills a disk, or [calc.Never].
+func Suggested(r *cluster.Result, files *inventory.Inventory, growthFills calc.Millis) (o Reassignment) {
 	if down := cluster.DownBrokers(r); down != nil {
 		o.fail(textfmt.Sentences(Outage(down), "To replace the lost replicas instead, set placement=balanced."))
 	}
@@ -76,7 +78,11 @@ func Suggested(r *cluster.Result, files *inventory.Inventory) (o Reassignment) {
 			"Add the output of kafka-topics.sh --describe and kafka-log-dirs.sh --describe, and remove steps that move replicas.")
 		return o
 	}
-	moves := advice.Moves{Precautions: permits.Precautions()}
+	full := growthFills
+	for _, dir := range r.Dirs {
+		full = min(full, dir.Crosses[len(cluster.Levels)-1])
+	}
+	moves := advice.Moves{Precautions: permits.Precautions(), Load: permits.Load(), FullIn: permits.FullIn(full)}
 	if permits.IsReassigning() {
 		moves.Others = advice.Running
 	}

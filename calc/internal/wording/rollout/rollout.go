@@ -251,10 +251,11 @@ func (g *Guide) Level(l cluster.Level) string {
 // Configs is the part of a change that is no move.
 type Configs struct {
 	Script     string // the commands that come before the moves
-	Deletes    bool   // they free space
+	Deletes    bool   // they shrink today's data
 	After      string // the commands that follow the moves
 	Stops      *Stops // may be nil
-	NeedsDisks bool   // After needs space, and the figures are for larger disks
+	Grows      bool   // After needs space
+	NeedsDisks bool   // it does, and the figures are for larger disks
 
 	Losing, LosingAfter []string // the topics that can lose records by Script, and by After
 	NewTopics           []string
@@ -363,7 +364,7 @@ func saveStep(plan []advice.Assignment) advice.Step {
 }
 
 func (g *Guide) moves() advice.Moves {
-	m := advice.Moves{Precautions: g.Precautions, Others: advice.NoneRunning, Version: g.version, Reorders: g.Reorders}
+	m := advice.Moves{Precautions: g.Precautions, Load: g.Load, Others: advice.NoneRunning, Version: g.version, Reorders: g.Reorders}
 	if g.RaisesFactor {
 		m.Version = 0
 	}

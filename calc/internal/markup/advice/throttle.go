@@ -1,0 +1,106 @@
+package advice
+
+import (
+	"fmt"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/throttle"
+)
+
+// This file says which throttle ends a move, and how long the move takes.
+
+// mayThrottle reports whether the user can limit some copy.
+func (m Moves) mayThrottle() bool { return m.Between && !m.BrokerDown || m.Within }
+
+// speedNotes explains the throttle of the command, or suggests one.
+func (m Moves) speedNotes() []string {
+	const unthrottled = "The copy is not throttled, and existing throttles stay."
+	switch {
+	case m.Throttle > 0:
+		return m.protectionNotes()
+	case !m.Between && !m.Within:
+		return nil
+	case m.Between && m.BrokerDown:
+		return []string{unthrottled, fmt.Sprintf("Do not add %s: the tool then fails, because a broker is down.", betweenThrottle)}
+	case m.BrokerDown, m.Others == Running: // a new throttle would also replace that of the other move
+		return []string{unthrottled}
+	}
+	return []string{unthrottled, m.suggestion(), m.leastThrottle()}
+}
+
+// suggestion names one throttle, with the time of the move.
+func (m Moves) suggestion() string {
+	s := m.Load.Suggest(m.FullIn)
+	// The time of both kinds of copy is for equal throttles.
+	takes := duration(throttle.WithMargin(m.Load.Takes(s.Rate)), m.Load.UnknownLeader || m.Between && m.Within)
+	rate := fmt.Sprintf("%d bytes per second (%s)", s.Rate, format.Decimal.Rate(s.Rate))
+	switch s.Reason {
+	case throttle.TooLate:
+		return fmt.Sprintf("A disk is about to be full, so add no throttle, and check the network: at %s per broker, the move takes %s.", rate, takes)
+	case throttle.ForDisk:
+		return fmt.Sprintf("To end before a disk is full, the move needs %s per broker for %s, so check that the network and the disks allow that.", rate, takes)
+	case throttle.ForWrites:
+		return fmt.Sprintf("The writes call for %s per broker, at which the move takes %s, so check that the network and the disks allow that.", rate, takes)
+	}
+	flag := func(name string) string { return fmt.Sprintf("%s %d (%s)", name, s.Rate, format.Decimal.Rate(s.Rate)) }
+	if m.Between && m.Within { // a new replica may have to change its log directory too
+		return fmt.Sprintf("If you add %s, and a higher %s for copies between log directories, the move takes %s.", flag(betweenThrottle), withinThrottle, takes)
+	}
+	name := betweenThrottle
+	if m.Within {
+		name = withinThrottle
+	}
+	return fmt.Sprintf("If you add %s, the move takes %s.", flag(name), takes)
+}
+
+// leastThrottle says what the writes do to a throttled move. It is "" if there are none.
+func (m Moves) leastThrottle() string {
+	switch least := m.Load.Least(); {
+	case m.Load.UnknownWrites && least > 0:
+		return fmt.Sprintf("Writes that were not measured lengthen that time, and with a throttle below %d bytes per second, the move may never end.", least)
+	case m.Load.UnknownWrites:
+		return "Writes lengthen that time, and with a throttle that is too low for them, the move never ends."
+	case least > 0:
+		return fmt.Sprintf("With a throttle below %d bytes per second, it may never end.", least)
+	}
+	return ""
+}
+
+// protectionNotes explains the throttle that keeps a receiver from filling up. A higher one is no remedy.
+func (m Moves) protectionNotes() []string {
+	rate, limited := calc.ByteRate(m.Throttle), m.Load.BetweenBrokers()
+	notes := []string{"The throttle is in bytes per second, and replaces any earlier one."}
+	takes := throttle.WithMargin(m.Load.TakesWith(rate))
+	if takes != calc.Never {
+		time := "The move takes %s." //text:yes
+		if m.Load.UnknownWrites {
+			time = "The move takes %s, and writes lengthen that time." //text:yes
+		}
+		notes = append(notes, fmt.Sprintf(time, duration(takes, m.Load.UnknownLeader)))
+	}
+	switch {
+	case rate <= limited.Least():
+		notes = append(notes, fmt.Sprintf("The move may never end, because the writes need more than %d bytes per second: "+
+			"first slow down the producers, or free space on the nearly full disk and scan again.", limited.Least()))
+	case m.FullIn != throttle.NoForecast && takes > m.FullIn:
+		notes = append(notes, "A disk can be full before then, so slow down the producers.")
+	}
+	return append(notes, fmt.Sprintf("Do not add %s, which keeps new replicas in the wrong log directory for longer.", withinThrottle))
+}
+
+// duration returns words such as "about 1 hour 21 minutes". One unit alone could be off by half.
+func duration(takes calc.Millis, isBound bool) string {
+	step := 10 * calc.Second
+	for _, coarser := range [...]struct{ from, step calc.Millis }{{10 * calc.Minute, calc.Minute}, {2 * calc.Hour, 10 * calc.Minute}, {calc.Day, calc.Hour}} {
+		if takes >= coarser.from {
+			step = coarser.step
+		}
+	}
+	time := format.SpellOut(format.Duration(max(intmath.Add(takes, step/2)/step, 1) * step))
+	if isBound {
+		return fmt.Sprintf("up to about %s", time)
+	}
+	return fmt.Sprintf("about %s", time)
+}
