@@ -14,7 +14,7 @@ type Table[K comparable, V any] struct {
 
 	mutex   sync.Mutex
 	entries map[K]*list.Element
-	byUse   list.List // of *entry, the most recently used first
+	byUse   list.List // of *entry, the next to be dropped last
 	size    int
 }
 
@@ -44,9 +44,9 @@ func ClearAll() {
 func (t *Table[K, V]) clear() {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
-	clear(t.entries)
-	t.byUse.Init()
-	t.size = 0
+	for t.byUse.Len() > 0 {
+		t.dropLast()
+	}
 }
 
 // Get returns the value of a key, and calls calculate if it is not known.
@@ -56,38 +56,71 @@ func (t *Table[K, V]) Get(key K, calculate func() V) V {
 
 // GetComplete is [Table.Get] for a calculation that can be interrupted. It remembers only a value that is complete.
 func (t *Table[K, V]) GetComplete(key K, calculate func() (value V, complete bool)) V {
-	value, known := t.find(key)
+	return t.GetIn(new(Pass), key, calculate)
+}
+
+// Pass is a series of calls to one table that is likely to recur in the same order. If it overflows the table, dropping the least
+// recently used value would drop each just before its next use. So the last values of a pass are dropped before its first ones.
+// The zero Pass is ready for use, also by several goroutines.
+type Pass struct {
+	last *list.Element // the entry that it has used last; the table's mutex guards it
+}
+
+// GetIn is [Table.GetComplete] as a part of a pass.
+func (t *Table[K, V]) GetIn(p *Pass, key K, calculate func() (value V, complete bool)) V {
+	value, known := t.find(p, key)
 	if known {
 		return value
 	}
 	value, complete := calculate()
 	if complete {
-		t.add(&entry[K, V]{key, value, t.sizeOf(key, value)})
+		t.add(p, &entry[K, V]{key: key, value: value, size: t.sizeOf(key, value)})
 	}
 	return value
 }
 
-func (t *Table[K, V]) find(key K) (value V, known bool) {
+func (t *Table[K, V]) find(p *Pass, key K) (value V, known bool) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
 	element, known := t.entries[key]
 	if !known {
 		return value, false
 	}
-	t.byUse.MoveToFront(element)
+	t.use(p, element)
 	return element.Value.(*entry[K, V]).value, true
 }
 
-func (t *Table[K, V]) add(e *entry[K, V]) {
+func (t *Table[K, V]) add(p *Pass, e *entry[K, V]) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
 	if e.size > t.limit || t.entries[e.key] != nil { // another goroutine may have been faster
 		return
 	}
-	t.entries[e.key] = t.byUse.PushFront(e)
+	element := t.byUse.PushFront(e)
+	t.entries[e.key] = element
+	t.use(p, element)
 	for t.size += e.size; t.size > t.limit; {
-		oldest := t.byUse.Remove(t.byUse.Back()).(*entry[K, V])
-		delete(t.entries, oldest.key)
-		t.size -= oldest.size
+		if p.last == t.byUse.Back() {
+			p.last = p.last.Prev()
+		}
+		t.dropLast()
 	}
+}
+
+// use moves an entry behind the earlier ones of its pass, and before all that are older.
+func (t *Table[K, V]) use(p *Pass, element *list.Element) {
+	if p.last == nil || p.last.Value == nil {
+		t.byUse.MoveToFront(element)
+	} else {
+		t.byUse.MoveAfter(element, p.last)
+	}
+	p.last = element
+}
+
+func (t *Table[K, V]) dropLast() {
+	last := t.byUse.Back()
+	e := t.byUse.Remove(last).(*entry[K, V])
+	last.Value = nil // a pass may still refer to it
+	delete(t.entries, e.key)
+	t.size -= e.size
 }

@@ -45,3 +45,22 @@ func TestTableIsSafeForConcurrentUse(t *testing.T) {
 	all.Wait()
 	assert.LessOrEqual(t, len(table.entries), 8)
 }
+
+func TestAPassThatOverflowsKeepsItsFirstValues(t *testing.T) {
+	table := New(4, func(rune, rune) int { return 1 })
+	calculated := func(keys string) (missing string) {
+		var pass Pass
+		for _, key := range keys {
+			assert.Equal(t, key, table.GetIn(&pass, key, func() (rune, bool) {
+				missing += string(key)
+				return key, true
+			}))
+		}
+		return missing
+	}
+	assert.Equal(t, "abcdef", calculated("abcdef"))
+	assert.Equal(t, "ef", calculated("abcdef"))
+	assert.Equal(t, "xdef", calculated("xbcdef"), "a new first value displaces only the last one")
+	assert.Equal(t, "ef", calculated("xbcdef"))
+	assert.Equal(t, "pqrs", calculated("pqrspqrs"), "another pass gets the whole table")
+}
