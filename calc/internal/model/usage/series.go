@@ -41,20 +41,56 @@ func (c Series) Trimmed() Series {
 type Adder struct {
 	sum  []units.Bytes
 	ends []units.Bytes // what is added from each interval on
+	// waiting are long series, which are added four at a time. Reading them side by side hides much of the wait for memory.
+	waiting *batch
+}
+
+type batch struct {
+	series [4]Series // without their ends
+	counts [4]units.Bytes
+	n      int
 }
 
 // NewAdder returns an Adder for a sum, which is complete after [Adder.Finish].
-func NewAdder(sum []units.Bytes) Adder { return Adder{sum, make([]units.Bytes, len(sum))} }
+func NewAdder(sum []units.Bytes) Adder { return Adder{sum, make([]units.Bytes, len(sum)), new(batch)} }
 
 // Add adds count times a series.
 func (a Adder) Add(c Series, count int64) {
 	last := min(len(c), len(a.sum)) - 1
-	Add(a.sum[:last], c, count)
 	a.ends[last] += units.Bytes(count) * c[last]
+	if last < len(a.sum)/4 {
+		Add(a.sum[:last], c, count)
+		return
+	}
+	b := a.waiting
+	b.series[b.n], b.counts[b.n] = c[:last], units.Bytes(count)
+	if b.n++; b.n == len(b.series) {
+		common := min(len(b.series[0]), len(b.series[1]), len(b.series[2]), len(b.series[3]))
+		b.addAll(a.sum[:common])
+		b.addEach(a.sum, common)
+	}
 }
 
-// Finish adds the constant ends.
+// addAll adds the start of a full batch.
+func (b *batch) addAll(sum []units.Bytes) {
+	w, x, y, z := b.series[0][:len(sum)], b.series[1][:len(sum)], b.series[2][:len(sum)], b.series[3][:len(sum)]
+	k, l, m, n := b.counts[0], b.counts[1], b.counts[2], b.counts[3]
+	for i := range sum {
+		sum[i] += k*w[i] + l*x[i] + m*y[i] + n*z[i]
+	}
+}
+
+// addEach adds the series from an interval on, and empties the batch.
+func (b *batch) addEach(sum []units.Bytes, from int) {
+	for i, c := range b.series[:b.n] {
+		Add(sum[from:len(c)], c[from:], int64(b.counts[i]))
+	}
+	b.n = 0
+}
+
+// Finish adds the waiting series and the constant ends.
 func (a Adder) Finish() {
+	a.waiting.addEach(a.sum, 0)
 	var end units.Bytes
 	for i, more := range a.ends {
 		end += more
