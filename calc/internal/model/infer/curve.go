@@ -3,9 +3,12 @@ package infer
 import (
 	"math/bits"
 	"slices"
+	"sync/atomic"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/memo"
+	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 )
 
@@ -21,8 +24,22 @@ type curve struct {
 	log       calc.LogConfig
 	check     calc.Millis // log.retention.check.interval.ms
 	retention calc.Millis
-	points    map[int]band
+	points    *points
 	spent     **calc.Timeline // of the [Cache]
+}
+
+// points are the bands of a curve that have been simulated.
+type points [lastPoint + 1]atomic.Pointer[band]
+
+// recentPoints has the points for some settings, so that an edit of a plan does not explain every size anew. A curve takes up to 40 kB.
+var recentPoints = memo.New(50, func(string, *points) int { return 1 })
+
+// pointsOf returns the points for an input. settings identifies it, unless it has a cluster around it.
+func pointsOf(in calc.Input, settings string) *points {
+	if *private.Of(&in) != nil {
+		return new(points)
+	}
+	return recentPoints.Get(settings, func() *points { return new(points) })
 }
 
 const (
@@ -47,8 +64,8 @@ func pointBelow(r measured.PerDay) int {
 }
 
 // newCurve returns the curve of a valid scenario with a limited retention time.
-func newCurve(s calc.Scenario, spent **calc.Timeline) *curve {
-	c := &curve{input: s.Input(), log: s.Log(), check: s.Broker().RetentionCheckInterval, points: map[int]band{}, spent: spent}
+func newCurve(s calc.Scenario, p *points, spent **calc.Timeline) *curve {
+	c := &curve{input: s.Input(), log: s.Log(), check: s.Broker().RetentionCheckInterval, points: p, spent: spent}
 	c.retention, _ = c.log.LocalRetention()
 	c.input.Reset("local.retention.ms")
 	c.input.Reset("local.retention.bytes")
@@ -71,12 +88,12 @@ func set(in *calc.Input, key, value string) { _ = in.Set(key, value) }
 
 // at returns the band at a point.
 func (c *curve) at(point int) band {
-	b, known := c.points[point]
-	if !known {
-		b = c.simulate(rateAt(point))
-		c.points[point] = b
+	b := c.points[point].Load()
+	if b == nil {
+		b = new(c.simulate(rateAt(point)))
+		c.points[point].Store(b)
 	}
-	return b
+	return *b
 }
 
 func (c *curve) simulate(rate measured.PerDay) band {

@@ -90,7 +90,7 @@ func (c *Cache) modelOf(in calc.Input) *model {
 			m.retention = calc.Unlimited
 		}
 		if m.retention >= 0 && !m.log.Compact {
-			m.curve = newCurve(s, &c.spent)
+			m.curve = newCurve(s, pointsOf(in, key.String()), &c.spent)
 		}
 	}
 	if c.models == nil {
