@@ -122,7 +122,7 @@ func (r *runner) simulateStored(c *class, until calc.Millis, logs *surveyor) sim
 		}
 		if err != nil { // it has too many segments to simulate, so none of them counts as deleted
 			own.setSizes(usage.NewProfile(usage.Raise(slices.Clone(c.high), c.stored.Bytes)))
-			return &own.simulated, true
+			return &own.simulated, false // its minimum sizes may be left out, as in [runner.remembered]
 		}
 		plan := own.scenario.Plan()
 		plan.Until = until
@@ -133,7 +133,7 @@ func (r *runner) simulateStored(c *class, until calc.Millis, logs *surveyor) sim
 		s, _ := simulate()
 		return *s
 	}
-	return *recentLogs.GetComplete(logKey{scenarioKey: scenarioKey{c.key, r.d.Horizon}, until: until, axis: r.axis(), stored: c.stored}, simulate)
+	return *r.remembered(logKey{scenarioKey: scenarioKey{c.key, r.d.Horizon}, until: until, axis: r.axis(), stored: c.stored}, simulate)
 }
 
 // dropDeleted lowers the sizes that running partitions start with to what their forecasts keep after the first retention check.

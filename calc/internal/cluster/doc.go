@@ -13,6 +13,7 @@
 // The prefix of a file names its job. All three work on the types in description*.go.
 //
 //   - load: [Merge] turns files and settings into a description, and decides what they leave open. Start in load.go.
+//     load_files.go has its first part, which the merges of one question share.
 //   - run: [Run] simulates and places it. Start in run.go. The files result*.go read and write what it returns.
 //   - change: a second description continues from the data of the first. Start in change_baseline.go, and follow the data through
 //     change_hand_over.go and change_transition.go. Without a comparison, change_measured.go supplies that data.

@@ -3,7 +3,6 @@ package cluster
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/names"
@@ -95,6 +94,8 @@ type Options struct {
 	Forecast Forecast
 	// Cache, if not nil, is shared with other merges of the same files.
 	Cache *infer.Cache
+	// Filed, if not nil, has the merged files, which are then not merged again.
+	Filed *Filed
 
 	// Defaults, if not nil, completes the topics before the brokers are defined. It returns the number of racks to assume
 	// for a number of brokers, or nil.
@@ -116,25 +117,33 @@ type Merged struct {
 }
 
 // Merge merges an input into one description. Settings win over the other files, and those win over the description.
-func Merge(in Input, o Options) *Merged {
-	l := loader{Merged: &Merged{Inventory: in.Inventory, Use: inventory.Use{Parts: in.Used, Overrides: in.Settings}, Selected: -1}, Options: o}
-	if l.Inventory == nil {
-		l.Inventory = inventory.Read(Sources(in.Files), inventory.Options{})
+func Merge(in Input, o Options) *Merged { return merge(in, o).startingFrom(o.Baseline) }
+
+// MergeForSeveral is [Merge] for several receivers. Each call of its result returns a copy, which the receiver may change.
+func MergeForSeveral(in Input, o Options) func() *Merged {
+	m := merge(in, o)
+	return func() *Merged { return m.clone().startingFrom(o.Baseline) }
+}
+
+// startingFrom hands over the data of a baseline, which may be nil.
+func (m *Merged) startingFrom(b *Baseline) *Merged {
+	if b != nil && !m.incomplete {
+		b.HandOver(m.Description)
 	}
-	l.readDescription(in.Files)
+	return m
+}
+
+func merge(in Input, o Options) *Merged {
+	if in.Inventory == nil {
+		in.Inventory = inventory.Read(Sources(in.Files), inventory.Options{})
+	}
+	l := loader{Merged: o.Filed.merged(in, o), Options: o}
+	l.Use.Parts |= in.Used
+	l.Use.Overrides = in.Settings
 	l.cache = o.Cache
 	l.shown = o.Shown
 	l.solving = o.Solving
 	l.steadyToday, l.usageTopic = o.SteadyToday, o.DiskUsage.Topic
-	for _, f := range l.Inventory.Files {
-		if f.Error != "" {
-			for line := range strings.SplitSeq(f.Error, "\n") {
-				l.problems.add(Place{File: f.Name}, "%s", line)
-			}
-			l.incomplete = true
-		}
-	}
-	l.addInventory(in.Settings)
 	l.deleteTopics()
 	l.addTopics(in.Topics, in.Settings)
 	l.addInternalConfigs()
@@ -168,9 +177,6 @@ func Merge(in Input, o Options) *Merged {
 		}
 	}
 	l.resolve(in.Files)
-	if o.Baseline != nil && !l.incomplete {
-		o.Baseline.HandOver(l.Description)
-	}
 	return l.Merged
 }
 
@@ -203,7 +209,8 @@ type loader struct {
 	zones func(brokers int) (int, calc.Assumption)
 	filed map[string]filedTopic // see [loader.rememberSettings]
 	// typedCounts are the counts that replace those of measured topics; see [loader.keepTodaysCounts].
-	typedCounts map[string]Counts
+	typedCounts      map[string]Counts
+	typedKeys, asked map[string]bool // see [loader.isTyped]
 }
 
 // applyDefaults applies [Options.Defaults], and notes the keys that it adds.
@@ -239,7 +246,7 @@ func (l *loader) disagree(topic string, described, filed calc.Pair) {
 			return // they are only written differently
 		}
 	}
-	if key := row.Key; !names.HasKey(l.Use.Overrides, key) && !names.HasKey(l.Use.Overrides, topic+":"+key) {
+	if key := row.Key; !l.isTyped(key, topic+":"+key) {
 		l.omit(fmt.Sprintf("one value of %s, on which the files disagree", key), gap.Set(topic, key+"=VALUE"), 0)
 	}
 }

@@ -27,11 +27,14 @@ func NewTopics(d *Description) (names []string) {
 
 // withOwnCount returns the names in settings such as NAME:partitions=12 that no topic has.
 func (l *loader) withOwnCount(settings []calc.Pair) (names []string) {
+	seen := make(map[string]bool, len(l.Topics))
+	for i := range l.Topics {
+		seen[l.Topics[i].Name] = true
+	}
 	for _, p := range settings {
-		name, isCount := strings.CutSuffix(p.Key, ":partitions")
-		isNew := isCount && !slices.ContainsFunc(l.Topics, func(t Topic) bool { return t.Name == name })
-		if isNew && calc.CheckTopicName(name) == nil && !slices.Contains(names, name) {
+		if name, isCount := strings.CutSuffix(p.Key, ":partitions"); isCount && !seen[name] && calc.CheckTopicName(name) == nil {
 			names = append(names, name)
+			seen[name] = true
 		}
 	}
 	return names

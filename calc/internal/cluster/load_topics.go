@@ -22,7 +22,7 @@ import (
 const DefaultTopic = "topic"
 
 // addInventory merges the settings, topics, sizes and rates of the files.
-func (l *loader) addInventory(overrides []calc.Pair) {
+func (l *loader) addInventory() {
 	d, inv := l.Description, l.Inventory
 	l.Use.Parts |= inventory.BrokerSettings | inventory.Topics | inventory.Sizes | inventory.Rates
 	d.hasBrokerConfig, d.unknown = inv.HasBroker, inv.Unknown
@@ -48,7 +48,7 @@ func (l *loader) addInventory(overrides []calc.Pair) {
 		t := d.topic(known, r.Topic)
 		if t.HasThroughput() && (t.origins["produce"].File == "" || t.origins["topic.produce"].File != "") {
 			l.warn(r.Place, "topic %s: the measured throughput is not used, because another file specifies one", r.Topic)
-			isSettled := names.HasKey(overrides, "topic.produce", "produce", r.Topic+":topic.produce", r.Topic+":produce")
+			isSettled := l.isTyped("topic.produce", "produce", r.Topic+":topic.produce", r.Topic+":produce")
 			if !isSettled && r.BytesPerSecond > d.dailyBytes(t)/int64(calc.Day/calc.Second) {
 				l.omit("one throughput, on which the plan and the measurement disagree", gap.Set(r.Topic, "topic.produce=RATE"), 0)
 			}
@@ -57,7 +57,7 @@ func (l *loader) addInventory(overrides []calc.Pair) {
 		t.Produce, t.unset.produce = calc.RateOf(calc.Bytes(r.BytesPerSecond), calc.Second), false
 		t.origins.set("produce", placeIn(r.Place))
 	}
-	l.addSizes(names.HasKey(overrides, "brokers"))
+	l.addSizes()
 	for i := range d.Topics {
 		if t := &d.Topics[i]; t.unset.partitions {
 			t.Partitions = max(t.Partitions, 1)
@@ -191,7 +191,7 @@ func (l *loader) addTopic(t *Topic, read *inventory.Topic, described []calc.Pair
 
 // addSizes merges log directories and replica sizes. If nothing else defines the brokers, each file
 // of sizes without broker IDs, such as the output of du, stands for one broker.
-func (l *loader) addSizes(brokersGiven bool) {
+func (l *loader) addSizes() {
 	d, inv := l.Description, l.Inventory
 	if tooManyPartitions(inv.Sizes) {
 		l.problems.add(Place{File: inv.Sizes[0].File}, "the cluster would exceed the limit of %d replicas", MaxReplicas)
@@ -210,10 +210,10 @@ func (l *loader) addSizes(brokersGiven bool) {
 		l.noteOtherData(dir, shares[i])
 	}
 	sizes := slices.Clone(inv.Sizes)
-	anonymous := len(d.Brokers)+len(inv.Pools)+len(inv.Loads) == 0 && !brokersGiven &&
+	anonymous := len(d.Brokers)+len(inv.Pools)+len(inv.Loads) == 0 &&
 		!slices.ContainsFunc(sizes, func(s inventory.Size) bool { return s.Broker != nil }) &&
 		!slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.Assignment != nil })
-	if anonymous && len(sizes) > 0 {
+	if anonymous && len(sizes) > 0 && !l.isTyped("brokers") {
 		d.brokersAssumed = true
 		d.assume("brokers", strconv.Itoa(numberBrokers(sizes)),
 			"The sizes do not name a broker. Each file is treated as one broker, or as several if it lists a partition more than once.")

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/internal/base/parallel"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -36,8 +37,11 @@ type runner struct {
 	huge         bool            // more replicas than are placed
 	lacksClass   bool            // the steps of some topic are invalid, so its partitions have no class
 	transition   *usage.Transition
+	assumed      []calc.Assumption // see [runner.topicAssumptions]; nil until the run has them
 	problems     Problems
 	usageOfToday
+
+	scenarioPass, logPass memo.Pass
 
 	progress  func(done, all int) bool
 	done, all int
@@ -123,6 +127,7 @@ func (r *runner) run() (*Result, error) {
 	}
 	r.balance()
 	r.followUsage()
+	r.assumed = r.topicAssumptions()
 	return r.answer()
 }
 

@@ -35,6 +35,9 @@ var derivedKeys = []string{"produce", "partitions", "replication.factor", "broke
 
 // topicAssumptions lists the inputs about topics that nobody specified.
 func (r *runner) topicAssumptions() []calc.Assumption {
+	if r.assumed != nil {
+		return slices.Clone(r.assumed)
+	}
 	list := assumptionList{topics: map[string][]string{}}
 	ofClass := map[int][]calc.Assumption{}
 	count := 0

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -43,7 +44,7 @@ func (r *runner) resolveClasses() {
 	r.groupRunning()
 	wanted := parallel.For(len(r.classes), r.alive, func(i int) {
 		if _, borrows := r.lenders[i]; borrows {
-			r.classes[i].input = r.classInput(&r.classes[i])
+			r.classes[i].resolved = resolved{input: r.classInput(&r.classes[i]), other: new(atomic.Pointer[calc.Scenario])}
 		} else {
 			r.resolve(&r.classes[i])
 		}
@@ -83,7 +84,7 @@ func (r *runner) resolveClasses() {
 }
 
 func (r *runner) resolveAnew(c *class) *resolved {
-	v := &resolved{input: r.classInput(c)}
+	v := &resolved{input: r.classInput(c), other: new(atomic.Pointer[calc.Scenario])}
 	if v.scenario, v.err = scenarioFor(v.input, r.d.Horizon); v.err != nil {
 		return v
 	}
@@ -278,7 +279,7 @@ func (r *runner) setHorizons() bool {
 	for i := range r.classes {
 		c := &r.classes[i]
 		if horizon := r.horizonOf(c); horizon != c.scenario.Horizon() {
-			s, err := scenarioFor(c.input, horizon)
+			s, err := c.scenarioUntil(horizon)
 			if err != nil {
 				return false
 			}

@@ -34,10 +34,16 @@ type logKey struct {
 	stored   usage.Stored
 }
 
-// The limits are in bytes. They suffice for all cases of some thousands of topics.
+// rememberedLog is a [simulated] class whose minimum sizes are packed if its run is large. Only the sums of a whole result read them.
+type rememberedLog struct {
+	simulated
+	packedLow usage.Packed
+}
+
+// The limits are in bytes. They suffice for about 4,500 classes. Of a larger run, the tables keep the first classes.
 var (
 	recentScenarios = memo.New(24<<20, func(k scenarioKey, v *resolved) int { return k.bytes() + v.bytes() })
-	recentLogs      = memo.New(48<<20, func(k logKey, s *simulated) int { return k.bytes() + s.bytes() })
+	recentLogs      = memo.New(48<<20, func(k logKey, s *rememberedLog) int { return k.bytes() + s.bytes() })
 )
 
 func (k inputKey) bytes() int {
@@ -46,16 +52,16 @@ func (k inputKey) bytes() int {
 
 func (v *resolved) bytes() int {
 	if slices.ContainsFunc(CurveKeys, v.input.IsSet) { // the scenario keeps every change of the throughput
-		return 2<<10 + int(min(4*v.events, 4<<20))
+		return 3<<10 + int(min(8*v.events, 8<<20))
 	}
-	return 2 << 10
+	return 3 << 10
 }
 
-func (s *simulated) bytes() int {
+func (s *rememberedLog) bytes() int {
 	if s == nil {
 		return 0
 	}
-	size := 512 + 8*(cap(s.low)+cap(s.high))
+	size := 512 + len(s.packedLow) + 8*(cap(s.low)+cap(s.high))
 	if s.cleaning != nil {
 		size += 8 * cap(s.high)
 	}
@@ -64,12 +70,19 @@ func (s *simulated) bytes() int {
 
 // resolve sets the input and the scenario of a class.
 func (r *runner) resolve(c *class) {
-	calculate := func() *resolved { return r.resolveAnew(c) }
-	if c.running > 0 {
-		c.resolved = *calculate()
-		return
+	c.resolved = *recentScenarios.GetIn(&r.scenarioPass, scenarioKey{c.key, r.d.Horizon}, func() (*resolved, bool) { return r.resolveAnew(c), true })
+}
+
+// scenarioUntil returns the scenario of a class for another horizon. Most runs ask for the same one as the last.
+func (c *class) scenarioUntil(horizon calc.Millis) (calc.Scenario, error) {
+	if s := c.other.Load(); s != nil && s.Horizon() == horizon {
+		return *s, nil
 	}
-	c.resolved = *recentScenarios.Get(scenarioKey{c.key, r.d.Horizon}, calculate)
+	s, err := scenarioFor(c.input, horizon)
+	if err == nil {
+		c.other.Store(&s)
+	}
+	return s, err
 }
 
 // simulate sets the result of class number i.
@@ -91,7 +104,7 @@ func (r *runner) simulate(i int, logs *surveyor) {
 	if r.maySample(c) {
 		sampleKey := key
 		sampleKey.isSample = true
-		sample := recentLogs.GetComplete(sampleKey, func() (*simulated, bool) {
+		sample := r.remembered(sampleKey, func() (*simulated, bool) {
 			if !r.simulateSampled(c, logs) {
 				return nil, !logs.canceled
 			}
@@ -103,10 +116,36 @@ func (r *runner) simulate(i int, logs *surveyor) {
 		}
 	}
 	// A log that cannot be sampled is the same in a search as in the answer, so a fix with other hardware does not simulate it again.
-	c.simulated = *recentLogs.GetComplete(key, func() (*simulated, bool) {
+	c.simulated = *r.remembered(key, func() (*simulated, bool) {
 		r.simulateAnew(i, logs)
 		return c.toRemember(), !logs.canceled
 	})
+}
+
+// remembered returns the log of a key, which may be nil. simulate is as in [memo.Table.GetComplete].
+func (r *runner) remembered(key logKey, simulate func() (*simulated, bool)) (s *simulated) {
+	log := recentLogs.GetIn(&r.logPass, key, func() (*rememberedLog, bool) {
+		var complete bool
+		if s, complete = simulate(); s == nil || !complete {
+			return nil, complete
+		}
+		log := &rememberedLog{simulated: *s}
+		if len(r.classes) > exactClasses {
+			log.low, log.packedLow = nil, s.low.Packed()
+		}
+		return log, true
+	})
+	if s != nil || log == nil {
+		return s
+	}
+	switch s = new(log.simulated); {
+	case log.packedLow == "":
+	case r.noBrokers: // there is no result
+		s.low = usage.Series{0}
+	default:
+		s.low = log.packedLow.Series()
+	}
+	return s
 }
 
 // toRemember completes the result of a class, and returns a copy without spare memory.

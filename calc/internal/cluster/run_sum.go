@@ -146,12 +146,18 @@ func (r *layout) files(result *Result, at map[int32]int) {
 
 // compare repeats the placement under each policy.
 func (r *runner) compare(result *Result) {
+	isAlike := !r.moves() && r.cluster.DirCount() == len(r.cluster.Brokers) // no broker has a choice
+	var other *Choice
 	for _, policy := range placement.Policies() {
 		if policy == result.Policy {
 			result.Choices = append(result.Choices, choiceOf(result).Choice)
 		} else if r.d.onlyFullest {
 			continue
+		} else if isAlike && other != nil {
+			other.Policy = policy
+			result.Choices = append(result.Choices, *other)
 		} else if choice, ok := r.choice(policy, r.d.Seed, result.Span); ok {
+			other = &choice.Choice
 			result.Choices = append(result.Choices, choice.Choice)
 		}
 		if r.stopped {

@@ -163,6 +163,7 @@ func withFiles(s *scenario.Scenario, state, files []cluster.File) *scenario.Scen
 }
 
 func newSide(s *scenario.Scenario, files []cluster.File) *side {
+	s.EditInPlace()
 	side := &side{Scenario: s, own: map[string]bool{}, running: map[string]bool{}}
 	for _, f := range files {
 		side.own[f.Name] = true

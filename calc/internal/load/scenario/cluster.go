@@ -70,7 +70,7 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 	if c.Service.used = inventory.ServiceOptions; defaults {
 		c.Service.used, o.Defaults = 0, s.serviceDefaults(&c.Service, options)
 	}
-	m := s.merge(without(c.Typed, func(p calc.Pair) bool { return slices.Contains(open, p.Key) }), o)
+	m := s.mergeOrTake(without(c.Typed, func(p calc.Pair) bool { return slices.Contains(open, p.Key) }), o)
 	m.Use.Parts |= c.Service.used
 	c.Notices, _ = m.Inventory.Review(m.Use) // the next line reports the problems
 	warnings, err := m.Review()

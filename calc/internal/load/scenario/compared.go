@@ -26,8 +26,10 @@ type comparison struct {
 func (s *Scenario) startingFrom(before *Scenario, progress func(done, all int) bool) *Scenario {
 	c := &comparison{scenario: before, progress: progress}
 	c.baselines = onceByView(func(oneTopic bool) *cluster.Baseline {
-		today := &Cluster{Description: before.mergeAll(oneTopic).Description}
-		if !oneTopic {
+		today := new(Cluster)
+		if oneTopic {
+			today.Description = before.mergeAll(true).Description
+		} else {
 			today, _ = before.Cluster() // the baseline's own question reports the problems
 			if today.Description == nil {
 				return nil

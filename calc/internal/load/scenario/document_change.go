@@ -91,7 +91,7 @@ func (s *Scenario) PlannedChange() (before, after *Scenario) {
 		}
 	}
 	in := p.input
-	in.Inventory, in.split, in.cache = s.Inventory, s.split, s.cache
+	in.Inventory, in.split, in.cache, in.filed = s.Inventory, s.split, s.cache, s.filed
 	in.namesTopics = in.namesTopics || len(s.Document.Topics) > 1 // both sides then have the same keys
 	in = in.WithDocument(p.before)
 	in.plan = nil
@@ -170,8 +170,12 @@ func (s *Scenario) DroppedSince(before *Scenario) link.Pairs {
 		return nil
 	}
 	deleted := planfile.DeletedRows(*s.Document)
+	kept := make(map[string]bool, len(s.Settings))
+	for _, p := range s.Settings {
+		kept[p.Key] = true
+	}
 	return without(before.Settings, func(p calc.Pair) bool {
-		return names.HasKey(s.Settings, p.Key) || slices.ContainsFunc(deleted, func(name string) bool { return p.Key == name+":"+names.WithoutTopic(p.Key) })
+		return kept[p.Key] || slices.ContainsFunc(deleted, func(name string) bool { return p.Key == name+":"+names.WithoutTopic(p.Key) })
 	})
 }
 

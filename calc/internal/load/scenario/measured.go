@@ -9,7 +9,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/calc/link"
 )
 
 // setsSize reports whether some settings contain a measured size.
@@ -59,18 +58,6 @@ func (s *Scenario) HasMeasuredSizes() bool {
 		return slices.ContainsFunc(t.Settings, func(v inventory.Setting) bool { return slices.Contains(cluster.SizeKeys, v.Key) })
 	}
 	return len(s.Inventory.Sizes) > 0 || setsSize(s.Settings) || slices.ContainsFunc(s.Inventory.Topics, inTable)
-}
-
-// mergeAll merges all settings as a question about one topic or about all does, without reviewing them.
-func (s *Scenario) mergeAll(oneTopic bool) *cluster.Merged {
-	var o cluster.Options
-	if oneTopic {
-		o.OfTopic, o.Select = link.IsTopicSetting, func(d *cluster.Description) int { return new(Topic).choose(s, d) }
-	}
-	if !oneTopic || !s.KafkaDefaults {
-		o.Defaults = s.serviceDefaults(&Service{}, s.serviceOptions())
-	}
-	return s.merge(without(s.Settings, func(p calc.Pair) bool { return isServiceOption(p.Key) }), o)
 }
 
 // HasThroughput reports whether the topic's throughput is specified or inferred.

@@ -46,6 +46,20 @@ type Topic struct {
 // Topic returns the selected topic. Settings of a topic that name none apply to this one alone. progress is as in
 // [cluster.Run], for the simulation of the other topics.
 func (s *Scenario) Topic(progress func(done, all int) bool) *Topic {
+	return s.topic(func(t *Topic, site *usage.Site) { t.addOthers(site, progress) })
+}
+
+// TopicAlone is [Scenario.Topic] without the simulation of the other topics. hasOthers reports that some would count on its disks.
+func (s *Scenario) TopicAlone() (t *Topic, hasOthers bool) {
+	t = s.topic(func(t *Topic, site *usage.Site) {
+		_, known := t.others(site)
+		hasOthers = slices.ContainsFunc(known, func(name string) bool { return !strings.HasPrefix(name, "__") })
+	})
+	return t, hasOthers
+}
+
+// topic calls addOthers if the topic shares its disks.
+func (s *Scenario) topic(addOthers func(*Topic, *usage.Site)) *Topic {
 	t := &Topic{Review: s.review()}
 	for _, p := range s.Settings {
 		if s.isUnreadOption(p) {
@@ -94,7 +108,7 @@ func (s *Scenario) Topic(progress func(done, all int) bool) *Topic {
 	if slices.Contains(s.Assumed, SharedEdition) {
 		t.Assumed = append(t.Assumed, SharedEdition)
 	}
-	t.place(s, progress)
+	t.place(s, addOthers)
 	standIn := cluster.StandIn(m.Description, own)
 	cluster.SetStandIn(&t.Input, standIn)
 	cluster.SetStored(&t.Input, m)
@@ -274,7 +288,7 @@ func (t *Topic) warnIfShadowed() {
 }
 
 // place puts the topic on the scenario's brokers, among the other topics.
-func (t *Topic) place(s *Scenario, progress func(done, all int) bool) {
+func (t *Topic) place(s *Scenario, addOthers func(*Topic, *usage.Site)) {
 	d := t.merged.Description
 	site, own := s.site(d), &d.Topics[t.merged.Selected]
 	if site == nil && t.Measured != nil {
@@ -308,13 +322,13 @@ func (t *Topic) place(s *Scenario, progress func(done, all int) bool) {
 	}
 	t.Warnings = append(t.Warnings, cluster.OnlyForCluster(d)...)
 	if (len(d.Topics) > 1 || own.Count > 1) && (t.Input.IsSet("brokers") || t.Input.IsSet("disk")) && !t.Failed() {
-		t.addOthers(site, progress)
+		addOthers(t, site)
 	}
 	*private.Of(&t.Input) = site
 }
 
-// addOthers simulates the topics that share the disks.
-func (t *Topic) addOthers(site *usage.Site, progress func(done, all int) bool) {
+// others returns the cluster with the topics that can be simulated, and their names without that of the selected one. It adds the rest to the site.
+func (t *Topic) others(site *usage.Site) (_ *cluster.Description, known []string) {
 	d, invalid := *t.merged.Description, map[string]bool{}
 	for p := range t.merged.Problems {
 		invalid[p.Topic] = true
@@ -323,7 +337,6 @@ func (t *Topic) addOthers(site *usage.Site, progress func(done, all int) bool) {
 		invalid[p.Topic] = true
 	}
 	selected := d.Topics[t.merged.Selected].Name
-	var known []string
 	small := cluster.UnknownRatesOf(&d).Small // every question has one gap for them
 	d.Topics = slices.DeleteFunc(slices.Clone(d.Topics), func(topic cluster.Topic) bool {
 		unknown := cluster.Unknown(&d, &topic)
@@ -341,10 +354,16 @@ func (t *Topic) addOthers(site *usage.Site, progress func(done, all int) bool) {
 		}
 		return true
 	})
+	return &d, known
+}
+
+// addOthers simulates the topics that share the disks.
+func (t *Topic) addOthers(site *usage.Site, progress func(done, all int) bool) {
+	d, known := t.others(site)
 	if known == nil {
 		return
 	}
-	w, others, err := cluster.SimulateSizes(&d, progress)
+	w, others, err := cluster.SimulateSizes(d, progress)
 	if err != nil {
 		site.Unknown = append(site.Unknown, known...)
 		t.Warnings = append(t.Warnings, fmt.Sprintf("the other topics are not counted: %v", cluster.ProblemsOf(err)[0]))

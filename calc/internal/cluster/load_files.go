@@ -1,0 +1,165 @@
+package cluster
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// This file starts every merge. Both sides of a change, and all its fixes, have the same files, so they start from copies of one result.
+
+// Filed is the topics and brokers of an inventory, before any setting. It is merged on demand, and safe for concurrent use.
+type Filed struct {
+	inventory *inventory.Inventory
+
+	mutex  sync.Mutex
+	result *Merged
+	asked  map[string]bool // what result depends on; see [loader.isTyped]
+	merges int
+}
+
+// For returns f if it is for an inventory, and otherwise a new one. f may be nil.
+func (f *Filed) For(inv *inventory.Inventory) *Filed {
+	if f != nil && f.inventory == inv {
+		return f
+	}
+	return &Filed{inventory: inv}
+}
+
+// Merges returns how often the files have been merged.
+func (f *Filed) Merges() int {
+	f.mutex.Lock()
+	defer f.mutex.Unlock()
+	return f.merges
+}
+
+// merged returns the merged files of an input, which the caller may change. f may be nil. A description is read anew each time, because it
+// is not a part of the inventory.
+func (f *Filed) merged(in Input, o Options) *Merged {
+	isDescribed := o.Described != nil || slices.ContainsFunc(in.Files, func(f File) bool { return IsDescription(f.Data) })
+	if f == nil || f.inventory != in.Inventory || isDescribed {
+		return mergeFiles(in, o).Merged
+	}
+	f.mutex.Lock()
+	defer f.mutex.Unlock()
+	if !f.holdsFor(in.Settings) {
+		l := mergeFiles(in, o)
+		f.result, f.asked = l.Merged, l.asked
+		f.merges++
+	}
+	return f.result.clone()
+}
+
+func (f *Filed) holdsFor(settings []calc.Pair) bool {
+	for key, isTyped := range f.asked {
+		if names.HasKey(settings, key) != isTyped {
+			return false
+		}
+	}
+	return f.result != nil
+}
+
+// mergeFiles merges the description and the inventory. It must read the settings only through [loader.isTyped].
+func mergeFiles(in Input, o Options) *loader {
+	l := &loader{Merged: &Merged{Inventory: in.Inventory, Use: inventory.Use{Overrides: in.Settings}, Selected: -1}, asked: map[string]bool{}}
+	l.Described, l.SeparatesDisks = o.Described, o.SeparatesDisks
+	l.readDescription(in.Files)
+	for _, f := range l.Inventory.Files {
+		if f.Error != "" {
+			for line := range strings.SplitSeq(f.Error, "\n") {
+				l.problems.add(Place{File: f.Name}, "%s", line)
+			}
+			l.incomplete = true
+		}
+	}
+	l.addInventory()
+	return l
+}
+
+// isTyped reports whether the settings have one of some keys, and notes that the merged files depend on that.
+func (l *loader) isTyped(keys ...string) (isTyped bool) {
+	if l.typedKeys == nil { // a plan has several settings for each topic
+		l.typedKeys = make(map[string]bool, len(l.Use.Overrides))
+		for _, p := range l.Use.Overrides {
+			l.typedKeys[p.Key] = true
+		}
+	}
+	for _, key := range keys {
+		if l.asked != nil {
+			l.asked[key] = l.typedKeys[key]
+		}
+		isTyped = isTyped || l.typedKeys[key]
+	}
+	return isTyped
+}
+
+// clone returns a copy that can be merged further, reviewed or edited. No baseline must have handed over its data.
+func (m *Merged) clone() *Merged {
+	c := *m
+	c.Description = m.Description.clone()
+	c.Warnings, c.Unused, c.Gaps = ownList(m.Warnings), ownList(m.Unused), ownList(m.Gaps)
+	c.problems = m.problems.clone()
+	return &c
+}
+
+func (d *Description) clone() *Description {
+	c := *d
+	c.Settings, c.Brokers, c.Topics, c.Changes = ownList(d.Settings), ownList(d.Brokers), ownList(d.Topics), ownList(d.Changes)
+	c.brokerPlaces, c.assumed = ownList(d.brokerPlaces), ownList(d.assumed)
+	c.origins, c.other, c.dirSizes, c.products = maps.Clone(d.origins), maps.Clone(d.other), maps.Clone(d.dirSizes), maps.Clone(d.products)
+	for i := range c.Brokers {
+		b := &c.Brokers[i]
+		b.Dirs, b.Cordoned = ownList(b.Dirs), ownList(b.Cordoned)
+	}
+	for i := range c.Topics {
+		c.Topics[i].detach()
+	}
+	for i, change := range c.Changes {
+		if create, ok := change.Do.(Create); ok {
+			create.Topic.detach()
+			c.Changes[i].Do = create
+		}
+	}
+	return &c
+}
+
+// detach gives a copied topic its own lists.
+func (t *Topic) detach() {
+	t.Settings, t.Present, t.unmeasured = ownList(t.Settings), ownList(t.Present), ownList(t.unmeasured)
+	t.replaced, t.inferred, t.defaults = ownList(t.replaced), ownList(t.inferred), ownList(t.defaults)
+	t.Assignment, t.Dirs, t.origins = ownLists(t.Assignment), ownLists(t.Dirs), maps.Clone(t.origins)
+}
+
+func (p *Problems) clone() Problems {
+	c := Problems{all: ownList(p.all), seen: maps.Clone(p.seen), causes: maps.Clone(p.causes)}
+	for i, err := range c.all {
+		if old, ok := err.(*Problem); ok { // a caller may change it
+			copied := new(*old)
+			c.all[i] = copied
+			if cause := p.causes[old]; cause != nil {
+				c.causes[copied] = new(*cause)
+			}
+		}
+	}
+	return c
+}
+
+// ownList returns a copy of a list without room to append to.
+func ownList[T any](list []T) []T { return slices.Clip(slices.Clone(list)) }
+
+// ownLists is [ownList] for a list and its lists, which share one allocation.
+func ownLists[T any](lists [][]T) [][]T {
+	lists = ownList(lists)
+	all := slices.Concat(lists...)
+	for i, list := range lists {
+		if n := len(list); n > 0 {
+			lists[i], all = all[:n:n], all[n:]
+		}
+	}
+	return lists
+}

@@ -1,0 +1,49 @@
+package scenario
+
+import (
+	"reflect"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file merges all settings of a scenario once for each view, and gives each reader a copy.
+
+// mergeAll merges all settings as a question about one topic or about all does, without reviewing them.
+func (s *Scenario) mergeAll(oneTopic bool) *cluster.Merged {
+	if s.merged[0] == nil { // [Load] or a caller of [Scenario.EditInPlace] may still change it
+		return s.withWarnings(cluster.Merge(s.inputOfAll(oneTopic)))
+	}
+	return s.withWarnings(s.merged.of(oneTopic)())
+}
+
+// inputOfAll returns the arguments of that merge.
+func (s *Scenario) inputOfAll(oneTopic bool) (cluster.Input, cluster.Options) {
+	var o cluster.Options
+	if oneTopic {
+		o.OfTopic, o.Select = link.IsTopicSetting, func(d *cluster.Description) int { return new(Topic).choose(s, d) }
+	}
+	if !oneTopic || !s.KafkaDefaults {
+		o.Defaults = s.serviceDefaults(&Service{}, s.serviceOptions())
+	}
+	return s.inputOf(without(s.Settings, func(p calc.Pair) bool { return isServiceOption(p.Key) }), o)
+}
+
+// mergeOrTake is [Scenario.merge] for settings without the goals. It takes the result of [Scenario.mergeAll] if that has the same arguments.
+func (s *Scenario) mergeOrTake(settings []calc.Pair, o cluster.Options) *cluster.Merged {
+	hasService := s.ServiceID != "" || s.Inventory.Service != ""
+	if !hasService && reflect.ValueOf(o).IsZero() && slices.Equal(settings, withoutGoals(s.Settings)) {
+		return s.mergeAll(false)
+	}
+	return s.merge(settings, o)
+}
+
+// EditInPlace prepares a scenario for a caller that changes its settings or its inventory. It then keeps no merge, which would be outdated.
+func (s *Scenario) EditInPlace() {
+	s.filed, s.merged = nil, byView[func() *cluster.Merged]{}
+}
+
+// Filed returns the merged files, which the scenario shares with its variants.
+func (s *Scenario) Filed() *cluster.Filed { return s.filed }
