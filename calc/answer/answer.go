@@ -54,6 +54,10 @@ type Question interface {
 
 // Ask answers a question about a scenario. The error is an [*Invalid] for bad input, or that of the context.
 func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
+	screen, isForText := q.(textOfCompare)
+	if isForText {
+		q = screen.comparison()
+	}
 	if service, ok := q.(Service); ok {
 		asked := *s
 		asked.in = s.in.AskedOf(service.ID)
@@ -75,6 +79,11 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 		q = Compare{&changed}
 		if changed.in.AddedTopics() != nil && s.in.Selected == "" {
 			return CompareClusters(ctx, s, &changed)
+		}
+		if isForText {
+			if a, err := (&job{ctx, s}).withoutOneTopic(Compare{&changed}); a != nil || err != nil {
+				return a, err
+			}
 		}
 	}
 	j := &job{ctx, s}

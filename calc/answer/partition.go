@@ -86,25 +86,17 @@ type Compare struct {
 }
 
 func (q Compare) ask(j *job) (*Answer, error) {
-	before := j.in.Topic(j.step)
-	name := changedTopic(j.in.Settings, q.With.in.Settings)
-	isOpen := j.in.Selected == "" && (before.Failed() || j.in.InferredFrom() != nil || before.Name != name)
-	if isOpen && j.in.HasTopic(name) {
-		selects := func(in *scenario.Input) { in.Selected, in.SharesSettings = name, true }
-		changed := *q.With
-		changed.in = changed.in.ReachingSomeTopic(j.in)
-		a, err := Compare{changed.edited(selects)}.ask(&job{j.ctx, j.edited(selects)})
+	if today, changed, reachesAll := j.selectingChanged(q); today != nil {
+		a, err := Compare{changed}.ask(&job{j.ctx, today})
 		if err == nil {
-			a.isAboutAll = changed.in.ChangesAllTopics() || a.judged.SharesDisks()
+			a.isAboutAll = reachesAll || a.judged.SharesDisks()
 		}
 		return a, err
 	}
 	today, now := compared(j.ctx, j.Scenario, q.With, true)
 	q.With = now
-	if today.in != j.in {
-		j = &job{j.ctx, today}
-		before = j.in.Topic(j.step)
-	}
+	j = &job{j.ctx, today}
+	before := j.in.Topic(j.step)
 	overlay := q.With.in.Overlay(j.in, before.Read)
 	after, both := overlay.Topic(j.step), before.Review
 	both.Merge(&after.Review)
@@ -139,6 +131,24 @@ func (q Compare) ask(j *job) (*Answer, error) {
 		JSON:     a.withSummary("sentence", func() ([]byte, error) { return report.CompareJSON(old, changed, both.Warnings, assumed...) }),
 	}
 	return j.planned(q, a), nil
+}
+
+// selectingChanged returns both sides with the one topic selected that the change names. They are nil unless the selection is open.
+// reachesAll reports that the change has settings for the other topics too.
+func (j *job) selectingChanged(q Compare) (today, changed *Scenario, reachesAll bool) {
+	name := changedTopic(j.in.Settings, q.With.in.Settings)
+	if j.in.Selected != "" || !j.in.HasTopic(name) {
+		return nil, nil, false
+	}
+	if j.in.InferredFrom() == nil {
+		if t, _ := j.in.TopicAlone(); !t.Failed() && t.Name == name {
+			return nil, nil, false
+		}
+	}
+	selects := func(in *scenario.Input) { in.Selected, in.SharesSettings = name, true }
+	with := *q.With
+	with.in = with.in.ReachingSomeTopic(j.in)
+	return j.edited(selects), with.edited(selects), with.in.ChangesAllTopics()
 }
 
 // changedTopic returns the topic that the changed settings name, or "" unless there is exactly one.

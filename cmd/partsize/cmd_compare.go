@@ -122,11 +122,17 @@ func compareScenarios(t *terminal, args []string) (*inquiry, error) {
 			Hint: "add the settings to change, such as --with retention.ms=3d, or the old files with --before"})
 	}
 	change := t.change(source, &in, second)
-	ask := func(changed, today *answer.Scenario) (*answer.Answer, error) {
-		return askCompare(today, changed, len(change.Files)+len(change.Problems) > 0)
+	q := &inquiry{input: in, change: change, format: format}
+	q.ask = func(changed, today *answer.Scenario) (*answer.Answer, error) {
+		return askCompare(today, changed, len(change.Files)+len(change.Problems) > 0, q.isOnlyText)
 	}
-	return &inquiry{input: in, change: change, ask: ask, format: format}, nil
+	return q, nil
 }
+
+// textOfCompare is the question if only its text is printed. Package answer then leaves out what that does not show.
+type textOfCompare struct{ answer.Compare }
+
+func (textOfCompare) OnlyForText() {}
 
 // solveChange returns the inquiry for --for.
 func (t *terminal) solveChange(in answer.Input, change *answer.Input, target, format string) (*inquiry, error) {
@@ -144,8 +150,12 @@ func (t *terminal) solveChange(in answer.Input, change *answer.Input, target, fo
 }
 
 // askCompare compares the selected topic, or else all. An added file may be a new version of the topics, which only --before can compare.
-func askCompare(today, changed *answer.Scenario, addsFiles bool) (*answer.Answer, error) {
-	a, err := answer.Ask(context.Background(), today, answer.Compare{With: changed})
+func askCompare(today, changed *answer.Scenario, addsFiles, isOnlyText bool) (*answer.Answer, error) {
+	var q answer.Question = answer.Compare{With: changed}
+	if isOnlyText && !addsFiles {
+		q = textOfCompare{answer.Compare{With: changed}}
+	}
+	a, err := answer.Ask(context.Background(), today, q)
 	if invalid, ok := errors.AsType[*answer.Invalid](err); ok && invalid.NeedsTopic {
 		if !addsFiles {
 			return answer.CompareClusters(context.Background(), today, changed)

@@ -15,6 +15,7 @@ type inquiry struct {
 	ask func(s, today *answer.Scenario) (*answer.Answer, error)
 
 	format       string
+	isOnlyText   bool // the answer is printed as text, and not drawn
 	canFail      bool // the exit code is 1 for an answer that fails
 	listsAssumed bool // the format has no place for the assumptions
 	// instead replaces all other fields for a command that has no figure. It asks and prints.
@@ -47,6 +48,7 @@ func (t *terminal) print(q *inquiry) error {
 	if q.instead != nil {
 		return q.instead()
 	}
+	q.isOnlyText = q.format == "text"
 	a, err := q.answer()
 	a, err = t.answered(a, err, q.format)
 	if err != nil {

@@ -1,0 +1,188 @@
+package answer
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/memo"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/cmd/partsize/formats"
+)
+
+// forText is the question of the CLI.
+type forText struct{ Compare }
+
+func (forText) OnlyForText() {}
+
+func typedPairs(text string) (pairs []calc.Pair) {
+	for _, word := range strings.Fields(text) {
+		key, value, _ := strings.Cut(word, "=")
+		pairs = append(pairs, calc.Pair{Key: key, Value: value})
+	}
+	return pairs
+}
+
+func exampleSnapshot(t *testing.T) Input {
+	data, err := os.ReadFile("../../docs/examples/snapshot.json")
+	require.NoError(t, err)
+	return Input{Files: []inventory.Source{{Name: "snapshot.json", Data: data}}}
+}
+
+// measuredTable returns topics whose sizes span five orders of magnitude, and fill half of six disks of 6 TB. The first is the largest.
+func measuredTable(topics int, settings string) Input {
+	random, table := rand.New(rand.NewPCG(1, 2)), "topic,partitions,replication.factor,topic.size,retention.ms\n"
+	step := math.Pow(10, -5/float64(topics))
+	for i := range topics {
+		megabytes := 18e6 * (1 - step) * math.Pow(step, float64(i))
+		table += fmt.Sprintf("t%d,%d,3,%.0fMB,%dd\n", i, []int{3, 6, 12}[random.IntN(3)], megabytes+1, []int{1, 3, 7, 14}[random.IntN(4)])
+	}
+	return Input{Files: []inventory.Source{{Name: "sizes.csv", Data: []byte(table)}}, Read: formats.ReadFiles, Settings: typedPairs(settings)}
+}
+
+func TestAComparisonWithFixesMergesItsFilesOnce(t *testing.T) {
+	t.Parallel()
+	applied := 0 // how often settings were applied to the merged files; each time asks for the forecast
+	s := Load(exampleSnapshot(t))
+	forecast := s.in.Forecast
+	s = s.edited(func(in *scenario.Input) {
+		in.Forecast = func(c *estimate.Cluster, inv *inventory.Inventory, settings []calc.Pair) usage.Continuer {
+			applied++
+			return forecast(c, inv, settings)
+		}
+	})
+	a, err := Ask(t.Context(), s, forText{Compare{s.With(nil, typedPairs("clicks:retention=60d")...)}})
+	require.NoError(t, err)
+	require.NotNil(t, a.disks, "the text needs no answer about the one topic")
+	assert.LessOrEqual(t, applied, 12)
+
+	probes, again := 0, a.disks.Again
+	a.disks.Again = func(settings []calc.Pair) *fit.Retry {
+		probes++
+		return again(settings)
+	}
+	applied = 0
+	require.NotEmpty(t, a.Brief().Fixes)
+	require.Greater(t, probes, 1)
+	assert.LessOrEqual(t, applied, probes, "only a probe has other settings")
+	assert.Equal(t, 1, s.in.Filed().Merges())
+}
+
+func TestTheTextOfAComparisonNeedsNoAnswerAboutItsTopic(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		today, change string
+		isOfCluster   bool
+	}{
+		{"brokers=6 disk=6TB", "t0:retention=20d", true},
+		{"brokers=6", "t0:retention=20d segment.bytes=100MB", true},
+		{"brokers=6", "t0:retention=20d", false},
+		{"", "t1:retention=1h", false},
+		{"brokers=2 disk=60TB", "t0:retention=20d", false},
+		{"brokers=6 disk=6TB", "t0:retention=soon", false},
+		{"brokers=6 disk=6TB", "t0:segment.bytes=1", false},
+		{"brokers=6 disk=6TB", "retention=20d", false},
+	} {
+		textOf := func(asked func(Compare) Question) (text string, isOfCluster bool) {
+			s := Load(measuredTable(3, c.today))
+			a, err := Ask(t.Context(), s, asked(Compare{s.With(nil, typedPairs(c.change)...)}))
+			if invalid, ok := errors.AsType[*Invalid](err); ok && invalid.NeedsTopic {
+				return "the CLI then compares all topics", false
+			} else if err != nil {
+				return err.Error(), false
+			}
+			var out strings.Builder
+			require.NoError(t, a.Write(&out, Text))
+			return fmt.Sprint(a.Status, a.Warnings, out.String()), a.disks != nil
+		}
+		want, _ := textOf(func(q Compare) Question { return q })
+		text, isOfCluster := textOf(func(q Compare) Question { return forText{q} })
+		assert.Equal(t, want, text, c)
+		assert.Equal(t, c.isOfCluster, isOfCluster, c)
+	}
+}
+
+func TestNoReaderOfAMergeChangesThatOfAnother(t *testing.T) {
+	t.Parallel()
+	described := func(s *Scenario) (*cluster.Description, string) {
+		c, err := s.in.Cluster()
+		require.NoError(t, err)
+		text := fmt.Sprint(c.Settings, c.Brokers, c.Warnings)
+		for _, topic := range c.Topics {
+			text += fmt.Sprintln(topic.Name, topic.Produce, topic.Settings, topic.Present, topic.Assignment, topic.Dirs)
+		}
+		return c.Description, text
+	}
+	s := Load(exampleSnapshot(t))
+	d, want := described(s)
+	clear(d.Settings)
+	clear(d.Brokers[0].Dirs)
+	for _, topic := range d.Topics {
+		clear(topic.Settings)
+		clear(topic.Present)
+		clear(topic.Assignment[0])
+		clear(topic.Dirs[0])
+	}
+	described(s.With(nil, typedPairs("clicks:retention=1h clicks:replication.factor=2 disk=9TB log.retention.hours=1")...))
+	for _, other := range []*Scenario{s, s.With(nil)} {
+		_, text := described(other)
+		assert.Equal(t, want, text)
+	}
+}
+
+// Sizes without a broker stand for one each, unless the brokers are specified.
+func TestFilesAreMergedAgainForASettingThatTheyDependOn(t *testing.T) {
+	t.Parallel()
+	s := Load(Input{Files: []inventory.Source{{Name: "du.txt", Data: []byte("10G\t/data/orders-0\n12G\t/data/orders-1\n")}}, Read: formats.ReadFiles})
+	for _, c := range []struct {
+		settings string
+		assumed  bool
+		merges   int
+	}{{"", true, 1}, {"retention=1d", true, 1}, {"brokers=3", false, 2}, {"brokers=4", false, 2}} {
+		d, err := s.With(nil, typedPairs(c.settings)...).in.Cluster()
+		require.NoError(t, err)
+		assert.Equal(t, c.assumed, d.BrokersAssumed(), c.settings)
+		assert.Equal(t, c.merges, s.in.Filed().Merges(), c.settings)
+	}
+}
+
+// A pull request edits its sides after the new one has read the measured sizes of the old one.
+func TestAPullRequestCanAddATopicWithATypedSize(t *testing.T) {
+	t.Parallel()
+	manifests := func(names ...string) (files []inventory.Source) {
+		for _, name := range names {
+			files = append(files, inventory.Source{Name: name + ".yaml", Data: []byte("apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\n" +
+				"metadata: {name: " + name + "}\nspec: {partitions: 3, replicas: 1, config: {retention.ms: 86400000}}\n")})
+		}
+		return files
+	}
+	s := Load(Input{Read: formats.ReadFiles, Settings: typedPairs("brokers=3 disk=1TB orders:topic.size=30GB clicks:topic.size=60GB")})
+	a, err := Ask(t.Context(), s, Diff{Before: manifests("orders"), After: manifests("orders", "clicks")})
+	require.NoError(t, err)
+	assert.Equal(t, OK, a.Status)
+}
+
+// BenchmarkMeasuredChange prints the first screen for a longer retention of one among 1,000 measured topics, as a new process does.
+func BenchmarkMeasuredChange(b *testing.B) {
+	in := measuredTable(1000, "brokers=6 disk=6TB")
+	for b.Loop() {
+		memo.ClearAll()
+		s := Load(in)
+		a, err := Ask(b.Context(), s, forText{Compare{s.With(nil, typedPairs("t0:retention=30d")...)}})
+		require.NoError(b, err)
+		require.NotEmpty(b, a.Brief().Bars)
+	}
+}
