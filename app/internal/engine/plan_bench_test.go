@@ -76,3 +76,21 @@ func BenchmarkGrowthPanel(b *testing.B) {
 		edit(n)
 	}
 }
+
+// BenchmarkMeasuredPanel is the worker's part of an edited retention under Try, for one of 1,000 topics with a measured size.
+func BenchmarkMeasuredPanel(b *testing.B) {
+	today := view.Document{Question: view.Fit, Cluster: view.Pairs{}.With("brokers", "6").With("disk", "6TB"), Topics: topicsIn(b, "testdata/measured-1000-topics.csv")}
+	var e engine.Engine
+	edit := func(n int) {
+		d := today
+		d.Baseline = &today
+		d.Topics = append([]view.Row{}, today.Topics...)
+		d.Topics[0].Settings = d.Topics[0].Settings.With("retention.ms", fmt.Sprintf("%dh", 48+n))
+		r := e.Handle(view.Request{Panel: view.PlanPanel.Name, Plan: &d}, func(int) bool { return true })
+		require.Contains(b, string(r.Data), `"Course":{`)
+	}
+	edit(0)
+	for n := 1; b.Loop(); n++ {
+		edit(n)
+	}
+}

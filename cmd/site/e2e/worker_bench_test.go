@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -58,6 +59,28 @@ func BenchmarkWorker(b *testing.B) {
 	}
 	b.Run("20-topics-with-growth", benchmarkGrowth)
 	b.Run("disk-growth", benchmarkDiskGrowth)
+	b.Run("1000-measured-topics", benchmarkMeasuredTopics)
+}
+
+// benchmarkMeasuredTopics reports the time for a change of the largest topic's retention, and for each further edit of it.
+func benchmarkMeasuredTopics(b *testing.B) {
+	table, err := os.ReadFile(filepath.Join(repo, "app/internal/engine/testdata/measured-1000-topics.csv"))
+	require.NoError(b, err)
+	reportMedians(b, 1, func(s *site, p *tab) map[string]float64 {
+		rows, err := csv.NewReader(bytes.NewReader(table)).ReadAll()
+		require.NoError(b, err)
+		p.load(s.url + planLink)
+		p.waitFor(disks)
+		p.run(`window.measured = await partsize.worker()`)
+		cluster := []workerPair{{"brokers", "6"}, {"disk", "6TB"}}
+		today := workerObject{"Question": "fit", "Cluster": cluster, "Topics": workerTopics(rows)}
+		milliseconds := func(days int) float64 {
+			rows[1][slices.Index(rows[0], "retention.ms")] = fmt.Sprintf("%dd", days)
+			return workerMilliseconds(b, p, "plan", workerObject{"Question": "fit", "Cluster": cluster, "Topics": workerTopics(rows), "Baseline": today})
+		}
+		first := milliseconds(2)
+		return map[string]float64{"first-ms": first, "edit-ms": percentile([]float64{milliseconds(3), milliseconds(4), milliseconds(5)}, 50)}
+	})
 }
 
 // benchmarkDiskGrowth reports the time for an edit of the usage of six typed disks, and for an edit of their growth. Compare the latter with
