@@ -71,7 +71,11 @@ func KeepingToday(r *Result, until calc.Millis) map[string]bool {
 	for _, t := range run.topics {
 		var today, lowest calc.Bytes
 		for partition, size := range t.beforeDeletion {
-			soon := run.classes[t.classes[partition]].high.Expanded(max(int(until/r.Span), 1) + 1) // the first interval starts with today's size
+			high := run.classes[t.classes[partition]].high
+			soon := high.Expanded(max(int(until/r.Span), 1) + 1)   // the first interval starts with today's size
+			if run.transition != nil && !run.transition.IsJudged { // it may start empty; see [runner.followTransition]
+				soon = []calc.Bytes{slices.Max(high)}
+			}
 			today, lowest = intmath.Add(today, size), intmath.Add(lowest, min(slices.Min(soon), t.presentAt(partition)))
 		}
 		keeping[t.Name] = today > 0 && lowest >= today-today/100
