@@ -103,7 +103,7 @@ func TestTheGrowthFitsItsFieldOnAPhone(t *testing.T) {
 	detail(t)
 	p := visit(t, "growth.html").resize(390, 844)
 	p.fill("today.disk.growth", "9 GiB per week")
-	p.waitText("#sentence", "fits")
+	p.waitText("#sentence", "651 days")
 	assert.True(t, p.is(`(f => f.scrollWidth <= f.clientWidth)($("#f-today-disk-growth"))`))
 }
 
