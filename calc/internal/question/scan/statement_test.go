@@ -236,7 +236,7 @@ func TestEarlierOfGrowthAndForecastLeads(t *testing.T) {
 	b, _ = briefOf(t, answer.Scan{}, evenPaste.both(), "disk.growth=1TB/day")
 	assert.Equal(t, []string{"disk.growth"}, b.Unused, "without a capacity")
 	b, _ = briefOf(t, answer.Cluster{AnswerOnly: true}, evenPaste.both(), "disk=2TB", "disk.growth=1TB/day")
-	assert.Contains(t, b.Headline, "at the observed growth")
+	assert.Contains(t, b.Headline, "At this growth")
 	assert.NotContains(t, b.Unused, "disk.growth")
 	for _, value := range []string{"40GB", "0", "-1GB/day", "500/s", "10%"} {
 		_, err := answer.Ask(t.Context(), load(dfPaste, "disk.growth="+value), answer.Scan{})
