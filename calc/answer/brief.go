@@ -46,7 +46,7 @@ type Brief struct {
 	Shortened []calc.Pair `json:"-"`
 	// Reading is the part of Cause that says how input with two meanings was read, or what a threshold rests on, or "". Show it wherever the headline is shown.
 	Reading string `json:"-"`
-	// LargeCauses is the number of leading Findings that name a large cause of a scanned disk. A first screen always shows them.
+	// LargeCauses is the number of leading Findings that name a large cause of a scanned disk, or say when today's disks are full. A first screen always shows them.
 	LargeCauses int `json:"-"`
 	// Folded is the number of trailing Findings that are true of most answers. A first screen leaves them out.
 	Folded int `json:"-"`

@@ -41,7 +41,7 @@ func (c change) addDeadline(a *Answer, q Size) {
 		} else if compared.disks.ChangesNothing() {
 			compared.disks.Baseline.AddOwnDeadline(&d)
 		} else {
-			d.Add(brief.Entry{Rank: brief.Failure, Says: compared.disks.Deadline().Before(nil)})
+			d.AddDeadline(compared.disks.Deadline().Before(nil))
 		}
 		return d
 	}

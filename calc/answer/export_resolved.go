@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -251,7 +252,7 @@ func (a *Answer) fullOtherwise() []string {
 	}
 	if alarm := a.disks.GrowthAlarm(); alarm != nil {
 		if a.disks.ShrinksUsedSpace() {
-			alarm = brief.Finding{Fact: alarm, Premise: brief.IfAllFollows{}}
+			return []string{textfmt.Sentences(inWords(brief.Finding{Fact: alarm, Premise: brief.IfAllFollows{}}), "A command changes only one topic.")}
 		}
 		return []string{inWords(alarm)}
 	}

@@ -63,6 +63,8 @@ func TestASimulatedDeadlineIsThatOfTheUnchangedCluster(t *testing.T) {
 			assert.Contains(t, out+" "+warnings, date, line)
 		}
 	}
+	_, losses, _ := runWords(t, "size ../../docs/examples/snapshot.json --for retention.bytes")
+	assert.Contains(t, losses, "One of today's disks is full after 3 days", "several losses do not displace it")
 	// Typed traffic that overfills the disks says nothing about their level today.
 	_, out, _ := runWords(t, "compare throughput=10MB/s retention=7d replicas=3 brokers=3 disk=4TB partitions=12 --with disk=12TB")
 	assert.NotRegexp(t, anyFullAfter, out)

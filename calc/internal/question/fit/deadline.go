@@ -43,7 +43,7 @@ func (c *Cluster) AddOwnDeadline(d *brief.Draft) {
 		full = &brief.FullAt{At: c.growth.fullAt}
 	}
 	if full != nil && !d.NamesDeadline && !cluster.KeysAssumed(c.result) {
-		d.Add(brief.Entry{Rank: brief.Failure, Says: brief.TodaysDisksFill{FullAt: *full}})
+		d.AddDeadline(brief.TodaysDisksFill{FullAt: *full})
 	}
 }
 

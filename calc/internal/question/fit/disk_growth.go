@@ -319,7 +319,7 @@ func (c *Cluster) addDatesToSolution(d *brief.Draft) {
 		dates = nil
 	}
 	if deadline := c.Deadline(); deadline != nil && !d.NamesDeadline {
-		d.Add(brief.Entry{Rank: brief.Failure, Says: deadline.Before(dates)})
+		d.AddDeadline(deadline.Before(dates))
 	} else {
 		d.Add(brief.Entry{Rank: brief.Risk, Says: dates})
 	}

@@ -1,15 +1,11 @@
 package solver
 
 import (
-	"slices"
-
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
-	"github.com/partsize/partsize/calc/link"
 )
 
 // This file names the condition of a solved value or a fix that shrinks the data of disk.used.
@@ -26,8 +22,7 @@ func (s *solver) addShrunkSpace(d *brief.Draft, r *Solution, a *attempt) {
 
 // onUsedSpace adds that condition to the result of a fix, if it needs it.
 func (s *solver) onUsedSpace(settings []calc.Pair, result string) string {
-	isOfTopic := func(p calc.Pair) bool { return link.IsTopicSetting(names.WithoutTopic(p.Key)) }
-	if cluster.DiskUsageOf(s.topics) == nil || !slices.ContainsFunc(settings, isOfTopic) {
+	if cluster.DiskUsageOf(s.topics) == nil {
 		return result
 	}
 	if fixed, err := s.with(settings...); err == nil && !cluster.ShrinksUsedSpace(s.topics, fixed.topics) {

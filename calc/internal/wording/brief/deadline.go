@@ -1,5 +1,7 @@
 package brief
 
+import "slices"
+
 // This file has the date of today's disks, and the label of every date beside it.
 
 // Deadline is when the first disk of a running cluster is full, if nothing changes.
@@ -28,6 +30,9 @@ func (d *Deadline) Before(changed Part) Part {
 	}
 	return bothDates{*d, changed}
 }
+
+// AddDeadline adds a notice with the date of today's disks, which no screen leaves out. It may be nil.
+func (d *Draft) AddDeadline(notice Part) { d.CauseLines = append(slices.Clip(d.CauseLines), notice) }
 
 type bothDates struct{ without, with Part }
 

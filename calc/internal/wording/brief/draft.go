@@ -40,7 +40,7 @@ type Draft struct {
 	When   Part    // as in [Finding], for whichever fact leads
 	Remedy *Remedy // may be nil
 	Tried  *Tried  // may be nil
-	// CauseLines are the large causes that the headline does not name. They become the first findings, and no screen leaves them out.
+	// CauseLines are the large causes that the headline does not name, or the date of today's disks. They become the first findings, and no screen leaves them out.
 	CauseLines []Part
 
 	Gaps []gap.Gap
