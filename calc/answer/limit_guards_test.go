@@ -216,6 +216,7 @@ func TestGuardsAThresholdNamesWhatItRestsOn(t *testing.T) {
 		{"partitions=4 topic.size=200GB retention=5d", "", nil, `all of the topic's writes has 2\d\d GB\..* may still be filling up`, false},
 		{"", "", []string{week, logDirsOfOrders(50, 90, 70)}, `The largest listed partition has 90 GB today\.`, false},
 		{"today=steady-state", "throughput=2x", []string{week, logDirsOfOrders(50, 90, 70)}, `has 90 GB today, and may reach 18\d GB\.`, false},
+		{"", "", []string{ordersWith("retention.ms=604800000,remote.storage.enable=true,local.retention.ms=86400000"), logDirsOfOrders(20, 20, 20)}, `With its remote segments, the largest listed partition may have 1[3-6]\d GB`, false},
 		{"", "", []string{broker, logDirsOfOrders(50, 90, 70)}, `No file shows the retention time of topic orders`, true},
 		{"orders:retention=7d", "", []string{oneBroker}, `may lack some partitions of topic orders`, true},
 		{"orders:retention=7d", "", []string{lacksBroker}, `may lack some partitions`, true},
@@ -223,6 +224,7 @@ func TestGuardsAThresholdNamesWhatItRestsOn(t *testing.T) {
 		{two, "", nil, `if a partition exceeds 400 GB.* tightest for topic a\. With even writes, each partition has 20[01] GB`, false},
 		{two, "b:retention.bytes=60GB", nil, `exceeds it, such as 60 GB in topic b.* each partition has 50`, false},
 		{two, "b:retention.bytes=-1", nil, `if a partition of topic a exceeds 400 GB`, false},
+		{two + " c:throughput=2TB/d", "", nil, `Among the topics below it, the limit is tightest for topic a`, true},
 		{two, "b:retention=9d", nil, `exceeds 400 GB The limit`, false},
 	} {
 		today := load("brokers=3 disk=50TB "+c.settings, c.files...)

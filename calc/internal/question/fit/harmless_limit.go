@@ -44,6 +44,7 @@ func (l SizeLimit) addTo(d *brief.Draft, losesOthers bool) {
 	switch {
 	case !l.HasThreshold:
 	case losesOthers:
+		l.FollowsLosses = true
 		d.Say(brief.Risk, l.Sentences(d.Words()))
 	default:
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: l.Threshold})
@@ -144,6 +145,7 @@ func (j limitJudge) estimate(today calc.Input, before, after changedSide) (t bri
 	}
 	oldSize, newSize := old.within(retention), now.within(kept)
 	t.Basis, t.Today, t.Largest = old.basis, old.measured, max(oldSize, newSize)
+	t.IsTiered = old.simulated.Log().RemoteStorage
 	if newSize > oldSize && t.Today == 0 {
 		t.Basis = now.basis
 	}

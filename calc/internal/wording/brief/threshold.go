@@ -24,6 +24,8 @@ type Threshold struct {
 	Today, Largest, Grown calc.Bytes
 	AssumedRetention      calc.Millis // 0 if the input has today's
 	MayBeFillingUp        bool
+	IsTiered              bool // Today is only the local part, and the other sizes include the remote segments
+	FollowsLosses         bool // other topics are said to lose records
 
 	isOneOfSeveral, limitsDiffer bool
 }
@@ -94,7 +96,11 @@ func (t Threshold) Caution(w Words) Phrase {
 // Grounds returns the sentences that follow the threshold: the size of the partitions, and what that assumes.
 func (t Threshold) Grounds(w Words) (sentences []Part) {
 	if t.isOneOfSeveral && t.HasFigure() {
-		sentences = append(sentences, w.Say("the limit is tightest for %s", t.Topic))
+		tightest := w.Say("the limit is tightest for %s", t.Topic)
+		if t.FollowsLosses {
+			tightest = w.Say("among the topics below it, %s", tightest)
+		}
+		sentences = append(sentences, tightest)
 	}
 	sentences = append(sentences, t.figure(w))
 	if t.AssumedRetention > 0 && t.HasFigure() {
@@ -125,6 +131,9 @@ func (t Threshold) figure(w Words) (p Phrase) {
 		p = w.Say("a partition with all of the topic's writes has %s", t.Largest)
 	case LargestListed:
 		p = w.Say("the largest listed partition has %s today", t.Today)
+		if t.IsTiered { // the limit also counts what the listing lacks
+			return w.Say("with its remote segments, the largest listed partition may have %s", t.Needs())
+		}
 	case UsedOnDisk:
 		p = w.Say("the fullest disk holds %s today", t.Today)
 	}
