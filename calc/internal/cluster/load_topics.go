@@ -444,7 +444,8 @@ func unknownTopicHint(name string, known []string) string {
 	case strings.HasPrefix(name, "__") && !IsCreatedByKafka(name):
 		return "a name that starts with __ is taken for an internal topic, so use another name for a new one"
 	case slices.Equal(known, []string{DefaultTopic}):
-		return fmt.Sprintf("the input has one topic, without a name; to add one, set %[1]s:throughput and %[1]s:partitions", textfmt.Shown(name))
+		return fmt.Sprintf("the input has one topic, without a name; to add one, set %[1]s:throughput and %[1]s:partitions; "+
+			"if it exists today, a comparison needs them before --with", textfmt.Shown(name))
 	}
 	return fmt.Sprintf("the input has %s; to add a topic, set %[2]s:throughput and %[2]s:partitions", TopicList(known), textfmt.Shown(name))
 }

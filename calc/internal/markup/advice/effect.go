@@ -96,7 +96,7 @@ func deletion(c effect.Change, e effect.Effect) string {
 			when = "at the next retention check"
 		}
 		if c.Before == effect.Unknown {
-			return fmt.Sprintf("If the topic has a higher %s today, Kafka permanently deletes the records beyond the new one %s.", keys, when)
+			return fmt.Sprintf("If the topic has a higher %s today, or no limit, Kafka permanently deletes the records beyond the new one %s.", keys, when)
 		}
 		return fmt.Sprintf("Kafka permanently deletes the records beyond the new %s %s.", keys, when)
 	case effect.MetadataRetention:
