@@ -31,7 +31,6 @@ func TestTheSizeAtAServiceLeadsWithWhatTheTopicsNeed(t *testing.T) {
 		{"ibm", "topic.produce=5MB/s retention.ms=7d partitions=12", "needs 4 TB", "retention.bytes=252GB"},
 		{"ibm", "topic.produce=10MB/s retention.ms=7d", "needs 8 TB", "partitions=3 retention.bytes=2.02TB"}, // the maximum is 2 TiB
 		{"ibm", "a:topic.produce=5MB/s b:topic.produce=1kB/s retention.ms=7d partitions=12", "needs 4 TB", "a:retention.bytes=252GB"},
-		{"ibm", "topic.produce=5MB/s retention.ms=7d partitions=12 retention.bytes=1GiB", "needs 2 TB", ""},
 		{"ibm", "topic.produce=5kB/s retention.ms=7d partitions=12", "needs 2 TB", ""},
 		{"confluent", "topic.produce=5MB/s retention.ms=7d partitions=6", "stores 3.03 TB, or 9.09 TB with replicas", ""},
 		{"confluent", "topic.produce=10MB/s retention.ms=7d", "stores 6.06 TB", "plan=standard"},
@@ -45,6 +44,9 @@ func TestTheSizeAtAServiceLeadsWithWhatTheTopicsNeed(t *testing.T) {
 			assert.Contains(t, a.Brief().Headline, setting)
 		}
 	}
+	limited, _ := sizeOnService(t, "ibm", "topic.produce=5MB/s retention.ms=7d partitions=12 retention.bytes=1GiB")
+	assert.Contains(t, limited.Brief().Headline, "needs 2 TB", "a typed limit stays")
+	assert.Equal(t, []string{"retention.bytes=253GB"}, shownFixes(limited))
 }
 
 func TestTheCheckAcceptsAnOrderWithWhatItNeeds(t *testing.T) {

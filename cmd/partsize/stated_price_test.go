@@ -56,14 +56,16 @@ func TestMissedRetentionLeadsWithItsLimit(t *testing.T) {
 			line := question + " " + topic
 			missed := briefOfLine(t, line)
 			assert.Regexp(t, fmt.Sprintf(`records stay for .*, not %d\Wdays`, days), missed.Headline, line)
-			require.Len(t, missed.Fixes, 1, line)
-			limit, err := calc.ParseBytes(strings.TrimPrefix(missed.Fixes[0].Settings[0], "retention.bytes="))
+			_, out, _ := runWords(t, line)
+			named := regexp.MustCompile(`retention\.bytes=(\S+) keeps the retention time`).FindStringSubmatch(out)
+			require.NotNil(t, named, out)
+			limit, err := calc.ParseBytes(named[1])
 			require.NoError(t, err, line)
 			assert.InEpsilon(t, needed*1_000_000, int64(limit), 0.02, line)
 
-			kept := briefOfLine(t, line+" "+missed.Fixes[0].Settings[0])
+			kept := briefOfLine(t, line+" retention.bytes="+named[1])
 			assert.NotContains(t, kept.Headline, "records stay", line)
-			assert.Empty(t, kept.Fixes, line)
+			assert.Equal(t, kept.Status == "ok", len(missed.Fixes) == 1, "a limit is a fix only if it fits: %s", line)
 		}
 	}
 }

@@ -31,6 +31,6 @@ func TestThePageNamesARunningMove(t *testing.T) {
 	moving := strings.Replace(string(data), `"replicas":[1,2],`, `"replicas":[3,2,1],"adding":[3],"removing":[1],`, 1)
 	require.NotEqual(t, string(data), moving)
 	p := openFiles(t, []view.File{{Name: "snapshot.json", Data: []byte(moving)}})
-	v := get(p, view.RunningPanel)
+	v := scanned(p, view.RunningPanel)
 	assert.Regexp(t, `A move of orders-0 is in progress, with \d+.Gi?B still to copy`, fmt.Sprint(v))
 }
