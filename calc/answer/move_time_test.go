@@ -82,7 +82,7 @@ func TestGuardsAScanNamesARunningMove(t *testing.T) {
 			a := ask(t, load("throughput=1kB/s", c.file()), answer.Scan{})
 			var out strings.Builder
 			require.NoError(t, a.Write(&out, answer.Text))
-			return string(a.Status), strings.Join(strings.Fields(out.String()), " ")
+			return a.Brief().Status, strings.Join(strings.Fields(out.String()), " ")
 		}
 		status, resting := screen(func(*movingCluster) {})
 		assert.Contains(t, resting, "placement=balanced")
