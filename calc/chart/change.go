@@ -202,8 +202,8 @@ func (c *changeChart) drawLimits(o Outlook) {
 		}
 		flags = append(flags, flag{point{c.x(c.FullAt), c.y(c.Size)}, "at-size", text})
 	}
-	// If the new disks fill up too, their dates need the room.
-	hasOldSize := c.FullAt == calc.Never && 0 < c.Today.Size && c.Today.Size <= c.high && usage.Differ(c.Today.Size, c.Size)
+	// If the new disks fill up too, their dates need the room, unless today's have a date of their own.
+	hasOldSize := (c.FullAt == calc.Never || c.Deadline != "") && 0 < c.Today.Size && c.Today.Size <= c.high && usage.Differ(c.Today.Size, c.Size)
 	if hasOldSize {
 		c.level("today-curve", c.y(c.Today.Size))
 	}

@@ -338,7 +338,9 @@ func (c *Cluster) addObservedGrowth(d *brief.Draft, hasFixes bool) {
 	passesLimit := !c.Fails() && g.exceedsLimit() && (fits || (g.aboveAt > 0 || g.isAtLimit) && c.level().Failure == usage.NoFailure)
 	hasSameDates := c.IsCompared() && c.result.Full() && g.After(firstFull(c.result)) == 0 // the simulation has all of the growth until then
 	if hasSameDates || !c.FillsAsObserved() && !passesLimit {
-		d.Add(brief.Entry{Rank: brief.Risk, Says: c.laterDates()})
+		if dates := c.laterDates(); dates != nil { // alone, the distant dates would hide that the change is urgent
+			d.Add(brief.Entry{Rank: brief.Risk, Says: c.Deadline().Before(dates)})
+		}
 		if c.IsCompared() && (c.Fails() || usage.Differ(inLevels.Observed, inLevels.Changed)) {
 			d.Add(brief.Entry{Rank: brief.Risk, Says: inLevels})
 		}
