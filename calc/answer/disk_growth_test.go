@@ -26,9 +26,11 @@ func sentencesOfBrief(b answer.Brief) string {
 	return strings.Join(strings.Fields(fmt.Sprint(b.Headline, " ", b.Cause, b.Findings)), " ")
 }
 
+// daysUntilFull returns the date of the changed cluster.
 func daysUntilFull(t *testing.T, b answer.Brief) float64 {
 	t.Helper()
-	said := regexp.MustCompile(`full after (\d+) days`).FindStringSubmatch(sentencesOfBrief(b))
+	changed := regexp.MustCompile(`Without the change[^.]*`).ReplaceAllString(sentencesOfBrief(b), "")
+	said := regexp.MustCompile(`full after (\d+) days`).FindStringSubmatch(changed)
 	require.NotNil(t, said, sentencesOfBrief(b))
 	days, _ := strconv.ParseFloat(said[1], 64)
 	return days
