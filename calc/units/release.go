@@ -63,7 +63,9 @@ func parseVersion(text string) (Version, *FieldError) {
 }
 
 // String is the version with its patch: 4.3.1.
-func (v Version) String() string { return fmt.Sprintf("%d.%d.%d", v/10000, v/100%100, v%100) }
+func (v Version) String() string {
+	return strconv.Itoa(int(v/10000)) + "." + strconv.Itoa(int(v/100%100)) + "." + strconv.Itoa(int(v%100))
+}
 
 // Line is the version without its patch: 4.3.
 func (v Version) Line() string { return fmt.Sprintf("%d.%d", v/10000, v/100%100) }

@@ -104,7 +104,7 @@ const maxLength = 1 << 10
 
 // Parse reads a figure.
 func Parse(text string, c Context) (Figure, *Error) {
-	if c.Want <= Count && c.Unit == "" && text != "" && strings.Trim(text, "0123456789") == "" { // as all of Kafka's own values
+	if c.Want <= Count && c.Unit == "" && isDigits(text) { // as all of Kafka's own values
 		if n, err := strconv.ParseInt(text, 10, 64); err == nil {
 			return Figure{Value: n, Divisor: 1, Number: Number{mantissa: uint64(n)}, Bare: true, Plain: true, want: c.Want}, nil
 		}
@@ -116,6 +116,15 @@ func Parse(text string, c Context) (Figure, *Error) {
 		return &f, err == nil
 	})
 	return *f, err
+}
+
+func isDigits(text string) bool {
+	for i := range len(text) {
+		if text[i] < '0' || text[i] > '9' {
+			return false
+		}
+	}
+	return text != ""
 }
 
 type textInContext struct {
