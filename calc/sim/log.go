@@ -57,6 +57,7 @@ func newLog(p Plan) *log {
 		copied: -1, random: p.Seed, cleaner: newLogCleaner(p.Cleaner),
 	}
 	l.beginEpoch(0)
+	l.segments.back.items = make([]segment, 0, 1) // a survey continues in the memory of the last one
 	s := l.addSegment(0)
 	s.hasIndex, s.hasTimes = true, true // unlike a segment after a roll, a new log's first segment has its index files at once
 	l.producers.init()
