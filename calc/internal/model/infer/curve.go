@@ -10,6 +10,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/sim"
 )
 
 // band is the size of one replica in the steady state of its retention time, for any timing of the retention checks.
@@ -107,7 +109,7 @@ func (c *curve) simulate(rate measured.PerDay) band {
 	if !ok {
 		return band{}
 	}
-	*c.spent = calc.Survey(s.Plan(), *c.spent)
+	*c.spent = surveyFrom(s, settled, *c.spent)
 	b := envelopeFrom(*c.spent, settled)
 	if bound := calc.BoundOf(s); bound.OK {
 		b.most = max(b.most, bound.OnDisk)
@@ -145,6 +147,13 @@ func steady(in calc.Input) (s calc.Scenario, settled calc.Millis, ok bool) {
 	set(&in, "horizon", min(2*settled, 36500*calc.Day).Text())
 	s, err = calc.NewScenario(in)
 	return s, settled, err == nil
+}
+
+// surveyFrom is [calc.Survey] for a caller that reads only the extremes of the buckets from a time on. A slow log takes one step for each
+// bucket, so all earlier buckets are joined, and the later ones too.
+func surveyFrom(s calc.Scenario, from calc.Millis, spent *calc.Timeline) *calc.Timeline {
+	width := usage.NewAxis(s.Horizon(), usage.Intervals).Span
+	return sim.SurveyUntil(s.Plan(), spent, from/width*width, nil)
 }
 
 // envelopeFrom returns the range of a timeline from a time on. The lower end is the size that Kafka reports, and the upper end
