@@ -10,7 +10,7 @@ import (
 // loss to what the table says, and never remove one.
 func OfRuns(before, after *calc.Answer) Effect {
 	old, now := before.Scenario, after.Scenario
-	e := Of(ConfigOf(old.Input()), ConfigOf(now.Input()))
+	e := OfInputs(old.Input(), now.Input())
 	oldLogs, newLogs := scheduledLogs(old), scheduledLogs(now)
 	sameSteps := old.Input().Get("steps") == now.Input().Get("steps") && len(oldLogs) == len(newLogs)
 	for i, log := range newLogs {

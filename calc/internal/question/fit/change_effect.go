@@ -74,7 +74,7 @@ func (t *Topic) changeFrom(before *Topic) Change {
 	if t.change == nil {
 		e := effect.OfRuns(before.answer, t.answer)
 		// The running topic may keep more than the simulated baseline.
-		if sinceToday := effect.Of(effect.ConfigOf(t.input.CurrentInput()), effect.ConfigOf(t.input.Input)); sinceToday.Loss == effect.Retained {
+		if sinceToday := effect.OfInputs(t.input.CurrentInput(), t.input.Input); sinceToday.Loss == effect.Retained {
 			sinceToday.OldLife, sinceToday.NewLife = e.OldLife, e.NewLife
 			e = sinceToday.Or(e)
 		}
