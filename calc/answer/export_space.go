@@ -87,10 +87,10 @@ func (r *resolvedPlan) weigh(ctx context.Context) {
 		current = append(current, p.current...)
 	}
 	s := r.stopAfter(ctx, configs)
-	if s == nil {
+	if s == nil || s.unchanged() == nil {
 		return
 	}
-	before, after := s.unchanged.laterSizes(), s.changed.laterSizes()
+	before, after := s.unchanged().laterSizes(), s.changed.laterSizes()
 	if current != nil {
 		before = cmp.Or(r.stopAfter(ctx, current), s).changed.laterSizes()
 	}

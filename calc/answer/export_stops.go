@@ -3,6 +3,7 @@ package answer
 import (
 	"context"
 	"slices"
+	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/fleet"
@@ -17,8 +18,9 @@ import (
 
 // stop is today's brokers and throughputs with some exported settings, and without them.
 type stop struct {
-	settings           []calc.Pair
-	changed, unchanged *Answer
+	settings  []calc.Pair
+	changed   *Answer
+	unchanged func() *Answer // simulated on demand; nil if the export is canceled
 }
 
 // stopAfter simulates some settings, which are as topic:key or for the brokers. It returns nil unless today is a known and valid cluster.
@@ -50,8 +52,8 @@ func (r *resolvedPlan) stopAfter(ctx context.Context, settings []calc.Pair) *sto
 		a, _ := Cluster{AnswerOnly: true}.ask(&job{ctx, (&Scenario{in: in, progress: today.progress}).forRetry()}) // nil if it is invalid
 		return a
 	}
-	s := &stop{settings, simulate(after.in), simulate(after.in.Unchanged())}
-	if s.changed == nil || s.unchanged == nil {
+	s := &stop{settings, simulate(after.in), sync.OnceValue(func() *Answer { return simulate(after.in.Unchanged()) })}
+	if s.changed == nil {
 		return nil
 	}
 	r.stops = append(r.stops, s)
@@ -73,7 +75,10 @@ func (r *resolvedPlan) explainingSettings() (settings []calc.Pair) {
 
 // fills returns when a disk is full, if the settings bring that forward. The stop may be nil.
 func (s *stop) fills() *rollout.Filling {
-	if s == nil || !rollout.IsSooner(s.changed.disks.FullAt(), s.unchanged.disks.FullAt()) {
+	if s == nil || s.changed.disks.FullAt() == calc.Never || s.unchanged() == nil {
+		return nil
+	}
+	if !rollout.IsSooner(s.changed.disks.FullAt(), s.unchanged().disks.FullAt()) {
 		return nil
 	}
 	return &rollout.Filling{At: s.changed.disks.FullAt(), IsDated: !s.changed.hasAssumedPace() && !s.changed.startsEmpty()}
