@@ -105,7 +105,7 @@ func (b *Baseline) needsRetention(d *Description, c continuation) (atMost calc.B
 func (b *Baseline) needsReplicas(_ *Description, c continuation) (atMost calc.Bytes, depends bool) {
 	_, wasKnown := Specified(c.past.Topic)
 	_, isKnown := Specified(c.now)
-	return 0, isKnown && !wasKnown && names.HasKey(b.d.settingsOf(c.past.Topic), "topic.size") && !b.isNegligible(c.past)
+	return 0, isKnown && !wasKnown && HasSetting(b.d, c.past.Topic, "topic.size") && !b.isNegligible(c.past)
 }
 
 // perPartitionKeys are the configs whose effect on a topic's size is proportional to its partitions.
@@ -116,7 +116,7 @@ func (b *Baseline) needsPartitions(d *Description, c continuation) (atMost calc.
 	if c.isSame || !c.past.sizeTyped || c.past.size == nil || !c.past.unset.partitions {
 		return 0, false
 	}
-	if names.HasKey(b.d.settingsOf(c.past.Topic), "partition.size") { // the size of each does not depend on their number
+	if HasSetting(b.d, c.past.Topic, "partition.size") { // the size of each does not depend on their number
 		return 0, false
 	}
 	old, now := b.d.TopicInput(c.past.Topic), d.TopicInput(c.now)

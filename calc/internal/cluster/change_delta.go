@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -161,5 +160,5 @@ func (b *Baseline) onlyGrows(old *Topic, d *Description, t *Topic) bool {
 	was, now := LogOf(b.d, old), LogOf(d, t)
 	isAlike := was.Compact == now.Compact && (was.TieredCopy() || !now.TieredCopy()) && was.SegmentBytes <= now.SegmentBytes && was.SegmentMs <= now.SegmentMs
 	return isAlike && t.Partitions == old.Partitions && d.dailyBytes(t) >= b.d.dailyBytes(old) &&
-		!names.HasKey(b.d.settingsOf(old), irregular...) && !names.HasKey(d.settingsOf(t), irregular...)
+		!HasSetting(b.d, old, irregular...) && !HasSetting(d, t, irregular...)
 }

@@ -95,7 +95,7 @@ func (l *loader) keepRecordRate(t *Topic) {
 		return ratio
 	}
 	if !names.HasKey(slices.Concat(l.settingsOf(t), l.Baseline.d.settingsOf(past.Topic)), "compression.ratio") || ratioOf(l.Baseline.d, past.Topic) == ratioOf(l.Description, t) ||
-		names.HasKey(l.settingsOf(t), append([]string{"steps"}, RateKeys...)...) {
+		HasSetting(l.Description, t, append([]string{"steps"}, RateKeys...)...) {
 		return
 	}
 	today, err := calc.NewScenario(InputOf(l.Baseline.d, past.Topic))

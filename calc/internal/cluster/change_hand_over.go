@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
@@ -90,7 +89,7 @@ func (c continuation) handOver(d *Description) {
 	keepsTooMuch := c.past.size != nil && isUnexplained(c.past.size)
 	isForecast := ContinuerOf(d, t) != nil
 	kept := stored
-	if !keepsTooMuch && !isForecast && !names.HasKey(d.settingsOf(t), "timestamp.shift") {
+	if !keepsTooMuch && !isForecast && !HasSetting(d, t, "timestamp.shift") {
 		log := StandIn(d, t).Apply(LogOf(d, t))
 		kept = convert(stored, func(s usage.Stored) usage.Stored { return s.Kept(log) })
 	}

@@ -15,10 +15,10 @@ type Permits struct {
 	run         *runner
 	realCluster *realCluster
 	ledger      *permit.Ledger
-	sizes       map[replicaID]calc.Bytes
-	freed       calc.Bytes              // see [Rollout.Freed]
-	waits       map[string]bool         // the topics whose configs change only after the moves
-	writes      map[int]throttle.Writes // by class
+	sizes       map[replicaID]calc.Bytes // nil if no move is checked
+	freed       calc.Bytes               // see [Rollout.Freed]
+	waits       map[string]bool          // the topics whose configs change only after the moves
+	writes      map[int]throttle.Writes  // by class
 }
 
 type replicaID struct {
@@ -30,17 +30,23 @@ type replicaID struct {
 func PermitsOf(r *Result) *Permits { return newPermits(r.layout.runner) }
 
 func newPermits(run *runner, waiting ...string) *Permits {
-	p := &Permits{run: run, realCluster: &run.d.realCluster, sizes: map[replicaID]calc.Bytes{}, waits: map[string]bool{}, writes: map[int]throttle.Writes{}}
+	p := &Permits{run: run, realCluster: &run.d.realCluster, waits: map[string]bool{}, writes: map[int]throttle.Writes{}}
+	p.sizes = make(map[replicaID]calc.Bytes, len(p.realCluster.sizes))
 	for _, topic := range waiting {
 		p.waits[topic] = true
 	}
+	p.openLedger()
+	return p
+}
+
+// openLedger enters the brokers, and what they hold today.
+func (p *Permits) openLedger() {
 	c := permit.Cluster{Limit: p.realCluster.limit, Version: p.realCluster.version, Repairs: true}
-	for _, b := range run.d.withRemovedBrokers() {
+	for _, b := range p.run.d.withRemovedBrokers() {
 		c.Brokers = append(c.Brokers, p.brokerOf(b))
 	}
 	p.ledger = permit.New(c)
 	p.measure()
-	return p
 }
 
 // addRoom tells the balanced placement how full the log directories are today, so that it plans what the export permits.
@@ -50,11 +56,12 @@ func (l *loader) addRoom() {
 		return
 	}
 	today.Crowded, today.Free = map[usage.DirID]bool{}, map[usage.DirID]calc.Bytes{}
-	ledger := newPermits(&runner{d: l.Description}).ledger
-	for _, b := range ledger.Brokers {
+	p := &Permits{run: &runner{d: l.Description}, realCluster: &l.realCluster}
+	p.openLedger()
+	for _, b := range p.ledger.Brokers {
 		for _, d := range b.Dirs {
 			if id := (usage.DirID{Broker: b.ID, Path: d.Path}); d.Size > 0 {
-				today.Crowded[id], today.Free[id] = ledger.IsAboveLimit(permit.Place(id)), d.Room()
+				today.Crowded[id], today.Free[id] = p.ledger.IsAboveLimit(permit.Place(id)), d.Room()
 			}
 		}
 	}
@@ -123,7 +130,9 @@ func (p *Permits) measure() {
 			p.freed += s.Bytes - kept
 			s.Bytes = kept
 		}
-		p.sizes[replicaID{partition, *s.Broker}] = s.Bytes
+		if p.sizes != nil {
+			p.sizes[replicaID{partition, *s.Broker}] = s.Bytes
+		}
 		d := p.ledger.Dir(permit.Place{Broker: *s.Broker, Path: s.Dir})
 		if d == nil {
 			continue

@@ -6,7 +6,6 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/upload"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
@@ -16,7 +15,7 @@ import (
 
 // awaitsUpload reports whether a change turns tiering on for a topic with data.
 func (d *Description) awaitsUpload(t *Topic) bool {
-	if t.stored == nil || t.isSteady || !names.HasKey(d.settingsOf(t), "remote.storage.enable") {
+	if t.stored == nil || t.isSteady || !HasSetting(d, t, "remote.storage.enable") {
 		return false
 	}
 	log := LogOf(d, t)

@@ -42,7 +42,7 @@ func InputOf(d *Description, t *Topic) calc.Input {
 	if len(rates) == 1 && rates[0].rate != average.rate { // a step at time 0 gives no series
 		set("topic.produce", rates[0].rate.Scaled(int64(max(t.Partitions, 1)), 1).ShortText())
 	}
-	own := r.inputOf(t, average, rates)
+	own := r.inputOf(t, d.settingsOf(t), average, rates)
 	if series, changes := lastValue(own, "produce.series"); changes {
 		in.Reset("topic.produce")
 		set("produce.series", series)
@@ -51,6 +51,11 @@ func InputOf(d *Description, t *Topic) calc.Input {
 		set("steps", steps)
 	}
 	return in
+}
+
+// HasSetting reports whether a topic or its description has one of some keys. Broker synonyms do not count.
+func HasSetting(d *Description, t *Topic, keys ...string) bool {
+	return names.HasKey(t.Settings, keys...) || names.HasKey(d.Settings, keys...)
 }
 
 // typableSkew returns a topic's skew, as weights if the setting skew cannot express one of its keys, such as "new york".

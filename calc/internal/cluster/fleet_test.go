@@ -425,6 +425,39 @@ func TestUnderOtherPolicies(t *testing.T) {
 	}
 }
 
+func TestAPolicyChangesNothingWithOneLogDirectory(t *testing.T) {
+	t.Parallel()
+	const drawn = `{"name":"x","partitions":8,"replication.factor":2,"produce":"9MiB/s","skew":"zipf"}`
+	for _, topics := range []string{drawn, drawn + `,{"name":"y","produce":"1MiB/s","assignment":[[1],[1,2]]}`} {
+		for _, more := range []string{"", `,"steps":[{"at":"3d","traffic":2}]`, `,"steps":[{"at":"3d","add_dir":"/c","broker":1,"size":"100GiB"},{"at":"4d","add_partitions":6,"topic":"x"}]`} {
+			r := run(t, strings.Replace(describe(topics, more), "/a,/b", "/a", 1))
+			require.Len(t, r.Choices, 3)
+			for _, c := range r.Choices {
+				other, err := r.Under(c.Policy)
+				require.NoError(t, err)
+				assert.Equal(t, choiceOf(other).Choice, c, "%s %s", c.Policy, more)
+			}
+		}
+	}
+}
+
+func TestOnlyFullestKeepsThePeaksAndTheTimesThatAreRead(t *testing.T) {
+	t.Parallel()
+	const known = `{"name":"x","partitions":8,"replication.factor":2,"produce":"3MiB/s","skew":"zipf"}`
+	for topics, readsMinimum := range map[string]bool{known: false, known + `,{"name":"y","settings":{"retention.bytes":"5GiB"}}`: true} {
+		whole, d := run(t, describe(topics, "")), decode(t, describe(topics, ""))
+		OnlyFullest(d)
+		r, err := Run(d, nil)
+		require.NoError(t, err)
+		require.Equal(t, readsMinimum, UnknownRatesIn(r).Any())
+		for i, dir := range whole.Dirs {
+			assert.Equal(t, dir.High, r.Dirs[i].High)
+			assert.Equal(t, dir.Crosses, r.Dirs[i].Crosses)
+			assert.Equal(t, readsMinimum, dir.Surely == r.Dirs[i].Surely)
+		}
+	}
+}
+
 // Directories of all broker objects together are limited, and nobody waits for what is above.
 func TestManyBrokerObjects(t *testing.T) {
 	t.Parallel()

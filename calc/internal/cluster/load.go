@@ -112,6 +112,7 @@ type Merged struct {
 	Unused    []string      // keys of the user's settings that have no effect
 	Gaps      []gap.Gap     // what the merge has left out of the files; see also [Missing]
 
+	logs       listedLogs
 	problems   Problems
 	incomplete bool // part of the input is missing, so further errors would only be consequences
 }

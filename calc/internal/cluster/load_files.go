@@ -78,6 +78,7 @@ func mergeFiles(in Input, o Options) *loader {
 		}
 	}
 	l.addInventory()
+	l.logs = logsIn(l.Inventory.Sizes)
 	return l
 }
 
@@ -111,7 +112,7 @@ func (d *Description) clone() *Description {
 	c := *d
 	c.Settings, c.Brokers, c.Topics, c.Changes = ownList(d.Settings), ownList(d.Brokers), ownList(d.Topics), ownList(d.Changes)
 	c.brokerPlaces, c.assumed = ownList(d.brokerPlaces), ownList(d.assumed)
-	c.origins, c.other, c.dirSizes, c.products = maps.Clone(d.origins), maps.Clone(d.other), maps.Clone(d.dirSizes), maps.Clone(d.products)
+	c.other, c.dirSizes, c.products = maps.Clone(d.other), maps.Clone(d.dirSizes), maps.Clone(d.products)
 	for i := range c.Brokers {
 		b := &c.Brokers[i]
 		b.Dirs, b.Cordoned = ownList(b.Dirs), ownList(b.Cordoned)
@@ -132,7 +133,7 @@ func (d *Description) clone() *Description {
 func (t *Topic) detach() {
 	t.Settings, t.Present, t.unmeasured = ownList(t.Settings), ownList(t.Present), ownList(t.unmeasured)
 	t.replaced, t.inferred, t.defaults = ownList(t.replaced), ownList(t.inferred), ownList(t.defaults)
-	t.Assignment, t.Dirs, t.origins = ownLists(t.Assignment), ownLists(t.Dirs), maps.Clone(t.origins)
+	t.Assignment, t.Dirs = ownLists(t.Assignment), ownLists(t.Dirs)
 }
 
 func (p *Problems) clone() Problems {

@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -218,7 +217,7 @@ func (d *Description) busiestRate(t *Topic, window calc.Millis) (rate measured.P
 	}
 	rate = measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per())
 	scales := func(c Change) bool { _, is := c.Do.(Traffic); return is }
-	if !names.HasKey(d.settingsOf(t), CurveKeys...) && !slices.ContainsFunc(d.Changes, scales) {
+	if !HasSetting(d, t, CurveKeys...) && !slices.ContainsFunc(d.Changes, scales) {
 		return rate, true
 	}
 	in := InputOf(d, t)

@@ -153,29 +153,35 @@ func (l *loader) addAbsentBrokers() {
 	}
 }
 
-// addObstacles finds the partitions that must stay. Without any replica list, nothing is exported, so the figure may move all.
-func (l *loader) addObstacles() {
-	logs := map[placement.Partition][]*inventory.Size{}
-	for i := range l.realCluster.sizes {
-		if s := &l.realCluster.sizes[i]; s.Broker != nil {
-			p := placement.Partition{Topic: s.Topic, Number: s.Partition}
-			logs[p] = append(logs[p], s)
+// listedLogs has the sizes whose broker is known, by topic and partition. It is shared, and never changed.
+type listedLogs map[string]map[int32][]*inventory.Size
+
+func logsIn(sizes []inventory.Size) listedLogs {
+	logs := listedLogs{}
+	for i := range sizes {
+		if s := &sizes[i]; s.Broker != nil {
+			if logs[s.Topic] == nil {
+				logs[s.Topic] = map[int32][]*inventory.Size{}
+			}
+			logs[s.Topic][s.Partition] = append(logs[s.Topic][s.Partition], s)
 		}
 	}
+	return logs
+}
+
+// addObstacles finds the partitions that must stay. Without any replica list, nothing is exported, so the figure may move all.
+func (l *loader) addObstacles() {
 	today, hasLists, scanned := l.realCluster.today, l.realCluster.hasLists(), l.hasFormat(snapshot.Format)
-	sizedTopics := map[string]bool{}
-	for p := range logs {
-		sizedTopics[p.Topic] = true
-	}
 	if !scanned && !slices.ContainsFunc(l.Inventory.LogDirs, func(d inventory.LogDir) bool { return d.Total > 0 }) {
-		l.realCluster.listedTopics = len(sizedTopics)
+		l.realCluster.listedTopics = len(l.logs)
 	}
 	for i := range l.Topics {
 		t := &l.Topics[i]
-		stray, sized := t.isStray(), sizedTopics[t.Name]
+		logs, sized := l.logs[t.Name]
+		stray := t.isStray()
 		for n, ids := range t.Assignment {
 			p := placement.Partition{Topic: t.Name, Number: int32(n)}
-			facts, lags := l.realCluster.factsOf(p, logs[p], scanned)
+			facts, lags := l.realCluster.factsOf(p, logs[p.Number], scanned)
 			switch obstacle := facts.Obstacle(); {
 			case !hasLists || stray:
 			case obstacle != permit.None:
@@ -187,7 +193,7 @@ func (l *loader) addObstacles() {
 			if l.realCluster.obstacleOf(p) != permit.None || l.realCluster.lagging[p] || stray || today.Down == nil && !p.Movable() {
 				today.Staying = append(today.Staying, p)
 			}
-			for _, s := range logs[p] {
+			for _, s := range logs[p.Number] {
 				if s.Future || !slices.Contains(ids, *s.Broker) {
 					today.Uncounted[usage.DirID{Broker: *s.Broker, Path: s.Dir}] += max(s.Bytes, t.presentAt(n))
 				}

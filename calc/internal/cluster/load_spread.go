@@ -10,7 +10,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/sheet"
 )
@@ -102,7 +101,7 @@ func (d *Description) spread(on usage.Cluster, counts map[string]int) {
 }
 
 func (d *Description) hasLoad(t *Topic) bool {
-	return !t.Produce.Zero() || t.wholeSeries != "" || names.HasKey(d.settingsOf(t), "topic.size")
+	return !t.Produce.Zero() || t.wholeSeries != "" || HasSetting(d, t, "topic.size")
 }
 
 // hasLoadPerPartition reports whether more partitions would add to what the topic receives.
@@ -114,7 +113,7 @@ func (d *Description) hasLoadPerPartition(t *Topic) bool {
 	if t.rule == Automatic {
 		keys = append(keys, "burst.rate", "backlog")
 	}
-	return t.perPartition || t.Skew.Kind == Weights || names.HasKey(d.settingsOf(t), keys...)
+	return t.perPartition || t.Skew.Kind == Weights || HasSetting(d, t, keys...)
 }
 
 func (d *Description) countOn(on usage.Cluster, t *Topic) int {

@@ -525,9 +525,8 @@ func (t *Topic) Set(key, value string) error {
 	if err := new(calc.Input).Set(key, value); err != nil {
 		return err
 	}
-	t.origins = maps.Clone(t.origins) // copies of the topic share the map and the slice
 	t.origins.set(key, Place{})
-	t.Settings = slices.DeleteFunc(slices.Clone(t.Settings), func(p calc.Pair) bool {
+	t.Settings = slices.DeleteFunc(slices.Clone(t.Settings), func(p calc.Pair) bool { // copies of the topic share the slice
 		return p.Key == key || p.Key == "produce" && key == "topic.produce"
 	})
 	setCount := func(field *int, unset *bool) {

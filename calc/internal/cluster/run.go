@@ -67,6 +67,11 @@ func (r *runner) alive() bool {
 	return !r.stopped
 }
 
+// needsMinimum reports whether anybody reads the minimum sizes. Without a throughput, they say when a disk is surely full.
+func (r *runner) needsMinimum() bool {
+	return !r.noBrokers && (!r.d.onlyFullest || r.unknownRates.Any())
+}
+
 func (r *runner) problem(at Place, format string, args ...any) { r.problems.add(at, format, args...) }
 
 func newRunner(d *Description, progress func(done, all int) bool) *runner {
@@ -111,6 +116,7 @@ func (r *runner) run() (*Result, error) {
 	if err := r.check(); err != nil {
 		return nil, err
 	}
+	r.unknownRates = UnknownRatesOf(&user)
 	// A simulation takes about as long as placing and adding up 200 replicas.
 	r.all = len(r.classes) + len(placement.Policies())*len(r.topics) + len(r.d.Brokers)
 	if r.simulateAll(); r.stopped {
@@ -122,7 +128,7 @@ func (r *runner) run() (*Result, error) {
 	}
 	r.stagger()
 	r.loads()
-	if r.unknownRates = UnknownRatesOf(&user); r.unknownRates.Any() {
+	if r.unknownRates.Any() {
 		r.highest = r.highestThroughput(&user, usage.NoFailure)
 	}
 	r.balance()

@@ -124,7 +124,8 @@ func RunWorst(d *Description, n int, progress func(done, all int) bool) (*Result
 	return worst, err
 }
 
-// OnlyFullest leaves the other placements and policies out of the result of a description.
+// OnlyFullest leaves the other placements and policies out of the result of a description. If all throughputs are known, its minimum
+// sizes are left out too.
 func OnlyFullest(d *Description) { d.onlyFullest = true }
 
 // Evaluate returns what [EvaluationOf] does for [RunWorst], without the cost of a whole result. It does not follow steps that move replicas.

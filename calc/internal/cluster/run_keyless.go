@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -113,7 +112,7 @@ func (r *runner) negligibleClasses(until calc.Millis) (classes []int) {
 // partition.
 func (d *Description) staysNegligible(t *Topic, c *class) bool {
 	written := intmath.Mul(int64(c.writtenIn(usage.LongestFill)), int64(t.Partitions*max(t.Count, 1)*len(d.Topics)))
-	return written < int64(BrokersOf(d).SmallestDir()/100) && !names.HasKey(d.settingsOf(t), CurveKeys...)
+	return written < int64(BrokersOf(d).SmallestDir()/100) && !HasSetting(d, t, CurveKeys...)
 }
 
 // IsNegligible reports whether a simulated topic has no key count or no retention limit, but is too small for that to matter.

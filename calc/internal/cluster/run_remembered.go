@@ -135,15 +135,18 @@ func (r *runner) remembered(key logKey, simulate func() (*simulated, bool)) (s *
 		}
 		return log, true
 	})
-	if s != nil || log == nil {
+	if log == nil {
 		return s
 	}
-	switch s = new(log.simulated); {
+	switch own := log.simulated; {
 	case log.packedLow == "":
-	case r.noBrokers: // there is no result
-		s.low = usage.Series{0}
-	default:
-		s.low = log.packedLow.Series()
+		return &own
+	case !r.needsMinimum():
+		own.low = usage.Series{0}
+		return &own
+	case s == nil:
+		own.low = log.packedLow.Series()
+		return &own
 	}
 	return s
 }

@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 )
 
@@ -52,10 +51,10 @@ func Shortened(d *Description) *Description {
 func Varies(d *Description) bool {
 	return len(d.Changes) > 0 || slices.ContainsFunc(d.Topics, func(t Topic) bool {
 		policy := strings.ToLower(valueOf(d.settingsOf(&t), "cleanup.policy"))
-		if cleanup.Has(policy, "compact") && (cleanup.Has(policy, "delete") || names.HasKey(d.settingsOf(&t), CurveKeys...)) {
+		if cleanup.Has(policy, "compact") && (cleanup.Has(policy, "delete") || HasSetting(d, &t, CurveKeys...)) {
 			return true
 		}
-		return t.Present != nil || names.HasKey(d.settingsOf(&t), varyingKeys...)
+		return t.Present != nil || HasSetting(d, &t, varyingKeys...)
 	})
 }
 

@@ -87,8 +87,10 @@ func (r *layout) sumReplicas(sum Course, refs []ref, first int, d *placement.Dir
 		}
 		if refs[i].class != internalClass {
 			c, count := &r.classes[refs[i].class], int64(k-i)
-			low.Add(c.low.From(first), count)
 			high.Add(c.high.From(first), count)
+			if r.needsMinimum() {
+				low.Add(c.low.From(first), count)
+			}
 		}
 		i = k
 	}
@@ -146,18 +148,15 @@ func (r *layout) files(result *Result, at map[int32]int) {
 
 // compare repeats the placement under each policy.
 func (r *runner) compare(result *Result) {
-	isAlike := !r.moves() && r.cluster.DirCount() == len(r.cluster.Brokers) // no broker has a choice
-	var other *Choice
+	isAlike := !MovesReplicas(r.d) && len(result.Dirs) == len(result.Brokers) // no broker has a choice
+	own := choiceOf(result).Choice
 	for _, policy := range placement.Policies() {
-		if policy == result.Policy {
-			result.Choices = append(result.Choices, choiceOf(result).Choice)
-		} else if r.d.onlyFullest {
+		if policy != result.Policy && r.d.onlyFullest {
 			continue
-		} else if isAlike && other != nil {
-			other.Policy = policy
-			result.Choices = append(result.Choices, *other)
+		} else if policy == result.Policy || isAlike {
+			own.Policy = policy
+			result.Choices = append(result.Choices, own)
 		} else if choice, ok := r.choice(policy, r.d.Seed, result.Span); ok {
-			other = &choice.Choice
 			result.Choices = append(result.Choices, choice.Choice)
 		}
 		if r.stopped {

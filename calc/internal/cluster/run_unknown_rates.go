@@ -110,7 +110,7 @@ func (d *Description) retainedBy(t *Topic) calc.Bytes {
 
 // isWritten reports whether a topic has a throughput above zero, a series or bursts.
 func (d *Description) isWritten(t *Topic) bool {
-	return !t.Produce.Zero() || names.HasKey(d.settingsOf(t), "produce.series") || d.hasBursts(t)
+	return !t.Produce.Zero() || HasSetting(d, t, "produce.series") || d.hasBursts(t)
 }
 
 func (d *Description) hasBursts(t *Topic) bool {
@@ -236,7 +236,7 @@ func (u UnknownRates) settles(t *Topic) bool {
 // there is a horizon.
 func NeverDeleted(d *Description, t *Topic) bool {
 	log, stalled := LogOf(d, t), false
-	if names.HasKey(d.settingsOf(t), "steps") || d.changesConfig() {
+	if HasSetting(d, t, "steps") || d.changesConfig() {
 		if s, err := calc.NewScenario(InputOf(d, t)); err == nil { // every question reports an error itself
 			log = outcome.OfSettings(s).Log
 			_, stalled = limit.Stalls(s)
