@@ -100,7 +100,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 		fit.AddCleanerOff(d, o.Description, solved || disk.Size > 0)
 	}
 	if plan.Baseline != nil {
-		fit.CompleteQuestion(d, plan.Baseline, plan.Baseline.Omissions(scenario.Plan{OneTopic: true}).Description)
+		fit.CompleteQuestion(d, plan.Baseline, plan.Baseline.Described(scenario.Plan{OneTopic: true}))
 	} else {
 		fit.CompleteQuestion(d, s, o.Description)
 	}

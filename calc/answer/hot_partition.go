@@ -97,7 +97,7 @@ func hotLeader(topics []string) brief.Entry {
 
 // todaysSkews returns the topics whose measured hot partitions are not simulated, and the settings that restore those.
 func todaysSkews(s *scenario.Scenario, plan scenario.Plan) (topics []string, skews []calc.Pair) {
-	d := s.Omissions(plan).Description
+	d := s.Described(plan)
 	for i := range d.Topics {
 		t := &d.Topics[i]
 		if !fit.AssumesEvenSpread(t, s.Settings) {

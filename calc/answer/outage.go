@@ -22,7 +22,7 @@ func (j *job) outageStep() (step calc.Pair, start, length calc.Millis) {
 	if j.link != nil || j.in.Given(toleratedOutage) == nil || j.in.Given("steps") != nil { // a further value of steps would replace the user's
 		return step, 0, 0
 	}
-	all := j.in.Omissions(scenario.Plan{}).Description
+	all := j.in.Described(scenario.Plan{})
 	tiered := slices.IndexFunc(all.Topics, func(t cluster.Topic) bool { return cluster.LogOf(all, &t).RemoteStorage })
 	if tiered < 0 {
 		return step, 0, 0
@@ -104,7 +104,7 @@ func addToleratedOutage(d *brief.Draft, j *job, q Question) {
 
 // diskForOutage returns the fix that enlarges each log directory from its size to the needed one, if the outage of a step then fits.
 func (j *job) diskForOutage(d *brief.Draft, q Question, step calc.Pair, needed, size calc.Bytes) (_ brief.Fix, found bool) {
-	perBroker := cluster.BrokersOf(j.in.Omissions(scenario.Plan{}).Description).Disk()
+	perBroker := cluster.BrokersOf(j.in.Described(scenario.Plan{})).Disk()
 	settings := j.in.DiskSettings(calc.Bytes(intmath.MulDivUp(int64(perBroker), int64(needed), int64(size))), d.Units.SettingUp)
 	larger := j.answerWith(q, append(settings, step)...)
 	if larger == nil || larger.Fullest == nil || d.Limit.Status(larger.Fullest.Peak, larger.Fullest.Size) != brief.OK {

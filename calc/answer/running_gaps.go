@@ -22,7 +22,7 @@ func (a *Answer) weighRunningGaps(d *brief.Draft, j *job, q Question) {
 	if a.topic == nil && a.disks == nil || len(s.Files) == 0 || !slices.ContainsFunc(d.Gaps, isOfTopics) {
 		return
 	}
-	all := s.Omissions(scenario.Plan{OneTopic: a.disks == nil}).Description
+	all := s.Described(scenario.Plan{OneTopic: a.disks == nil})
 	fit.AddUnknownRetention(d, all, s.Goals.OfDisks().Survive, j.step)
 	observed := cluster.Observed(s.Inventory)
 	if observed == nil {

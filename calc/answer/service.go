@@ -227,7 +227,7 @@ func checkOne(r *render.Service, c *scenario.ServiceCheck) {
 // rejectFullDisks gives a row the verdict of its own check if the disks fill up for a reason that the rules of a service do not see:
 // an upload quota, or a measured size that the settings do not explain.
 func (j *job) rejectFullDisks(rows []provider.Row) {
-	all := j.in.Omissions(scenario.Plan{}).Description
+	all := j.in.Described(scenario.Plan{})
 	overflows := false
 	if cluster.Unexplained(all) != nil {
 		today := fit.MeasuredFullest(all)

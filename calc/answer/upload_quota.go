@@ -57,12 +57,12 @@ func (a *Answer) withUploadQuota(s *scenario.Scenario, q Question) *cluster.Desc
 	case Cluster:
 		return a.disks.Description()
 	case Partition, Compare:
-		return s.Omissions(scenario.Plan{OneTopic: true}).Description
+		return s.Described(scenario.Plan{OneTopic: true})
 	case Service:
 		if q.ID == "all" {
-			return s.Omissions(scenario.Plan{}).Description
+			return s.Described(scenario.Plan{})
 		}
-		return s.Omissions(scenario.Plan{Service: q.ID}).Description
+		return s.Described(scenario.Plan{Service: q.ID})
 	case Size:
 		if r, solved := a.Detail.(*sizing.Result); solved && strings.Contains(r.Description, upload.QuotaKey) {
 			return solvedCluster(s, r)

@@ -37,19 +37,12 @@ func (s *Scenario) Omissions(p Plan) (o Omissions) {
 	if p.Service != "" {
 		s = s.onService(p.Service)
 	}
-	m := s.mergeAll(p.OneTopic)
+	m, isOnlyTyped := s.mergeFor(p)
 	o.Description, o.Selected = m.Description, m.Selected
-	if len(s.Files) == 0 && s.link == nil && !setsSize(s.Settings) && !cluster.HasTypedSizes(m.Description) {
+	if isOnlyTyped {
 		o.Gaps = m.Gaps
 		return o
 	}
-	if s.link != nil {
-		origins := s.link.origins()
-		for i := range m.Topics {
-			cluster.MarkUnknown(&m.Topics[i], strings.Split(origins[m.Topics[i].Name].Get(link.Unknown), ","), hiddenReason)
-		}
-	}
-	_ = (&Cluster{Description: m.Description}).completeFiles(s.DirSize, s.Feed) // the question has reported invalid ones
 	notices, _ := s.Inventory.Review(m.Use)
 	skipped := s.GapsOf(notices, p)
 	isAskedFor := func(g gap.Gap) bool {
@@ -61,4 +54,29 @@ func (s *Scenario) Omissions(p Plan) (o Omissions) {
 		o.Gaps = append(o.Gaps, gap.Gap{Missing: "the steps that change brokers or replicas", Next: gap.Run("partsize cluster"), About: gap.Usage})
 	}
 	return o
+}
+
+// Described returns the description of [Scenario.Omissions], without searching it for gaps.
+func (s *Scenario) Described(p Plan) *cluster.Description {
+	if p.Service != "" {
+		s = s.onService(p.Service)
+	}
+	m, _ := s.mergeFor(p)
+	return m.Description
+}
+
+// mergeFor returns all topics and brokers. isOnlyTyped reports that no file, link or measured size describes a running cluster.
+func (s *Scenario) mergeFor(p Plan) (m *cluster.Merged, isOnlyTyped bool) {
+	m = s.mergeAll(p.OneTopic)
+	if len(s.Files) == 0 && s.link == nil && !setsSize(s.Settings) && !cluster.HasTypedSizes(m.Description) {
+		return m, true
+	}
+	if s.link != nil {
+		origins := s.link.origins()
+		for i := range m.Topics {
+			cluster.MarkUnknown(&m.Topics[i], strings.Split(origins[m.Topics[i].Name].Get(link.Unknown), ","), hiddenReason)
+		}
+	}
+	_ = (&Cluster{Description: m.Description}).completeFiles(s.DirSize, s.Feed) // the question has reported invalid ones
+	return m, false
 }

@@ -73,7 +73,7 @@ func Compare(before, after *Topic) brief.Draft {
 		d.Gaps = append(d.Gaps, UnexplainedGap(before.input.Name))
 	}
 	plan := scenario.Plan{OneTopic: true}
-	after.addUnexplainedBaseline(&d, before.Omissions(plan).Description, after.Omissions(plan).Description)
+	after.addUnexplainedBaseline(&d, before.Described(plan), after.Described(plan))
 	return d
 }
 

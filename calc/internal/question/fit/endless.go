@@ -160,7 +160,7 @@ func (t *Topic) findNeighbours() (n neighbours) {
 	if t.placed.OtherTopics == 0 || t.Worst.Size == 0 {
 		return n
 	}
-	all := t.Omissions(scenario.Plan{OneTopic: true}).Description
+	all := t.Described(scenario.Plan{OneTopic: true})
 	w, _, err := cluster.SimulateSizes(all, func(int, int) bool { return t.alive() })
 	if err != nil {
 		return n

@@ -77,7 +77,7 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 		d.Add(OnlyLostReplicas(0, 0, d.Units))
 	}
 	if r.Rows == nil && r.Usage == nil && !r.Breach() && c.Request.Limits().Scope == provider.BrokerStorage && !c.Request.Service.AlwaysTiered {
-		addMeasured(&d, s, s.Omissions(scenario.Plan{Service: c.Request.Service.ID}).Description)
+		addMeasured(&d, s, s.Described(scenario.Plan{Service: c.Request.Service.ID}))
 	}
 	if r.Rows == nil {
 		disks.addPremise(&d, !r.Breach() || slices.ContainsFunc(d.Bars, isOverfull), !r.Breach(), len(topics))
