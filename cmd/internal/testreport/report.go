@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -16,7 +17,15 @@ const module = "github.com/partsize/partsize"
 const skipMark = "SKIPPED: "
 
 // event is a line of go test -json.
-type event struct{ Action, Package, Test, Output string }
+type event struct {
+	Action, Package, Test, Output string
+	Elapsed                       float64 // seconds
+}
+
+// slowestListed is the number of tests whose time the summary shows.
+const slowestListed = 20
+
+type test struct{ pkg, name string }
 
 // entry is something that failed or was skipped, with the command that runs it alone.
 type entry struct{ what, command string }
@@ -31,10 +40,11 @@ type report struct {
 	hasFailedTest   map[string]bool              // by package
 	passed          int
 	failed, skipped []entry
+	seconds         map[test]float64
 }
 
 func newReport(target, size string, out io.Writer) *report {
-	return &report{target: target, size: size, out: out, running: map[string]map[string][]byte{}, hasFailedTest: map[string]bool{}}
+	return &report{target: target, size: size, out: out, running: map[string]map[string][]byte{}, hasFailedTest: map[string]bool{}, seconds: map[test]float64{}}
 }
 
 func (r *report) read(output io.Reader) {
@@ -60,6 +70,7 @@ func (r *report) addOfTest(e event) {
 		r.running[e.Package] = map[string][]byte{}
 	}
 	running, isSubtest := r.running[e.Package], strings.Contains(e.Test, "/")
+	r.time(e)
 	switch e.Action {
 	case "output":
 		if _, reason, isSkipped := strings.Cut(e.Output, skipMark); isSkipped {
@@ -80,6 +91,20 @@ func (r *report) addOfTest(e event) {
 		if e.Action == "pass" && !isSubtest {
 			r.passed++
 		}
+	}
+}
+
+// time notes how long a test has run. The time that go test reports for it leaves out its parallel subtests, so their sum counts if it is longer.
+func (r *report) time(e event) {
+	if e.Elapsed == 0 {
+		return
+	}
+	name, subtest, isSubtest := strings.Cut(e.Test, "/")
+	key := test{e.Package, name}
+	if !isSubtest {
+		r.seconds[key] = max(r.seconds[key], e.Elapsed)
+	} else if !strings.Contains(subtest, "/") {
+		r.seconds[key] += e.Elapsed
 	}
 }
 
@@ -125,12 +150,14 @@ func (r *report) command(e event) string {
 
 // summarize prints the last lines of make test.
 func summarize(out io.Writer, reports []*report) (passed bool) {
-	var all report
+	all := report{seconds: map[test]float64{}}
 	for _, r := range reports {
 		all.passed += r.passed
 		all.failed = append(all.failed, r.failed...)
 		all.skipped = append(all.skipped, r.skipped...)
+		maps.Copy(all.seconds, r.seconds)
 	}
+	listSlowest(out, all.seconds)
 	fmt.Fprintln(out)
 	for _, e := range all.skipped {
 		fmt.Fprintf(out, "SKIPPED  %s\n         %s\n", e.what, e.command)
@@ -140,4 +167,17 @@ func summarize(out io.Writer, reports []*report) (passed bool) {
 	}
 	fmt.Fprintf(out, "Tests: %d passed, %d failed, %d skipped on this machine.\n", all.passed, len(all.failed), len(all.skipped))
 	return len(all.failed) == 0
+}
+
+func listSlowest(out io.Writer, seconds map[test]float64) {
+	if len(seconds) == 0 {
+		return
+	}
+	tests := slices.SortedFunc(maps.Keys(seconds), func(a, b test) int {
+		return cmp.Or(cmp.Compare(seconds[b], seconds[a]), cmp.Compare(a.pkg, b.pkg), cmp.Compare(a.name, b.name))
+	})
+	fmt.Fprintln(out, "\nThe slowest tests:")
+	for _, t := range tests[:min(len(tests), slowestListed)] {
+		fmt.Fprintf(out, "%6.1f s  %s  %s\n", seconds[t], strings.TrimPrefix(t.pkg, module+"/"), t.name)
+	}
 }

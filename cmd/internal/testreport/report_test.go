@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -11,7 +12,7 @@ import (
 
 func TestTheLastLinesNameWhatFailedOrWasSkipped(t *testing.T) {
 	line := func(action, test, output string) string {
-		text, _ := json.Marshal(event{action, module + "/calc/sim", test, output})
+		text, _ := json.Marshal(event{action, module + "/calc/sim", test, output, 0})
 		return string(text) + "\n"
 	}
 	healthy := line("output", "TestA", "a log line\n") + line("pass", "TestA", "") +
@@ -42,4 +43,28 @@ func TestTheLastLinesNameWhatFailedOrWasSkipped(t *testing.T) {
 		assert.Equal(t, c.err == nil, summarize(&out, []*report{r}), name)
 		assert.Equal(t, c.want+" on this machine.\n", out.String(), name)
 	}
+}
+
+func TestTheTwentySlowestTestsAreListed(t *testing.T) {
+	var out strings.Builder
+	native, browser := newReport("test-native", "", &out), newReport("test-e2e", "", &out)
+	end := func(r *report, pkg, test string, seconds float64) {
+		line, _ := json.Marshal(event{Action: "pass", Package: module + "/" + pkg, Test: test, Elapsed: seconds})
+		r.read(strings.NewReader(string(line)))
+	}
+	for i := range 25 {
+		end(native, "calc/sim", fmt.Sprint("Test", i), float64(i))
+	}
+	end(native, "calc/sim", "", 300) // the package
+	end(native, "calc", "TestSerial/a", 30)
+	end(native, "calc", "TestSerial", 31)
+	end(browser, "cmd/site/e2e", "TestParallel/a/x", 20)
+	end(browser, "cmd/site/e2e", "TestParallel/a", 20)
+	end(browser, "cmd/site/e2e", "TestParallel/b", 20)
+	end(browser, "cmd/site/e2e", "TestParallel", 0.1)
+	summarize(&out, []*report{native, browser})
+
+	lines := strings.Split(strings.TrimSpace(out.String()), "\n")
+	assert.Equal(t, []string{"The slowest tests:", "  40.0 s  cmd/site/e2e  TestParallel", "  31.0 s  calc  TestSerial", "  24.0 s  calc/sim  Test24"}, lines[:4])
+	assert.Equal(t, []string{"   7.0 s  calc/sim  Test7", ""}, lines[20:22])
 }
