@@ -65,14 +65,23 @@ func (o Outlook) drawChange(units format.Units) *changeChart {
 	c.drawTimes()
 	if c.Size > 0 {
 		c.drawLimits(o)
+	} else {
+		c.markToday()
 	}
-	today := point{0, c.y(c.Today.Used)}
-	c.dot("a-index", today, 4.5)
-	c.place("strong", fmt.Sprintf("Today %s", c.todayText()), spot{point{6, today.y}, "start", below}, spot{point{6, today.y}, "start", above})
 	c.markPeak()
 	c.nameCurves()
 	c.markRenewal()
 	return c
+}
+
+// markToday labels the start of the curves. Its label has only that one place, so it comes before the others.
+func (c *changeChart) markToday() {
+	if c.isNew {
+		return
+	}
+	today := point{0, c.y(c.Today.Used)}
+	c.dot("a-index", today, 4.5)
+	c.place("strong", fmt.Sprintf("Today %s", c.todayText()), spot{point{6, today.y}, "start", below}, spot{point{6, today.y}, "start", above})
 }
 
 // chooseAxes ends the time soon after the usage has settled, or has left the disk far behind.
@@ -191,7 +200,7 @@ func (c *changeChart) drawLimits(o Outlook) {
 		if c.Undated {
 			text = fmt.Sprintf("Above %s from here", share)
 		}
-		flags = append(flags, flag{point{c.x(c.AboveAt), limit}, "at-limit", text})
+		flags = append(flags, flag{point: point{c.x(c.AboveAt), limit}, class: "at-limit", text: text, isMinor: true})
 	}
 	if c.FullAt != calc.Never {
 		text := c.Full
@@ -200,7 +209,7 @@ func (c *changeChart) drawLimits(o Outlook) {
 		} else if date := c.distantDate(c.FullAt, c.AboveAt); date != "" && !c.isNew { // the headline of a new cluster has one unit for both dates
 			text = fmt.Sprintf("Full after %s", date)
 		}
-		flags = append(flags, flag{point{c.x(c.FullAt), c.y(c.Size)}, "at-size", text})
+		flags = append(flags, flag{point: point{c.x(c.FullAt), c.y(c.Size)}, class: "at-size", text: text})
 	}
 	// If the new disks fill up too, their dates need the room, unless today's have a date of their own.
 	hasOldSize := (c.FullAt == calc.Never || c.Deadline != "") && 0 < c.Today.Size && c.Today.Size <= c.high && usage.Differ(c.Today.Size, c.Size)
@@ -208,6 +217,8 @@ func (c *changeChart) drawLimits(o Outlook) {
 		c.level("today-curve", c.y(c.Today.Size))
 	}
 	flags = append(flags, c.fullWithoutChange()...)
+	c.drawPoles(flags)
+	c.markToday()
 	c.drawFlags(flags)
 	for _, f := range flags {
 		c.summary = append(c.summary, f.text)
@@ -247,7 +258,7 @@ func (c *changeChart) fullWithoutChange() []flag {
 		c.summary = append(c.summary, text)
 		return nil
 	}
-	return []flag{{point{c.x(c.DeadlineAt), c.y(c.Today.Size)}, "at-size", text}}
+	return []flag{{point: point{c.x(c.DeadlineAt), c.y(c.Today.Size)}, class: "at-size", text: text}}
 }
 
 // shareOf returns the usage of a disk, and names its size unless that is the one after the change.

@@ -22,7 +22,7 @@ type labelledPlot struct {
 	canvas
 	width          float64 // of the chart
 	right, bottom  float64 // of its plot
-	curves         []curve
+	curves, levels []curve
 	labelled, dots []box
 	poles          []box
 }
@@ -45,39 +45,12 @@ func (p *labelledPlot) pathOf(c curve) string {
 // level draws a horizontal line across the plot.
 func (p *labelledPlot) level(class string, y float64) {
 	p.element("line."+class, "x2", p.share(p.right), "y1", y, "y2", y)
-	p.curves = append(p.curves, curve{{0, y}})
+	p.levels = append(p.levels, curve{{0, y}})
 }
 
 func (p *labelledPlot) dot(class string, at point, radius float64) {
 	p.element("circle."+class, "cx", p.share(at.x), "cy", at.y, "r", radius)
 	p.dots = append(p.dots, box{at.x - radius, at.y - radius/2, at.x + radius, at.y + radius/2})
-}
-
-// flag is a moment on a curve.
-type flag struct {
-	point
-	class, text string
-}
-
-// drawFlags draws a pole from each moment to the time axis. Their texts are stacked above that axis.
-func (p *labelledPlot) drawFlags(flags []flag) {
-	const height, padding = 20.0, 8.0
-	for _, f := range flags {
-		p.vertical(f.class, p.share(f.x), f.y, p.bottom)
-		p.poles = append(p.poles, box{f.x, f.y, f.x, p.bottom})
-		p.dot(f.class+".moment", f.point, 6)
-	}
-	space := p.bottom / 40
-	for i, f := range flags {
-		width := textWidth(report.Words{{Text: f.text, Strong: true}}, labelSize) + 2*padding
-		left := max(min(f.x-width/2, p.right-width), 0)
-		top := p.bottom - float64(i+1)*(height+space)
-		p.open("svg", "x", p.share(f.x), "overflow", "visible")
-		p.element("rect."+f.class, "x", left-f.x, "y", top, "width", width, "height", height, "rx", 4)
-		p.text("flag-text", f.text, "x", left-f.x+width/2, "y", top+14, "text-anchor", "middle")
-		p.close("svg")
-		p.labelled = append(p.labelled, box{left, top, left + width, top + height})
-	}
 }
 
 // spot is a place for a label, above or below a point.
@@ -128,7 +101,7 @@ func (p *labelledPlot) bestSpot(class, text string, spots []spot) (best spot, ro
 func (p *labelledPlot) place(class, text string, spots ...spot) {
 	best, room := p.bestSpot(class, text, spots)
 	p.labelled = append(p.labelled, room)
-	if p.crossesCurve(room) || slices.ContainsFunc(p.poles, room.overlaps) {
+	if room.crosses(p.curves) || room.crosses(p.levels) || slices.ContainsFunc(p.poles, room.overlaps) {
 		class += ".halo"
 	}
 	p.text(class, text, "x", p.share(best.x), "y", room.bottom-3, "text-anchor", best.anchor)
@@ -137,21 +110,21 @@ func (p *labelledPlot) place(class, text string, spots ...spot) {
 // Results of [labelledPlot.covered].
 const onLine, unreadable = 50, 1000
 
-// covered rates how much a label would hide. One on a line can still be read.
+// covered rates how much a label would hide. A horizontal line can be followed behind it, but the usage cannot.
 func (p *labelledPlot) covered(b box) float64 {
 	switch {
 	case b.left < 0 || b.right > p.width || b.top < 0 || b.bottom > p.bottom || slices.ContainsFunc(p.labelled, b.overlaps):
 		return unreadable
-	case slices.ContainsFunc(p.dots, b.overlaps):
-		return 3 * onLine
-	case p.crossesCurve(b):
+	case slices.ContainsFunc(p.dots, b.overlaps), b.crosses(p.curves):
+		return 4 * onLine
+	case b.crosses(p.levels):
 		return onLine
 	}
 	return 0
 }
 
-func (p *labelledPlot) crossesCurve(b box) bool {
-	return slices.ContainsFunc(p.curves, func(c curve) bool {
+func (b box) crosses(lines []curve) bool {
+	return slices.ContainsFunc(lines, func(c curve) bool {
 		if c == nil {
 			return false
 		}

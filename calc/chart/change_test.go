@@ -51,6 +51,56 @@ func TestLabelsOfAChangeStayInsideAndApart(t *testing.T) {
 	}
 }
 
+// growthOf returns a disk of 1000 GiB that is used to some percent, grows by some GiB a day for a year, and gets another size.
+func growthOf(used, daily, size int) Outlook {
+	c := &usage.Course{Span: calc.Day, Size: calc.Bytes(size) * calc.GiB, SettlesAt: calc.Never, IsObserved: true, ChangesNothing: size == 1000}
+	c.Today = usage.Start{Used: calc.Bytes(10*used) * calc.GiB, Size: 1000 * calc.GiB}
+	for day := range 365 {
+		c.Changed = append(c.Changed, c.Today.Used+calc.Bytes(daily*(day+1))*calc.GiB)
+	}
+	c.Unchanged, c.Peak = c.Changed, slices.Max(c.Changed)
+	c.AboveAt, c.FullAt = usage.FirstAt(c.Changed, c.Size*4/5, c.Span), usage.FirstAt(c.Changed, c.Size, c.Span)
+	c.Above, c.Full = "97 d", "Full after 157 d"
+	if c.DeadlineAt = usage.FirstAt(c.Changed, c.Today.Size, c.Span); c.DeadlineAt != calc.Never && !c.ChangesNothing {
+		c.Deadline = "full after 58 d"
+	}
+	return Outlook{Usage: c.Changed, Span: c.Span, Size: c.Size, Limit: c.Size * 4 / 5, Change: usage.ChangeOf(c, "")}
+}
+
+func TestNoLabelHidesTheCurve(t *testing.T) {
+	t.Parallel()
+	random := rand.New(rand.NewPCG(2, 0))
+	outlooks := map[string]Outlook{"three dates": growthOf(71, 5, 1500)}
+	for range 200 {
+		used, daily, size := 5+random.IntN(90), 1+random.IntN(20), 1000+250*random.IntN(12)
+		outlooks[fmt.Sprintf("%d %% and %d GiB a day on %d GiB", used, daily, size)] = growthOf(used, daily, size)
+		from, to, hours := 1+random.IntN(98), 1+random.IntN(300), 1+random.IntN(140)
+		outlooks[fmt.Sprintf("%d to %d %% in %d h", from, to, hours)] = rampOf(from, to, hours)
+	}
+	for name, o := range outlooks {
+		for _, size := range []point{{320, 212}, {480, 320}, {640, 190}} {
+			o.Width, o.Height = size.x, size.y
+			c := o.drawChange(format.Binary)
+			for i, b := range c.labelled {
+				isBeside := b.left > c.right
+				assert.True(t, isBeside || !b.crosses(c.curves) && !slices.ContainsFunc(c.dots, b.overlaps), "label %d of %s, at %v", i, name, size)
+			}
+		}
+	}
+}
+
+func TestOnlyANarrowChartLeavesOutTheDateOfTheLimit(t *testing.T) {
+	t.Parallel()
+	o := growthOf(71, 5, 1500)
+	o.Width, o.Height = 320, 212
+	narrow := o.Chart()
+	assert.NotContains(t, narrow.Plot, ">Above 80")
+	assert.Regexp(t, "Above 80.*Full after 157.*Without it", narrow.Summary)
+	assert.Regexp(t, ">Full after 157.*>Without it: full after 58", narrow.Plot)
+	o.Width, o.Height = 700, 396
+	assert.Contains(t, o.Chart().Plot, ">Above 80")
+}
+
 func TestCurveHidesTeethButKeepsItsPeaks(t *testing.T) {
 	t.Parallel()
 	teeth := func(depth float64) (c curve) {
