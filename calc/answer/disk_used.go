@@ -1,6 +1,15 @@
 package answer
 
-import "github.com/partsize/partsize/calc/internal/load/scenario"
+import (
+	"io"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/question/solver"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/provider"
+)
 
 // This file has what differs for the data of disk.used, which is no topic.
 
@@ -39,4 +48,43 @@ func (a *Answer) withVerdictOnUsage(j *job) (*Answer, error) {
 		return nil, err
 	}
 	return a.withVerdictOf(all), nil
+}
+
+// askUnlessTopicsLack asks a question. If the service acts on reservations and the input has only a used space, it asks for the topics instead.
+func (j *job) askUnlessTopicsLack(q Question) (a *Answer, err error) {
+	if !j.in.LacksReservingTopics() {
+		return q.ask(j)
+	}
+	draft := func() brief.Draft { return fit.WithoutReservingTopics(j.in) }
+	headline := draft().Brief().Headline
+	switch q := q.(type) {
+	case Service:
+		if q.ID == "all" {
+			return q.ask(j)
+		}
+		c := q.request(j)
+		c.Request.Topics, c.Assumed = nil, nil
+		if a, err = q.check(j, c); err != nil || a.Status == Fails { // the instance itself breaks a rule
+			return a, err
+		}
+		r := a.service
+		r.Decides.Effect, r.Decides.Missing, r.Decides.Sentence = provider.Unknown, []string{"retention.bytes", "partitions"}, headline+"."
+		r.Verdicts, r.Account = []provider.Verdict{r.Decides}, nil
+		a.Detail = r.Verdicts
+	case Size:
+		c, err := j.in.Cluster()
+		if err != nil {
+			return q.ask(j)
+		}
+		r := &solver.Solution{Result: solver.Refusal(nil, c.Warnings), Alternatives: []solver.Fix{}}
+		r.SolvedFor, r.Service, r.Headline = solver.Disk, c.Service.Offer.ID, headline
+		a = &Answer{Warnings: c.Warnings, Detail: r.Result, screenOnly: true, formats: map[Format]func(io.Writer) error{JSON: writing(r.JSON)}}
+	case Partition, Cluster, Compare: // they have nothing to simulate
+		return nil, j.refuse(scenario.Invalid(calc.Pair{Key: scenario.UsedKey, Value: j.in.DiskUsed()},
+			"does not show how much the topics reserve", "set retention.bytes and partitions, or pass a file with topics"))
+	default:
+		return q.ask(j)
+	}
+	a.Status, a.Summary, a.draft = InputNeeded, headline+".", draft
+	return a, nil
 }

@@ -21,7 +21,7 @@ func (j *job) askWithProjection(q Question) (*job, *Answer, error) {
 // project keeps a verdict on the disks from being favourable only because the simulation has ended. A straight line
 // overstates a log that is about to be cleaned, so a projected failure is simulated if the limits allow that.
 func (j *job) project(q Question) (*job, *Answer, error) {
-	a, err := q.ask(j)
+	a, err := j.askUnlessTopicsLack(q)
 	service, _ := q.(Service)
 	if err != nil || a.Status == Fails && service.ID != "all" || a.draft == nil {
 		return j, a, err

@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
 )
 
 // This file reads how full the fullest disk is today. A remainder tops every disk up to that, beside the topics that the input describes. It is
@@ -29,8 +30,18 @@ type diskUsage struct {
 	typed calc.Pair
 	share int64      // its value, of [Whole]
 	bytes calc.Bytes // its value, if that is a size
-	disk  calc.Bytes // see [sizeOfEachDisk]
+	disk  calc.Bytes // see [sizeOfEachDisk], or the storage of an instance
 	size  calc.Pair  // the setting with the size of the remainder
+	// scope is the storage that the value is of; see [Scenario.usedScope].
+	scope provider.StorageScope
+	// exceedsReservation reports that today's topics reserve less than is in use, on a service that acts on reservations.
+	exceedsReservation bool
+	// rejected is the value if it could not be read, and problem the reason.
+	rejected calc.Pair
+	problem  *calc.FieldError
+	// typedTopics is the input's field from before the remainder. addsName reports that the remainder has added its name to the topics.
+	typedTopics typedTopics
+	addsName    bool
 	// isPending reports that the input is a side of a plan, and does not have that setting yet.
 	isPending bool
 
@@ -42,6 +53,12 @@ type diskUsage struct {
 // DiskUsed returns the value of [UsedKey] as it was typed, or "".
 func (in *Input) DiskUsed() string { return in.used.typed.Value }
 
+// UsedBytes returns what [UsedKey] says that the fullest disk holds today, or the whole instance if the service sells its storage that way.
+// It is 0 without that setting, and for a share of disks that differ in size.
+func (in *Input) UsedBytes() calc.Bytes {
+	return cmp.Or(in.used.bytes, calc.Bytes(intmath.MulDiv(int64(in.used.disk), in.used.share, Whole)))
+}
+
 // readDiskUsed replaces [UsedKey] with the size of the remainder, and reports its problem.
 func (s *Scenario) readDiskUsed() {
 	if s.used.isPending {
@@ -52,6 +69,7 @@ func (s *Scenario) readDiskUsed() {
 		typed := s.Settings[i]
 		s.Settings = without(s.Settings, func(p calc.Pair) bool { return p == typed || p == s.used.size })
 		if problem := s.divideUsage(typed); problem != nil {
+			s.used.rejected, s.used.problem, s.used.scope = typed, problem, s.usedScope()
 			s.unreadable = append(slices.Clip(s.unreadable), problem)
 			s.InvalidGoals = append(s.InvalidGoals, problem)
 		}
@@ -59,6 +77,26 @@ func (s *Scenario) readDiskUsed() {
 	if problem := cmp.Or(s.used.mayBeNew, s.used.excess); problem != nil {
 		s.InvalidGoals = append(s.InvalidGoals, problem)
 	}
+}
+
+// asTyped returns the setting [UsedKey], also if it was rejected. Its key is "" if the input has none.
+func (u diskUsage) asTyped() calc.Pair { return cmp.Or(u.rejected, u.typed) }
+
+// unreadDiskUsed turns the remainder back into [UsedKey], for input to which the service or the files of today's brokers are added.
+func (in *Input) unreadDiskUsed() {
+	u := in.used
+	if u.asTyped().Key == "" {
+		return
+	}
+	in.Settings = append(without(in.Settings, func(p calc.Pair) bool { return p == u.size }), u.asTyped())
+	in.unreadable = without(in.unreadable, func(p *calc.FieldError) bool { return p == u.problem })
+	if u.addsName {
+		in.Topics = without(in.Topics, in.IsDiskUsage)
+	}
+	if u.Topic != "" {
+		in.typedTopics = u.typedTopics
+	}
+	in.used = diskUsage{}
 }
 
 // divideUsage gives the remainder what the other topics leave of the used space.
@@ -79,26 +117,33 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 		return nil
 	}
 	d := merged.Description
-	brokers := cluster.BrokersOf(d)
-	if brokers.Disk() == 0 || d.BrokersAssumed() {
-		hint := "set brokers and disk, such as brokers=6 disk=2TB"
-		if bytes > 0 {
-			hint = fmt.Sprintf("%s, or set topic.size to the total of all brokers instead", hint)
-		}
-		return invalid(typed, "needs the number of brokers and the size of their disks", hint)
+	brokers, scope := cluster.BrokersOf(d), s.usedScope()
+	disks, problem := s.disksOfUsage(typed, bytes, d)
+	if problem != nil {
+		return problem
 	}
-	units, disk := format.Choose(s.written).For(brokers.Disk(), format.Decimal), sizeOfEachDisk(brokers)
-	total := calc.Bytes(intmath.MulDiv(int64(brokers.Capacity()), share, Whole))
+	units, disk := format.Choose(s.written).For(disks.Disk(), format.Decimal), sizeOfEachDisk(disks)
+	total := calc.Bytes(intmath.MulDiv(int64(disks.Capacity()), share, Whole))
 	switch {
+	case bytes > 0 && disks.Disk() == 0: // the size of an instance may be the question
+		total = bytes
 	case bytes > 0 && disk == 0:
 		return invalid(typed, "is a size, but the disks differ in size", "use the percentage of the fullest disk, such as 80%")
+	case bytes > disk && scope != provider.BrokerStorage:
+		return invalid(typed, fmt.Sprintf("is more than the instance's storage of %s", format.Disk(units, disk)), "use the used space of the whole instance")
 	case bytes > disk:
 		return invalid(typed, fmt.Sprintf("is more than a disk of %s holds", format.Disk(units, disk)), useOneDisk)
 	case bytes > 0:
 		share = intmath.MulDivUp(int64(bytes), Whole, int64(disk))
-		total = calc.Bytes(intmath.Mul(int64(bytes), int64(brokers.DirCount())))
+		total = calc.Bytes(intmath.Mul(int64(bytes), int64(disks.DirCount())))
 	}
+	read := diskUsage{typed: typed, share: share, bytes: bytes, disk: disk, scope: scope}
 	s.warnOfPlainUsed(typed, share, disk, units)
+	if scope == provider.ReservedStorage { // a used space does not show what its topics reserve, so it stands for none
+		s.used = read
+		s.used.exceedsReservation = s.reservedBy(d) < total-total/20
+		return nil
+	}
 	others := cluster.BesideDiskUsage(d, name)
 	hasSharedLoad := slices.ContainsFunc(s.Settings, func(p calc.Pair) bool {
 		return notation.IsLoad(p) && isTopicSetting(p) && p.Key != cluster.TotalKey
@@ -110,20 +155,27 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 		s.warn("beside %s, the throughput is that of the existing data; add new traffic with: partsize compare … --with NAME:throughput=RATE", UsedKey)
 	}
 
-	s.used = diskUsage{typed: typed, bytes: bytes, disk: disk, mayBeNew: mayBeNew(typed, others)}
-	s.used.Described, s.used.share = cluster.StoredToday(others), share
+	s.used = read
+	s.used.Described, s.used.mayBeNew = cluster.StoredToday(others), mayBeNew(typed, others)
 	stored := s.used.Described.Total()
 	// A typed share is rounded to a percent, and a typed throughput is rarely within 5 %.
-	if stored > total+total/20+brokers.Capacity()/200 {
-		problem := fmt.Sprintf("is %s in total, but the topics alone store %s (%s)", units.Size(total), units.Size(stored), format.Share(stored, brokers.Capacity()))
+	if stored > total+total/20+disks.Capacity()/200 {
+		problem := fmt.Sprintf("is %s in total, but the topics alone store %s", units.Size(total), units.Size(stored))
+		if disks.Capacity() > 0 {
+			problem += " (" + format.Share(stored, disks.Capacity()) + ")"
+		}
 		s.used.excess = invalid(typed, problem, "correct it, or the topics' sizes, throughputs and retention times")
+	}
+	isOfInstance := scope == provider.InstanceStorage
+	if isOfInstance { // it has no disks to top up, so the remainder is simulated like any measured size
+		s.used.Described = nil
 	}
 	if rest := total - stored; rest > total/1000 { // less is only a rounding error
 		isCounted := names.HasKey(slices.Concat(s.Settings, s.forAll), "partitions", "num.partitions", name+":partitions")
-		s.used.Topic, s.used.Brokers, s.used.IsCounted = name, len(brokers.Brokers), isCounted
+		s.used.Topic, s.used.Brokers, s.used.IsCounted = name, len(brokers.Brokers), isCounted || isOfInstance
 		i := slices.IndexFunc(d.Topics, func(t cluster.Topic) bool { return t.Name == name })
 		s.used.IsOneTopic = isCounted && i >= 0 && cluster.HasRealPartitions(d, &d.Topics[i])
-		if s.used.IsOneTopic && stored == 0 {
+		if s.used.IsOneTopic && stored == 0 && !isOfInstance {
 			rest = inWholeReplicas(rest, &d.Topics[i], brokers)
 		}
 		rest -= usage.OverheadOf(link.Input(s.Settings).Given).In(rest) // the simulation adds it again
@@ -194,11 +246,12 @@ func mayBeNew(typed calc.Pair, d *cluster.Description) *calc.FieldError {
 func (in *Input) addRemainder(size string, isAlone bool) {
 	name := in.used.Topic
 	in.used.size = calc.Pair{Key: name + ":topic.size", Value: size}
+	in.used.typedTopics = in.typedTopics
 	switch {
 	case isAlone:
 		in.used.size.Key = "topic.size"
 	case !slices.Contains(in.Topics, name):
-		in.Topics = slices.Concat([]string{name}, in.Topics)
+		in.Topics, in.used.addsName = slices.Concat([]string{name}, in.Topics), true
 		in.typedTopics.hasUnnamed = in.typedTopics.names != nil
 		in.Settings = slices.Concat(givenTo(in.forAll, isTopicSetting, name), in.Settings) // a plan has given them to its rows
 	}

@@ -7,7 +7,6 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 )
@@ -73,11 +72,14 @@ func (s *Scenario) warnOfPlainUsed(typed calc.Pair, share int64, disk calc.Bytes
 // UsedText returns the value of [UsedKey] as it was read. A size is followed by its share, and a plain number by its size.
 func (in *Input) UsedText(units format.Units) string {
 	u := in.used
+	if u.bytes > 0 && u.disk == 0 {
+		return units.Size(u.bytes)
+	}
 	if u.bytes > 0 {
 		return fmt.Sprintf("%s (%s)", format.OnDisk(units, u.bytes, u.disk), format.Share(u.bytes, u.disk))
 	}
 	if _, isPlain := plainNumber(u.typed.Value); isPlain && u.disk > 0 {
-		return fmt.Sprintf("%s (%s)", shareText(u.share), format.OnDisk(units, calc.Bytes(intmath.MulDiv(int64(u.disk), u.share, Whole)), u.disk))
+		return fmt.Sprintf("%s (%s)", shareText(u.share), format.OnDisk(units, in.UsedBytes(), u.disk))
 	}
 	return shareText(u.share)
 }

@@ -74,6 +74,10 @@ func ThroughputGapOf(topics []*cluster.Topic, several bool) gap.Gap {
 // AddUsedSpace says what the figures make of disk.used, if that is not simply today's fullest disk. resizes reports that the question chooses
 // the number of brokers.
 func AddUsedSpace(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, resizes bool) {
+	if s.ExceedsReservation() {
+		d.Add(brief.Entry{Rank: brief.Doubt, Despite: []brief.Open{reservingTopics},
+			Causes: []brief.Part{d.Words().Say("more space is in use than the specified topics reserve, so the instance has others")}})
+	}
 	brokers := cluster.BrokersOf(all)
 	if s.UsedShare() == 0 || brokers.Used == nil {
 		return
@@ -92,4 +96,21 @@ func AddUsedSpace(d *brief.Draft, s *scenario.Scenario, all *cluster.Description
 	case resizes || !brokers.Used.IsOn(brokers) || cluster.ChangesReplication(all):
 		d.Say(brief.Note, "The figure after the reassignment assumes equally full disks.")
 	}
+}
+
+// reservingTopics is what a used space does not show on a service that acts on reservations.
+var reservingTopics = brief.Open{
+	Gap:   gap.Gap{Missing: "the size limits and partitions of all topics", Next: gap.Set("", "retention.bytes=SIZE", "partitions=N")},
+	Tells: "of today's topics",
+}
+
+// WithoutReservingTopics returns the draft of any question about a used space on such a service, if the input has no topics.
+func WithoutReservingTopics(s *scenario.Scenario) brief.Draft {
+	d := brief.Draft{Units: s.Units.For(0, format.Decimal)}
+	w, service := d.Words(), s.Offer().Name
+	d.Question = w.Say("existing data, on %s; %s used today", service, s.UsedText(d.Units)).Capital()
+	d.Add(brief.Entry{Rank: brief.Answer, Despite: []brief.Open{reservingTopics}, Causes: []brief.Part{
+		w.Say("%s limits the space that the topics reserve, which the used space does not show", service),
+	}})
+	return d
 }

@@ -1,0 +1,88 @@
+package scenario
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// This file decides which storage [UsedKey] is of: a disk of a broker, or the whole instance of a service.
+
+// usedScope returns the scope of the service's storage if that is a whole instance, and otherwise [provider.BrokerStorage].
+func (s *Scenario) usedScope() provider.StorageScope {
+	if s.Offer() == nil {
+		return provider.BrokerStorage
+	}
+	r := s.requestFor(calc.Input{})
+	if scope := r.Limits().Scope; scope != provider.NoStorage {
+		return scope
+	}
+	return provider.BrokerStorage
+}
+
+// withUsageOn reads [UsedKey] again if a question selects a service on which it means another storage. Once a change has other disks, or a
+// plan has divided the usage, the data stays as it is.
+func (s *Scenario) withUsageOn(service string) *Scenario {
+	offer, err := provider.ServiceOf(service)
+	isChanged := s.plan != nil || s.comparison != nil || slices.ContainsFunc(s.changes, func(p calc.Pair) bool { return p.Key != "plan" })
+	if s.used.asTyped().Key == "" || err != nil || isChanged {
+		return s
+	}
+	there := &Scenario{Input: s.Input}
+	if there.ServiceID = offer.ID; there.usedScope() == s.used.scope {
+		return s
+	}
+	return s.Edited(func(in *Input) {
+		in.ServiceID = offer.ID
+		in.unreadDiskUsed()
+	})
+}
+
+// disksOfUsage returns today's brokers, or an instance as one disk. That has no size if [UsedKey] is one, bytes, and the input has none.
+func (s *Scenario) disksOfUsage(typed calc.Pair, bytes calc.Bytes, d *cluster.Description) (usage.Cluster, *calc.FieldError) {
+	brokers, scope := cluster.BrokersOf(d), s.usedScope()
+	if scope == provider.BrokerStorage {
+		if brokers.Disk() > 0 && !d.BrokersAssumed() {
+			return brokers, nil
+		}
+		hint := "set brokers and disk, such as brokers=6 disk=2TB"
+		if bytes > 0 {
+			hint = fmt.Sprintf("%s, or set topic.size to the total of all brokers instead", hint)
+		}
+		return brokers, invalid(typed, "needs the number of brokers and the size of their disks", hint)
+	}
+	r := s.requestFor(calc.Input{})
+	options := slices.Concat(r.Given(), s.Settings)
+	key, other := "disk", "storage"
+	if scope == provider.ReservedStorage {
+		key, other = other, key
+	}
+	text := cmp.Or(valueOf(options, key), valueOf(options, other))
+	size, _ := calc.ParseBytes(text) // the question reports an invalid one
+	if size = cmp.Or(max(size, 0), brokers.Disk()); size == 0 && bytes == 0 && text == "" {
+		return brokers, invalid(typed, "needs the size of the instance", fmt.Sprintf("set %[1]s, such as %[1]s=2TB", key))
+	}
+	return usage.Cluster{Brokers: usage.UniformBrokers(1, 1, placement.DirSpec{Size: size})}, nil
+}
+
+// reservedBy returns what the existing topics of a description reserve on the scenario's service.
+func (s *Scenario) reservedBy(d *cluster.Description) calc.Bytes {
+	svc := Service{Offer: s.Offer(), Options: s.serviceOptions()}
+	r, _ := svc.Request(cluster.BesideDiskUsage(d, "")) // the question reports the error
+	account, _ := provider.NewAccount(*r)
+	return account.Reserved
+}
+
+// ExceedsReservation reports that the service acts on reservations, and that today's topics reserve less than [UsedKey] says is in use.
+func (in *Input) ExceedsReservation() bool { return in.used.exceedsReservation }
+
+// LacksReservingTopics is [Input.ExceedsReservation] for input without any topic.
+func (s *Scenario) LacksReservingTopics() bool {
+	return s.ExceedsReservation() && s.Offer() != nil && len(s.mergeAll(false).Topics) == 0
+}
