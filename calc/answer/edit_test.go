@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
@@ -33,8 +34,9 @@ func mixedPlan(question string) answer.Document {
 func TestAnEditedPlanHasTheAnswerOfAFreshLoad(t *testing.T) {
 	ofTopic := pairs("topic.produce=700kB/s partitions=40 replication.factor=2 retention.ms=200d segment.ms=1d produce.daily=50,150 skew=even")
 	ofCluster := pairs("brokers=9 disk=1TB racks=2 log.dirs=2 horizon=100d kafka.version=3.9 record.value=100 log.retention.check.interval.ms=1h")
-	testseed.CheckFew(t, 2, func(r *rapid.T) {
+	check := func(r require.TestingT, question string, row int, edit calc.Pair) {
 		d := mixedPlan("disk")
+		d.Topics = append(d.Topics, answer.DocumentRow{Name: "measured", Settings: pairs("partitions=6 replication.factor=3 topic.size=900GB retention.ms=3d")})
 		everything := func() (string, *answer.Plan) {
 			s := answer.LoadDocument(d, answer.Input{})
 			a := ask(t, s, s.Question())
@@ -43,18 +45,29 @@ func TestAnEditedPlanHasTheAnswerOfAFreshLoad(t *testing.T) {
 			return text.String(), a.Plan()
 		}
 		everything()
-		d.Question = rapid.SampledFrom([]string{"disk", "fit", "brokers"}).Draw(r, "question")
-		settings, edits := &d.Cluster, ofCluster
-		if row := rapid.IntRange(-2, len(d.Topics)-1).Draw(r, "row"); row >= 0 {
-			settings, edits = &d.Topics[row].Settings, ofTopic
+		d.Question = question
+		settings := &d.Cluster
+		if row >= 0 {
+			settings = &d.Topics[row].Settings
 		}
-		edit := rapid.SampledFrom(edits).Draw(r, "edit")
 		*settings = settings.With(edit.Key, edit.Value)
 		edited, editedPlan := everything()
 		memo.ClearAll()
 		fresh, freshPlan := everything()
 		assert.Equal(r, fresh, edited)
 		assert.Equal(r, freshPlan, editedPlan)
+	}
+	const measuredRow = 5
+	for _, edit := range pairs("topic.size=300GB segment.ms=1h") { // the caches of an inferred throughput have keys of their own
+		check(t, "fit", measuredRow, edit)
+	}
+	testseed.CheckFew(t, 2, func(r *rapid.T) {
+		question, edits := rapid.SampledFrom([]string{"disk", "fit", "brokers"}).Draw(r, "question"), ofCluster
+		row := rapid.IntRange(-2, measuredRow).Draw(r, "row")
+		if row >= 0 {
+			edits = ofTopic
+		}
+		check(r, question, row, rapid.SampledFrom(edits).Draw(r, "edit"))
 	})
 }
 

@@ -146,7 +146,7 @@ func TestNoReaderOfAMergeChangesThatOfAnother(t *testing.T) {
 // Sizes without a broker stand for one each, unless the brokers are specified.
 func TestFilesAreMergedAgainForASettingThatTheyDependOn(t *testing.T) {
 	t.Parallel()
-	s := Load(Input{Files: []inventory.Source{{Name: "du.txt", Data: []byte("10G\t/data/orders-0\n12G\t/data/orders-1\n")}}, Read: formats.ReadFiles})
+	s := Load(Input{Files: []inventory.Source{{Name: "du.txt", Data: []byte("10G\t/data/orders-0\n12G\t/data/orders-1\n")}}, Read: formats.ReadFiles, ReadOnlyInventory: true})
 	for _, c := range []struct {
 		settings string
 		assumed  bool

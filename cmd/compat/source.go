@@ -45,7 +45,24 @@ func checkSource(corrections) (violations []string, err error) {
 			violations = append(violations, fmt.Sprintf("%s: %v", r, err))
 		}
 	}
+	if err := runReleasedProgram("testdata/edit/main.go"); err != nil {
+		violations = append(violations, err.Error())
+	}
 	return violations, nil
+}
+
+// runReleasedProgram runs a program that was written against a release. The program checks its own answers.
+func runReleasedProgram(file string) error {
+	source, err := filepath.Abs(file)
+	if err != nil {
+		return err
+	}
+	program, err := build(target{workingTree, source})
+	if err != nil {
+		return err
+	}
+	_, err = output(scratch, program)
+	return err
 }
 
 // buildReleasedSource builds a release's CLI against the working tree. An overlay adds it as a package of the module,

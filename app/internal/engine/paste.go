@@ -28,7 +28,7 @@ type pasted struct {
 
 func (j *job) readPasted() pasted {
 	version, _ := calc.ParseVersion(j.Settings.Get("kafka.version"))
-	loaded := answer.Load(answer.Input{Files: j.Files, Topic: j.Options.Get(view.PasteTopic), KafkaDefaults: true,
+	loaded := answer.Load(answer.Input{Files: j.Files, Topic: j.Options.Get(view.PasteTopic), KafkaDefaults: true, ReadOnlyInventory: true,
 		Read: func(sources []inventory.Source, options inventory.Options) *inventory.Inventory {
 			options.Version = version // its bounds apply, unless the files name another
 			return j.read(sources, options)

@@ -43,7 +43,8 @@ func (j *job) observed(settings view.Pairs) (context.Context, *answer.Scenario) 
 	ctx, progress := j.context()
 	if c.loaded == nil || c.filesID != j.FilesID {
 		*c = scanCache{filesID: j.FilesID, answers: map[scanKey]*answer.Answer{}}
-		c.loaded = answer.Load(answer.Input{Files: j.Files, Brokers: j.chosenBrokers(), Read: j.read, Progress: func(done, total int64) { c.progress(done, total) }})
+		c.loaded = answer.Load(answer.Input{Files: j.Files, Brokers: j.chosenBrokers(), Read: j.read, ReadOnlyInventory: true,
+			Progress: func(done, total int64) { c.progress(done, total) }})
 	}
 	c.progress = progress
 	return ctx, c.loaded.With(nil, settings...)

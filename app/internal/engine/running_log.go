@@ -82,7 +82,7 @@ func (j *job) topicAlone(name string) *answer.Scenario {
 	inv.Sizes = slices.DeleteFunc(slices.Clone(inv.Sizes), func(s inventory.Size) bool { return s.Topic != name })
 	inv.Rates = slices.DeleteFunc(slices.Clone(inv.Rates), func(r inventory.Rate) bool { return r.Topic != name })
 	inv.Loads = nil // they are those of all topics
-	return answer.Load(answer.Input{Inventory: &inv})
+	return answer.Load(answer.Input{Inventory: &inv, ReadOnlyInventory: true})
 }
 
 // ageOf returns the age of the log that is drawn for a topic, or 0 if the files do not show it.

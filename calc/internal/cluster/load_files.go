@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/names"
@@ -16,6 +17,8 @@ import (
 // Filed is the topics and brokers of an inventory, before any setting. It is merged on demand, and safe for concurrent use.
 type Filed struct {
 	inventory *inventory.Inventory
+	isLent    atomic.Bool // see [Filed.Lend]
+	isKept    bool        // see [Filed.KeepAlways]
 
 	mutex  sync.Mutex
 	result *Merged
@@ -23,13 +26,29 @@ type Filed struct {
 	merges int
 }
 
-// For returns f if it is for an inventory, and otherwise a new one. f may be nil.
+// For returns f if it is for an inventory, and otherwise a new one. That is lent if f is, because the same reader supplies it. f may be nil.
 func (f *Filed) For(inv *inventory.Inventory) *Filed {
 	if f != nil && f.inventory == inv {
 		return f
 	}
-	return &Filed{inventory: inv}
+	other := &Filed{inventory: inv, isKept: f != nil && f.isKept}
+	other.isLent.Store(f.IsLent())
+	return other
 }
+
+// Lend notes that another program has the address of the inventory, and may edit it between two questions. No merge of it is reused then.
+// f may be nil.
+func (f *Filed) Lend() {
+	if f != nil && !f.isKept {
+		f.isLent.Store(true)
+	}
+}
+
+// KeepAlways makes [Filed.Lend] do nothing, because the program has promised not to edit the inventory. Call it before f is shared.
+func (f *Filed) KeepAlways() { f.isKept = true }
+
+// IsLent reports whether [Filed.Lend] was called. f may be nil.
+func (f *Filed) IsLent() bool { return f != nil && f.isLent.Load() }
 
 // Merges returns how often the files have been merged.
 func (f *Filed) Merges() int {
@@ -42,7 +61,7 @@ func (f *Filed) Merges() int {
 // is not a part of the inventory.
 func (f *Filed) merged(in Input, o Options) *Merged {
 	isDescribed := o.Described != nil || slices.ContainsFunc(in.Files, func(f File) bool { return IsDescription(f.Data) })
-	if f == nil || f.inventory != in.Inventory || isDescribed {
+	if f == nil || f.inventory != in.Inventory || f.IsLent() || isDescribed {
 		return mergeFiles(in, o).Merged
 	}
 	f.mutex.Lock()
