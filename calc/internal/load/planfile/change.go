@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -63,6 +64,10 @@ func (d Document) BeforeChange() (_ Document, ok bool) {
 		return before, false
 	}
 	before.Question = Fit
+	// Kafka's own strategy changes nothing. A link names it only to ask about the disks, and not about the rules of their service.
+	if policy := d.Cluster.Get(link.ClusterPolicy); policy == placement.FewestLogs.String() && before.Cluster.Get(link.ClusterPolicy) == "" {
+		before.Cluster = before.Cluster.With(link.ClusterPolicy, policy)
+	}
 	before.Cluster = slices.Concat(before.Cluster, d.Cluster.Only(judgingKeys...))
 	if survive := d.Cluster.Get(link.Survive); survive != "" {
 		before.Cluster = before.Cluster.With(link.Survive, before.survivable(survive))

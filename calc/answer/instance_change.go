@@ -1,0 +1,34 @@
+package answer
+
+import (
+	"errors"
+	"sync"
+
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file answers a plan that changes the topics of a service without a disk for each broker.
+
+// checkInstance applies the service's rules to today's throughputs with the new settings. The comparison leads, unless only they fail.
+func (c change) checkInstance(q Service) (*Answer, error) {
+	_, after := compared(c.ctx, c.before, c.after, false)
+	a, err := Ask(c.ctx, after, q)
+	if err != nil {
+		return nil, err
+	}
+	comparison, err := Ask(c.ctx, c.before, Compare{With: &Scenario{in: c.after.in.FromEmpty(), progress: c.after.progress}})
+	if invalid, ok := errors.AsType[*Invalid](err); ok && invalid.NeedsTopic {
+		comparison, err = c.ask(Cluster{})
+	}
+	if err != nil {
+		return nil, err
+	}
+	own := a.brief
+	a.brief = sync.OnceValue(func() *brief.Brief {
+		if b := comparison.brief(); b.Status == brief.Fails || own().Status != brief.Fails {
+			return b
+		}
+		return own()
+	})
+	return a, nil
+}
