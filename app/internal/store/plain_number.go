@@ -51,6 +51,7 @@ var (
 // typing is the field that the user is typing into.
 type typing struct {
 	field, text string
+	first       string // the text before the first key
 	unit        string // the last one that the field has shown in full
 }
 
@@ -63,6 +64,7 @@ func (s *Store) Typed(field, key, text string, shown ...string) string {
 		for _, before := range shown {
 			t.text, t.unit = cmp.Or(t.text, before), cmp.Or(t.unit, unitIn(key, before))
 		}
+		t.first = t.text
 		if key == PerTopic && view.IsFactor(t.text) && !strings.Contains(t.text, "%") && s.ShowsPlan() && view.HasToday(s.Plan) {
 			t.unit = "x" //text:no
 		}

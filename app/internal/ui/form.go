@@ -34,6 +34,9 @@ const LikeAttribute = "data-like"
 // UnitAttribute has a value whose unit a plain number gets in an empty text field.
 const UnitAttribute = "data-unit-of"
 
+// DiskAttribute has the size of the disk whose usage a text field holds, unless that is the disk of the plan.
+const DiskAttribute = "data-disk"
+
 // Slider returns a range input. spoken is its value in words.
 func Slider(id, label string, w view.Window, step, at view.Millis, spoken string) Node {
 	return El("input", controlled(id, id, Int(at)), Attrs{"type", "range", "aria-label", label, "aria-valuetext", spoken,

@@ -20,12 +20,13 @@ type textField struct {
 	id, name, like    string // see [ui.LikeAttribute]
 	text, placeholder string
 	unitOf            string // see [ui.UnitAttribute]
+	disk              string // see [ui.DiskAttribute]
 }
 
 // textFieldOf reads an element through its attributes.
 func textFieldOf(attribute func(name string) string) textField {
 	text := strings.TrimSuffix(strings.TrimPrefix(attribute("data-text"), "["), "]")
-	return textField{attribute("id"), attribute("name"), attribute(ui.LikeAttribute), text, attribute("placeholder"), attribute(ui.UnitAttribute)}
+	return textField{attribute("id"), attribute("name"), attribute(ui.LikeAttribute), text, attribute("placeholder"), attribute(ui.UnitAttribute), attribute(ui.DiskAttribute)}
 }
 
 // key returns the setting whose units the field has.
@@ -43,6 +44,9 @@ func (sh *Shell) valueOf(f textField, text string) string {
 	if key, isTried := strings.CutPrefix(f.name, store.TryPrefix); isTried {
 		today := sh.VolumeField(key)
 		shown = append(shown, today.Text, today.Placeholder)
+	}
+	if f.key() == view.UsedKey {
+		return sh.TypedUsage(f.id, text, f.disk, shown...)
 	}
 	return sh.Typed(f.id, f.key(), text, shown...)
 }
