@@ -43,10 +43,27 @@ func TestALostBrokerHasTheLevelOfToday(t *testing.T) {
 	// Seven brokers share the data of eight: 2.1 TB today, and 6.48 TB after a year.
 	v := visit(t, store.GrowthExample.Link())
 	assert.Equal(t, "Broker lost today 80 %", v.text("case-broker"))
-	assert.Regexp(t, `7.41 TB.*1 year.*80 %`, v.click("Broker lost").text("case-why"))
+	assert.Regexp(t, `2.4\d TB.*1 year.*247 %`, v.click("Broker lost").text("case-why"))
+	assert.Contains(t, v.text("picture"), "80 %")
+	assert.NotRegexp(t, "247 %.*247 %|Observed growth", v.text("picture"), "only the sentence has the later level")
 
-	assert.Equal(t, "Broker lost today 40 %", v.fill("disk=6").text("case-broker"))
+	// Nobody has the disks of a change today.
+	assert.Equal(t, "Broker lost 124 %", v.fill("disk=6").text("case-broker"))
+	assert.Regexp(t, `7.41 TB.*1 year.*40 %`, v.text("case-why"))
 	assert.Equal(t, "Broker lost 80 %", v.fill("disk= today:disk.growth=0").text("case-broker"))
+}
+
+func TestAPlainNumberOverAUsedSizeGetsTheFullerReading(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ disk, before, typed, want string }{
+		{"4TB", "2900GB", "85", "85%"}, {"4TB", "2900GB", "3100", "3100GB"}, {"4TB", "2900GB", "0.85", "85%"},
+		{"4TB", "2.9TB", "3.4", "3.4TB"}, {"4TB", "2.9TB", "85", "85%"}, {"4TB", "70%", "3.4", "3.4%"},
+		{"90GB", "60GB", "85", "85GB"}, {"100TB", "60TB", "85", "85TB"},
+		{"4TB", "2.9TB", "5", "5TB"}, // it gets an error, and 5 % would get an all-clear
+	} {
+		v := visit(t, store.GrowthExample.Link()).fill("today:disk=" + c.disk + " today:disk.used=" + c.before)
+		assert.Equal(t, c.want, v.fill("today:disk.used="+c.typed).shows("today:disk.used"), "%+v", c)
+	}
 }
 
 func TestAnotherServiceReplacesOnlyAnUntouchedExample(t *testing.T) {
