@@ -36,8 +36,7 @@ func (c *Card) Fields() (chosen, offered []Field) {
 	if b == nil || !c.Linked {
 		return nil, nil
 	}
-	state, _ := link.Parse(b.Fragment)
-	authored := b.planOf(*cmp.Or(b.authored, &state))
+	authored := b.authoredPlan()
 	convert := func(list []fields.Field) (all []Field) {
 		for _, f := range list {
 			f.IsChange = fields.IsChange(authored, b.fieldList, f.Key)
@@ -46,6 +45,12 @@ func (c *Card) Fields() (chosen, offered []Field) {
 		return all
 	}
 	return convert(b.chosen), convert(b.form().Offered())
+}
+
+// authoredPlan returns the plan of a linked card, before a reader's edits.
+func (b *builder) authoredPlan() planfile.Document {
+	state, _ := link.Parse(b.Fragment)
+	return b.planOf(*cmp.Or(b.authored, &state))
 }
 
 // fieldNames returns the value of the attribute that tells web/card.js the fields, or "".
@@ -62,9 +67,12 @@ func (c *Card) fieldNames() string {
 
 var errVariedFields = errors.New("fields cannot be combined with vary, whose buttons load no simulator; remove one of them")
 
-// choose checks the fields that the author has named.
+// choose checks the fields that the author has named, or chooses the default ones.
 func (b *builder) choose() (err error) {
 	switch {
+	case b.choosesFields && b.Linked:
+		b.chosen = b.form().Default(b.authoredPlan())
+		b.fieldList = b.fieldNames()
 	case b.fieldList == "":
 	case b.varied:
 		err = errVariedFields

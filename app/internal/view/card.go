@@ -14,6 +14,8 @@ const CardSite = "site"
 const (
 	CardFields = "fields" // the names of the inputs that readers can change, separated by commas
 	CardEdits  = "edits"  // their values by name, as a link
+	// CardDefaultFields has any value. It makes a plan's card without [CardFields] choose them itself.
+	CardDefaultFields = "default.fields"
 )
 
 // CardFixesPanel has up to one fix for each field, whose name is its Key. Its request is that of [CardPanel].

@@ -17,12 +17,18 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// releasedRunbook is the block from which 45bc2532 wrote testdata/runbook-45bc2532.html.
-const releasedRunbook = "size brokers=9 *disk=3TB *disk.used=70% *disk.growth=12GB/day"
+// releasedCards has the file with the markup that a release wrote for a block.
+var releasedCards = map[string]string{releasedRunbook: "runbook-45bc2532.html", releasedServiceRunbook: "runbook-msk-e978de68.html"}
+
+const (
+	releasedRunbook        = "size brokers=9 *disk=3TB *disk.used=70% *disk.growth=12GB/day"
+	releasedServiceRunbook = "size --service amazon-msk brokers=3 *disk=1TB *disk.used=60% *disk.growth=5GB/day"
+)
 
 // cardBlocks have a star before each field. A plus marks one that stands among today's values, and yet is a change.
 var cardBlocks = []string{
 	releasedRunbook,
+	releasedServiceRunbook,
 	"cluster *brokers=9 disk=3TB *disk.used=70% *disk.growth=12GB/day",
 	"size brokers=6 +disk=4TB disk.used=1.2TB *disk.growth=15GB/day",
 	"cluster brokers=6 *disk=4TB *disk.used=50% +retention=3d replicas=3",
@@ -32,6 +38,15 @@ var cardBlocks = []string{
 	"size *throughput=5MB/s *retention=3d partitions=12 replicas=3 *brokers=6",
 	"simulate *produce=1MB/s *retention=2d",
 	"check --service ibm *retention.bytes=50GB segment.bytes=512MB *partitions=12 storage=2TB",
+	"check --service apsaramq disk=20TB *topic.size=5TB +retention=3d today=steady-state",
+}
+
+// defaultBlocks have no option fields. Their marks are on those that the live card must choose, in that order.
+var defaultBlocks = []string{
+	"size *topic.size=900GB +retention=3d partitions=12 replicas=3 brokers=3 *disk=500GB",
+	"size brokers=12 disk=2TB *disk.used=72% *disk.growth=9GB/day",
+	"size --service aiven brokers=3 disk=1TB *disk.used=60% *disk.growth=5GB/day",
+	"check --service ibm *topic.size=3TB +retention=3d partitions=12 *storage=12TB",
 }
 
 // typedValues has the range and the unit of the valid values of a setting, and a wrong value.
@@ -39,7 +54,7 @@ var typedValues = map[string]struct {
 	low, high   int
 	unit, wrong string
 }{
-	"brokers": {10, 18, "", ""}, "partitions": {3, 11, "", "many"}, "disk": {5, 9, "TB", "3T"}, "topic.size": {6, 9, "TB", "5TB/day"},
+	"brokers": {10, 18, "", ""}, "partitions": {3, 11, "", "many"}, "disk": {5, 9, "TB", "3T"}, "storage": {12, 12, "TB", "3T"}, "topic.size": {6, 9, "TB", "5TB/day"},
 	"disk.used": {72, 90, "%", "120%"}, "disk.growth": {2, 11, "GB/day", "0.4%/day"},
 	"retention": {8, 12, "d", "soon"}, "retention.bytes": {10, 40, "GB", "20G"}, "throughput": {6, 9, "MB/s", "fast"}, "produce": {2, 4, "MB/s", "-1MB/s"},
 }
@@ -132,15 +147,24 @@ func TestEditedCardEqualsACommand(t *testing.T) {
 		require.NoError(t, err)
 		return string(stdout), ""
 	}
-	released := strings.ReplaceAll(projectFile(t, "cmd/site/e2e/testdata/runbook-45bc2532.html"), "https://partsize.github.io/partsize/", siteURL())
-	f := newTab(t).navigate(hostPage(t, released)).makeInteractive(0, "view=card")
+	released := func(form string) string {
+		return strings.ReplaceAll(projectFile(t, "cmd/site/e2e/testdata/"+releasedCards[form]), "https://partsize.github.io/partsize/", siteURL())
+	}
+	f := newTab(t).navigate(hostPage(t, released(releasedRunbook))).makeInteractive(0, "view=card")
 
 	random := rand.New(rand.NewPCG(1, 2))
-	for _, form := range cardBlocks {
+	for _, form := range slices.Concat(cardBlocks, defaultBlocks) {
 		b := &editedBlock{words: strings.Fields(form), changes: map[string]string{}}
 		names := b.fields()
-		if form != releasedRunbook {
-			markup, refusal := render("html", append(b.command(), "fields="+strings.Join(names, ","))...)
+		switch args := b.command(); {
+		case form == releasedRunbook: // it has opened the frame
+		case releasedCards[form] != "":
+			f.follow(liveAddress(t, released(form)))
+		default:
+			if !slices.Contains(defaultBlocks, form) {
+				args = append(args, "fields="+strings.Join(names, ","))
+			}
+			markup, refusal := render("html", args...)
 			require.Empty(t, refusal, form)
 			f.follow(liveAddress(t, markup))
 		}
@@ -180,4 +204,25 @@ func TestEditedCardEqualsACommand(t *testing.T) {
 			assert.Subset(t, wantFigures, figures, b.command()) // a link may have the shorter form of a headline
 		}
 	}
+}
+
+func TestALockedInputLeavesTheDefaultFields(t *testing.T) {
+	detail(t)
+	const card = "#v=1&view=cluster&c-source=scenario&topic.produce=5MB/s&disk=9TB&brokers=3&partitions=6&view=card"
+	p := newTab(t).navigate(siteURL() + "embed/" + card)
+	for _, c := range [][2]string{{"", "throughput,disk,brokers"}, {"produce", "disk,brokers"}, {"c-brokers,c-size", "throughput"}, {"disk", "throughput,brokers"}} {
+		if c[0] != "" {
+			p.follow(card + "&lock=" + c[0])
+		}
+		p.wait(fmt.Sprintf(`$$(".card-fields input").map((field) => field.name).join() === %q`, c[1]))
+	}
+}
+
+func TestADefaultCardIsAccessible(t *testing.T) {
+	detail(t)
+	axe, markup := axeSource(t), figureCLI(t)("render --format html size brokers=12 disk=2TB disk.used=72% disk.growth=9GB/day")
+	p := newTab(t).navigate(siteURL() + "embed/" + liveAddress(t, markup))
+	p.waitValue("#card-field-1", "72%")
+	p.assertAccessible(axe, "light", 688)
+	p.assertAccessible(axe, "dark", 360)
 }

@@ -3,6 +3,7 @@ package embed
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 
@@ -42,6 +43,17 @@ func (c *Card) request(p *ui.Page) view.Request {
 	if !store.SameRequest(r, c.authored) {
 		c.authored, c.edits = r, nil
 	}
+	switch {
+	case !hasDefaultFields(p):
+	case c.edits == nil:
+		r.Options = r.Options.With(view.CardDefaultFields, "true")
+	default: // the first answer has chosen them
+		var names []string
+		for _, f := range c.shown.Fields {
+			names = append(names, f.Name)
+		}
+		r.Options = r.Options.With(view.CardFields, strings.Join(names, ","))
+	}
 	r.Options = r.Options.With(view.CardEdits, link.Encode(c.sentEdits()))
 	return r
 }
@@ -67,7 +79,7 @@ func (c *Card) Render(p *ui.Page) any {
 		return failedCard(notices)
 	}
 	var fields any
-	if chosenFields(p) == "" {
+	if chosenFields(p) == "" && !hasDefaultFields(p) {
 		fields = cardFields(p, p.Embed.Has(link.PartMetadata))
 	} else {
 		fields = c.renderChosen(p, r, !result.Stale && len(problems) == 0, !result.Stale && len(problems) > 0)
@@ -82,21 +94,10 @@ func failedCard(notices []view.Notice) ui.Node {
 	return ui.El("div.live-card.failed", ui.El("div#card-notices", ui.Attrs{"role", "status"}, ui.Each(notices, ui.Notice)))
 }
 
+// cardFields draws the usual fields of a partition's card. They edit the scenario itself, as the form of the page does.
 func cardFields(p *ui.Page, metadata bool) ui.Node {
-	keys := cardKeys(p, metadata)
-	if showsSeveralTopics(p) && !metadata { // a field of a topic would change only the first one
-		if keys = slices.DeleteFunc(keys, link.IsTopicSetting); len(keys) == 0 && view.InstanceOf(p.Options).Limits().Scope == view.ReservedStorage {
-			keys = []string{"storage"}
-		}
-	}
-	keys = slices.DeleteFunc(keys, p.IsLocked)
+	keys := slices.DeleteFunc(cardKeys(p, metadata), p.IsLocked)
 	return ui.El("div.card-fields", ui.Each(keys, func(key string) ui.Node { return cardField(p, key) }), OpenLink(p))
-}
-
-// showsSeveralTopics reports whether the card is about a plan with further topics.
-func showsSeveralTopics(p *ui.Page) bool {
-	hasOwnTopics := p.ViewName() == link.ClusterView && p.Text(link.ClusterSource) != link.FromScenario // the settings apply to all of them
-	return view.IsPlan(p.ViewName()) && !p.Embed.Has(link.PartLog) && !hasOwnTopics && p.Text(link.MoreTopics) != ""
 }
 
 // LogCard draws the live card of the row of segment files. Like [Card.Render], it has no height until the first answer.
@@ -120,53 +121,29 @@ func LogCard(p *ui.Page, parts Parts) any {
 var shortLabels = map[string]string{
 	store.PerTopic: "Topic throughput", store.PerPartition: "Partition throughput", "retention.bytes": "Retention size",
 	store.TopicSize: "Topic size", store.PartitionSize: "Replica size",
-	"local.retention.ms": "Local retention", link.ClusterBrokers: "Brokers", link.ClusterSize: "Log directory size", "storage": "Instance storage",
+	"local.retention.ms": "Local retention", "storage": "Instance storage",
 }
 
 func cardField(p *ui.Page, key string) ui.Node {
-	f := view.Field{ID: view.FieldID(key), Text: link.ClusterOption(p.Options, key)}
-	if store.IsSetting(key) {
-		f = p.Field(key)
-	}
+	f := p.Field(key)
 	return ui.El("label", ui.El("span", cmp.Or(shortLabels[key], f.Label)),
-		ui.Input(f.ID, key, f.Text, ui.LikeAttribute, ui.If(key == link.ClusterSize, "disk"), "placeholder", f.Placeholder, "aria-invalid", ui.Bool(f.Problem != ""), "title", key))
+		ui.Input(f.ID, key, f.Text, "placeholder", f.Placeholder, "aria-invalid", ui.Bool(f.Problem != ""), "title", key))
 }
 
-// cardKeys returns the three inputs that a view's card depends on most.
+// cardKeys returns the three inputs that a partition's card depends on most.
 func cardKeys(p *ui.Page, metadata bool) []string {
 	throughput := p.ThroughputKey(store.PerPartition)
 	authored := p.Home
 	if !authored.HasThroughput() { // a measured size takes its place
 		throughput = homeHas(p, store.TopicSize, homeHas(p, store.PartitionSize, throughput))
 	}
-	ifSet := func(key, otherwise string) string {
-		if p.Text(key) != "" {
-			return key
-		}
-		return otherwise
-	}
-	switch name := p.ViewName(); {
+	switch {
 	case metadata:
 		return []string{view.MetadataRetention, "retention.ms", throughput}
-	case name != link.SizingView && !authored.HasThroughput() && view.InstanceOf(p.Options).Limits().Scope == view.ReservedStorage:
+	case !authored.HasThroughput() && view.InstanceOf(p.Options).Limits().Scope == view.ReservedStorage:
 		return []string{"retention.bytes", "segment.bytes", "partitions"} // the terms of the reservation
-	case name == link.TieredView:
+	case p.ViewName() == link.TieredView:
 		return []string{throughput, "local.retention.ms", "retention.ms"}
-	case name == link.SizingView && p.Text(link.SolveFor) == "throughput",
-		name == link.SizingView && p.Text(link.SolveFor) == "" && authored.IsSet("disk") && !view.HasVolume(link.State{Settings: authored}.Entered()):
-		return []string{"disk", "retention.ms", "brokers"}
-	case name == link.SizingView && p.Text(link.SolveFor) == "brokers":
-		return []string{throughput, "retention.ms", "disk"}
-	case name == link.SizingView && p.Text(link.SolveFor) == "retention":
-		return []string{throughput, "brokers", "disk"}
-	case name == link.SizingView:
-		return []string{throughput, "retention.ms", "brokers"}
-	case name == link.ClusterView && p.Text(link.ClusterSource) == link.FromScenario:
-		return []string{throughput, "retention.ms", ifSet(link.ClusterBrokers, "brokers")}
-	case name == link.ClusterView:
-		return []string{link.ClusterBrokers, link.ClusterSize, "retention.ms"}
-	case name == link.ServiceView:
-		return []string{throughput, "partitions", homeHas(p, "retention.bytes", "retention.ms")}
 	case p.IsCompacted():
 		return []string{throughput, "record.keys", "segment.bytes"}
 	}

@@ -14,11 +14,27 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// This file draws the fields that a card's author has chosen. The scenario stays as it is, and each request carries the reader's edits.
+// This file draws the fields that a card's author has chosen, or the default ones of a plan. The scenario stays as it is, and each request carries the reader's edits.
 
 // chosenFields returns the embed's parameter [view.CardFields], or "".
 func chosenFields(p *ui.Page) string {
 	return link.Decode(p.Embed.Fragment(link.State{})).Get(view.CardFields)
+}
+
+// hasDefaultFields reports whether the page is the card of a plan whose author has chosen no fields.
+func hasDefaultFields(p *ui.Page) bool {
+	return chosenFields(p) == "" && view.IsPlan(p.ViewName()) && !p.Embed.Has(link.PartLog) && !p.Embed.Has(link.PartMetadata)
+}
+
+// sameInputs are the keys under which an author can lock one input.
+var sameInputs = [][]string{
+	{"brokers", link.ClusterBrokers}, {"disk", "storage", link.ClusterSize}, {store.PerTopic, store.PerPartition}, {store.TopicSize, store.PartitionSize},
+}
+
+// isDropped reports whether a default field is locked. An author who names a field means it.
+func isDropped(p *ui.Page, f view.CardField) bool {
+	locksIt := func(keys []string) bool { return slices.Contains(keys, f.Key) && slices.ContainsFunc(keys, p.IsLocked) }
+	return hasDefaultFields(p) && (p.IsLocked(f.Key) || slices.ContainsFunc(sameInputs, locksIt))
 }
 
 // PlaysLog reports whether the page is the card of [LogCard]. With chosen fields, the log is a picture below its headline.
@@ -48,17 +64,28 @@ func (c *Card) renderChosen(p *ui.Page, r view.Request, isCurrent, isInvalid boo
 		c.valid = c.edits
 	}
 	var fields []ui.Node
-	for i, f := range c.shown.Fields {
+	for i, f := range slices.DeleteFunc(slices.Clone(c.shown.Fields), func(f view.CardField) bool { return isDropped(p, f) }) {
 		id, label, text := "card-field-"+strconv.Itoa(i+1), labelAmong(f, c.shown.Fields), f.Value
 		isSuspect := false
 		for _, edit := range c.edits.Only(f.Name) {
 			text, isSuspect = edit.Value, !slices.Contains(c.valid, edit)
 		}
 		like := cmp.Or(ui.If(isFactor(f), view.FactorKey), f.Key)
-		input := ui.Input(id, f.Name, text, ui.LikeAttribute, like, "aria-invalid", ui.Bool(isInvalid && isSuspect), "title", f.Name)
+		input := ui.Input(id, f.Name, text, ui.LikeAttribute, like, ui.DiskAttribute, ui.If(f.Key == view.UsedKey, c.diskToday()),
+			"aria-invalid", ui.Bool(isInvalid && isSuspect), "title", f.Name)
 		fields = append(fields, ui.El("div", ui.Attrs{"data-focus-after", id}, ui.El("label", ui.El("span", label), input), fixButton(f, label, fixes)))
 	}
 	return ui.El("div.card-fields.chosen-fields", fields, openLink(p, c.shown.Link))
+}
+
+// diskToday returns the size that the reader has entered for today's disks, or "".
+func (c *Card) diskToday() string {
+	for _, f := range c.shown.Fields {
+		if f.Key == "disk" && !f.IsChange {
+			return c.edits.Get(f.Name)
+		}
+	}
+	return ""
 }
 
 // withLabel restates a problem that starts with the setting of a chosen field. Readers see only its label.
