@@ -136,12 +136,15 @@ type Topic struct {
 	Partitions  *Count    `json:"partitions,omitempty"`  // nil if no file specifies it
 	Replication *Count    `json:"replication,omitempty"` // nil if no file specifies it
 	Settings    []Setting `json:"settings,omitempty"`    // sorted by key
-	// Replicas lists the brokers of each partition, preferred leader first.
+	// Replicas lists the brokers of each partition, preferred leader first. During a reassignment, they are those after its end.
 	Replicas map[int32][]int32 `json:"replicas,omitempty"`
-	// OutOfSync lists those of Replicas that are known not to be in sync. Without a leader, none is in sync.
+	// OutOfSync lists those of Replicas and Removing that are known not to be in sync. Without a leader, none is in sync.
 	OutOfSync map[int32][]int32 `json:"out_of_sync,omitempty"`
 	// Reassigning has the partitions that are being reassigned to other brokers.
 	Reassigning map[int32]bool `json:"reassigning,omitempty"`
+	// Adding and Removing list the brokers that those partitions gain and lose.
+	Adding   map[int32][]int32 `json:"adding,omitempty"`
+	Removing map[int32][]int32 `json:"removing,omitempty"`
 	// Live reports whether the topic was printed by Kafka's tools, and not declared in a manifest.
 	Live bool `json:"live,omitempty"`
 	// Unknown lists the settings that matter for this topic and that no file shows.

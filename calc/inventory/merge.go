@@ -265,8 +265,8 @@ func (m *merger) addTopic(read *kafkaconf.Topic, d *Document, at Place) {
 		m.inv.Topics = append(m.inv.Topics, Topic{Name: read.Name, Place: at})
 	}
 	next := Topic{
-		ID: read.ID, Replicas: read.Replicas, Settings: settingsOf(read.Config, at.File, d.Levels),
-		OutOfSync: read.OutOfSync, Reassigning: read.Reassigning,
+		ID: read.ID, Replicas: targetReplicas(read), Settings: settingsOf(read.Config, at.File, d.Levels),
+		OutOfSync: read.OutOfSync, Reassigning: read.Reassigning, Adding: read.Adding, Removing: read.Removing,
 		Live: d.Format == kafkaconf.FormatTopics || d.Format == kafkaconf.FormatDescribe,
 	}
 	next.addWorkload(read.Name, d, at)
@@ -371,7 +371,23 @@ func (m *merger) update(t, next *Topic) {
 		t.Replicas = replicas
 		t.OutOfSync = updated(t.OutOfSync, next.OutOfSync, next.Replicas)
 		t.Reassigning = updated(t.Reassigning, next.Reassigning, next.Replicas)
+		t.Adding = updated(t.Adding, next.Adding, next.Replicas)
+		t.Removing = updated(t.Removing, next.Removing, next.Replicas)
 	}
+}
+
+// targetReplicas returns the replicas of a topic once its reassignments have ended. Until then, Kafka also lists the old ones.
+func targetReplicas(t *kafkaconf.Topic) map[int32][]int32 {
+	if len(t.Removing) == 0 {
+		return t.Replicas
+	}
+	all := maps.Clone(t.Replicas)
+	for partition, removing := range t.Removing {
+		if target := slices.DeleteFunc(slices.Clone(all[partition]), func(id int32) bool { return slices.Contains(removing, id) }); len(target) > 0 {
+			all[partition] = target
+		}
+	}
+	return all
 }
 
 // updated returns the next states of some listed partitions, and the old states of the others.

@@ -101,6 +101,9 @@ type Topic struct {
 	OutOfSync map[int32][]int32 `json:"-"`
 	// Reassigning has the partitions that are being reassigned to other brokers.
 	Reassigning map[int32]bool `json:"-"`
+	// Adding and Removing list the brokers that those partitions gain and lose.
+	Adding   map[int32][]int32 `json:"-"`
+	Removing map[int32][]int32 `json:"-"`
 	// Line is the first line about the topic, which also has Partitions and Replication; 0 if unknown.
 	Line int64 `json:"-"`
 

@@ -34,6 +34,8 @@ type storedTopic struct {
 	Replicas    map[int32][]int32      `json:"replicas,omitempty"`
 	OutOfSync   map[int32][]int32      `json:"out_of_sync,omitempty"`
 	Reassigning map[int32]bool         `json:"reassigning,omitempty"`
+	Adding      map[int32][]int32      `json:"adding,omitempty"`
+	Removing    map[int32][]int32      `json:"removing,omitempty"`
 	Line        int64                  `json:"line,omitempty"`
 	Coverage    coverage               `json:"coverage,omitempty"`
 	UnknownKeys []string               `json:"unknown_keys,omitempty"`
@@ -89,7 +91,7 @@ func (r *Result) Encode() []byte {
 	for _, t := range r.Read.Topics {
 		s.Topics = append(s.Topics, storedTopic{
 			Name: t.Name, ID: t.ID, Partitions: t.Partitions, Replication: t.Replication, Config: convertValues(t.Config, Value.stored),
-			Replicas: t.Replicas, OutOfSync: t.OutOfSync, Reassigning: t.Reassigning,
+			Replicas: t.Replicas, OutOfSync: t.OutOfSync, Reassigning: t.Reassigning, Adding: t.Adding, Removing: t.Removing,
 			Line: t.Line, Coverage: t.coverage, UnknownKeys: *private.Of(&t),
 		})
 	}
@@ -118,7 +120,8 @@ func DecodeResult(data []byte) (*Result, error) {
 	for _, t := range s.Topics {
 		topic := Topic{
 			Name: t.Name, ID: t.ID, Partitions: t.Partitions, Replication: t.Replication, Config: convertValues(t.Config, storedValue.value),
-			Replicas: t.Replicas, OutOfSync: t.OutOfSync, Reassigning: t.Reassigning, Line: t.Line, coverage: t.Coverage,
+			Replicas: t.Replicas, OutOfSync: t.OutOfSync, Reassigning: t.Reassigning, Adding: t.Adding, Removing: t.Removing,
+			Line: t.Line, coverage: t.Coverage,
 		}
 		*private.Of(&topic) = t.UnknownKeys
 		r.Read.Topics = append(r.Read.Topics, topic)

@@ -166,6 +166,8 @@ func (d *describeReader) partitionLine(t *Topic, fields map[string]string, numbe
 func (t *Topic) readState(partition int32, fields map[string]string) {
 	delete(t.OutOfSync, partition)
 	delete(t.Reassigning, partition)
+	delete(t.Adding, partition)
+	delete(t.Removing, partition)
 	isr, listed := fields["Isr"]
 	inSync := slices.Collect(textfmt.SplitList(isr))
 	leaderless := fields["Leader"] == "none" || fields["Leader"] == "-1"
@@ -179,8 +181,16 @@ func (t *Topic) readState(partition int32, fields map[string]string) {
 	}
 	if fields["Adding Replicas"]+fields["Removing Replicas"] != "" {
 		if t.Reassigning == nil {
-			t.Reassigning = map[int32]bool{}
+			t.Reassigning, t.Adding, t.Removing = map[int32]bool{}, map[int32][]int32{}, map[int32][]int32{}
 		}
 		t.Reassigning[partition] = true
+		t.Adding[partition] = namedIn(fields["Adding Replicas"], t.Replicas[partition])
+		t.Removing[partition] = namedIn(fields["Removing Replicas"], t.Replicas[partition])
 	}
+}
+
+// namedIn returns those of some brokers that a list such as "1,3" has.
+func namedIn(list string, brokers []int32) []int32 {
+	named := slices.Collect(textfmt.SplitList(list))
+	return slices.DeleteFunc(slices.Clone(brokers), func(id int32) bool { return !slices.Contains(named, strconv.Itoa(int(id))) })
 }

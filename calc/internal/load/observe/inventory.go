@@ -76,11 +76,28 @@ func (b *builder) addTopic(from *inventory.Topic) {
 	for _, u := range from.Unknown {
 		t.UnknownConfig = append(t.UnknownConfig, u.Key)
 	}
-	for id, replicas := range from.Replicas {
-		b.partition(partitionName{from.Name, id}).Replicas = replicas
-		for _, broker := range replicas {
+	for id := range from.Replicas {
+		p := b.partition(partitionName{from.Name, id})
+		addAssignment(p, from)
+		for _, broker := range p.Replicas {
 			b.broker(broker)
 		}
+	}
+}
+
+// addAssignment gives a partition its listed replicas, with their states.
+func addAssignment(p *snapshot.Partition, from *inventory.Topic) {
+	except := func(all, some []int32) []int32 {
+		return slices.DeleteFunc(slices.Clone(all), func(id int32) bool { return slices.Contains(some, id) })
+	}
+	lagging := from.OutOfSync[p.ID]
+	p.Adding, p.Removing = from.Adding[p.ID], from.Removing[p.ID]
+	p.Replicas = append(except(from.Replicas[p.ID], p.Removing), p.Removing...)
+	if from.Reassigning[p.ID] && len(p.Adding)+len(p.Removing) == 0 { // an older saved plan lacks both lists
+		p.Adding = lagging
+	}
+	if inSync := except(p.Replicas, lagging); len(lagging) > 0 && len(inSync) > 0 { // otherwise the listing may not show them
+		p.ISR = inSync
 	}
 }
 
