@@ -210,7 +210,7 @@ func TestGuardsOfAnExportedChange(t *testing.T) {
 			edit: stopBroker(102), change: "brokers=4 clicks:min.insync.replicas=2", notInScript: "insync", hasMoves: true, says: "--verify.*min.insync.replicas=2",
 		},
 		"the highest ID is removed": {
-			change: "brokers=4", hasMoves: true, says: "removes broker 105.*--generate.*--verify.*kafka-leader-election.*" + emptied + ".*controller.*--broker-list 105$", neverSays: "unregister|server-stop",
+			change: "brokers=4", hasMoves: true, says: "removes broker 105.*remove_broker.*--verify.*kafka-leader-election.*" + emptied + ".*controller.*--broker-list 105$", neverSays: "unregister|server-stop",
 		},
 		"a broker that is down is removed first": {edit: stopBroker(102), change: "brokers=4", hasMoves: true, says: emptied + " on broker 102", neverSays: "--broker-list 102"},
 		"no draining while one is down":          {edit: stopBroker(102), change: "brokers=3", says: "Restart broker 102.*brokers=4"},

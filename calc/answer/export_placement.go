@@ -90,6 +90,9 @@ func ExportPlacement(ctx context.Context, s *Scenario, a *Answer, scan ...invent
 		return p, err
 	}
 	configs := r.configs(ctx, topics)
+	if time := g.Time(configs); time.Value != "" && p.Figures != nil { // beside the bytes to copy
+		p.Figures = slices.Insert(p.Figures, 1, PlacementFigure(time))
+	}
 	p.Warnings = append(p.Warnings, g.ConfigWarnings(configs)...)
 	if len(g.Created) > 0 || r.isChange() && (topics.Text != "" || topics.Incomplete) {
 		p.Incomplete = p.Incomplete || topics.Incomplete
@@ -297,7 +300,7 @@ func (r *resolvedPlan) addPlacement(ctx context.Context, e *Exported, format exp
 		}
 	case g.Copies > 0 && g.Removed == nil && !g.RaisesFactor:
 		needs = []string{"The balanced placement also moves existing replicas. Export the reassignment for the same input too."}
-	case g.Moves == nil && g.Removed != nil:
+	case g.Moves == nil && g.Empties():
 		needs = []string{g.Removal(), "No replica needs to move. The reassignment has only the check before the removal."}
 	case g.Copies > 0 || g.Removed != nil:
 		needs = nonEmpty(g.Removal(), "The change is complete only after its replicas have been reassigned.")
@@ -331,7 +334,7 @@ func (r *resolvedPlan) unplanned() string {
 		return rollout.PlacedByService(s.in.Offer().Name)
 	case r.needs.Lowered != nil:
 		return rollout.LowerFactor(r.needs.Lowered)
-	case r.needs.DropsDirs:
+	case r.needs.DropsDirs, r.needs.FewerDirs:
 		return rollout.FewerDirs
 	case r.needs.Needed:
 		return rollout.NeedsScan

@@ -28,7 +28,7 @@ See ` + manualSite + `changes.html
   partsize compare brokers=6 disk=2TB disk.used=60% replicas=3 \
       --with fraud:throughput=2MB/s fraud:retention=3d
 
-  --with key=value  Start of the changes
+  --with key=value  Start of the changes. remove_broker=2,5 empties brokers
   --for disk|brokers|retention|retention.bytes|throughput
                     Find the value with which the change fits. The output and
                     the exit code are those of "partsize size"

@@ -118,6 +118,8 @@ func exportCommand(t *terminal, args []string) error {
 		return bad("remove one of them", "--from-defaults conflicts with --with")
 	case len(baseArgs)+len(changes)+len(source.configs) == 0:
 		return bad(`run "partsize help export" for examples`, "export: no files or settings were specified")
+	case removesBrokers(slices.Concat(baseArgs, changes)) && slices.Contains(formatsWithoutBrokers, export.Format(format)):
+		return bad("use --format reassignment", "remove_broker does not apply to --format %s", format)
 	case format == string(answer.KafkaTopics) && *fromDefaults:
 		return bad("remove the flag", "--from-defaults does not apply to --format %s", format)
 	case format == string(answer.KafkaTopics):
@@ -134,6 +136,14 @@ func exportCommand(t *terminal, args []string) error {
 		return t.exportChange(source, baseArgs, changes, *fromDefaults, export.Format(format), line)
 	}
 	return t.exportReport(source, baseArgs, changes, *fromDefaults, site)
+}
+
+// formatsWithoutBrokers have only configs, and lead to no moves.
+var formatsWithoutBrokers = []export.Format{export.Properties, export.Strimzi, export.Terraform, export.JSON}
+
+func removesBrokers(args []string) bool {
+	settings, _ := splitArguments(args)
+	return slices.ContainsFunc(settings, isRemoval)
 }
 
 // noteService rejects an unknown service. Only the reports apply the rules of a known one.

@@ -97,6 +97,11 @@ func (t *terminal) input(f *inputFlags, args []string) answer.Input {
 			Problem: "does not apply to this command", Hint: `use "partsize cluster"`})
 		in.Settings = slices.DeleteFunc(in.Settings, isAddDir)
 	}
+	if i := slices.IndexFunc(in.Settings, isRemoval); i >= 0 && f.flags.Name() != "export" {
+		in.Problems = append(in.Problems, &calc.FieldError{Key: in.Settings[i].Key, Value: in.Settings[i].Value,
+			Problem: "is a change to a running cluster", Hint: `put it after --with, in "partsize compare" or "partsize export"`})
+		in.Settings = slices.DeleteFunc(in.Settings, isRemoval)
+	}
 	t.addFiles(&in, f, slices.Concat(slices.DeleteFunc(slices.Clone(f.configs), func(name string) bool { return name == "" }), names))
 	f.series = slices.Compact(f.series)
 	series := f.series.String()
@@ -122,6 +127,8 @@ func (t *terminal) input(f *inputFlags, args []string) answer.Input {
 }
 
 func isAddDir(p calc.Pair) bool { return p.Key == "add_dir" }
+
+func isRemoval(p calc.Pair) bool { return p.Key == "remove_broker" }
 
 // addFiles reads files and directories into an input.
 func (t *terminal) addFiles(in *answer.Input, f *inputFlags, names []string) {

@@ -21,7 +21,7 @@ import (
 // These tests log the stated and the real time of each move, for docs/accuracy.md. They assert on neither.
 
 var (
-	suggestedThrottle = regexp.MustCompile(`If you add (--\S*throttle \d+) \(.*?\), the move takes (.*?)\. With a throttle below (\d+) bytes per second`)
+	suggestedThrottle = regexp.MustCompile(`If you add (--\S*throttle \d+) \(.*?\), the move takes (.*?)\. That time .*?\. With a throttle below (\d+) bytes per second`)
 	throttledBrokers  = []string{
 		"auto.create.topics.enable=false", "auto.leader.rebalance.enable=false", "log.cleaner.dedupe.buffer.size=8388608",
 		"broker.session.timeout.ms=60000", "initial.broker.registration.timeout.ms=180000",

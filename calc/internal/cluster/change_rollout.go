@@ -43,6 +43,7 @@ type Rollout struct {
 
 	Brokers   []placement.BrokerSpec // that run, and are not removed
 	Removed   []int32                // see [RemovedBrokers]
+	IsNamed   bool                   // [RemoveBrokerKey] has chosen them
 	Down      []int32
 	Created   map[string][][]int32 // the brokers of each partition of the new topics, unless Kafka chooses them
 	Unsized   []string             // those of them that count as empty, because their throughput is unknown
@@ -58,6 +59,7 @@ type Rollout struct {
 	Raised         map[string]int // the new replication factors
 
 	CrossesBrokers bool
+	OthersRun      bool // the files show a reassignment in progress
 	Precautions    permit.Precautions
 	Load           throttle.Load
 
@@ -176,6 +178,7 @@ func newRollout(run *runner, today *usage.Workload, planned []usage.Topic, waiti
 	o.FewestReplicas, o.Raised = map[string]int{}, map[string]int{}
 	o.Partial, o.Limit, o.ListedTopics = o.realCluster.partial, o.realCluster.limit, o.realCluster.listedTopics
 	o.Balances, o.Removed, o.Freed, o.Extended = run.d.balanced, RemovedBrokers(run.d), o.freed, map[string][][]int32{}
+	o.IsNamed, o.OthersRun = run.d.reassignment.isNamed, o.IsReassigning()
 	for _, b := range run.d.withRemovedBrokers() {
 		if o.isDown(b) {
 			o.Down = append(o.Down, b.ID)
@@ -215,6 +218,12 @@ func newRollout(run *runner, today *usage.Workload, planned []usage.Topic, waiti
 }
 
 func (o *rollout) isRemoved(id int32) bool { return slices.Contains(o.Removed, id) }
+
+// isLeavingRemoved reports whether a running reassignment has yet to take a partition off a removed broker. Its replica list lacks that broker.
+func (o *rollout) isLeavingRemoved(p placement.Partition) bool {
+	t := o.realCluster.topics[p.Topic]
+	return t != nil && slices.ContainsFunc(t.Removing[p.Number], o.isRemoved)
+}
 
 func (o *rollout) isClosed(id int32) bool {
 	return slices.Contains(o.Down, id) || o.realCluster.today != nil && slices.Contains(o.realCluster.today.Closed, id)
@@ -364,7 +373,7 @@ func (o *rollout) reassign(existing []int, today, planned []usage.Topic) {
 		for n, ids := range today[i].Assignment {
 			o.Replicas += len(ids)
 			from := moveIn(today[i], n)
-			if !o.Balances && slices.Equal(ids, t.Assignment[n]) {
+			if !o.Balances && slices.Equal(ids, t.Assignment[n]) && !o.isLeavingRemoved(from.Partition) {
 				continue
 			}
 			c := change{from, t, o.moveOf(from, moveIn(*t, n))}
@@ -388,6 +397,7 @@ func (o *rollout) reassign(existing []int, today, planned []usage.Topic) {
 func (o *rollout) addIfPermitted(m permit.Move) bool {
 	isNeeded := len(m.To) > len(m.From) || slices.ContainsFunc(m.From, func(r permit.Replica) bool { return o.isRemoved(r.Broker) })
 	o.mustCopy = o.mustCopy || isNeeded
+	isNeeded = isNeeded || o.isLeavingRemoved(m.Partition)
 	switch obstacle := o.check(m); {
 	case o.realCluster.lagging[m.Partition] && !isNeeded:
 		o.Lagging = append(o.Lagging, m.Partition)

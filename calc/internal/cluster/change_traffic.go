@@ -31,12 +31,15 @@ func (p *Permits) withTraffic(m permit.Move) permit.Move {
 		m.Known = true // they are too small to matter
 		return m
 	}
-	isMeasured := t.observed != nil && t.observed.Throughput.Known()
-	if t.size != nil && !t.size.Specified && t.size.Age == 0 && !isMeasured { // a size alone may be that of a young and busy log
-		return m
-	}
 	if _, found := p.writes[n]; !found {
 		p.writes[n] = p.run.classes[n].writes()
+	}
+	isMeasured := t.observed != nil && t.observed.Throughput.Known()
+	if t.size != nil && !t.size.Specified && t.size.Age == 0 && !isMeasured { // a size alone may be that of a young and busy log
+		if p.writes[n].Known {
+			m.Writes = throttle.Inferred(p.writes[n].Mean)
+		}
+		return m
 	}
 	m.Writes = p.writes[n]
 	if t.observed != nil {

@@ -38,7 +38,7 @@ func (d *Description) assume(key, value, why string) {
 
 // BrokerKeys are the settings that describe the cluster as a whole: its brokers, the placement of replicas, and its total
 // throughput.
-var BrokerKeys = []string{"brokers", "racks", "disk", "log.dirs", "volumes", "placement", TotalKey}
+var BrokerKeys = []string{"brokers", "racks", "disk", "log.dirs", "volumes", "placement", RemoveBrokerKey, TotalKey}
 
 // IsBrokerKey reports whether a key is one of [BrokerKeys].
 func IsBrokerKey(key string) bool { return slices.Contains(BrokerKeys, key) }
@@ -51,6 +51,7 @@ type brokerOverrides struct {
 	dirs         []string
 	sizes        []calc.Bytes // of dirs; see [CutDirSizes]
 	counted      bool         // dirs were specified as a number
+	removal      *calc.Pair   // the setting [RemoveBrokerKey]
 }
 
 // parsePlacement reports whether the value of placement is balanced.
@@ -98,6 +99,8 @@ func (l *loader) parseBrokerOverrides(settings []calc.Pair) (o brokerOverrides) 
 			}
 		case "volumes":
 			o.volumes = count(p)
+		case RemoveBrokerKey:
+			o.removal = &p
 		case "placement":
 			var err error
 			l.hasPlacement = true
@@ -187,7 +190,9 @@ func (l *loader) defineBrokers(settings []calc.Pair) {
 	if removesByPath {
 		l.emptyRemovedDirs()
 	}
-	if o.count > 0 && o.count != len(d.Brokers) {
+	if o.removal != nil {
+		l.removeNamed(*o.removal, o.count)
+	} else if o.count > 0 && o.count != len(d.Brokers) {
 		l.resize(o.count)
 	}
 	l.addRacks(o.racks, described)
@@ -265,7 +270,11 @@ func (l *loader) addRacks(racks int, described bool) {
 		d.assume("racks", strconv.Itoa(max(racks, 1)), d.unknown[i].Why)
 	}
 	if racks > 0 {
-		usage.AssignRacks(d.Brokers, racks)
+		positions, all := PositionsOf(d)
+		inTurn := UniformBrokers(all, racks, 0)
+		for i, at := range positions {
+			d.Brokers[i].Rack, d.Brokers[i].Racked = inTurn[at].Rack, inTurn[at].Racked
+		}
 	}
 }
 

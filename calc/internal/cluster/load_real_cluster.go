@@ -123,7 +123,7 @@ func (l *loader) addAbsentBrokers() {
 	runs, listed, today := map[int32]bool{}, map[int32]bool{}, l.realCluster.today
 	for _, t := range l.realCluster.topics {
 		for n, ids := range t.Replicas {
-			for _, id := range ids {
+			for _, id := range slices.Concat(ids, t.Removing[n]) {
 				runs[id] = runs[id] || !slices.Contains(t.OutOfSync[n], id)
 			}
 		}

@@ -14,9 +14,11 @@ import (
 // reassignment is what the settings change about replicas whose brokers are known.
 type reassignment struct {
 	usage.Reassignment
-	removed []placement.BrokerSpec
-	factors map[string]int         // today's replication factor of the topics that get another
-	today   map[string]usage.Topic // the places of the topics in Kept
+	removed   []placement.BrokerSpec
+	isNamed   bool                   // [RemoveBrokerKey] has chosen them
+	positions []int                  // see [PositionsOf]
+	factors   map[string]int         // today's replication factor of the topics that get another
+	today     map[string]usage.Topic // the places of the topics in Kept
 }
 
 // Reassigns reports whether the planner places replicas: for placement=balanced, or because the settings remove brokers or change

@@ -104,6 +104,7 @@ var usualNames = []struct {
 	{"disk", "", Suggested, "storage, capacity"},
 	{"volumes", "", Suggested, "disks, drives"},
 	{"add_dir", "", Suggested, "add disk, add disks, add dir, new disk, new disks, new dir, extra disk, extra disks, extra dir, add volume"},
+	{"remove_broker", "", Suggested, "drain, drain broker, retire broker, replace broker, decommission, decommission broker, remove brokers"},
 	{"timestamp.shift", "", Suggested, "record age, timestamp age, timestamp offset, timestamp skew"},
 	{"topic.size", "", Suggested, "used, used size, used disk, used storage, stored"},
 	{"disk.price", "", Suggested, "price, storage price"},

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/inventory"
@@ -171,7 +172,13 @@ func (d Document) Resolved() Document {
 	if others.Get("horizon") == Automatic {
 		others = others.Without("horizon")
 	}
-	if d.hasFewer("brokers") || d.hasFewer("log.dirs") || d.Question == "brokers" && len(d.Today) > 0 { // the replicas must move
+	namesRemoved := d.namesRemovedBrokers()
+	if namesRemoved && d.Question == "brokers" { // the solution replaces the count that they were chosen for
+		others = others.Without(cluster.RemoveBrokerKey)
+	} else if namesRemoved {
+		others = others.Without("brokers")
+	}
+	if d.hasFewer("brokers") && !namesRemoved || d.hasFewer("log.dirs") || d.Question == "brokers" && len(d.Today) > 0 { // the replicas must move
 		others = others.With("placement", "balanced")
 	}
 	if d.hasInstanceDisk() {
@@ -230,6 +237,14 @@ func (d Document) hasFewer(key string) bool {
 	today, _ := units.ParseCount(bounds[len(bounds)-1])
 	count, err := units.ParseCount(d.Cluster.Get(key))
 	return err == nil && count < today
+}
+
+// namesRemovedBrokers reports whether the plan names as many brokers to remove as its count lacks. The count then only repeats that.
+func (d Document) namesRemovedBrokers() bool {
+	today, _ := units.ParseCount(d.Today.Get("brokers"))
+	count, err := units.ParseCount(strings.TrimSpace(d.Cluster.Get("brokers")))
+	named := slices.Compact(slices.Sorted(textfmt.SplitList(d.Cluster.Get(cluster.RemoveBrokerKey))))
+	return err == nil && len(named) > 0 && count+int64(len(named)) == today
 }
 
 // changes returns the entered values that differ from today's, without surrounding spaces.

@@ -23,6 +23,7 @@ type Reassignment struct {
 	Lowered    []string // the topics that get a lower replication factor
 	AddsDirs   bool     // the change has brokers or log directories that the files lack
 	DropsDirs  bool     // it lacks log directories of the brokers in the files
+	FewerDirs  bool     // some broker has fewer of them than today, also without files
 	GrowsDisks bool     // it gives the brokers more space, or another log directory
 	// AddsBrokers and ChangesDirs report more brokers, and other log directories, than it is known to have.
 	AddsBrokers, ChangesDirs bool
@@ -45,6 +46,7 @@ func (s *Scenario) ReassignmentFrom(today *Scenario) (r Reassignment) {
 		r.AddsBrokers, r.ChangesDirs = len(is.Brokers) > len(was.Brokers), cluster.HasOtherDirs(was, is)
 		r.AddsDirs = isReal && is.DirCount() > was.DirCount()
 		r.DropsDirs = isReal && r.ChangesDirs && !r.AddsDirs && len(is.Brokers) >= len(was.Brokers)
+		r.FewerDirs = cluster.LosesDirs(was, is)
 		r.Needed = len(is.Brokers) < len(was.Brokers) || r.ChangesDirs && !r.AddsDirs
 	}
 	r.EditsLogDirs = s.AddDir != today.AddDir

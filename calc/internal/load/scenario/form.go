@@ -60,7 +60,8 @@ func (f *form) addOptions(d *cluster.Description) {
 
 // sizeDisks gives every log directory a size, or those of each broker the next of a list.
 func (f *form) sizeDisks(d *cluster.Description, text string) {
-	if f.unequal = planfile.DiskSizes(text); len(f.unequal) > len(d.Brokers) {
+	positions, all := cluster.PositionsOf(d)
+	if f.unequal = planfile.DiskSizes(text); len(f.unequal) > all {
 		f.fail(field{name: "disk"}, "Enter at least %d brokers, or fewer disk sizes.", len(f.unequal))
 	}
 	sizes := f.unequal
@@ -69,7 +70,7 @@ func (f *form) sizeDisks(d *cluster.Description, text string) {
 	}
 	for i := 0; i < len(d.Brokers) && sizes != nil; i++ {
 		for k := range d.Brokers[i].Dirs {
-			d.Brokers[i].Dirs[k].Size = sizes[i%len(sizes)]
+			d.Brokers[i].Dirs[k].Size = sizes[positions[i]%len(sizes)]
 		}
 	}
 }

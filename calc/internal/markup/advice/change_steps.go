@@ -10,6 +10,15 @@ import (
 
 // This file has the steps before and after the moves of a change. None of them stops or unregisters a broker.
 
+// balanceManual has the parts of a removal that the steps leave to the user.
+const balanceManual = "https://partsize.github.io/partsize/docs/balance.html" //text:no
+
+// The checklists for a removal.
+const (
+	RemoveBrokerManual = balanceManual + "#remove-a-broker"        //text:no
+	RemoveDirManual    = balanceManual + "#remove-a-log-directory" //text:no
+)
+
 // RunScript is the step that changes and creates topics.
 func RunScript(script string) Step {
 	return Step{Text: "Run the commands that change the topics, unless you already have.", Code: script, File: "change.sh"}
@@ -56,6 +65,6 @@ func CheckEmptied(names string, ids []int32, areDown bool) Step {
 		step.Code = "kafka-topics.sh" + exportedServer + " --describe" //text:no
 		step.Note = `No partition may list a removed broker under "Replicas".`
 	}
-	step.Note = textfmt.Sentences(step.Note, "A broker may also be a controller (see process.roles). Removing it can then cost the quorum its majority.")
+	step.Note = textfmt.Sentences(step.Note, "If a new topic has landed there, scan and export again.", "A broker may also be a controller (see process.roles). Removing it can then cost the quorum its majority.")
 	return step
 }

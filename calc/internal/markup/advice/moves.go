@@ -39,6 +39,9 @@ const (
 	Running
 )
 
+// mustWait reports whether the moves need a throttle that would replace that of a running reassignment.
+func (m Moves) mustWait() bool { return m.Others == Running && m.Throttle > 0 }
+
 // Warnings returns the reasons for the precautions among the steps.
 func (m Moves) Warnings(units format.Units) (all []string) {
 	const most = 6
@@ -115,6 +118,13 @@ const (
 )
 
 func (r reassignment) steps() (steps []moveStep) {
+	if r.mustWait() {
+		steps = append(steps, moveStep{
+			text:     "Wait until the running reassignment has ended, and the --list command shows none.",
+			note:     "A nearly full disk needs the throttle of this move, which would replace that of the other. Check the free space again before you continue.",
+			commands: []string{r.tool("kafka-reassign-partitions.sh", "--list")}, //text:no
+		})
+	}
 	if r.Cordons != nil {
 		steps = append(steps, moveStep{
 			text:     "First cordon the log directories that could fill up.",
@@ -179,12 +189,12 @@ func (r reassignment) start() moveStep {
 	if r.Throttle > 0 {
 		command += " " + betweenThrottle + " " + strconv.FormatInt(int64(r.Throttle), 10)
 	}
-	switch r.Others {
-	case Running:
-		command += " " + additional
-		notes = append(notes, "Another reassignment is running. This move is added to it, and shares its bandwidth and throttles.")
-	case NotRead:
+	switch {
+	case r.Others == NotRead, r.mustWait():
 		notes = append(notes, "Kafka refuses the move while another reassignment is running.")
+	case r.Others == Running:
+		command += " " + additional
+		notes = append(notes, "Another reassignment is running. This move is added to it, and shares its bandwidth.")
 	}
 	if r.Awaits {
 		command += " " + longTimeout

@@ -19,8 +19,11 @@ const Assumed = units.ByteRate(100 * units.MiB)
 // Writes is the write throughput of a partition.
 type Writes struct {
 	Mean, Peak units.ByteRate
-	Known      bool
+	Known      bool // otherwise the rates are a lower bound
 }
+
+// Inferred returns the writes that explain the size of a log at its retention. A young topic receives more.
+func Inferred(rate units.ByteRate) Writes { return Writes{Mean: rate} }
 
 // Copy is the new replicas of one partition.
 type Copy struct {
@@ -53,8 +56,9 @@ type demand struct {
 
 // Load is the copies that run together. Its zero value has none.
 type Load struct {
-	UnknownWrites bool // of some partition; they count as 0
-	UnknownLeader bool // of some partition, so the figures are for the worst case
+	UnknownWrites  bool // of some partition; they count as 0, unless they are inferred
+	InferredWrites bool // some of those are [Inferred]
+	UnknownLeader  bool // of some partition, so the figures are for the worst case
 
 	demands map[quota]demand
 }
@@ -79,6 +83,7 @@ func (l *Load) Add(c Copy) {
 	add(receiving, c.Receivers, 1, 1)
 	add(within, c.Within, 1, 1)
 	l.UnknownWrites = l.UnknownWrites || !c.Known
+	l.InferredWrites = l.InferredWrites || !c.Known && c.Mean > 0
 }
 
 // plus returns sum + term × times, without overflow.

@@ -25,7 +25,7 @@ type Field struct {
 // clusterKeys are the keys that are not in the table of settings. Those that take words have no quantity.
 var clusterKeys = map[string]figure.Quantity{
 	"racks": figure.Count, "volumes": figure.Count, "log.dirs": figure.Count, "cluster.produce": figure.Rate,
-	maxUsage: figure.Share, "disk.price": figure.Decimal, diskGrowth: figure.Rate, "survive": 0, "placement": 0, "today": 0,
+	maxUsage: figure.Share, "disk.price": figure.Decimal, diskGrowth: figure.Rate, "survive": 0, "placement": 0, "today": 0, "remove_broker": 0,
 }
 
 const (

@@ -41,7 +41,7 @@ func Compare(before, after *Topic) brief.Draft {
 			question.Settings = append(question.Settings, [3]string{s.Key, s.Before, s.After})
 		}
 	}
-	for _, key := range [...]string{"volumes", "log.dirs", "racks", "placement", "survive", "max.disk.usage", metadataTopicRetention} { // the topic does not have these
+	for _, key := range [...]string{"volumes", "log.dirs", "racks", "placement", cluster.RemoveBrokerKey, "survive", "max.disk.usage", metadataTopicRetention} { // the topic does not have these
 		question.Settings = append(question.Settings, [3]string{key, link.Pairs(before.Settings).Get(key), link.Pairs(after.Settings).Get(key)})
 	}
 	question.Settings = after.listChanges(before.Disks, question.Settings)
@@ -61,7 +61,7 @@ func Compare(before, after *Topic) brief.Draft {
 	after.changeFrom(before)
 	after.Cut().AddTo(&d, 0, 0)
 	addSharedEdition(&d, after.Scenario)
-	addChangedDirs(&d, after.Scenario)
+	after.addChangedDirs(&d, before.Disks)
 	if cost, priced := d.Price.(brief.Cost); priced && after.Worst.Size == 0 && before.input.HasThroughput() {
 		old, _ := before.storage().Price(cmp.Or(before.Goals.Price, after.Goals.Price), before.service()).(brief.Cost)
 		cost.Before = old.Cents
@@ -154,9 +154,14 @@ func repeatsComparison(sentence brief.Part) bool {
 }
 
 // addChangedDirs says that an added log directory counts as more space. On a disk that exists, it would add none.
-// It also names the removed ones, which a count does not show.
-func addChangedDirs(d *brief.Draft, s *scenario.Scenario) {
-	if paths := s.EmptiedDirs(); paths != nil {
+// It also names the removed ones, which a count does not show, and what else they may hold.
+func (s Disks) addChangedDirs(d *brief.Draft, before Disks) {
+	paths := s.EmptiedDirs()
+	if (paths != nil || cluster.LosesDirs(before.Cluster, s.Cluster)) && !cluster.IsManaged(s.ServiceID) {
+		d.Say(brief.Risk, "The first log directory usually has the KRaft metadata log, __cluster_metadata-0, which no reassignment moves. "+
+			"A node that starts without it can lose every topic.")
+	}
+	if paths != nil {
 		removed := calc.Printable(textfmt.And(textfmt.First(paths, 3)))
 		d.Readings = append(slices.Clip(d.Readings), d.Words().Say("this removes %s, whose replicas you must move first", removed))
 	}

@@ -78,7 +78,7 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	// What the input leaves in doubt precedes the cause. No screen leaves these sentences out, as it may do with findings.
 	own.Causes = slices.Concat(r.addOtherData(&d), aboutReading, own.Causes, r.aboutIndexes(d.Words()))
 	if move := r.model.runningMove(); move != "" {
-		own.Causes = append(own.Causes, brief.Text(move))
+		d.CauseLines = append(d.CauseLines, brief.Text(move))
 	}
 	if r.Failure != nil && deleted != "" { // the recovery steps displace the findings, but no cause
 		own.Causes = slices.Insert(own.Causes, 0, brief.Part(brief.Text(deleted)))
@@ -301,6 +301,9 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 			if bar.Peak > 0 {
 				bar.Note = fmt.Sprintf("peaks at %s", format.Share(max(bar.Used, bar.Peak), bar.Size))
 			}
+		}
+		if dir.Cordoned {
+			bar.Note = strings.TrimPrefix(bar.Note+", "+cordoned, ", ")
 		}
 		// Log directories on one volume have the same figures, so they get one bar, and the price counts the volume once. Every offline
 		// one is shown.

@@ -41,7 +41,9 @@ func (m *model) emptyBrokers() []Finding {
 		Evidence: fmt.Sprintf("The fullest broker stores %s.", m.units.Size(most)),
 		Next:     "Plan a reassignment with placement=balanced, and export its moves.",
 	}
-	if !slices.ContainsFunc(m.volumes, func(v *volume) bool { return v.total == 0 }) { // an average needs every capacity
+	if m.isMoving() {
+		f.Next = awaitMove
+	} else if !slices.ContainsFunc(m.volumes, func(v *volume) bool { return v.total == 0 }) { // an average needs every capacity
 		var used, total calc.Bytes
 		for _, v := range m.volumes {
 			if m.countsInAverage(v) {
@@ -75,7 +77,7 @@ func isOnlyController(b *snapshot.Broker) bool { return b.Config["process.roles"
 
 // isSpare reports whether a broker without data can take replicas. One that is assigned data has lost it, or is catching up.
 func (m *model) isSpare(b *snapshot.Broker) bool {
-	unusable := func(d snapshot.LogDir) bool { return d.Error != "" || d.Cordoned }
+	unusable := func(d snapshot.LogDir) bool { return d.Error != "" || m.IsCordoned(b, &d) }
 	if b.ID < 0 || b.State == snapshot.Stopped || isOnlyController(b) { // a reassignment needs the broker's ID
 		return false
 	}

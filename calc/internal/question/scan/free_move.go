@@ -286,6 +286,8 @@ func (m *model) reassign(printer advice.Printer, moves []move, ledger *permit.Le
 		plan.Partitions = append(plan.Partitions, mv.assignedAt(mv.to.Broker.ID, mv.to.Path))
 		back.Partitions = append(back.Partitions, mv.assignedAt(mv.Broker, m.observedPath(mv.replica)))
 	}
+	plan.Version = moves[0].partition.topic.today.version
+	back.Version = plan.Version
 	plan.Minimums = m.minimumsOf(moves)
 	back.Minimums = plan.Minimums
 	var cautions []string
@@ -293,6 +295,9 @@ func (m *model) reassign(printer advice.Printer, moves []move, ledger *permit.Le
 		if reverts := m.ownerOf(minimum.Topic).Reverts(minimum.Topic); reverts != "" && minimum.StopsWrites() {
 			cautions = append(cautions, sentences("Another tool may manage min.insync.replicas.", reverts))
 		}
+	}
+	if slices.ContainsFunc(moves, func(mv move) bool { return m.IsCordoned(mv.dir.Broker, mv.dir.LogDir) }) {
+		cautions = append(cautions, "Kafka refuses to move the replicas back while their log directory is cordoned.")
 	}
 	return printer.Reassign(plan, back, m.units, cautions...)
 }

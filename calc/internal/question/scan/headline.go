@@ -163,7 +163,7 @@ func (r *Result) roomBeside(full *LogDir) brief.Part {
 	var emptiest *LogDir
 	for i := range r.LogDirs {
 		d := &r.LogDirs[i]
-		hasRoom := d.at.broker == full.at.broker && d.Capacity != nil && !r.isAboveLimit(*d)
+		hasRoom := d.at.broker == full.at.broker && d.Capacity != nil && !r.isAboveLimit(*d) && !d.Cordoned
 		if hasRoom && (emptiest == nil || d.permille() < emptiest.permille()) {
 			emptiest = d
 		}

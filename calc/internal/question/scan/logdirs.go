@@ -101,7 +101,7 @@ func (m *model) logDirResults() []LogDir {
 			r := LogDir{
 				Broker: idOf(d.Broker), Path: d.Path, Name: d.name(), Verdict: verdict, Replicas: len(d.replicas), Used: new(d.Replicas),
 				Volume: n, FullIn: full, Unmeasured: append([]string{}, v.unmeasured...), Shares: m.shares(d), dir: d,
-				at: place{d.Broker, d.LogDir}, Candidates: m.in.Reading.Candidates[d.Broker.ID],
+				at: place{d.Broker, d.LogDir}, Candidates: m.in.Reading.Candidates[d.Broker.ID], Cordoned: m.IsCordoned(d.Broker, d.LogDir),
 			}
 			r.Reserve = m.reserveAt(r.at)
 			r.After = m.tried.after(d, r.Shares)

@@ -112,7 +112,9 @@ func (m *model) permitOf(mv move) permit.Move {
 func (p *partition) traffic() permit.Traffic {
 	mean := calc.ByteRate(p.rate.Mean.PerSecond())
 	t := permit.Traffic{Leader: p.Leader}
-	if p.rate.Known() && !p.estimated {
+	if p.estimated {
+		t.Writes = throttle.Inferred(mean)
+	} else if p.rate.Known() {
 		t.Writes = throttle.Writes{Mean: mean, Peak: scaled(mean, estimate.PeakRatio(p.topic.estimate), traffic.Whole), Known: true}
 	}
 	if p.ISR != nil {

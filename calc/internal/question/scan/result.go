@@ -151,6 +151,8 @@ type LogDir struct {
 	Name    string  `json:"name"` // such as "/data/a on broker 2"
 	Verdict Verdict `json:"verdict"`
 	Error   string  `json:"error,omitempty"`
+	// Cordoned reports that Kafka places no new replica there.
+	Cordoned bool `json:"cordoned,omitempty"`
 
 	// Candidates are the brokers that it may be on, if Broker is nil and other files show the brokers.
 	Candidates []int32 `json:"-"`

@@ -37,12 +37,14 @@ func (m *model) isLeftOutOfBalance(v *volume) bool {
 	return m.isPartial(v) || isOnlyController(v.dirs[0].Broker)
 }
 
-func (v *volume) isCordoned() bool {
-	return !slices.ContainsFunc(v.dirs, func(d *logDir) bool { return !d.Cordoned })
+func (m *model) isAllCordoned(v *volume) bool {
+	return !slices.ContainsFunc(v.dirs, func(d *logDir) bool { return !m.IsCordoned(d.Broker, d.LogDir) })
 }
 
 // countsInAverage reports whether a volume has a part in the usage that balancing would reach.
-func (m *model) countsInAverage(v *volume) bool { return !m.isLeftOutOfBalance(v) && !v.isCordoned() }
+func (m *model) countsInAverage(v *volume) bool {
+	return !m.isLeftOutOfBalance(v) && !m.isAllCordoned(v)
+}
 
 // findSpread returns the fullest and the emptiest volume, and the effect of balancing. It is nil unless several volumes are known with all
 // their replicas, and nothing has failed.
@@ -53,7 +55,7 @@ func (m *model) findSpread() *spread {
 	if len(volumes) < 2 || m.anyHasFailed() || slices.ContainsFunc(volumes, spansBrokers) {
 		return nil
 	}
-	disks, loads := balancedDisks(volumes)
+	disks, loads := m.balancedDisks(volumes)
 	var used, size calc.Bytes
 	for i, load := range loads {
 		used = sum(used, load)
@@ -66,9 +68,10 @@ func (m *model) findSpread() *spread {
 	share := func(i int) int64 { return scaled(million, loads[i], calc.Bytes(disks[i].Weight)) }
 	ends := func() (emptiest, fullest int) {
 		for i := range loads {
-			if share(i) < share(emptiest) {
+			if !disks[i].Closed && (disks[emptiest].Closed || share(i) < share(emptiest)) {
 				emptiest = i
-			} else if share(i) > share(fullest) {
+			}
+			if share(i) > share(fullest) {
 				fullest = i
 			}
 		}
@@ -110,7 +113,7 @@ func (m *model) findSpread() *spread {
 
 // balancedDisks returns the volumes as the planner sees them, and their usage. One of unknown capacity counts like the largest.
 // Other data counts only from a tenth of a volume on, so that the rounded figures of df -h decide nothing.
-func balancedDisks(volumes []*volume) (disks []balance.Disk, loads []calc.Bytes) {
+func (m *model) balancedDisks(volumes []*volume) (disks []balance.Disk, loads []calc.Bytes) {
 	brokers := map[*snapshot.Broker]int{}
 	largest := slices.MaxFunc(volumes, func(a, b *volume) int { return cmp.Compare(a.total, b.total) }).total
 	for _, v := range volumes {
@@ -119,7 +122,7 @@ func balancedDisks(volumes []*volume) (disks []balance.Disk, loads []calc.Bytes)
 			brokers[b] = len(brokers)
 		}
 		d := balance.Disk{Broker: brokers[b], Weight: int64(cmp.Or(v.total, largest, calc.TiB)), Room: calc.Bytes(calc.Never)}
-		d.Closed = v.isCordoned()
+		d.Closed = m.isAllCordoned(v)
 		if v.outside() > v.total/10 {
 			d.Other = v.outside()
 		}
@@ -185,6 +188,9 @@ func (s *spread) gainsLittle(limit brief.Limit) bool {
 	return isWithinLimit && format.Permille(s.balanced.Bytes, s.balanced.Size) > before-before/20
 }
 
+// awaitMove replaces the advice to balance while a move runs, which may itself be the balancing.
+const awaitMove = "Wait until the running move has ended, and scan again."
+
 // withUneven adds the finding for uneven disks, unless an empty broker explains them. It is minor if all disks stay within the limit.
 func (r *Result) withUneven() *Result {
 	s := r.model.findSpread()
@@ -195,17 +201,20 @@ func (r *Result) withUneven() *Result {
 	w := brief.Words{Units: r.Units}
 	fullest := s.fullest.dirs[0]
 	limit := r.model.limit()
+	stored := w.Sentences(brief.Stored{Disk: brief.Name(fullest.name()), Level: s.fullest.level()})
 	f := Finding{
 		ID: UnevenDisks, Broker: idOf(fullest.Broker), Path: &fullest.Path, Title: "The disks are used unevenly",
-		Cause: "Kafka does not balance by size.",
-		Evidence: w.Sentences(brief.Stored{Disk: brief.Name(fullest.name()), Level: s.fullest.level()}) + " " +
-			fmt.Sprintf("Balancing brings the fullest disk to about %s.", s.balanced.Phrase(w)),
+		Cause:    "Kafka does not balance by size.",
+		Evidence: sentences(stored, fmt.Sprintf("Balancing brings the fullest disk to about %s.", s.balanced.Phrase(w))),
 		Next:     "Plan a reassignment with placement=balanced, and export its moves.",
 		Commands: []string{}, Undo: []string{},
 		// A verdict of Fits implies that the capacity is known.
 		Minor: s.gainsLittle(limit) || !slices.ContainsFunc(r.LogDirs, func(d LogDir) bool {
 			return d.Verdict != Fits || limit.Status(valueOf(d.VolumePeak), *d.Capacity) != brief.OK
 		}),
+	}
+	if r.model.isMoving() {
+		f.Evidence, f.Next = stored, awaitMove
 	}
 	r.Findings = append(r.Findings, f)
 	stable.Sort(r.Findings, byUrgency)

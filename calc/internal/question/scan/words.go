@@ -98,6 +98,9 @@ func (r *Result) size(b *calc.Bytes) string {
 	return r.Units.Size(*b)
 }
 
+// cordoned marks a log directory that accepts no new replica.
+const cordoned = "cordoned" //text:yes
+
 // logDirTable lists the worst log directories, and sums up the others; most is the maximum number of rows. The figures of a shared volume
 // are in its first row.
 func (r *Result) logDirTable(most int) (t layout.Table) {
@@ -109,6 +112,9 @@ func (r *Result) logDirTable(most int) (t layout.Table) {
 			row[0] = fmt.Sprintf("%d %s", *d.Broker, d.Path)
 		} else if r.Brokers > 1 { // several brokers can have the same path, and the name adds the host or the file
 			row[0] = d.Name
+		}
+		if d.Cordoned {
+			row[0] = fmt.Sprintf("%s (%s)", row[0], cordoned)
 		}
 		switch {
 		case d.Verdict == Offline:

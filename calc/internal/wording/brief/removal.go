@@ -6,7 +6,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
-// RemovesBrokers names the brokers that a lower count removes.
+// RemovesBrokers names the brokers that a change removes.
 type RemovesBrokers []int32
 
 // Phrase returns the finding.

@@ -4,9 +4,12 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -25,7 +28,8 @@ const (
 		`Then move its replicas with kafka-reassign-partitions.sh, and name a remaining path for each in log_dirs, because "any" leaves a replica where it is. ` +
 		"Remove the directory only when kafka-log-dirs.sh shows that it is empty. " +
 		"That tool never lists __cluster_metadata-0, the KRaft metadata log, which is in the first log directory by default. " +
-		"If the directory has it, keep the directory until you have moved that log while the node is stopped."
+		"If the directory has it, keep the directory until you have moved that log while the node is stopped. " +
+		"Follow the order at " + advice.RemoveDirManual + ", because a restart can stop writes."
 	StayEmpty = "Kafka moves no replica to a new broker or disk. Add it to the cluster, scan again, and export with placement=balanced."
 )
 
@@ -86,8 +90,8 @@ func (g *Guide) Missing() string {
 		all = append(all, "Assigning replicas to brokers needs each broker's rack. Add a scan, or set racks=1 if the brokers have no racks.")
 	}
 	if g.DrainsBesideDown {
-		all = append(all, fmt.Sprintf("No running broker is emptied while another is down. Restart %s, or first export the change with brokers=%d. Then scan again.",
-			brokerList(g.Down), len(g.Brokers)+len(g.Removed)-len(g.Down)))
+		all = append(all, fmt.Sprintf("No running broker is emptied while another is down. Restart %s, or first export the change with %s. Then scan again.",
+			brokerList(g.Down), g.removalOfDown()))
 	} else if g.isStuck() && g.unproven() == "" && !g.DropsDirs {
 		leftOut := maps.Clone(g.LeftOut)
 		if g.blockingTopics() != nil {
@@ -100,6 +104,20 @@ func (g *Guide) Missing() string {
 		return reasons
 	}
 	return textfmt.Sentences("No moves are exported.", reasons, g.notEmptied())
+}
+
+// removalOfDown returns the setting that removes only the brokers that are down, in the form that the user has chosen.
+//
+//text:no
+func (g *Guide) removalOfDown() string {
+	if !g.IsNamed {
+		return fmt.Sprintf("brokers=%d", len(g.Brokers)+len(g.Removed)-len(g.Down))
+	}
+	ids := make([]string, len(g.Down))
+	for i, id := range g.Down {
+		ids[i] = strconv.Itoa(int(id))
+	}
+	return cluster.RemoveBrokerKey + "=" + strings.Join(ids, ",")
 }
 
 // unproven says what the files lack, or is "".

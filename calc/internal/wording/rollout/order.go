@@ -94,8 +94,7 @@ func (g *Guide) scriptStep(c Configs) advice.Step {
 
 // moveSteps returns the steps of the moves, and then the configs that have waited for them.
 func (g *Guide) moveSteps(c Configs) []advice.Step {
-	m, stops := g.moves(), g.stops(c)
-	m.FullIn = g.FullDuring(stops.Before)
+	m, stops := g.timedMoves(c), g.stops(c)
 	m.Minimums = c.Minimums
 	m.Requested = g.requested(c)
 	if IsSooner(stops.Moved, stops.Before) {

@@ -108,7 +108,7 @@ var obstacles = [permit.None]string{
 	permit.Offline:     "Left out, because no running replica is in sync: %s. Keep the disks of the stopped brokers, which have the records.",
 	permit.Reassigning: "Left out, because a reassignment is in progress: %s. Export again when it has ended.",
 	permit.NoBroker:    "Left out, because no other broker can take a new or lost replica: %s. Add a broker.",
-	permit.LosesRack:   "Left out, because more replicas would share a rack: %s. Keep a broker in each rack, or choose other brokers with kafka-reassign-partitions.sh --generate.",
+	permit.LosesRack:   "Left out, because more replicas would share a rack: %s. Keep a broker in each rack, or choose other brokers with remove_broker.",
 	permit.Closed:      "Left out, because the destination accepts no replica: %s. Lift a cordon, or repair or add a broker.",
 	permit.LongName:    "Left out, because Kafka cannot move a partition with so long a name between log directories: %s.",
 	permit.Unseen:      "Left out, because the files do not show how full the destination is: %s.",
@@ -240,6 +240,19 @@ func (g *Guide) Figures() []Figure {
 	return []Figure{{"To copy", g.units.Size(g.Copied), copies}, now, during, after}
 }
 
+// Time returns how long the moves take, as their steps state it. Its value is "" if they state no time.
+func (g *Guide) Time(c Configs) Figure {
+	if !g.HasFile() || g.Copies == 0 {
+		return Figure{}
+	}
+	rate, takes := g.timedMoves(c).Time()
+	note := fmt.Sprintf("At %s per broker, if the brokers can copy that fast.", format.Decimal.Rate(rate))
+	if g.Load.UnknownWrites {
+		note = textfmt.Sentences(note, "Writes can lengthen it.")
+	}
+	return Figure{"Time of the move", takes, note}
+}
+
 // Level returns the usage of a disk as a share, or in bytes if its size is unknown.
 func (g *Guide) Level(l cluster.Level) string {
 	if l.Size == 0 {
@@ -329,6 +342,10 @@ func (g *Guide) Steps(c Configs) (steps []advice.Step) {
 	if g.isEmptied() {
 		steps = append(steps, advice.CheckEmptied(brokerNames(g.Removed), g.Removed, g.Down != nil))
 	}
+	if g.Removed != nil {
+		steps[0].Note = textfmt.Sentences(steps[0].Note,
+			fmt.Sprintf("These steps are only a part of the removal. First read its checklist at %s", advice.RemoveBrokerManual))
+	}
 	return steps
 }
 
@@ -337,8 +354,12 @@ func (g *Guide) Removal() string {
 	if g.Removed == nil {
 		return ""
 	}
-	return fmt.Sprintf("The change removes %s. Brokers that are down are removed first, and then those with the highest IDs. "+
-		"To choose others, use kafka-reassign-partitions.sh --generate with --broker-list.", brokerNames(g.Removed))
+	removes := fmt.Sprintf("The change removes %s.", brokerNames(g.Removed))
+	if g.IsNamed {
+		return removes
+	}
+	return textfmt.Sentences(removes, "Brokers that are down are removed first, and then those with the highest IDs. "+
+		"To choose others, name them with remove_broker.")
 }
 
 func (g *Guide) saveStep() advice.Step {
@@ -368,9 +389,16 @@ func (g *Guide) moves() advice.Moves {
 	if g.RaisesFactor {
 		m.Version = 0
 	}
-	if g.LeftOut[permit.Reassigning] != nil {
+	if g.OthersRun {
 		m.Others = advice.Running
 	}
+	return m
+}
+
+// timedMoves is [Guide.moves] with the time until a disk is full.
+func (g *Guide) timedMoves(c Configs) advice.Moves {
+	m := g.moves()
+	m.FullIn = g.FullDuring(g.stops(c).Before)
 	return m
 }
 

@@ -123,6 +123,9 @@ func NewClient(address string, options ...kgo.Opt) (*kgo.Client, error) {
 		kgo.ProducerBatchCompression(kgo.NoCompression()), kgo.MetadataMinAge(100*time.Millisecond))...)
 }
 
+// Controller returns the host and the port of the controller.
+func (c *Cluster) Controller() string { return c.Address(1, controller) }
+
 // Address returns the host and the port of a broker's listener.
 func (c *Cluster) Address(id int, listener Listener) string { return c.brokers[id].addresses[listener] }
 

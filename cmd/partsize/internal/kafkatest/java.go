@@ -55,6 +55,7 @@ func (c *Cluster) javaArgs(class string, args ...string) []string {
 
 var toolClasses = map[string]string{
 	"kafka-acls.sh":                "org.apache.kafka.tools.AclCommand",
+	"kafka-cluster.sh":             "org.apache.kafka.tools.ClusterTool",
 	"kafka-configs.sh":             "kafka.admin.ConfigCommand",
 	"kafka-delete-records.sh":      "org.apache.kafka.tools.DeleteRecordsCommand",
 	"kafka-get-offsets.sh":         "org.apache.kafka.tools.GetOffsetShell",
