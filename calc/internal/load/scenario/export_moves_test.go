@@ -21,7 +21,8 @@ func TestGuardsAChangeOfHardwareSaysWhatItNeeds(t *testing.T) {
 		{"", "brokers=3 log.dirs=/a:1TB", "log.dirs=/a:1TB,/b:1TB", Reassignment{Needed: true, ChangesDirs: true, GrowsDisks: true}},
 		{"", "brokers=3 log.dirs=/a:1TB,/b:3TB", "log.dirs=/a:2TB,/b:2TB", Reassignment{GrowsDisks: true}},
 		{listed, "", "log.dirs=/a,/b,/c", Reassignment{ChangesDirs: true, AddsDirs: true}},
-		{listed, "", "log.dirs=/a", Reassignment{Needed: true, ChangesDirs: true, DropsDirs: true}},
+		{listed, "", "log.dirs=/a", Reassignment{Needed: true, ChangesDirs: true, DropsDirs: true, FewerDirs: true}},
+		{"", "brokers=3 volumes=2", "volumes=1", Reassignment{Needed: true, ChangesDirs: true, FewerDirs: true}},
 	} {
 		today := Load(inputWith(c.file, c.today))
 		assert.Equal(t, c.want, today.With(nil, pairsOf(c.change)).ReassignmentFrom(today), "%s --with %s", c.today, c.change)

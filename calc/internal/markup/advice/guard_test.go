@@ -84,6 +84,7 @@ func TestManualPrintsNoDeletion(t *testing.T) {
 		pages++
 		for _, block := range code.FindAllString(asked.ReplaceAllString(string(text), ""), -1) {
 			block = strings.ReplaceAll(block, "--verify --preserve-throttles", "")
+			block = strings.ReplaceAll(block, "--delete-config cordoned.log.dirs", "") // it only lifts a cordon
 			assert.Empty(t, deletingCommand.FindString(block), "%s: %s", name, block)
 		}
 	})

@@ -82,7 +82,7 @@ func TestAScanHasTheStepsOfAnExport(t *testing.T) {
 		check(back, "move-back.json", shown.Back, a.Undo)
 		assert.Contains(t, a.Note(), "still in progress")
 		assert.NotContains(t, shown.Note, "--verify")
-		assert.Equal(t, there.Throttle == 0 && (there.Within || there.Between && !there.BrokerDown), strings.Contains(a.Note(), "omit --preserve-throttles"))
+		assert.Equal(t, there.Throttle == 0 && there.Others != Running && (there.Within || there.Between && !there.BrokerDown), strings.Contains(a.Note(), "omit --preserve-throttles"))
 	}
 }
 

@@ -150,7 +150,7 @@ func TestMetadataAtRisk(t *testing.T) {
 func TestPartialSnapshot(t *testing.T) {
 	r := ask(t, answer.Scan{}, read(t, "../../model/snapshot/testdata/collected.json"))
 	assert.Equal(t, "/data/b on broker 1 is offline. Broker 2 is down. Partition __consumer_offsets-0 has no leader. "+
-		"/data/b on broker 0 is full. The emptiest disk is at 50 %. The disk usage of broker 2 is unknown.", r.Summary)
+		"/data/b on broker 0 is full. The disk usage of broker 2 is unknown.", r.Summary, "its other disk is cordoned")
 	assert.True(t, r.AtRisk)
 	assert.True(t, slices.ContainsFunc(r.NotChecked, func(s string) bool { return strings.Contains(s, "topic salaries") }),
 		r.NotChecked)

@@ -56,6 +56,7 @@ var facts = map[string]fact{
 	"lags":      func(g *Guide, _ *Configs) { g.Lagging = otherPartition },
 	"stranded":  func(g *Guide, _ *Configs) { g.Stranded = otherPartition },
 	"busy": func(g *Guide, _ *Configs) {
+		g.OthersRun = true
 		g.LeftOut = map[permit.Obstacle][]placement.Partition{permit.Reassigning: otherPartition}
 	},
 	"no-room": func(g *Guide, _ *Configs) {
