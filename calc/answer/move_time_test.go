@@ -21,10 +21,10 @@ func TestGuardsAThrottleEndsItsMove(t *testing.T) {
 	checkExports(t, map[string]exportCase{
 		"the follower is not counted":    {drain + "disk=2TB throughput=4MB/s" + moved, `add --throttle 50000000 .*up to about 38 minutes.*below 2000000 bytes`, `moves.json --throttle`},
 		"the peak is not counted":        {drain + "disk=4TB throughput=4MB/s topic.peak=40MB/s topic.peak.hours=2" + moved, `below 2[01]000000 bytes`, ""},
-		"unknown writes count as none":   {drain + "disk=2TB" + moved, `add --throttle 100000000 .*Writes lengthen`, `below \d`},
+		"inferred writes are a bound":    {drain + "disk=2TB" + moved, `add --throttle 100000000 .*inferred.*Higher writes lengthen`, "up to"},
 		"an unknown disk has time":       {drain + "throughput=4MB/s" + moved, `add --throttle 100000000 `, ""},
 		"a size limit is a full disk":    {drain + "disk=2TB retention.bytes=1TB" + moved, `add --throttle 100000000 `, "about to be full"},
-		"the disks grow during the move": {drain + "disk=820GB disk.growth=2TB/day --with placement=balanced", `(before a disk is|about to be) full.*network`, "If you add -"},
+		"the disks grow during the move": {drain + "disk=820GB disk.growth=2TB/day --with placement=balanced", `(before a disk is|about to be) full.*(network|copy that fast)`, "If you add -"},
 		"a repair is throttled":          {"--format=reassignment racks=1 down disk=2TB throughput=1MB/s --with placement=balanced", "Do not add --throttle", "If you add -"},
 		"suggested moves have no time":   {"--format=reassignment racks=1 uneven disk=2TB throughput=1MB/s", `add --replica-alter-log-dirs-throttle \d+ .*takes about \d`, "add --throttle"},
 	})
