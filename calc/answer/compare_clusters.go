@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -50,6 +50,9 @@ func compareClusters(ctx context.Context, baseline, changed *Scenario, q Cluster
 	a.draft = func() brief.Draft {
 		d := draft()
 		a.disks.AddBaseline(&d)
+		for _, kept := range changed.in.KeptPools(baseline.in) { // the change may have been meant to replace them
+			d.Say(brief.Doubt, format.Sentence(kept))
+		}
 		d.Unused = unusedOnBothSides(d.Unused, baseline.in, func() []string { return before.draft().Unused })
 		return d
 	}

@@ -27,7 +27,7 @@ type reading struct {
 	// ifSo is the condition, such as "on separate disks", and guess the sentences that name what was assumed instead.
 	ifSo  brief.Part
 	guess []brief.Part
-	// always shows guess even if it decides nothing.
+	// always shows guess even if it decides nothing, and wherever the headline is shown.
 	always bool
 	// onlyIfFull leaves the verdict alone if the disks would only be tight.
 	onlyIfFull bool
@@ -81,12 +81,16 @@ func (j *job) weighReadings(q Question, a *Answer) {
 	if draft == nil {
 		return
 	}
-	var sum brief.Sum // of the solution that leads in place of the answer's own
+	var sum brief.Sum       // of the solution that leads in place of the answer's own
+	var stated []brief.Part // the guesses that decide nothing, and are shown nevertheless
 	entries := sync.OnceValue(func() (all []brief.Entry) {
 		readings := slices.Concat(separateDisksOf(s, a), atSpecifiedTotal(s), withScheduledChanges(s, q))
 		weigh := func(r reading) {
 			entry, solved := j.weigh(r, q, a, draft())
 			all = append(all, entry)
+			if r.always && entry.Causes == nil {
+				stated = append(stated, r.guess...)
+			}
 			if sum == nil {
 				sum = solved
 			}
@@ -103,6 +107,7 @@ func (j *job) weighReadings(q Question, a *Answer) {
 	a.draft = func() brief.Draft {
 		d := draft()
 		d.Add(entries()...)
+		d.Readings = slices.Concat(d.Readings, stated)
 		if sum != nil {
 			d.Sum = sum
 		}
@@ -119,6 +124,11 @@ func (j *job) weigh(r reading, q Question, a *Answer, d brief.Draft) (entry brie
 	size, solves := q.(Size)
 	isWorse := false
 	switch {
+	case own.Status == brief.Fails && r.always && d.UsesGrowth && j.in.DiskUsed() != "": // the date may be much earlier
+		if _, other = j.askWithReading(r, q); other != nil && other.Status == brief.Fails && other.Leading().Fact != nil && own.Leading().Fact != nil {
+			entry.Status, entry.Headline.Fact = brief.Fails, w.Say("%s, %s", r.ifSo, other.Leading().Fact)
+			entry.Says, entry.Refutes = w.Say("by these figures, %s", own.Leading().Fact), brief.ItsFixes
+		}
 	case own.Status == brief.Fails || a.overQuota:
 	case solves && isSolved(a):
 		other, isWorse = j.trySolution(r, size, a)
@@ -127,9 +137,6 @@ func (j *job) weigh(r reading, q Question, a *Answer, d brief.Draft) (entry brie
 		isWorse = other == nil || brief.Worst(own.Status, other.Status) != own.Status && (other.Status == brief.Fails || !r.onlyIfFull)
 	}
 	if !isWorse {
-		if r.always {
-			entry.Says = brief.Text(w.Sentences(r.guess...))
-		}
 		return entry, nil
 	}
 	entry.Despite, entry.Causes = []brief.Open{{Gap: r.gap}}, r.guess

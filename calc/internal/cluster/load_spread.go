@@ -123,6 +123,7 @@ func (d *Description) countOn(on usage.Cluster, t *Topic) int {
 	}
 	switch {
 	case t.divisible:
+		on.Divisible = d.divided
 		return divisibleCount(on, t.Replication, d.survives)
 	case t.rule == Automatic:
 		return d.automaticCount(t, max(places, 1))

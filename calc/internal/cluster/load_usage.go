@@ -16,9 +16,10 @@ import (
 
 // DiskUsage says which topic of a merge stands for that data.
 type DiskUsage struct {
-	Topic     string // "" if none does
-	Brokers   int    // of today
-	IsCounted bool   // the user has typed today's number of partitions
+	Typed     calc.Pair // the setting
+	Topic     string    // "" if none does
+	Brokers   int       // of today
+	IsCounted bool      // the user has typed today's number of partitions
 	// IsOneTopic reports that its partitions are real ones; see [HasRealPartitions].
 	IsOneTopic bool
 	// Described has the other topics of today. It is nil without disk.used.
@@ -78,6 +79,7 @@ func IsDivisible(t *Topic) bool { return t.divisible }
 
 // divideDiskUsage makes the data of disk.used divisible. A default or a change says nothing about the partitions that it has today.
 func (l *loader) divideDiskUsage() {
+	l.usageSetting = l.DiskUsage.Typed
 	for i := range l.Topics {
 		t := &l.Topics[i]
 		if t.Name != l.DiskUsage.Topic || l.DiskUsage.IsCounted {
@@ -105,7 +107,8 @@ func divisibleCount(on usage.Cluster, replication int, survives bool) int {
 		const budget = 1500
 		replicas = min(replicas, budget/max(dirs, 1))
 	}
-	return int(max(min(replicas, mostReplicas)/copies, 1)) * max(on.DirCount(), 1)
+	count, step := int(max(min(replicas, mostReplicas)/copies, 1))*max(on.DirCount(), 1), on.DivisibleStep()
+	return (count + step - 1) / step * step
 }
 
 // BesideDiskUsage returns a description with only the existing topics, apart from the one with the name of [DiskUsage.Topic].

@@ -46,9 +46,10 @@ type Change struct {
 // such as the settings and the state of the running cluster. The error is as in [scenario.Scenario.Cluster].
 func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, error) {
 	oldFiles, newFiles, state := separateState(withPriorStates(oldFiles, newFiles), newFiles)
-	old := withFiles(s, state, oldFiles)
+	shared := s.WithUsageOf(func(in scenario.Input) *scenario.Scenario { return withFiles(in, state, oldFiles) })
+	old := withFiles(shared, state, oldFiles)
 	changed := old.With(nil, nil) // a change of old, because sizes were measured with the old settings
-	changed.Input = withFiles(s, state, newFiles).Input
+	changed.Input = withFiles(shared, state, newFiles).Input
 	before, after := newSide(old, oldFiles), newSide(changed, newFiles)
 	after.isAfter = true
 	after.keepPoolOrder(before)
@@ -148,15 +149,14 @@ type side struct {
 	declared scenario.Declarations // by files
 }
 
-// withFiles returns a new scenario that has the input of s and more files, and that knows their resources.
-func withFiles(s *scenario.Scenario, state, files []cluster.File) *scenario.Scenario {
-	in := s.Input
+// withFiles returns a new scenario that has an input and more files, and that knows their resources.
+func withFiles(in scenario.Input, state, files []cluster.File) *scenario.Scenario {
 	in.Files = slices.Concat(in.Files, state, files)
 	in.Inventory = nil
-	if s.Read != nil {
+	if read := in.Read; read != nil {
 		in.Read = func(sources []inventory.Source, options inventory.Options) *inventory.Inventory {
 			options.Resources = true
-			return s.Read(sources, options)
+			return read(sources, options)
 		}
 	}
 	return scenario.Load(in)
@@ -269,6 +269,8 @@ func (s *side) existing(c *scenario.Cluster, other *side) []cluster.Topic {
 	definedBySettings := len(s.Inventory.Topics)+len(s.Inventory.Rates)+len(s.Inventory.Sizes) == 0
 	return without(c.Topics, func(t cluster.Topic) bool {
 		switch {
+		case cluster.IsDiskUsage(&t):
+			return false
 		case definedBySettings && t.Place.File == "":
 			return len(other.Inventory.Topics) > 0
 		case s.declared.Topics[t.Name] != nil || other.declared.Topics[t.Name] == nil || s.own[t.Place.File]:

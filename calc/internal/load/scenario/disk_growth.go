@@ -58,8 +58,9 @@ func (s *Scenario) explainGrowthInPercent() {
 		if err != nil || share.Value == 0 {
 			continue
 		}
-		if _, err := notation.Read(GrowthKey, "1GB"+period); err != nil {
-			period = "/month" //text:no
+		_, unread := notation.Read(GrowthKey, "1GB"+period)
+		if unread != nil {
+			period = ""
 		}
 		disk := s.used.disk
 		if disk == 0 {
@@ -75,6 +76,9 @@ func (s *Scenario) explainGrowthInPercent() {
 			explained.Hint = fmt.Sprintf("use %s for the disk, or %s for the used space", rate(disk), rate(used))
 		} else if disk > 0 {
 			explained.Hint = fmt.Sprintf("use %s for the disk, or the size by which the used space grows", rate(disk))
+		}
+		if unread != nil && disk > 0 {
+			explained.Hint = fmt.Sprintf("%s, and add the period, such as /day or /7d", explained.Hint)
 		}
 		s.InvalidGoals[i] = &explained
 	}

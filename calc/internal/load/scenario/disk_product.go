@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -123,7 +124,13 @@ func sizesBelongToPaths(disk calc.Pair, logDirs string) *calc.FieldError {
 		}
 		sized = append(sized, strings.ReplaceAll(path+":"+size, " ", ""))
 	}
-	return invalid(disk, "has several sizes", fmt.Sprintf("remove it, and write log.dirs=%s", calc.Printable(strings.Join(sized, ","))))
+	smallest := slices.MinFunc(sizes, func(a, b string) int {
+		x, _ := calc.ParseBytes(a) // the list has only sizes
+		y, _ := calc.ParseBytes(b)
+		return cmp.Compare(x, y)
+	})
+	return invalid(disk, "has several sizes", fmt.Sprintf("if each broker has all these disks, remove it, and write log.dirs=%s; if the brokers differ, use the smallest, disk=%s",
+		calc.Printable(strings.Join(sized, ",")), calc.Printable(strings.ReplaceAll(smallest, " ", ""))))
 }
 
 // withDisksCountedOnce returns some settings with the size of one disk, if the product and volumes state the same number.
@@ -185,11 +192,16 @@ func (s *Scenario) OnSeparateDisks() *Scenario {
 	if !names.HasKey(s.Settings, "disk") { // the product is in a description
 		return s.WithRules(func(r *cluster.Rules) { r.SeparatesDisks, r.Like.Partitions = true, counts })
 	}
-	return s.Edited(func(in *Input) {
+	separate := s.Edited(func(in *Input) {
 		in.plannedDisk = ""
+		in.separateUsedDisks()
 		in.Settings = slices.Concat(link.Pairs(in.Settings).Without("disk", "volumes", "log.dirs"), p.Settings())
 		if names.HasKey(s.Settings, "log.dirs") { // the steps of a plan name their paths
 			in.Settings = append(in.Settings, calc.Pair{Key: "log.dirs", Value: strconv.Itoa(p.Volumes)})
 		}
-	}).WithRules(func(r *cluster.Rules) { r.Like.Partitions = counts })
+	})
+	if s.base != nil && separate.used.size != s.used.size { // the sizes were measured there
+		separate.base = s.base.OnSeparateDisks()
+	}
+	return separate.WithRules(func(r *cluster.Rules) { r.Like.Partitions = counts })
 }

@@ -27,11 +27,12 @@ const UsedKey = "disk.used"
 // diskUsage is what [UsedKey] has become. It is read once, so the data stays the same if a change has other disks.
 type diskUsage struct {
 	cluster.DiskUsage
-	typed calc.Pair
 	share int64      // its value, of [Whole]
 	bytes calc.Bytes // its value, if that is a size
 	disk  calc.Bytes // see [sizeOfEachDisk], or the storage of an instance
 	size  calc.Pair  // the setting with the size of the remainder
+	// joined is the number of disks that each log directory of today has, if its size is a product such as 4x1TB.
+	joined int
 	// scope is the storage that the value is of; see [Scenario.usedScope].
 	scope provider.StorageScope
 	// exceedsReservation reports that today's topics reserve less than is in use, on a service that acts on reservations.
@@ -51,7 +52,7 @@ type diskUsage struct {
 }
 
 // DiskUsed returns the value of [UsedKey] as it was typed, or "".
-func (in *Input) DiskUsed() string { return in.used.typed.Value }
+func (in *Input) DiskUsed() string { return in.used.Typed.Value }
 
 // UsedBytes returns what [UsedKey] says that the fullest disk holds today, or the whole instance if the service sells its storage that way.
 // It is 0 without that setting, and for a share of disks that differ in size.
@@ -80,7 +81,7 @@ func (s *Scenario) readDiskUsed() {
 }
 
 // asTyped returns the setting [UsedKey], also if it was rejected. Its key is "" if the input has none.
-func (u diskUsage) asTyped() calc.Pair { return cmp.Or(u.rejected, u.typed) }
+func (u diskUsage) asTyped() calc.Pair { return cmp.Or(u.rejected, u.Typed) }
 
 // unreadDiskUsed turns the remainder back into [UsedKey], for input to which the service or the files of today's brokers are added.
 func (in *Input) unreadDiskUsed() {
@@ -97,6 +98,27 @@ func (in *Input) unreadDiskUsed() {
 		in.typedTopics = u.typedTopics
 	}
 	in.used = diskUsage{}
+}
+
+// WithUsageOf returns the input with the data that [UsedKey] stands for in today's cluster, whatever files are added later. load adds today's
+// files to an input. The settings of a fix do not describe today.
+func (s *Scenario) WithUsageOf(load func(Input) *Scenario) Input {
+	in, measured := s.Input, s
+	if s.used.asTyped().Key == "" {
+		return in
+	}
+	for measured.base != nil && measured.base.used.asTyped() == s.used.asTyped() {
+		measured = measured.base
+	}
+	typed := measured.Input
+	typed.unreadDiskUsed()
+	today := load(typed).AsToday()
+
+	in.unreadDiskUsed()
+	in.Settings = without(in.Settings, func(p calc.Pair) bool { return p.Key == UsedKey })
+	in.used, in.unreadable, in.Warnings = today.used, today.unreadable, today.Warnings
+	in.used.isPending, in.used.addsName = in.used.Topic != "", false
+	return in
 }
 
 // divideUsage gives the remainder what the other topics leave of the used space.
@@ -137,7 +159,12 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 		share = intmath.MulDivUp(int64(bytes), Whole, int64(disk))
 		total = calc.Bytes(intmath.Mul(int64(bytes), int64(disks.DirCount())))
 	}
-	read := diskUsage{typed: typed, share: share, bytes: bytes, disk: disk, scope: scope}
+	read := diskUsage{DiskUsage: cluster.DiskUsage{Typed: typed}, share: share, bytes: bytes, disk: disk, scope: scope}
+	if p := cmp.Or(s.diskProduct(), s.planned); p.Count > 0 {
+		if total, _ := calc.ParseBytes(p.Total); total == disk { // the product is valid
+			read.joined = p.Count
+		}
+	}
 	s.warnOfPlainUsed(typed, share, disk, units)
 	if scope == provider.ReservedStorage { // a used space does not show what its topics reserve, so it stands for none
 		s.used = read
@@ -182,6 +209,22 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 		s.addRemainder(rest.ShortText(), len(others.Topics) == 0 && s.Document == nil)
 	}
 	return nil
+}
+
+// separateUsedDisks makes a used size that of each of today's joined disks, unless one of those is too small for it.
+func (in *Input) separateUsedDisks() {
+	u := &in.used
+	if u.joined < 2 || u.bytes == 0 || u.bytes > u.disk/calc.Bytes(u.joined) || u.Topic == "" || u.Described == nil {
+		return
+	}
+	added := calc.Bytes(intmath.Mul(int64(u.bytes), int64(u.Described.Disks.DirCount()*(u.joined-1))))
+	rest, _ := calc.ParseBytes(u.size.Value) // divideUsage has written it
+	size := calc.Pair{Key: u.size.Key, Value: (rest + added - usage.OverheadOf(link.Input(in.Settings).Given).In(added)).ShortText()}
+	if i := slices.Index(in.Settings, u.size); i >= 0 {
+		in.Settings = slices.Replace(slices.Clone(in.Settings), i, i+1, size)
+	}
+	u.size, u.disk, u.joined = size, u.disk/calc.Bytes(u.joined), 0
+	u.share = intmath.MulDivUp(int64(u.bytes), Whole, int64(u.disk))
 }
 
 // hasInvalidDisks reports whether the number of brokers or the size of their disks is set to a value that cannot be used.
@@ -287,6 +330,9 @@ func (in *Input) readUsageOfPlan(plain *Input, d planfile.Document) planfile.Doc
 		return d
 	}
 	before.Cluster = before.Cluster.Without(UsedKey)
+	if today.used.scope != provider.BrokerStorage && d.Cluster.Get(link.Service) == before.Cluster.Get(link.Service) { // a plan keeps the count for another service
+		before.Cluster, d.Cluster = before.Cluster.Without("brokers"), d.Cluster.Without("brokers")
+	}
 	d.Baseline = &before
 	plain.used, in.used = today.used, today.used
 	plain.used.isPending = today.used.Topic != ""

@@ -78,7 +78,7 @@ func (in *Input) UsedText(units format.Units) string {
 	if u.bytes > 0 {
 		return fmt.Sprintf("%s (%s)", format.OnDisk(units, u.bytes, u.disk), format.Share(u.bytes, u.disk))
 	}
-	if _, isPlain := plainNumber(u.typed.Value); isPlain && u.disk > 0 {
+	if _, isPlain := plainNumber(u.Typed.Value); isPlain && u.disk > 0 {
 		return fmt.Sprintf("%s (%s)", shareText(u.share), format.OnDisk(units, in.UsedBytes(), u.disk))
 	}
 	return shareText(u.share)

@@ -402,6 +402,9 @@ func (c *MetadataCheck) set(p calc.Pair, topics []*calc.Input, typed []calc.Pair
 		if other := replacedRate(p, typed); other != "" {
 			in.Reset(other)
 		}
+		if key == "topic.size" && in.IsSet("partition.size") && !names.HasKey(typed, "partition.size", name+":partition.size") {
+			continue // the merge has divided it
+		}
 		if err := in.Set(key, p.Value); err != nil {
 			wrong = err
 		}

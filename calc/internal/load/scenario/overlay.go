@@ -34,6 +34,7 @@ func (s *Scenario) Overlay(baseline *Scenario, topic *inventory.Topic) *Overlay 
 	if len(added.Broker) > 0 {
 		o.keep("the broker configuration", s.missingKeys(baseline.Inventory.Broker, added.Broker))
 	}
+	o.Kept = append(o.Kept, s.KeptPools(baseline)...)
 	if topic == nil || len(added.Topics) == 0 || added.Topics[""] != nil || old.Topics[topic.Name] == nil {
 		return o
 	}
@@ -49,6 +50,19 @@ func (s *Scenario) Overlay(baseline *Scenario, topic *inventory.Topic) *Overlay 
 	}
 	o.remove(topic.Name, missing, was.File.Name, now.File.Name)
 	return o
+}
+
+// KeptPools has a sentence for each node pool that stays beside a new one, although the files that s adds to a baseline lack it.
+func (s *Scenario) KeptPools(baseline *Scenario) (kept []string) {
+	if len(s.Inventory.Pools) <= len(baseline.Inventory.Pools) {
+		return nil
+	}
+	for _, p := range baseline.Inventory.Pools {
+		if slices.ContainsFunc(s.Inventory.Pools, func(now inventory.Pool) bool { return now.Name == p.Name && now.File == p.File }) {
+			kept = append(kept, fmt.Sprintf("the added files lack node pool %s, so its brokers stay; %s", calc.Printable(p.Name), useBefore))
+		}
+	}
+	return kept
 }
 
 // missingKeys returns the keys of the simulated settings that neither the added files nor the user's settings have.

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -61,7 +62,7 @@ func (s *Scenario) Service(service *provider.Service, before *Scenario) *Service
 		restoreSteps(m.Description, &c.Request.Topics[i].Config, merged[i].Config)
 	}
 	if service == nil && s.ServiceID == "" {
-		c.requireReplicas()
+		c.requireReplicas(s.used)
 	}
 	sizePerReplica(&c.Request, m.Description)
 	c.inheriting = len(c.Request.Topics)
@@ -95,11 +96,14 @@ func (s *Scenario) onService(id string) *Scenario {
 }
 
 // requireReplicas rejects the size of all replicas without their number, which differs between the services.
-func (c *ServiceCheck) requireReplicas() {
+func (c *ServiceCheck) requireReplicas(used diskUsage) {
 	for _, t := range c.Request.Topics {
 		if size, given := t.Config.Given("topic.size"); given && t.Replicas == 0 && !t.Config.IsSet("replication.factor") {
-			c.add(&calc.FieldError{Key: "topic.size", Value: size, Problem: "counts all replicas, and each service has its own default number",
-				Hint: "set replication.factor"}, inventory.Place{})
+			typed := calc.Pair{Key: "topic.size", Value: size}
+			if used.Topic != "" && used.Topic == cmp.Or(t.Name, used.Topic) {
+				typed = used.Typed
+			}
+			c.add(invalid(typed, "counts all replicas, and each service has its own default number", "set replication.factor"), inventory.Place{})
 			return
 		}
 	}
@@ -366,7 +370,7 @@ func (r *Review) mergeProblems(m *cluster.Merged) []*calc.FieldError {
 	own.addMerge(m)
 	r.Unused = own.Unused
 	for _, cause := range m.Problems {
-		if cause != nil && slices.Contains(cluster.SizeKeys, cause.Key) {
+		if cause != nil && (cause.Key == UsedKey || slices.Contains(cluster.SizeKeys, cause.Key)) {
 			own.add(cause, inventory.Place{})
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Divisible is the topic that stands for data which is known to fill the same share of every disk.
@@ -22,15 +23,15 @@ func (c Cluster) PinsDivisible() bool {
 	return c.placesDivisible(0) && slices.ContainsFunc(c.Brokers, differ)
 }
 
-// placesDivisible reports whether Kafka's placement would give the disks different shares of [Cluster.Divisible]. If a change leaves racks of
-// different sizes, it is right to do so. replication is 0 if only the log directories are in question.
+// placesDivisible reports whether Kafka's placement would give the disks different shares of [Cluster.Divisible]. replication is 0 if only
+// the log directories are in question.
 func (c Cluster) placesDivisible(replication int) bool {
 	isSpecial := func(b placement.BrokerSpec) bool { return b.Cordoned != nil || len(b.Dirs) == 0 }
 	if c.Divisible.Topic == "" || slices.ContainsFunc(c.Brokers, isSpecial) {
 		return false
 	}
 	if c.hasUnequalRacks() {
-		return len(c.Brokers) == c.Divisible.Brokers
+		return true
 	}
 	// Kafka can also fill equal racks unevenly: if each has one broker, or if only some get a further replica of a partition.
 	racks := max(len(c.Racks()), 1)
@@ -41,6 +42,44 @@ func (c Cluster) placesDivisible(replication int) bool {
 func (c Cluster) hasUnequalRacks() bool {
 	racks := c.Racks()
 	return slices.ContainsFunc(racks, func(rack []int32) bool { return len(rack) != len(racks[0]) })
+}
+
+// hasUnequalBrokers reports whether the brokers differ in the total size of their disks.
+func (c Cluster) hasUnequalBrokers() bool {
+	return c.Capacity() > c.Disk()*units.Bytes(len(c.Brokers))
+}
+
+// sharesDivisibleByRack reports whether a change has left racks of different sizes. Each rack then keeps the same share of
+// [Cluster.Divisible], so the brokers of a small one have more.
+func (c Cluster) sharesDivisibleByRack() bool {
+	return c.hasUnequalRacks() && len(c.Brokers) != c.Divisible.Brokers
+}
+
+// DivisibleStep returns a number of partitions whose multiples fill the fullest disks of [Cluster.DivisiblePlaces] equally.
+func (c Cluster) DivisibleStep() int {
+	if !c.sharesDivisibleByRack() {
+		return 1
+	}
+	racks := c.Racks()
+	smallest := slices.MinFunc(racks, func(a, b []int32) int { return len(a) - len(b) })
+	return len(racks) * len(smallest) * max(c.FewestDirs(), 1)
+}
+
+// divisibleBrokers returns the function that gives each partition in turn the indexes of its brokers.
+func (c Cluster) divisibleBrokers(replication int) func(partition int) []int32 {
+	racks, byRack := c.Racks(), c.sharesDivisibleByRack()
+	placed := make([]int, len(racks))
+	return func(n int) (brokers []int32) {
+		for k := 0; len(brokers) < replication; k++ {
+			if !byRack {
+				brokers = append(brokers, int32((n+k)%len(c.Brokers))) // neighbours are in different racks
+			} else if rack := (n + k) % len(racks); k/len(racks) < len(racks[rack]) { // otherwise each of its brokers has a replica
+				brokers = append(brokers, racks[rack][placed[rack]%len(racks[rack])])
+				placed[rack]++
+			}
+		}
+		return brokers
+	}
 }
 
 // DivisiblePlaces returns the brokers and the log directories of a topic if it is [Cluster.Divisible] and needs them, and otherwise nil.
@@ -57,9 +96,10 @@ func (c Cluster) DivisiblePlaces(topic string, partitions, replication int) (bro
 		return slices.MaxFunc(b.Dirs, func(x, y placement.DirSpec) int { return cmp.Compare(roomPerReplica(x), roomPerReplica(y)) }).Path
 	}
 	brokers, dirs = make([][]int32, partitions), make([][]string, partitions)
+	brokersOf := c.divisibleBrokers(replication)
 	for n := range partitions {
-		for k := range replication {
-			b := c.Brokers[(n+k)%len(c.Brokers)] // neighbours are in different racks
+		for _, i := range brokersOf(n) {
+			b := c.Brokers[i]
 			path := emptiest(b)
 			counts[DirID{Broker: b.ID, Path: path}]++
 			brokers[n], dirs[n] = append(brokers[n], b.ID), append(dirs[n], path)

@@ -120,7 +120,7 @@ func (p *Placement) newOccupancy(topics []Topic) *occupancy {
 		return cmp.Or(t.Name, unnamed) == u.Rest.Name && t.Replication != u.Rest.Replication
 	})
 	switch {
-	case isDivisible && len(u.Topics) == 0: // it has the same share of every disk anyway
+	case isDivisible && len(u.Topics) == 0 && (isReassigned || !u.Disks.hasUnequalBrokers()): // it has the same share of every disk anyway
 		return nil
 	case isReassigned && !isDivisible, len(p.Brokers) != len(u.Disks.Brokers) && p.hasUnequalRacks(): // the disks cannot be equally full
 		return nil

@@ -26,6 +26,7 @@ func (r *Result) Draft(s *scenario.Scenario, again fit.Again) brief.Draft {
 	d.Assumed = r.Assumed
 	d.Next = []brief.Step{{Type: "--details", For: "all topics and settings, the method"}}
 	d.Question = r.question()
+	d.ShrinksUsedSpace = cluster.ShrinksUsedSpace(r.change.Before.Description, r.change.After.Description)
 	total := r.totalParts()
 	if s.Goals.Price > 0 && r.topicParts(q) != nil {
 		total = nil // to make room for the cost

@@ -25,6 +25,11 @@ func (d Disks) listChanges(before Disks, settings [][3]string) [][3]string {
 	for i, row := range settings {
 		settings[i] = [3]string{row[0], withUnit(row[0], row[1]), withUnit(row[0], row[2])}
 	}
+	old, now := len(before.Cluster.Brokers), len(d.Cluster.Brokers)
+	isCount := func(row [3]string) bool { return names.WithoutTopic(row[0]) == "brokers" }
+	if old != now && old > 0 && now > 0 && len(d.Inventory.Pools) > 0 && !slices.ContainsFunc(settings, isCount) { // files have changed it
+		settings = slices.Insert(settings, 0, [3]string{"brokers", strconv.Itoa(old), strconv.Itoa(now)})
+	}
 	return append(d.relativeChanges(before), d.withResizedDisks(before, settings)...)
 }
 
@@ -38,7 +43,7 @@ func isSameValue(key, a, b string) bool {
 // withResizedDisks starts some rows with the disks whose size differs, unless a row shows that. The setting disk may not, because it is
 // the size of one volume or the total of several log directories.
 func (d Disks) withResizedDisks(before Disks, rows [][3]string) [][3]string {
-	resized, kept := resizedDisks(before.Cluster, d.Cluster)
+	resized, kept := resizedDisks(before.Cluster, d.onBrokersOf(before))
 	isUniform := len(resized) == 1 && len(resized[0].dirs) == kept
 	showsThem := func(row [3]string) bool {
 		_, oldSizes := cluster.CutDirSizes(row[1])
@@ -58,6 +63,28 @@ func (d Disks) withResizedDisks(before Disks, rows [][3]string) [][3]string {
 		disks = append(disks, [3]string{label, d.Units.SettingDown(r.from), d.Units.SettingDown(r.to)})
 	}
 	return append(disks, slices.DeleteFunc(rows, func(row [3]string) bool { return names.WithoutTopic(row[0]) == "disk" })...)
+}
+
+// onBrokersOf returns the brokers with the IDs that they have in the baseline, and without those of added node pools. The brokers of pools are
+// numbered by the size of their volumes, so a change of one pool can renumber all.
+func (d Disks) onBrokersOf(before Disks) usage.Cluster {
+	pools, oldPools := d.Inventory.Pools, before.Inventory.Pools
+	if len(pools) < 2 || d.Inventory.BrokerCount() != int64(len(d.Cluster.Brokers)) || before.Inventory.BrokerCount() != int64(len(before.Cluster.Brokers)) {
+		return d.Cluster
+	}
+	today, old := map[string][]placement.BrokerSpec{}, before.Cluster.Brokers
+	for _, p := range oldPools {
+		today[p.Name], old = old[:p.Brokers], old[p.Brokers:]
+	}
+	kept, now := usage.Cluster{}, d.Cluster.Brokers
+	for _, p := range pools {
+		for i, b := range now[:min(int(p.Brokers), len(today[p.Name]))] {
+			b.ID = today[p.Name][i].ID
+			kept.Brokers = append(kept.Brokers, b)
+		}
+		now = now[p.Brokers:]
+	}
+	return kept
 }
 
 // resizing is the log directories that go from one size to another.
