@@ -143,7 +143,8 @@ var tencentCKafka = Service{
 
 var yandexStorage = Source{Title: "Yandex Cloud: storage in Managed Service for Apache Kafka", URL: "https://yandex.cloud/en/docs/managed-kafka/concepts/storage", Edition: oldEdition, Read: ReadOn, Confidence: PageRead}
 
-// Yandex also has a read-only mode, but no source states its threshold.
+var yandexSpace = Source{Title: "Yandex Cloud: managing disk space in a Kafka cluster", URL: "https://yandex.cloud/en/docs/managed-kafka/operations/storage-space", Read: "2027-01-04", Confidence: ExcerptRead}
+
 var yandexKafka = Service{
 	ID:    "yandex",
 	Name:  "Yandex Managed Service for Apache Kafka",
@@ -152,6 +153,9 @@ var yandexKafka = Service{
 		{ID: "storage", Says: "Creating a topic requires space for two segments per replica.", Effect: Refused,
 			Reservation: &Reservation{Segments: 2, Copies: true, Of: "disk", Percent: 100}, Source: yandexStorage,
 			Pass: "disk=100GiB partitions=10 replication.factor=3", Break: "disk=100GiB partitions=100 replication.factor=3"},
+		{ID: "disk.use", Says: "At 97 % disk usage, the host becomes read-only.",
+			Ladder: &Ladder{Whose: "broker", Rungs: []Rung{{Percent: 97, Effect: Blocked, Action: "the host becomes read-only"}}}, Source: yandexSpace,
+			Pass: "disk=1TiB retention.bytes=100GiB partitions=3", Break: "disk=1TiB retention.bytes=400GiB partitions=9"},
 	},
 }
 
