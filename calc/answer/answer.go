@@ -87,16 +87,16 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 		}
 	}
 	j := &job{ctx, s}
-	a, err := j.askInFull(q)
-	if ctx.Err() != nil {
-		return nil, ctx.Err()
-	}
+	a, err := j.answer(q)
 	if err != nil {
 		return nil, err
 	}
-	a.brief = sync.OnceValue(func() *brief.Brief { return a.decide(j, q) })
-	if compare, ok := q.(Compare); ok && (a.isAboutAll || compare.With.in.AddDir != "" || compare.With.judgesWholeDisks()) {
+	if compare, ok := q.(Compare); ok && (a.isAboutAll || compare.With.in.AddDir != "" || compare.With.judgesWholeDisks() || j.mayReachThreshold(compare)) {
 		return a.withVerdictOnAll(j, compare)
+	}
+	if service, ok := q.(Service); ok && service.ID != "all" {
+		a.leadWithDisks(j.runningDisks(service.ID))
+		return a, ctx.Err()
 	}
 	if _, ok := q.(Partition); ok && s.selectsDiskUsage() {
 		return a.withVerdictOnUsage(j)
@@ -113,6 +113,19 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 type job struct {
 	ctx context.Context
 	*Scenario
+}
+
+// answer returns the question's own answer, with its brief.
+func (j *job) answer(q Question) (*Answer, error) {
+	a, err := j.askInFull(q)
+	if j.ctx.Err() != nil {
+		return nil, j.ctx.Err()
+	}
+	if err != nil {
+		return nil, err
+	}
+	a.brief = sync.OnceValue(func() *brief.Brief { return a.decide(j, q) })
+	return a, nil
 }
 
 // askInFull asks a question with every check that can change its verdict.
@@ -191,6 +204,8 @@ type Answer struct {
 	// isAboutAll reports that a [Compare] has selected the one topic that its change names, although the change also reaches others, or
 	// the verdict is on disks that they share.
 	isAboutAll bool
+	// ledBy is the answer about the disks whose brief a [Service] may have, or nil.
+	ledBy *Answer
 	// ofUsage is the answer about the cluster, if the topic of this one only stands for disk.used.
 	ofUsage *Answer
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/names"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
@@ -245,9 +244,7 @@ func (a *Answer) decide(j *job, q Question) *brief.Brief {
 		asked = compare.With.in
 	}
 	d.Add(brief.Entry{Rank: brief.Doubt, Causes: []brief.Part{brief.Text(fit.MissingUnit(typed))}}) // it explains all the rest
-	if _, isScan := q.(Scan); !isScan && !d.UsesGrowth && asked.Goals.Growth > 0 {
-		d.Unused = append(d.Unused, asked.Given(scenario.GrowthKey)...)
-	}
+	accountForToday(&d, asked, q)
 	if reading := asked.LimitReading(); reading != "" {
 		d.Readings = slices.Concat([]brief.Part{d.Words().Say("%s", reading)}, d.Readings)
 	}
@@ -255,5 +252,5 @@ func (a *Answer) decide(j *job, q Question) *brief.Brief {
 	a.addMissedRetention(&d, j, q)
 	a.weighRunningGaps(&d, j, q)
 	addMetadataRisk(&d, j, q)
-	return a.withExportStep(d.Brief(), j, q)
+	return withChangeStep(a.withExportStep(d.Brief(), j, q), j, q)
 }

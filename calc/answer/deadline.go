@@ -13,9 +13,9 @@ import (
 
 // This file tells a solved value and an export when today's disks are full. A comparison has that date in a bar.
 
-// addOwnDeadline adds that date to a solution for measured sizes, unless it is compared with a baseline.
+// addOwnDeadline adds that date to a solution for a running cluster, unless it is compared with a baseline.
 func (a *Answer) addOwnDeadline(j *job, q Size) {
-	if j.in.IsCompared() || j.in.IsRetry || !j.in.HasMeasuredSizes() && j.in.DiskUsed() == "" {
+	if j.in.IsCompared() || j.in.IsRetry || !j.in.IsRunning() {
 		return
 	}
 	draft := a.draft
@@ -60,9 +60,9 @@ func (a *Answer) deadline() *brief.Deadline {
 	return nil
 }
 
-// deadlineOf returns that date as a warning, for a change of a measured cluster whose export has no other date. today may be nil.
+// deadlineOf returns that date as a warning, for a change of a running cluster whose export has no other date. today may be nil.
 func (s *Scenario) deadlineOf(ctx context.Context, today *scenario.Scenario) []string {
-	if today == nil || !today.HasMeasuredSizes() && today.DiskUsed() == "" {
+	if today == nil || !today.IsRunning() {
 		return nil
 	}
 	a, _ := s.disksAfter(ctx, today, 0) // nil if the cluster is invalid

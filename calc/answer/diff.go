@@ -6,6 +6,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/pullrequest"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/question/diff"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/inventory"
@@ -48,9 +49,24 @@ func (q Diff) ask(j *job) (*Answer, error) {
 	} else if r.Disk != nil && r.Increase() > 0 && !cluster.ReachesHorizon(change.After.Description) {
 		a.disks = j.simulateDisks(common, change.After)
 	}
+	if j.in.Goals.Growth > 0 && r.Disk != nil {
+		a.addGrowthOfDiff(j, common, change)
+	}
 	a.formats = map[Format]func(io.Writer) error{
 		JSON:     a.withSummary("headline", r.JSON),
 		Markdown: always(func() []byte { return r.Markdown(a.brief()) }),
 	}
 	return a, nil
+}
+
+// addGrowthOfDiff adds the dates of disk.growth, with the change and without it.
+func (a *Answer) addGrowthOfDiff(j *job, common *scenario.Scenario, change *pullrequest.Change) {
+	draft := a.draft
+	a.draft = func() brief.Draft {
+		d := draft()
+		if changed := j.simulateDisks(common, change.After); changed != nil {
+			changed.AddGrowthOfChange(&d, j.simulateDisks(common, change.Before))
+		}
+		return d
+	}
 }

@@ -76,6 +76,7 @@ func (q Service) check(j *job, c *scenario.ServiceCheck) (*Answer, error) {
 			r.Rows[i].Verdict.Fixes = c.AsSettings(r.Rows[i].Verdict.Fixes)
 		}
 		j.rejectFullDisks(r.Rows)
+		r.UsesGrowth = j.judgeRunningRows(r.Rows)
 		r.Assumed = sharedAssumptions(r.Rows)
 		a.Detail = r.Rows
 		violations := slices.DeleteFunc(slices.Clone(r.Rows), func(row provider.Row) bool { return !row.Verdict.Breach() })
@@ -241,10 +242,7 @@ func (j *job) rejectFullDisks(rows []provider.Row) {
 		if v.Breach() {
 			continue
 		}
-		q, own := Service{ID: v.Service, FirstScreen: true}, j
-		if v.Plan != "" {
-			own = &job{j.ctx, j.With(nil, calc.Pair{Key: "plan", Value: v.Plan})}
-		}
+		q, own := Service{ID: v.Service, FirstScreen: true}, j.onPlan(v.Plan)
 		a, err := q.ask(own)
 		if err != nil || a.Status == Fails || a.Fullest == nil { // its rules have already been checked
 			continue

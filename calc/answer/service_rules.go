@@ -50,6 +50,9 @@ func (a *Answer) addService(d *brief.Draft, j *job, q Question, o scenario.Omiss
 	}
 	check, _ := Service{ID: offer.ID, Lenient: true}.check(&job{j.ctx, s}, request) // a lenient check of topics has an answer
 	checked := check.service
+	if a.disks != nil {
+		checked.Grown = a.disks.GrownLevel()
+	}
 	checked.AddVerdicts(d, name)
 	if before != nil {
 		checked.AddRelief(d, func() *render.Service {

@@ -13,8 +13,7 @@ import (
 // needsToday reports whether a question replaces the disks or the settings with which disk.growth was observed. It is then a change of them.
 func (q Size) needsToday(s *Scenario) bool {
 	replaces := q.For == solver.Retention || q.For == solver.Throughput || q.For == solver.SizeLimit || s.in.Given(string(q.For)) != nil
-	isMeasured := s.in.HasMeasuredSizes() || s.in.DiskUsed() != ""
-	return replaces && isMeasured && s.in.Goals.Growth > 0 && !s.in.IsCompared() && s.in.Document == nil && s.link == nil
+	return replaces && s.in.Goals.Growth > 0 && !s.in.IsCompared() && s.in.Document == nil && s.link == nil
 }
 
 // solveChange answers a [Size] with a Baseline, as it does for a plan with both sides.

@@ -76,14 +76,6 @@ func withoutSteadyUsage(assumed []calc.Assumption, s *scenario.Scenario) []calc.
 	return slices.DeleteFunc(slices.Clone(assumed), func(a calc.Assumption) bool { return a.Key == scenario.TodayKey })
 }
 
-// besideGrowth returns the scenario for the rules of a service, while another answer counts disk.growth. They need not ask what it says.
-func (s *Scenario) besideGrowth() *Scenario {
-	if s.in.Goals.Growth == 0 {
-		return s
-	}
-	return supposing(calc.Pair{Key: scenario.TodayKey, Value: scenario.SteadyState})(s)
-}
-
 // addYoungLog adds the second case of a measured size without an age, if a log that is still filling up can fill the disk. With asks,
 // the first screen asks for its age.
 func addYoungLog(d *brief.Draft, o scenario.Omissions, disk LogDir, asks bool) {

@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/report"
@@ -78,16 +79,27 @@ func (b *builder) service() error {
 	return nil
 }
 
-// drawBrokers draws the disks of a service that has one for each broker, and reports whether it did. They come from a second
+// drawBrokers draws the disks of a service that has one for each broker, or any that grow, and reports whether it did. They come from a second
 // answer, which must agree with the check.
 func (b *builder) drawBrokers(checked *answer.Answer) bool {
-	if checked.Fullest == nil || checked.Instance.Limits().Scope != provider.BrokerStorage {
+	scope := checked.Instance.Limits().Scope
+	if checked.Fullest == nil || scope != provider.BrokerStorage && scope != provider.InstanceStorage {
 		return false
 	}
-	if a, err := answer.Ask(b.ctx, b.load(), answer.Cluster{SameBrokers: true}); err == nil && a.Fullest != nil && (b.isChange() || *a.Fullest == *checked.Fullest) {
+	a, err := answer.Ask(b.ctx, b.load(), answer.Cluster{SameBrokers: true})
+	if err != nil || a.Fullest == nil {
+		return false
+	}
+	if hasGrowthCurve(a) || scope == provider.BrokerStorage && (b.isChange() || *a.Fullest == *checked.Fullest) {
 		b.drawPlan(a)
 	}
 	return b.disks != nil || b.Drawing != nil
+}
+
+// hasGrowthCurve reports whether an answer follows disk.growth over time.
+func hasGrowthCurve(a *answer.Answer) bool {
+	plan := a.Plan()
+	return plan != nil && slices.ContainsFunc(plan.Cases, func(c answer.PlanCase) bool { return c.Change != nil && usage.CourseOf(c.Change).IsObserved })
 }
 
 // showInstance charts the disk of a service that deletes by disk usage.

@@ -189,9 +189,13 @@ func (c *changeChart) drawTimes() {
 // drawLimits draws the size of the disk and its maximum usage, and marks when the usage reaches them.
 func (c *changeChart) drawLimits(o Outlook) {
 	limit, share := c.y(calc.Bytes(float64(c.Size)*float64(o.Limit)/float64(max(o.Size, 1)))), format.Share(o.Limit, o.Size)
-	hasLimit := 0 < o.Limit && o.Limit < o.Size
+	hasLimit := 0 < o.Limit && o.Limit < o.Size && (c.Threshold == 0 || limit > c.y(c.Threshold)+1)
 	c.level("l-size", c.y(c.Size))
 	var flags []flag
+	ceiling := cmp.Or(c.Threshold, c.Size)
+	if c.Threshold > 0 {
+		c.level("l-size", c.y(c.Threshold))
+	}
 	if hasLimit {
 		c.level("l-size.l-limit", limit)
 	}
@@ -204,12 +208,14 @@ func (c *changeChart) drawLimits(o Outlook) {
 	}
 	if c.FullAt != calc.Never {
 		text := c.Full
-		if c.Undated && c.FullAt > 0 {
+		if c.Undated && c.FullAt > 0 && c.Threshold > 0 {
+			text = fmt.Sprintf("%s from here", c.Action)
+		} else if c.Undated && c.FullAt > 0 {
 			text = "Full from here"
 		} else if date := c.distantDate(c.FullAt, c.AboveAt); date != "" && !c.isNew { // the headline of a new cluster has one unit for both dates
 			text = fmt.Sprintf("Full after %s", date)
 		}
-		flags = append(flags, flag{point: point{c.x(c.FullAt), c.y(c.Size)}, class: "at-size", text: text})
+		flags = append(flags, flag{point: point{c.x(c.FullAt), c.y(ceiling)}, class: "at-size", text: text})
 	}
 	// If the new disks fill up too, their dates need the room, unless today's have a date of their own.
 	hasOldSize := (c.FullAt == calc.Never || c.Deadline != "") && 0 < c.Today.Size && c.Today.Size <= c.high && usage.Differ(c.Today.Size, c.Size)
@@ -223,12 +229,10 @@ func (c *changeChart) drawLimits(o Outlook) {
 	for _, f := range flags {
 		c.summary = append(c.summary, f.text)
 	}
-	full := fmt.Sprintf("Full: %s", cmp.Or(o.SizeText, format.Disk(c.units, c.Size)))
+	c.place("", c.ceilingLabel(o), c.alongLevel(c.y(c.Size))...)
 	if c.FullLater != "" {
-		full = fmt.Sprintf("%s, after %s", full, c.FullLater)
-		c.summary = append(c.summary, fmt.Sprintf("Full after %s", c.FullLater))
+		c.summary = append(c.summary, fmt.Sprintf("%s after %s", cmp.Or(c.Action, "Full"), c.FullLater))
 	}
-	c.place("", full, c.alongLevel(c.y(c.Size))...)
 	if hasLimit {
 		c.place("", fmt.Sprintf("%s limit", share), c.alongLevel(limit)...)
 	}
@@ -237,9 +241,25 @@ func (c *changeChart) drawLimits(o Outlook) {
 	}
 }
 
+// ceilingLabel names the size of the disk, and the threshold below it.
+func (c *changeChart) ceilingLabel(o Outlook) string {
+	size := o.SizeText
+	if size == "" || c.OwnSize {
+		size = format.Disk(c.units, c.Size)
+	}
+	label := fmt.Sprintf("Full: %s", size)
+	if c.Threshold > 0 {
+		label = fmt.Sprintf("%s at %s of %s", c.Action, format.Share(c.Threshold, c.Size), size)
+	}
+	if c.FullLater != "" {
+		return fmt.Sprintf("%s, after %s", label, c.FullLater)
+	}
+	return label
+}
+
 // distantDate is [brief.DistantDate], unless the headline counts in days.
 func (c *changeChart) distantDate(at, other calc.Millis) string {
-	if c.IsObserved {
+	if c.IsObserved || c.Threshold > 0 {
 		return ""
 	}
 	return brief.DistantDate(at, other)
@@ -258,7 +278,7 @@ func (c *changeChart) fullWithoutChange() []flag {
 		c.summary = append(c.summary, text)
 		return nil
 	}
-	return []flag{{point: point{c.x(c.DeadlineAt), c.y(c.Today.Size)}, class: "at-size", text: text}}
+	return []flag{{point: point{c.x(c.DeadlineAt), c.y(cmp.Or(c.DeadlineLevel, c.Today.Size))}, class: "at-size", text: text}}
 }
 
 // shareOf returns the usage of a disk, and names its size unless that is the one after the change.

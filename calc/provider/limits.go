@@ -61,7 +61,9 @@ func (r *Request) Limits() Limits {
 			l.Scope = ReservedStorage
 		case rule.Reservation != nil: // reserved from the brokers' disks, of which the service uses Less itself
 			l.Scope = BrokerStorage
-			l.Overhead = rule.Reservation.Less
+			if r.surroundings().Used == nil { // disk.used includes that space
+				l.Overhead = rule.Reservation.Less
+			}
 		case rule.Ladder != nil: // thresholds of disk usage
 			l.addLadder(r.resolved(rule.Ladder))
 		}

@@ -35,6 +35,7 @@ func (j *job) addService(v *view.Plan, a *answer.Answer) {
 	case v.Cases != nil:
 	case reservation != nil:
 		j.addReservation(v, reservation, a.Instance.Units)
+	case a.Instance.Limits().Scope == provider.InstanceStorage && j.addGrowthOfInstance(v):
 	case a.Instance.Disk != nil:
 		addUsage(v, a.Instance)
 	default:
@@ -52,6 +53,27 @@ func (j *job) storageSum(p *planned) []view.SumLine {
 		}
 	}
 	return sumLines(sized.StorageBreakdown())
+}
+
+// addGrowthOfInstance draws the storage of an instance with disk.growth, and reports whether the plan has such a curve.
+func (j *job) addGrowthOfInstance(v *view.Plan) bool {
+	d := *j.Plan
+	if d.Cluster.Get(view.DiskGrowth) == "" && (d.Baseline == nil || d.Baseline.Cluster.Get(view.DiskGrowth) == "") {
+		return false
+	}
+	ctx, scenario := j.loadPlan(d)
+	disks, _ := j.ask(ctx, scenario, answer.Cluster{AnswerOnly: true}) // the check names any problem
+	if disks == nil || disks.Plan() == nil {
+		return false
+	}
+	p := &planned{disks: disks, plan: disks.Plan()}
+	for _, c := range p.plan.Cases {
+		if c.Change != nil {
+			v.Usage = &view.Plot{Title: "Disk usage of the instance", Chart: outlookOf(p, c).Chart()}
+			return true
+		}
+	}
+	return false
 }
 
 // addUsage draws the disk of an instance that deletes by disk usage.

@@ -79,6 +79,9 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 	if offer := c.Service.Offer; offer != nil && !offer.Fills && !names.HasKey(c.Typed, "volumes") {
 		cluster.JoinDirs(c.Description) // a managed broker has one disk
 	}
+	if s.DiskUsed() != "" { // that includes the service's own space
+		c.Service.Limits.Overhead = 0
+	}
 	c.Assumed = slices.Concat(s.Assumed, c.Service.Assumptions())
 	if err = errors.Join(append(errs, err, c.Service.err)...); err != nil {
 		return c, err

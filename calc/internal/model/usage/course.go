@@ -22,11 +22,17 @@ type Course struct {
 	// FullAt is Never unless a disk fills up. Full then says when, in the words of the headline.
 	FullAt units.Millis
 	Full   string
+	// Threshold is the usage at which a service acts before the disk is full, or 0. FullAt and FullLater are then its dates, and Action names it.
+	Threshold units.Bytes
+	Action    string
+	// OwnSize reports that Size is not that of a simulated disk, but that of an instance, or of a disk after autoscaling.
+	OwnSize bool
 	// FullLater is the time until disk.growth fills a disk, if that is after the end of the series.
 	FullLater string
-	// Deadline says when today's disks are full without the change, which is at DeadlineAt. It is "" if they last.
-	Deadline   string
-	DeadlineAt units.Millis
+	// Deadline says when today's disks are full without the change, which is at DeadlineAt and DeadlineLevel. It is "" if they last.
+	Deadline      string
+	DeadlineAt    units.Millis
+	DeadlineLevel units.Bytes // 0: their size
 	// IsObserved reports that the series include disk.growth, whose dates are never rounded to months.
 	IsObserved bool
 	// AboveAt is Never unless the usage exceeds its maximum. Above is then that time as the headline prints it.

@@ -19,6 +19,8 @@ type DiskGrowth struct {
 	ExplainedIn units.Millis
 	// Shares divide it by the retention time of today's data, in units of [WholeGrowth]. They include all other factors of a change.
 	Shares map[Retentions]int64
+	// Ceiling is the usage that it must not reach.
+	Ceiling Ceiling
 }
 
 // WholeGrowth is the sum of [DiskGrowth.Shares] if nothing changes.
@@ -138,7 +140,7 @@ func (e *Evaluation) FullWith(g DiskGrowth) (units.Millis, error) {
 			if dir.Size == 0 || len(l.partitionsOf[i]) == 0 {
 				continue
 			}
-			if at := g.Reaches(dir.Size-dir.Other, e.sumIn(l, i), e.Span); at <= g.Time {
+			if at := g.Reaches(g.Ceiling.Of(dir.Size)-dir.Other, e.sumIn(l, i), e.Span); at <= g.Time {
 				first = min(first, at)
 			}
 		}

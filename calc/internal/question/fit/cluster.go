@@ -32,6 +32,11 @@ type Cluster struct {
 	// ListsDisks gives a comparison [brief.Draft.DiskBars].
 	ListsDisks bool
 
+	ceiling    usage.Ceiling
+	thresholds []brief.FullAt // see [Cluster.simulatedThresholds]; nil if the ceiling is none
+
+	isProposed bool // see [Cluster.AddGrowthOfChange]
+
 	fullNow bool // a log directory was measured as full
 	input   *scenario.Cluster
 	result  *cluster.Result
@@ -64,7 +69,7 @@ func OfCluster(s *scenario.Scenario, input *scenario.Cluster, r *cluster.Result)
 			c.Worst.Moved = worst.Moved
 		}
 	}
-	c.growth = c.observeGrowth()
+	c.judgeCeiling()
 	return c
 }
 
@@ -75,7 +80,7 @@ func (c *Cluster) Fails() bool {
 
 // ExceedsLimit reports whether the replicas, as they are placed, take a disk above the maximum usage.
 func (c *Cluster) ExceedsLimit() bool {
-	return c.placed != nil && (c.limit().Status(c.Worst.Peak, c.Worst.Size) != brief.OK || c.growth.exceedsLimit())
+	return c.placed != nil && (c.simulatedStatus() != brief.OK || c.growth.exceedsLimit())
 }
 
 // Draft returns the verdict, its cause and the fixes.
@@ -87,7 +92,7 @@ func (c *Cluster) Draft() brief.Draft {
 	if isLevel {
 		d.When = nil
 	}
-	d.Question = Topics(c.Units, TypedNames(c.Scenario, c.input.Description), topics...) + Brokers(c.Cluster, c.Units)
+	d.Question = Topics(c.Units, TypedNames(c.Scenario, c.input.Description), topics...) + c.hardware(c.Units)
 	d.Sum = c.Sum
 	d.Assumed = slices.Clone(r.Assumed)
 	d.Assumed = slices.DeleteFunc(d.Assumed, func(a calc.Assumption) bool { // the headline says so
@@ -128,7 +133,7 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	var fixes diskFixes
 	held, keyless := cluster.Keyless(c.input.Description, cluster.WorkloadOf(r))
-	needsFix := unknown.Open == nil && !answered && (c.Fails() || c.growth.exceedsLimit() || c.limit().Status(c.Worst.Peak, c.Worst.Size) != brief.OK)
+	needsFix := unknown.Open == nil && !answered && (c.Fails() || c.growth.exceedsLimit() || c.simulatedStatus() != brief.OK)
 	if needsFix && c.Baseline != nil && c.fromToday().WaitingIsEnough() && c.settlesWithRoom() { // that is worth neither a purchase nor a deletion
 		needsFix = false
 		if !c.AnswerOnly {
@@ -151,7 +156,7 @@ func (c *Cluster) Draft() brief.Draft {
 	if held == nil && keyless == nil { // unique keys are only a bound, which is worth neither a purchase nor a deletion
 		own.Fixes = c.growth.dated(fixes.inOrder())
 	}
-	c.addObservedGrowth(&d, own.Fixes != nil)
+	c.addCeiling(&d, own.Fixes != nil)
 	d.Add(own)
 	c.addNewReplicas(&d)
 	if c.AnswerOnly {
@@ -392,7 +397,10 @@ func (c *Cluster) addBars(d *brief.Draft) (verdict brief.Finding) {
 		if timed && fulls == 1 {
 			verdict = brief.Finding{Verdict: brief.Fit{Status: brief.Fails}, Fact: brief.FillsUp{Disk: name, FullAt: when}}
 		}
-		c.growBar(&bar, i, when.At)
+		if !c.isInstance() {
+			c.growBar(&bar, i, when.At)
+			c.markThreshold(&bar, i)
+		}
 		bars = append(bars, bar)
 	}
 	if !cluster.UnknownRatesIn(r).NothingKnown() {

@@ -24,14 +24,14 @@ func (c *Cluster) Deadline() *brief.Deadline {
 		return deadline
 	}
 	at := before.growth.fullAt
-	if start := from.Delta.Start; slices.ContainsFunc(before.input.Topics, isTyped) && before.Worst.Failure == usage.NoFailure {
+	if start := from.Delta.Start; slices.ContainsFunc(before.input.Topics, isTyped) && before.Worst.Failure == usage.NoFailure && !c.isInstance() {
 		// The baseline's own simulation starts those topics empty.
 		growth := c.growthWithoutChange().DiskGrowth
 		growth.Explained = 0
-		at = min(at, growth.Reaches(start.Size, []calc.Bytes{start.Used}, before.result.Span))
+		at = min(at, growth.Reaches(before.ceiling.Of(start.Size), []calc.Bytes{start.Used}, before.result.Span))
 	}
 	if at <= c.growth.Time && (deadline == nil || at < deadline.At) {
-		return &brief.Deadline{FullAt: brief.FullAt{At: at, Now: at == 0}, IsObserved: true}
+		return &brief.Deadline{FullAt: brief.FullAt{At: at, Now: at == 0, Ceiling: before.ceiling}, IsObserved: true}
 	}
 	return deadline
 }
@@ -40,16 +40,19 @@ func (c *Cluster) Deadline() *brief.Deadline {
 func (c *Cluster) AddOwnDeadline(d *brief.Draft) {
 	full := c.simulatedFullAt()
 	if c.FillsAsObserved() {
-		full = &brief.FullAt{At: c.growth.fullAt}
+		full = &brief.FullAt{At: c.growth.fullAt, Ceiling: c.ceiling}
 	}
 	if full != nil && !d.NamesDeadline && !cluster.KeysAssumed(c.result) {
 		d.AddDeadline(brief.TodaysDisksFill{FullAt: *full})
 	}
 }
 
-// simulatedFullAt returns when the simulation fills the first disk, or nil.
+// simulatedFullAt returns when the simulation takes the first disk to its ceiling, or nil.
 func (c *Cluster) simulatedFullAt() *brief.FullAt {
-	if full, fills := c.addBars(&brief.Draft{Units: c.Units}).Fact.(brief.FillsUp); fills {
+	if i := c.firstThreshold(); i >= 0 {
+		return &c.thresholds[i]
+	}
+	if full, fills := c.addBars(&brief.Draft{Units: c.Units}).Fact.(brief.FillsUp); fills && !c.isInstance() {
 		return &full.FullAt
 	}
 	return nil

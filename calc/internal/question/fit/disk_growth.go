@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -20,9 +21,11 @@ import (
 type observedGrowth struct {
 	usage.GrowingDisks
 	description *cluster.Description
-	observedOn  int // log directories
+	observedOn  int        // log directories
+	largestDisk calc.Bytes // that the service sells, or 0
 
-	aboveAt, fullAt calc.Millis // of the first disk; Never
+	aboveAt, fullAt calc.Millis // when the first disk passes the limit, and when it reaches its ceiling; or Never
+	sizeAt          calc.Millis // when it would be full on Apache Kafka
 	isAtLimit       bool        // that disk is at the limit today, so aboveAt is 0
 	fullByDir       []calc.Millis
 	first           [2]usage.Fullest // the disks of aboveAt and fullAt
@@ -31,55 +34,44 @@ type observedGrowth struct {
 	status          string           // within the time to plan for
 }
 
-// observeGrowth returns nil without disk.growth, or if nothing is known about today's data.
+// observeGrowth returns nil without disk.growth, or if nothing is known about today's data. It adds any autoscaling to the ceiling.
 func (c *Cluster) observeGrowth() *observedGrowth {
 	d := c.input.Description
-	delta := cluster.DeltaOf(d)
-	if c.Goals.Growth == 0 || c.Worst.Size == 0 || delta == nil && cluster.Sizes(d) == nil {
+	daily := c.CountedGrowth(&c.input.Service, d)
+	hasSteadyState := c.result.Growing == nil && !slices.ContainsFunc(d.Topics, c.throughputGrows)
+	if daily == 0 || c.Worst.Size == 0 || c.StartsSteady(d) && cluster.DeltaOf(d) == nil && !hasSteadyState {
 		return nil
 	}
-	g := &observedGrowth{description: d, observedOn: c.Cluster.DirCount(), aboveAt: calc.Never, fullAt: calc.Never}
-	if delta != nil {
-		g.observedOn = delta.Start.Dirs
+	disks, today := c.judgedDisks()
+	g := c.growthOf(daily, disks, today)
+	if !c.Fails() {
+		c.ceiling = c.input.Ceiling(c.Worst.Fullest, g.PerDay())
 	}
-	g.DiskGrowth = cluster.DiskGrowth(c.Goals.Growth, g.observedOn, d, c.Cluster)
-	if delta == nil && !cluster.StoresMoreThanMeasured(d) || c.ChangesNothing() && cluster.Sizes(d) != nil && !slices.ContainsFunc(d.Topics, isTyped) {
-		c.continueFromToday(g)
-	}
-	for i := range c.result.Dirs {
-		disk := cluster.AsDisk(&c.result.Dirs[i])
-		g.fullByDir = append(g.fullByDir, calc.Never)
-		if disk.Size == 0 {
-			continue
+	g.Ceiling, g.largestDisk = c.ceiling, c.input.Service.Limits.MaxDisk
+	for _, disk := range disks {
+		full := calc.Never
+		if disk.Size > 0 {
+			if at := g.At(c.limit().Of(g.Ceiling.Size(disk.Size))+1, disk, c.result.Span); at < g.aboveAt {
+				g.aboveAt, g.first[0] = at, disk
+			}
+			full = g.At(g.Ceiling.Of(disk.Size), disk, c.result.Span)
+			g.sizeAt = min(g.sizeAt, g.At(disk.Size, disk, c.result.Span))
 		}
-		if at := g.At(c.limit().Of(disk.Size)+1, disk, c.result.Span); at < g.aboveAt {
-			g.aboveAt, g.first[0] = at, disk
-		}
-		g.fullByDir[i] = g.At(disk.Size, disk, c.result.Span)
-		if g.fullByDir[i] < g.fullAt {
-			g.fullAt, g.first[1] = g.fullByDir[i], disk
+		if g.fullByDir = append(g.fullByDir, full); full < g.fullAt {
+			g.fullAt, g.first[1] = full, disk
 		}
 	}
 	if first := g.first[0]; g.Today != nil && first.Size > 0 {
-		room := c.limit().Of(first.Size) - g.Today[usage.DirID{Broker: first.Broker, Path: first.Path}]
+		room := c.limit().Of(g.Ceiling.Size(first.Size)) - g.Today[usage.DirID{Broker: first.Broker, Path: first.Path}]
 		g.isAtLimit = max(room, -room) <= first.Size/10_000 // the limit has hundredths of a percent
 	}
 	if g.isAtLimit {
 		g.aboveAt = 0
 	}
-	worst := c.grownWorst(g)
-	g.fullest, g.worst = c.Worst, worst
-	if c.Worst.Failure == usage.NoFailure {
-		g.fullest.Fullest = cluster.AsDisk(cluster.FullestWith(c.result, g.GrowingDisks))
-		g.fullest.Moved = c.Worst.Moved
-	}
-	if c.Worst.Failure == usage.NoFailure && worst.Failure == usage.NoFailure {
-		g.worst = g.fullest
-		g.worst.Peak = intmath.Add(g.worst.Peak, g.Added(g.fullest.Fullest, c.result.Span))
-	}
-	g.status = c.limit().Status(worst.Peak, worst.Size)
+	worst := c.findFullest(g, disks)
+	g.status = c.limit().Status(worst.Peak, g.Ceiling.Size(worst.Size))
 	switch {
-	case g.fullAt <= g.Time:
+	case g.fullAt <= g.Time, worst.Failure != usage.NoFailure && worst.Peak >= g.Ceiling.Of(worst.Size):
 		g.status = brief.Fails
 	case g.aboveAt <= g.Time, g.status == brief.Fails && worst.Failure == usage.NoFailure:
 		g.status = brief.Tight
@@ -87,8 +79,62 @@ func (c *Cluster) observeGrowth() *observedGrowth {
 	return g
 }
 
-// continueFromToday lets the observation stand for all that today's logs gain in the simulation. It cannot include a new topic.
-func (c *Cluster) continueFromToday(g *observedGrowth) {
+// growthOf returns a daily growth on the [Cluster.judgedDisks], without its dates.
+func (c *Cluster) growthOf(daily calc.Bytes, disks []usage.Fullest, today []calc.Bytes) *observedGrowth {
+	d := c.input.Description
+	delta := cluster.DeltaOf(d)
+	g := &observedGrowth{description: d, observedOn: c.Cluster.DirCount(), aboveAt: calc.Never, fullAt: calc.Never, sizeAt: calc.Never}
+	if delta != nil {
+		g.observedOn = delta.Start.Dirs
+	}
+	if c.isInstance() {
+		g.observedOn = c.Cluster.DirCount() // so that nothing divides it
+	}
+	g.DiskGrowth = cluster.DiskGrowth(daily, g.observedOn, d, c.Cluster)
+	switch {
+	case c.isInstance():
+		g.Explained *= calc.Bytes(c.Cluster.DirCount())
+		if disks[0].Peak == today[0] && (delta == nil || c.ChangesNothing()) {
+			g.startFrom(disks, today)
+		}
+	case delta == nil && c.StartsSteady(d):
+		g.startFrom(disks, today)
+	case delta == nil && !cluster.StoresMoreThanMeasured(d) || c.ChangesNothing() && cluster.Sizes(d) != nil && !slices.ContainsFunc(d.Topics, isTyped):
+		if c.explainByLogs(g) {
+			g.startFrom(disks, today)
+		}
+	}
+	return g
+}
+
+// startFrom lets the observation stand for all that the logs of some disks gain in the simulation.
+func (g *observedGrowth) startFrom(disks []usage.Fullest, today []calc.Bytes) {
+	g.Today = map[usage.DirID]calc.Bytes{}
+	for i, disk := range disks {
+		g.Today[usage.DirID{Broker: disk.Broker, Path: disk.Path}] = today[i]
+	}
+}
+
+// findFullest sets the case that the growth makes the worst. It returns the worst of all placements.
+func (c *Cluster) findFullest(g *observedGrowth, disks []usage.Fullest) (worst usage.Case) {
+	if c.isInstance() { // the service looks after its brokers
+		g.fullest = usage.Case{Fullest: disks[0]}
+	} else if g.fullest, worst = c.Worst, c.grownWorst(g); c.Worst.Failure == usage.NoFailure {
+		g.fullest.Fullest = cluster.AsDisk(cluster.FullestWith(c.result, g.GrowingDisks))
+		g.fullest.Moved = c.Worst.Moved
+	}
+	g.worst = worst
+	if g.fullest.Failure == usage.NoFailure && worst.Failure == usage.NoFailure {
+		g.worst = g.fullest
+		g.worst.Peak = intmath.Add(g.worst.Peak, g.Added(g.fullest.Fullest, c.result.Span))
+	}
+	g.worst.Size = g.Ceiling.Size(g.worst.Size)
+	return worst
+}
+
+// explainByLogs sets the part of the growth that today's logs gain in the simulation. It reports false beside a new topic, which the
+// observation cannot include.
+func (c *Cluster) explainByLogs(g *observedGrowth) bool {
 	dir, peak := cluster.FullestDir(c.result)
 	_, today := cluster.FullestToday(c.result)
 	added := cluster.NewTopics(g.description)
@@ -99,13 +145,7 @@ func (c *Cluster) continueFromToday(g *observedGrowth) {
 	}
 	g.Explained = max(peak-today.Used, 0)
 	g.ExplainedIn = g.Time
-	if added != nil {
-		return
-	}
-	g.Today = map[usage.DirID]calc.Bytes{}
-	for i, used := range cluster.MeasuredByDir(c.result) {
-		g.Today[usage.DirID{Broker: c.result.Dirs[i].Broker, Path: c.result.Dirs[i].Path}] = used
-	}
+	return added == nil
 }
 
 // Growth returns disk.growth on the disks of the answer.
@@ -135,8 +175,23 @@ func (c *Cluster) level() usage.Case {
 // levelAs returns [Cluster.level] as a fact.
 func (c *Cluster) levelAs(basis brief.Basis) brief.Usage {
 	fact := c.Usage(c.level(), basis)
-	fact.Grown = c.Growth().Time
+	if c.growth != nil {
+		fact.Disk, fact.Grown = c.fullestName(), c.growth.Time
+	}
 	return fact
+}
+
+// GrownLevel returns the fullest disk with disk.growth, or nil if the answer does not count any.
+func (c *Cluster) GrownLevel() *brief.Usage {
+	if c.growth == nil {
+		return nil
+	}
+	return new(c.levelAs(brief.Peak))
+}
+
+// simulatedStatus returns the status of the worst case without disk.growth, on the disk that autoscaling provides for that.
+func (c *Cluster) simulatedStatus() string {
+	return c.limit().Status(c.Worst.Peak, c.ceiling.Size(c.Worst.Size))
 }
 
 // growthWithoutChange returns the growth of the baseline, for the same time.
@@ -161,32 +216,39 @@ func (c *Cluster) levelWithoutChange() usage.Case {
 	}
 	worst := before.Deciding()
 	worst.Peak = intmath.Add(worst.Peak, c.growthWithoutChange().Added(worst.Fullest, before.result.Span))
+	worst.Size = before.ceiling.Size(worst.Size)
 	return worst
 }
 
 // byUrgency is [cluster.ByUrgency] with the growth, which may fill a smaller disk first.
 func (c *Cluster) byUrgency() []int {
 	order := cluster.ByUrgency(c.result)
-	if c.growth == nil || !c.FillsAsObserved() && c.Fails() {
+	if c.growth == nil || c.isInstance() || !c.FillsAsObserved() && c.Fails() {
 		return order
 	}
 	stable.Sort(order, func(i, k int) int { return cmp.Compare(c.growth.fullByDir[i], c.growth.fullByDir[k]) })
 	return order
 }
 
-// growBar adds the growth to the bar of a log directory, which the simulation fills at some time, or Never.
+// growBar adds the growth to the bar of one of the [Cluster.judgedDisks], which the simulation fills at some time, or Never.
 func (c *Cluster) growBar(bar *brief.Bar, i int, full calc.Millis) {
-	g, dir := c.growth, &c.result.Dirs[i]
-	if g == nil || dir.Size == 0 {
+	g := c.growth
+	if g == nil || bar.Size == 0 {
 		return
 	}
-	bar.Peak = intmath.Add(bar.Peak, g.Added(cluster.AsDisk(dir), c.result.Span))
+	disk := g.fullest.Fullest
+	if !c.isInstance() {
+		disk = cluster.AsDisk(&c.result.Dirs[i])
+	}
+	bar.Peak, bar.Size = intmath.Add(bar.Peak, g.Added(disk, c.result.Span)), g.Ceiling.Size(disk.Size)
 	switch at := g.fullByDir[i]; {
-	case bar.Peak >= dir.Size && at < full:
+	case bar.Peak >= g.Ceiling.Of(disk.Size) && at < full:
 		bar.Status = brief.Fails
-		bar.Note = brief.FullAt{At: at}.Phrase(brief.Words{}).String()
+		bar.Note = brief.FullAt{At: at, Ceiling: g.Ceiling}.Phrase(brief.Words{}).String()
 	case full == calc.Never && bar.Used > 0:
-		bar.Note = fmt.Sprintf("%s within %s", format.Share(bar.Peak, dir.Size), format.Horizon(g.Time))
+		bar.Note = fmt.Sprintf("%s within %s", format.Share(bar.Peak, bar.Size), format.Horizon(g.Time))
+	case full == calc.Never && g.Today != nil && bar.Peak > 0:
+		bar.Note = fmt.Sprintf("within %s", format.Horizon(g.Time))
 	}
 }
 
@@ -243,123 +305,24 @@ func (c *Cluster) settlesWithRoom() bool {
 	return c.limit().Status(settled.Peak, settled.Size) == brief.OK
 }
 
-// dated names the time for which some fixes leave room.
-func (g *observedGrowth) dated(fixes []brief.Fix) []brief.Fix {
-	fixes = slices.Clone(fixes)
-	for i, fix := range fixes {
-		if g != nil && fix.Until == 0 {
-			fixes[i] = fix.OnlyUntil(g.Time)
-		}
-	}
-	return fixes
-}
-
-// FillsAsObserved reports whether disk.growth fills a disk that the simulation does not fill as soon.
-func (c *Cluster) FillsAsObserved() bool {
-	return c.growth != nil && c.growth.status == brief.Fails && c.growth.fullAt < firstFull(c.result)
-}
-
-// FullAt returns when the simulation or disk.growth fills the first disk, or Never.
-func (c *Cluster) FullAt() calc.Millis {
-	if c.FillsAsObserved() {
-		return c.growth.fullAt
-	}
-	return firstFull(c.result)
-}
-
-// GrowthAlarm says when disk.growth takes a disk above the limit. It is nil unless that is within the time to plan for.
-func (c *Cluster) GrowthAlarm() brief.Part {
-	if !c.growth.exceedsLimit() {
-		return nil
-	}
-	return c.growthFact()
-}
-
-// growthDates says when the growth takes a disk above the limit, and when it fills one.
-func (c *Cluster) growthDates() brief.ObservedGrowth {
-	g := c.growth
-	dates := brief.ObservedGrowth{Disk: c.Fullest(), Above: brief.AlsoAbove{Limit: c.limit(), At: g.aboveAt}, Full: g.fullAt, IsTight: g.status == brief.Tight}
-	dates.IsAtLimit, dates.IsChanged = g.isAtLimit, c.IsCompared() && !c.ChangesNothing()
-	if until := c.HoldsUntil(); c.IsCompared() && until > 0 && g.fullAt > max(until, g.Time) { // the logs grow on, so the disk is full sooner
-		dates.Full = calc.Never
-	}
-	return dates
-}
-
-// growthFact is [Cluster.growthDates], or the level if no date decides.
-func (c *Cluster) growthFact() brief.Part {
-	g := c.growth
-	dates := c.growthDates()
-	worst := c.level()
-	lossDecides := worst.Failure != usage.NoFailure && g.exceedsLimit() && g.fullAt > g.Time
-	hasDate := dates.Full != calc.Never || dates.IsTight && dates.Above.Beside(dates.Full) != nil
-	if lossDecides || !hasDate {
-		return brief.GrownTo{Lost: worst.Failure, Amount: brief.Amount{Bytes: worst.Peak, Size: worst.Size}, Within: g.Time}
-	}
-	return dates
-}
-
-// laterDates returns [Cluster.growthDates] if they say more than the simulation, and otherwise nil.
-func (c *Cluster) laterDates() brief.Part {
-	if c.growth == nil {
-		return nil
-	}
-	if dates := c.growthDates(); dates.Full < firstFull(c.result) && !c.fullNow {
-		return dates
-	}
-	return nil
-}
-
-// addDatesToSolution adds the dates of a solved change, and that of today's disks. It warns if the disks do not hold the growth after all,
-// because a search does not follow scheduled changes.
-func (c *Cluster) addDatesToSolution(d *brief.Draft) {
-	dates := c.laterDates()
-	if worst := c.level(); c.growth.exceedsLimit() && worst.Peak-worst.Size/100 > c.limit().Of(worst.Size) {
-		d.Add(brief.Entry{Rank: brief.Failure, Status: c.growth.status, Clause: c.growthFact()})
-		dates = nil
-	}
-	if deadline := c.Deadline(); deadline != nil && !d.NamesDeadline {
-		d.AddDeadline(deadline.Before(dates))
-	} else {
-		d.Add(brief.Entry{Rank: brief.Risk, Says: dates})
-	}
-}
-
-// addObservedGrowth adds the dates of disk.growth. They lead if it takes a disk past a mark in the time to plan for. hasFixes reports that the answer
-// has some, which then leave room for the growth.
-func (c *Cluster) addObservedGrowth(d *brief.Draft, hasFixes bool) {
-	g := c.growth
+// dated names the time for which some fixes leave room. It leaves out a disk that the service does not sell.
+func (g *observedGrowth) dated(fixes []brief.Fix) (offered []brief.Fix) {
 	if g == nil {
-		return
+		return fixes
 	}
-	d.UsesGrowth = true
-	inLevels := brief.GrowthInLevels{Observed: g.Daily, Changed: g.PerDay(), Time: g.Time}
-	fits := c.limit().Status(c.Worst.Peak, c.Worst.Size) == brief.OK
-	passesLimit := !c.Fails() && g.exceedsLimit() && (fits || (g.aboveAt > 0 || g.isAtLimit) && c.level().Failure == usage.NoFailure)
-	hasSameDates := c.IsCompared() && c.result.Full() && g.After(firstFull(c.result)) == 0 // the simulation has all of the growth until then
-	if hasSameDates || !c.FillsAsObserved() && !passesLimit {
-		if dates := c.laterDates(); dates != nil { // alone, the distant dates would hide that the change is urgent
-			d.Add(brief.Entry{Rank: brief.Risk, Says: c.Deadline().Before(dates)})
+	for _, fix := range fixes {
+		if text, isDisk := strings.CutPrefix(strings.Join(fix.Settings, " "), "disk="); isDisk && len(fix.Settings) == 1 {
+			if size, _ := calc.ParseBytes(text); g.largestDisk > 0 && size > g.largestDisk {
+				continue
+			}
+			if g.Ceiling.Largest > 0 { // autoscaling buys that space only when it is needed
+				fix.Settings = []string{"disk.max=" + text}
+			}
 		}
-		if c.IsCompared() && (c.Fails() || usage.Differ(inLevels.Observed, inLevels.Changed)) {
-			d.Add(brief.Entry{Rank: brief.Risk, Says: inLevels})
+		if fix.Until == 0 {
+			fix = fix.OnlyUntil(g.Time)
 		}
-		return
+		offered = append(offered, fix)
 	}
-	entry := brief.Entry{Rank: brief.Failure, Status: g.status, Headline: brief.Finding{Fact: c.growthFact()}, Refutes: brief.ItsCause}
-	dates, hasDates := entry.Headline.Fact.(brief.ObservedGrowth)
-	if hasDates {
-		entry.Headline = dates.Headline()
-	}
-	entry.Holds = entry.Headline
-	if !hasFixes && !c.AnswerOnly && c.placed != nil && c.result.Growing == nil { // the observation stands for the unknown throughputs
-		entry.Fixes = g.dated(c.Hardware(c.placed))
-	}
-	if c.IsCompared() && !c.ChangesNothing() {
-		entry.Causes = []brief.Part{inLevels}
-	}
-	d.Add(entry)
-	if !hasDates {
-		d.Add(brief.Entry{Rank: brief.Risk, Says: c.laterDates()})
-	}
+	return offered
 }

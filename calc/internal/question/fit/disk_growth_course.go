@@ -24,6 +24,12 @@ func (c *Cluster) CourseOfGrowth() *usage.Course {
 	if delta := cluster.DeltaOf(c.input.Description); delta != nil {
 		course.Today = delta.Start
 	}
+	if c.isInstance() {
+		_, course.Today.Used = c.instance()
+		course.Today.Size, course.OwnSize = disk.Size, true
+	} else if c.growth.Today != nil && c.StartsSteady(c.input.Description) {
+		course.Today.Used = disk.Peak
+	}
 	course.RatesToday = c.rates()
 	return c.withGrowth(course)
 }
@@ -33,6 +39,7 @@ func (c *Cluster) withGrowth(course *usage.Course) *usage.Course {
 	const intervals = 730 // half days of a year
 	g := c.growth
 	if g == nil {
+		c.drawThreshold(course)
 		return course
 	}
 	disk := c.Deciding()
@@ -70,22 +77,26 @@ func (c *Cluster) withGrowth(course *usage.Course) *usage.Course {
 	course.Overshoots = course.Overshoots && usage.Differ(course.Peak, course.Changed[intervals-1])
 	course.IsRough = !course.ChangesNothing && (course.IsRough || course.Undated)
 	course.Undated, course.IsObserved = false, true
+	if c.ceiling.Largest > 0 {
+		course.Size, course.OwnSize = c.ceiling.Largest, true
+	}
+	c.drawThreshold(course)
 	c.dateCourse(course, span, end)
 	return course
 }
 
-// dateCourse marks when a course with the growth passes the limit, and when its disk is full. span is that of the simulation.
+// dateCourse marks when a course with the growth passes the limit, and when its disk reaches the ceiling. span is that of the simulation.
 func (c *Cluster) dateCourse(course *usage.Course, span, end calc.Millis) {
 	disk := c.Deciding()
 	dates := c.growthDates()
 	w := brief.Words{}
 	var inCase brief.Part
-	above, full := dates.Above.At, min(dates.Full, firstFull(c.result))
+	above, full := dates.Above.At, min(dates.Full, c.simulatedEnd())
 	if disk.Failure != usage.NoFailure { // those dates are for normal operation
 		growth := c.growth.In(disk.Failure)
 		inCase = w.Say("with %s", brief.Lost(disk.Failure))
-		above = growth.At(c.limit().Of(disk.Size)+1, disk.Fullest, span)
-		full = growth.At(disk.Size, disk.Fullest, span)
+		above = growth.At(c.limit().Of(c.ceiling.Size(disk.Size))+1, disk.Fullest, span)
+		full = growth.At(c.ceiling.Of(disk.Size), disk.Fullest, span)
 	}
 	if drawn := usage.FirstAt(course.Changed, c.limit().Of(course.Size)+1, course.Span); drawn > 0 && drawn < above-above/10 { // the logs gain more
 		above = drawn
@@ -96,7 +107,7 @@ func (c *Cluster) dateCourse(course *usage.Course, span, end calc.Millis) {
 	case full >= course.FullAt:
 	case full <= end:
 		course.FullAt = full
-		course.Full = w.Join(" ", brief.FullAt{At: full}, inCase).Capital()
+		course.Full = w.Join(" ", brief.FullAt{At: full, Ceiling: c.ceiling}, inCase).Capital()
 	default:
 		course.FullLater = w.Join(" ", w.Say("%s", format.Date(full)), inCase).String()
 	}

@@ -9,8 +9,9 @@
 //     raised.go and change_fixes.go find what overfills them. change_list.go lists what changes.
 //   - Lost records are listed in shortened.go. change_effect.go says when a change is shown to delete none, and harmless_limit.go when a
 //     size limit gets a threshold.
-//   - Disks that store data today are in running.go, disk_used.go and disk_growth*.go. deadline.go has their date without a change, and
-//     used_space.go the condition of a change that shrinks them.
+//   - Disks that store data today are in running.go, disk_used.go and disk_growth*.go. ceiling.go judges them by the thresholds of their service,
+//     and instance.go as the storage of an instance. deadline.go has their date without a change, and used_space.go the condition of a change that
+//     shrinks them.
 //   - Missing input limits a verdict in unknown*.go and assumed_today.go, and unlimited growth in endless.go and projection.go.
 //   - qualify.go and faults.go add the findings about topics. Most other files have one finding each.
 package fit

@@ -71,7 +71,11 @@ func CompleteQuestion(d *brief.Draft, s *scenario.Scenario, all *cluster.Descrip
 		d.Question += "; " + fmt.Sprintf("%s used today", s.UsedText(d.Units))
 	}
 	if d.UsesGrowth && s.Goals.Growth > 0 {
-		d.Question += "; " + fmt.Sprintf("each disk grows by %s per day", d.Units.Size(s.Goals.Growth))
+		grows := fmt.Sprintf("each disk grows by %s per day", d.Units.Size(s.Goals.Growth))
+		if !s.HasBrokerDisks() {
+			grows = fmt.Sprintf("the usage grows by %s per day", d.Units.Size(s.Goals.Growth))
+		}
+		d.Question += "; " + grows
 	}
 	if len(growths) > 0 && slices.Max(growths) > 0 {
 		growth := textfmt.Decimal(slices.Max(growths), 2) + "%"

@@ -56,6 +56,7 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 		disks.remote = remoteOf(s)
 	}
 	d := disks.Draft(c.Unused)
+	d.UsesGrowth = r.UsesGrowth
 	d.Question = Topics(disks.Units, s.TypedTopics(), topics...)
 	if r.Usage != nil && r.Usage.Brokers > 0 || r.Rows != nil && s.Given("brokers") != nil {
 		d.Question += Brokers(disks.Cluster, disks.Units)
@@ -66,6 +67,9 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 	case r.Judged():
 		worst := usage.Case{Fullest: usage.Fullest{Peak: r.Usage.Used, Size: r.Usage.Size}, Failure: r.PerBroker.Lost}
 		verdict = disks.Finding(worst)
+		if r.Grown != nil {
+			verdict.Fact = *r.Grown
+		}
 	case r.Usage != nil && r.Usage.Scope == provider.BrokerStorage && len(r.Decides.Fixes) > 0: // the fixes stay below max.disk.usage
 		d.Unused = append(c.Unused, s.Given("survive", "disk.price")...)
 	default:

@@ -31,8 +31,11 @@ func (s *solver) instanceLines(r *Solution, a *attempt, topics int) []Line {
 	used, _ := r.request.DiskUsage() // every topic has been simulated
 	// The service's own simulation gives the usage. Cleanup is all of it that the lines above do not explain.
 	lines = append(lines, termLine(sum, "Cleanup", "the service deletes data by its own rules", used.Used-sum.Bytes))
+	if a.growth > 0 {
+		lines = append(lines, termLine(sum, growthLabel, fmt.Sprintf("within %s", format.Horizon(s.diskGrowth(a).Time)), a.growthOfInstance()))
+	}
 	note := fmt.Sprintf("to stay below %s", brief.Limit(s.maxUsage()))
-	if usage.Differ(storage, brief.Limit(s.maxUsage()).Disk(used.Used)) {
+	if usage.Differ(storage, brief.Limit(s.maxUsage()).Disk(used.Used+a.growthOfInstance())) {
 		note = serviceReserve
 	}
 	lines = append(lines, termLine(sum, "Headroom", note, storage-sum.Bytes))

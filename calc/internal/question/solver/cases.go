@@ -34,7 +34,7 @@ type DiskCase struct {
 // Bar returns the fullest log directory. One without a free block is at least at 100 %.
 func (c DiskCase) Bar() brief.Bar {
 	bar := brief.Bar{Label: c.Label, Peak: c.level(), Size: c.Fullest.Size, Note: c.Note, Aside: true}
-	if c.Full || c.added() > 0 && bar.Size > 0 && bar.Peak >= bar.Size {
+	if c.Full || c.added() > 0 && bar.Size > 0 && bar.Peak >= c.Growth.Ceiling.Of(bar.Size) {
 		bar.Status = brief.Fails
 		bar.Peak = max(bar.Peak, bar.Size)
 		bar.Note = cmp.Or(bar.Note, "full") //text:yes

@@ -19,18 +19,24 @@ const growthLabel = "Observed growth"
 
 // diskGrowth returns disk.growth with the topics and the brokers of an attempt.
 func (s *solver) diskGrowth(a *attempt) usage.DiskGrowth {
-	var observedOn int
-	switch delta := cluster.DeltaOf(a.topics); {
-	case s.scenario == nil || s.scenario.Goals.Growth == 0:
+	if s.scenario == nil {
 		return usage.DiskGrowth{}
+	}
+	var observedOn int
+	daily := s.scenario.CountedGrowth(&s.service, s.topics)
+	switch delta := cluster.DeltaOf(a.topics); {
+	case daily == 0:
+		return usage.DiskGrowth{}
+	case !s.service.PerBroker() && (delta != nil || s.buysHardware()): // the brokers of an instance share it
+		observedOn = 1
 	case delta != nil:
 		observedOn = delta.Start.Dirs
-	case s.buysHardware() && cluster.Sizes(s.topics) != nil && (s.target == Disk || cluster.NamesBrokers(s.topics)):
+	case s.buysHardware() && (s.target == Disk || cluster.NamesBrokers(s.topics)):
 		observedOn = s.template.Resized(max(s.brokers, len(s.template.Brokers))).DirCount()
 	default: // nothing says which disks have grown
 		return usage.DiskGrowth{}
 	}
-	growth := cluster.DiskGrowth(s.scenario.Goals.Growth, observedOn, a.topics, a.placement.Cluster)
+	growth := cluster.DiskGrowth(daily, observedOn, a.topics, a.placement.Cluster)
 	growth.Time = cluster.GrowthTime(s.topics) // a probe may have a horizon of its own
 	return growth
 }
@@ -43,6 +49,11 @@ func (s *solver) roomForGrowth(a *attempt, e *usage.Evaluation) (calc.Bytes, err
 	}
 	grown, err := e.WorstWith(growth, failures[s.survive])
 	return max(grown.Scaled-a.limiting.Scaled, 0), placementProblem(err)
+}
+
+// growthOfInstance returns what disk.growth adds to the storage of a whole instance.
+func (a *attempt) growthOfInstance() calc.Bytes {
+	return calc.Bytes(intmath.Mul(int64(a.growth), int64(a.brokers)))
 }
 
 // growthIn returns what the growth of normal operation becomes in another case.
@@ -106,14 +117,16 @@ func (p *Plan) addGrowth() {
 // grown returns the case with disk.growth as a share of each log directory. Their series stay without it.
 func (c DiskCase) grown(topic int, limit brief.Limit) DiskCase {
 	all := slices.Clone(c.Contents())
+	c.Fullest.Size = c.Growth.Ceiling.Size(c.Fullest.Size)
 	for i, dir := range all {
+		all[i].Size = c.Growth.Ceiling.Size(dir.Size)
 		if added := c.Growth.Added(c.DiskOf(dir), c.Span); added > 0 && !dir.Lost {
 			all[i].Peak = intmath.Add(dir.Peak, added)
 			all[i].Shares = append(slices.Clip(dir.Shares), usage.Share{Topic: topic, Bytes: added})
 		}
 	}
 	c.Contents = func() []usage.Contents { return all }
-	c.WithinLimit = c.WithinLimit && limit.Status(c.level(), c.Fullest.Size) == brief.OK
+	c.WithinLimit = (c.WithinLimit || c.Growth.Ceiling.Largest > 0) && limit.Status(c.level(), c.Fullest.Size) == brief.OK
 	return c
 }
 

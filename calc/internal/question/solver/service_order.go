@@ -153,7 +153,7 @@ func (s *solver) buyStorage(r *Solution, a *attempt, req *provider.Request) {
 		storage = account.Needed()
 		key = "storage"
 	} else if used, known := req.DiskUsage(); known && s.target == Disk { // so does the service's cleanup, on one disk for all partitions
-		storage = s.smallestDisk(a, used.Used)
+		storage = s.smallestDisk(a, intmath.Add(used.Used, a.growthOfInstance()))
 	}
 	size, sold := svc.Limits.Purchasable(storage)
 	if !sold {

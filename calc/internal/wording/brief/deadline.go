@@ -1,6 +1,10 @@
 package brief
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
 
 // This file has the date of today's disks, and the label of every date beside it.
 
@@ -12,11 +16,14 @@ type Deadline struct {
 
 // Phrase returns the sentence.
 func (d Deadline) Phrase(w Words) Phrase {
-	full := w.Say("without the change, a disk is %s", d.FullAt)
-	if d.IsObserved {
-		return w.Say("%s at the observed growth", full)
+	full := d.on(w, w.Say("a disk"))
+	switch {
+	case !d.IsObserved:
+		return w.Say("without the change, %s", full)
+	case d.Ceiling.Proviso != usage.Always:
+		return w.Say("without the change and at the observed growth, %s", full)
 	}
-	return full
+	return w.Say("without the change, %s at the observed growth", full)
 }
 
 // Before returns the deadline and what holds with the change, as one notice. The deadline and the fact may be nil.
@@ -28,15 +35,11 @@ func (d *Deadline) Before(changed Part) Part {
 		dates.namesNoGrowth = true
 		changed = dates
 	}
-	return bothDates{*d, changed}
+	return Several{*d, changed}
 }
 
 // AddDeadline adds a notice with the date of today's disks, which no screen leaves out. It may be nil.
 func (d *Draft) AddDeadline(notice Part) { d.CauseLines = append(slices.Clip(d.CauseLines), notice) }
-
-type bothDates struct{ without, with Part }
-
-func (b bothDates) Phrase(w Words) Phrase { return Text(w.Sentences(b.without, b.with)).Phrase(w) }
 
 // WithChange says that a date is that of the changed cluster.
 type WithChange struct{}

@@ -8,11 +8,12 @@ import (
 
 // This file has the parts about disk.growth outside a scan.
 
-// ObservedGrowth is when disk.growth takes a disk above the limit, and when it fills it.
+// ObservedGrowth is when disk.growth takes a disk above the limit, and when to its ceiling.
 type ObservedGrowth struct {
 	Disk      Fullest
 	Above     AlsoAbove
 	Full      calc.Millis // Never if it is not known; the disk is then tight
+	Threshold AtThreshold // has the ceiling that Full is the date of
 	IsTight   bool        // only the limit is passed within the time to plan for
 	IsAtLimit bool        // the disk is at the limit today, so Above has no date
 	IsChanged bool        // the dates are those of a changed cluster
@@ -23,16 +24,22 @@ type ObservedGrowth struct {
 
 // Phrase leads with the date that decides.
 func (o ObservedGrowth) Phrase(w Words) Phrase {
-	full, above := FullAt{At: o.Full}, o.Above.Beside(o.Full)
-	var fact Part = FillsUp{Disk: o.Disk, FullAt: full}
+	full, above := FullAt{At: o.Full, Ceiling: o.Threshold.Ceiling}, o.Above.Beside(o.Full)
+	var fact, then Part = FillsUp{Disk: o.Disk, FullAt: full}, full
+	isPlain := full.isFull() && full.Ceiling.Proviso == usage.Always
+	if !isPlain { // it is a clause of its own
+		then = full.on(w, w.Say("it"))
+	}
 	switch {
 	case o.hasOneDate:
-	case o.IsTight && o.IsAtLimit:
+	case o.IsTight && o.IsAtLimit && isPlain:
 		return w.Say("%s is at the %s limit today, and %s %s", o.Disk, o.Above.Limit, full, o.condition(w))
-	case o.IsTight && above != nil:
+	case o.IsTight && o.IsAtLimit:
+		return w.Say("%s is at the %s limit today, and %s, %s", o.Disk, o.Above.Limit, o.condition(w), then)
+	case (o.IsTight || !isPlain) && above != nil:
 		fact = w.Say("%s is above the %s limit after %s", o.Disk, o.Above.Limit, format.Date(o.Above.At))
 		if o.Full != calc.Never {
-			fact = w.Say("%s, and %s", fact, full)
+			fact = w.Say("%s, and %s", fact, then)
 		}
 	default:
 		fact = Finding{Fact: fact, Only: above}
@@ -75,6 +82,9 @@ func (o ObservedGrowth) Headline() Finding {
 		limit = w.Say("the usage is above the %s limit today", o.Above.Limit)
 	}
 	o.hasOneDate = true
+	if o.Threshold.Ceiling.IsThreshold() {
+		limit = Several{o.Threshold, limit}
+	}
 	return Finding{Fact: o, Then: limit}
 }
 
@@ -120,4 +130,26 @@ type IncludesGrowth calc.Millis
 // Phrase returns the clause.
 func (t IncludesGrowth) Phrase(w Words) Phrase {
 	return w.Say("the figures include %s of the observed growth", Horizon(t))
+}
+
+// LostToday is a failure that overfills a disk even before it has grown.
+type LostToday struct {
+	Lost usage.Failure
+	Amount
+}
+
+// Phrase returns the sentence.
+func (l LostToday) Phrase(w Words) Phrase {
+	return w.Say("after %s today, the fullest disk needs %s", Lost(l.Lost), l.Amount)
+}
+
+// SteadyLevel says that today's usage was not measured. It has no bytes if the answer has no such figure.
+type SteadyLevel Amount
+
+// Phrase returns the sentence.
+func (l SteadyLevel) Phrase(w Words) Phrase {
+	if l.Bytes == 0 {
+		return w.Say("the growth starts from the simulated steady state, because no size was measured")
+	}
+	return w.Say("the growth starts from the simulated steady state of %s, because no size was measured", Amount(l))
 }

@@ -181,6 +181,8 @@ type FullAt struct {
 	Within      bool // At is only the end of the interval in which it fills up
 	Now         bool // it was full when it was measured
 	Reassigning bool // At is 0, because the disk receives replicas
+	// Ceiling is what the disk reaches then, if that is not its size.
+	Ceiling usage.Ceiling
 
 	distant string // the [DistantDate], if a chart shows that, or a rough date
 }
@@ -188,6 +190,8 @@ type FullAt struct {
 // Phrase returns words such as "full after 22 h".
 func (f FullAt) Phrase(w Words) Phrase {
 	switch {
+	case !f.isFull():
+		return w.Join(" ", Acted(f.Ceiling.Action), f.when(w))
 	case f.Now:
 		return w.Say("full now")
 	case f.Reassigning:
@@ -207,7 +211,7 @@ type FillsUp struct {
 }
 
 // Phrase returns words such as "broker 1 is full after 22 h".
-func (f FillsUp) Phrase(w Words) Phrase { return w.Say("%s is %s", f.Disk, f.FullAt) }
+func (f FillsUp) Phrase(w Words) Phrase { return f.on(w, f.Disk) }
 
 // Month is the period of produce.growth.
 const Month = 30 * calc.Day

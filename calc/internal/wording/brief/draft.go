@@ -49,6 +49,12 @@ type Draft struct {
 	Unused  []string // keys that were specified, and that the question does not use
 	// UsesGrowth reports that the answer counts disk.growth.
 	UsesGrowth bool
+	// SteadyLevel is the simulated usage that stands for today's in a cluster that grows, if the answer has that figure.
+	SteadyLevel SteadyLevel
+	// ReachesCeiling reports that an entry leads with the date on which a running cluster reaches the ceiling of its service.
+	ReachesCeiling bool
+	// JudgesInstance reports that an entry has the bar of an instance's storage.
+	JudgesInstance bool
 	// ShrinksUsedSpace reports that the answer holds only [IfAllFollows].
 	ShrinksUsedSpace bool
 	// NamesDeadline reports that an entry says when today's disks are full.

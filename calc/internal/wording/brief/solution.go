@@ -333,7 +333,10 @@ type TodaysDisksFill struct {
 
 // Phrase returns the clause.
 func (f TodaysDisksFill) Phrase(w Words) Phrase {
-	fact := w.Say("one of today's disks is %s", f.FullAt)
+	fact := f.on(w, w.Say("one of today's disks"))
+	if f.Ceiling.IsThreshold() {
+		fact = w.Say("with today's disks, %s", fact)
+	}
 	if f.At == 0 && !f.Now {
 		fact = w.Say("today's disks are too small")
 	}

@@ -30,6 +30,10 @@ type Service struct {
 	// they are too full.
 	Disks brief.Entry
 
+	// UsesGrowth reports that the disks were also judged with disk.growth. Grown is then the fullest with that, for one service.
+	UsesGrowth bool
+	Grown      *brief.Usage
+
 	// PriceOf returns what a fix costs, such as a part of the retention time or many remote segments, or else nil. It may be nil.
 	PriceOf func(provider.Fix) brief.Part
 	// IsUnreached reports whether a fix sets a size limit that no partition reaches at the specified throughput. It may be nil.
@@ -39,6 +43,27 @@ type Service struct {
 // Breach reports whether a rule is violated.
 func (c *Service) Breach() bool {
 	return c.Rows == nil && c.Decides.Breach() || slices.ContainsFunc(c.Rows, func(r provider.Row) bool { return r.Verdict.Breach() })
+}
+
+// BreaksOtherRule reports whether a rule is violated that is not about the usage of a disk.
+func (c *Service) BreaksOtherRule() bool {
+	return slices.ContainsFunc(c.Verdicts, func(v provider.Verdict) bool { return v.Breach() && !c.aboutDisk(v) && !c.aboutInstance(v) })
+}
+
+// With returns the check with a violation that the rules of the service do not see. It replaces their milder verdicts on the usage.
+func (c *Service) With(breach provider.Verdict) *Service {
+	if slices.ContainsFunc(c.Verdicts, func(v provider.Verdict) bool { return v.Breach() && v.Rule == breach.Rule }) {
+		return c
+	}
+	with := *c
+	if len(c.Request.Service.Plans) > 0 {
+		breach.Plan = c.Request.Plan().ID
+	}
+	with.Verdicts = append(slices.DeleteFunc(slices.Clone(c.Verdicts), func(v provider.Verdict) bool {
+		return isSummary(v) || !v.Breach() && (c.aboutDisk(v) || c.aboutInstance(v))
+	}), breach)
+	with.Decides = provider.Decide(with.Verdicts)
+	return &with
 }
 
 // FreesSpace reports whether the disk of an instance reaches a threshold at which the service deletes data sooner than usual.

@@ -236,6 +236,9 @@ func (c *Service) usage() brief.Usage {
 	if c.Usage.Scope == provider.BrokerStorage {
 		u.Lost = c.PerBroker.Lost
 	}
+	if c.Grown != nil {
+		u.Amount, u.Grown = brief.Amount{Bytes: max(c.Grown.Bytes, u.Bytes), Size: c.Grown.Size}, c.Grown.Grown
+	}
 	return u
 }
 
@@ -310,7 +313,8 @@ func (c *Service) addBars(d *brief.Draft) {
 		d.Bars = append(d.Bars, bar)
 	}
 	if u := c.Usage; u != nil && !u.Unbounded {
-		bar := brief.Bar{Label: c.disk().Label(), Peak: u.Used, Size: u.Size, Aside: !c.Judged()}
+		level := c.usage()
+		bar := brief.Bar{Label: c.disk().Label(), Peak: level.Bytes, Size: level.Size, Aside: !c.Judged()}
 		if u.Scope == provider.InstanceStorage && u.Size > 0 { // elsewhere, disk is the size per broker
 			bar.Note = fmt.Sprintf("of %s in total", d.Units.Size(u.Size))
 		}

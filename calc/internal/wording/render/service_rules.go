@@ -20,6 +20,9 @@ func (c *Service) AddVerdicts(d *brief.Draft, topic string) {
 		switch {
 		case !ok || v.Effect >= provider.Noted || rule.Staircase != nil || c.aboutDisk(v):
 		case topic != "" && v.Topic != "" && v.Topic != topic:
+		case d.ReachesCeiling && c.aboutInstance(v): // the date says more
+		case d.ReachesCeiling && v.Breach():
+			d.Add(brief.Entry{Rank: brief.Failure, Says: brief.OfTopic{Name: v.Effect.Label(), Fact: statementOf(v)}})
 		case leads && (v.Breach() || c.aboutInstance(v)):
 			leads = false
 			c.addLeading(d, v)
@@ -56,7 +59,7 @@ func (c *Service) addLeading(d *brief.Draft, v provider.Verdict) {
 // AddRelief leads with the verdict on an instance that a change brings below the thresholds of its service. The simulated log of the
 // baseline never comes about, so a difference from it would be wrong. baseline returns the check without the change.
 func (c *Service) AddRelief(d *brief.Draft, baseline func() *Service) {
-	if c.Disk == nil || c.Usage == nil || c.Usage.Size == 0 || c.Decides.Effect != provider.Accepted && c.Decides.Effect != provider.Noted {
+	if d.JudgesInstance || c.Disk == nil || c.Usage == nil || c.Usage.Size == 0 || c.Decides.Effect != provider.Accepted && c.Decides.Effect != provider.Noted {
 		return
 	}
 	before := baseline()
@@ -66,14 +69,17 @@ func (c *Service) AddRelief(d *brief.Draft, baseline func() *Service) {
 	var without brief.Entry
 	before.addHeadline(&without, d.Limit, brief.Finding{})
 	without.Headline.When = d.Words().Say("without the change")
-	e := brief.Entry{Rank: brief.Cause, Causes: []brief.Part{without.Headline}, Refutes: brief.ItsCause | brief.ItsFigures}
+	e := brief.Entry{Rank: brief.Cause, Refutes: brief.ItsCause | brief.ItsFigures}
+	if !d.NamesDeadline { // a measured usage says more than the simulated one
+		e.Causes = []brief.Part{without.Headline}
+	}
 	c.addHeadline(&e, d.Limit, brief.Finding{})
 	d.Add(e)
 }
 
 // AddStorage adds the bars of a service that sells storage per instance, if its size is known.
 func (c *Service) AddStorage(d *brief.Draft) {
-	if c.Request.Limits().Scope == provider.BrokerStorage {
+	if c.Request.Limits().Scope == provider.BrokerStorage || d.JudgesInstance {
 		return
 	}
 	own := brief.Draft{Units: d.Units}

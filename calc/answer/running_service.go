@@ -1,0 +1,109 @@
+package answer
+
+import (
+	"sync"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// This file gives a check against a service the deadline of a running cluster. The service's rules know only the steady state, so that date is
+// the one of the question [Cluster].
+
+// runningDisks returns the answer about the disks of a running cluster at a service. It is nil unless it counts a growth, or finds an instance
+// past its threshold.
+func (j *job) runningDisks(service string) *Answer {
+	offer, err := provider.ServiceOf(service)
+	if err != nil || !j.in.IsRunning() || j.in.Goals.Growth == 0 && !offer.Cleans {
+		return nil
+	}
+	a, err := Ask(j.ctx, &Scenario{j.in.RunningOn(offer.ID), j.link, j.progress}, Cluster{AnswerOnly: j.in.IsRetry})
+	if err != nil || a.disks.GrownLevel() == nil && !a.disks.ReachesCeiling() { // the check reports any problem
+		return nil
+	}
+	return a
+}
+
+// leadWithDisks adds an answer about the disks, which may be nil, to that of a [Service]. The rules lead only if their verdict is worse, or if
+// the input breaks one that is not about the disks.
+func (a *Answer) leadWithDisks(disks *Answer) {
+	if disks == nil {
+		return
+	}
+	rules := a.service
+	rules.Grown = disks.disks.GrownLevel()
+	rules.UsesGrowth = rules.Grown != nil
+	if breach, breaks := disks.disks.Breach(); breaks {
+		all := rules.With(breach)
+		a.Status, a.Summary, a.Detail = Fails, all.Summary(), all.Verdicts
+		a.details, a.formats[JSON] = all.WriteDetails, writing(all.JSON)
+	} else if disks.Status == Fails && disks.disks.IsCompared() {
+		a.Status = Fails
+	}
+	draft, own := a.draft, a.brief
+	a.draft = func() brief.Draft {
+		d := draft()
+		if alarm := disks.disks.GrowthAlarm(); alarm != nil {
+			d.AddDeadline(alarm)
+		}
+		return d
+	}
+	a.ledBy = disks
+	a.brief = sync.OnceValue(func() *brief.Brief {
+		b := disks.brief()
+		repeatsRules := b.Status == brief.Tight && own().Status == brief.Tight && !disks.disks.IsCompared() && disks.disks.GrowthAlarm() == nil
+		if !rules.BreaksOtherRule() && !repeatsRules && brief.Worst(b.Status, own().Status) == b.Status {
+			return b
+		}
+		return own()
+	})
+}
+
+// judgeRunningRows gives a row the verdict of its own check if only that counts the growth, or knows which storage disk.used is of. It reports
+// whether any has counted the growth.
+func (j *job) judgeRunningRows(rows []provider.Row) (usesGrowth bool) {
+	if j.in.Goals.Growth == 0 && j.in.DiskUsed() == "" {
+		return false
+	}
+	for i := range rows {
+		v := &rows[i].Verdict
+		own := j.onPlan(v.Plan).forRetry()
+		readsAnew := j.in.DiskUsed() != "" && !own.in.RunningOn(v.Service).HasBrokerDisks()
+		if own.in.ManagesStorage(v.Service) || !readsAnew && (j.in.Goals.Growth == 0 || v.Breach()) {
+			continue
+		}
+		a, err := Ask(j.ctx, own, Service{ID: v.Service, FirstScreen: true})
+		if err != nil { // the row says what the service rejects
+			continue
+		}
+		usesGrowth = usesGrowth || a.service.UsesGrowth
+		if decides := provider.Decide(a.Detail.([]provider.Verdict)); readsAnew || decides.Breach() {
+			*v = decides
+		}
+	}
+	return usesGrowth
+}
+
+// onPlan returns the job for a plan of a service. Without one, it stays as it is.
+func (j *job) onPlan(plan string) *job {
+	if plan == "" {
+		return j
+	}
+	return &job{j.ctx, j.With(nil, calc.Pair{Key: "plan", Value: plan})}
+}
+
+// mayReachThreshold reports whether a side of a comparison of measured sizes reaches a threshold of its service, which only the answer about
+// the cluster dates.
+func (j *job) mayReachThreshold(q Compare) bool {
+	if j.in.Offer() == nil || !j.in.HasMeasuredSizes() || j.in.Selected != "" && q.With.in.ChangesAllTopics() {
+		return false
+	}
+	c, err := j.cluster()
+	if err != nil || !c.Ceiling(usage.Fullest{}, 0).IsThreshold() {
+		return false
+	}
+	all, err := compareClusters(j.ctx, j.Scenario, q.With, Cluster{AnswerOnly: true})
+	return err == nil && (all.disks.ReachesCeiling() || all.disks.Baseline.ReachesCeiling())
+}

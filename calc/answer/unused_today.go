@@ -1,0 +1,93 @@
+package answer
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file says what every answer makes of disk.used and disk.growth.
+
+// accountForToday keeps an answer from being favourable while it leaves out today's usage or its growth. It also says if a simulated level stands
+// for that usage.
+func accountForToday(d *brief.Draft, s *scenario.Scenario, q Question) {
+	w := d.Words()
+	if _, isScan := q.(Scan); !isScan && s.Goals.Growth > 0 {
+		if !d.UsesGrowth {
+			d.Unused = append(d.Unused, s.Given(scenario.GrowthKey)...)
+		} else if s.StartsSteady(s.Described(scenario.Plan{})) {
+			d.Add(brief.Entry{Rank: brief.Risk, Says: d.SteadyLevel})
+		}
+	}
+	var unused []string
+	if slices.Contains(d.Unused, scenario.UsedKey) {
+		unused = append(unused, scenario.UsedKey)
+	}
+	if slices.Contains(d.Unused, scenario.GrowthKey) && s.Goals.Growth > 0 {
+		unused = append(unused, scenario.GrowthKey)
+	}
+	service, _ := q.(Service)
+	if unused == nil || s.ManagesStorage(service.ID) {
+		return
+	}
+	names := textfmt.And(unused)
+	found := brief.Finding{Fact: w.Say("this answer leaves out %s", names)}
+	g := gap.Gap{Missing: "a forecast of today's disks", Next: gap.Run("partsize size brokers=N disk=SIZE disk.used=PERCENT disk.growth=RATE")}
+	usedSpace := gap.Gap{Missing: "today's used space", Next: gap.Set("", scenario.UsedKey+"=PERCENT"), OfToday: s.IsCompared()}
+	switch c := forecastOf(s, q); {
+	case c == nil:
+	case !c.Service.HasDisks():
+		g = gap.Gap{Missing: "input that the service acts on", Next: gap.Do(fmt.Sprintf("remove %s", names))}
+		found.Then = w.Say("%s limits the space that the topics reserve, however much they use", c.Service.Offer.Name)
+	case s.MayBeFillingUp(&c.Service, c.Description):
+		g = usedSpace
+		if writes, _ := cluster.DailyWrites(c.Description); writes > 0 {
+			found.Fact = w.Say("the cluster may still be filling up, so its date is unknown without %s", g.Missing)
+			found.Then = w.Say("the figures leave out %s, which is at least half of a disk's writes", names)
+		}
+	case cluster.BrokersOf(c.Description).Disk() == 0:
+		g = gap.Gap{Missing: "the size of today's disks", Next: gap.Set("", "disk=SIZE"), OfToday: s.IsCompared()}
+	case c.BrokersAssumed():
+		g = gap.Gap{Missing: "today's number of brokers", Next: gap.Set("", "brokers=N"), OfToday: s.IsCompared()}
+	case s.StartsSteady(c.Description):
+		g = usedSpace
+	}
+	d.Add(brief.Entry{Rank: brief.Doubt, Holds: found, Despite: []brief.Open{{Gap: g}}})
+}
+
+// forecastOf returns the cluster of a question that can count a growth, or nil.
+func forecastOf(s *scenario.Scenario, q Question) *scenario.Cluster {
+	switch q := q.(type) {
+	case Partition, Metadata, Scan, Diff:
+		return nil
+	case Service:
+		if q.ID != "all" {
+			s = s.RunningOn(q.ID)
+		}
+	}
+	if c, err := s.Cluster(); err == nil {
+		return c
+	}
+	return nil
+}
+
+// withChangeStep says where to try the fixes of a running cluster. Added to the same input, they would describe today.
+func withChangeStep(b *brief.Brief, j *job, q Question) *brief.Brief {
+	switch q.(type) {
+	case Size, Cluster, Service:
+	default:
+		return b
+	}
+	isChange := func(f brief.Fix) bool { return len(f.Settings) > 0 }
+	if j.in.IsCompared() || j.in.DiskUsed() == "" && !b.UsesGrowth || !slices.ContainsFunc(b.Fixes, isChange) {
+		return b
+	}
+	step := brief.Step{Type: "compare … --with", For: "to try a fix as a change of today's cluster"}
+	b.Next = slices.Insert(slices.Clone(b.Next), 0, step)
+	return b
+}

@@ -1,0 +1,194 @@
+package fit
+
+import (
+	"cmp"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file adds the dates of disk.growth to an answer.
+
+// FillsAsObserved reports whether disk.growth takes a disk to its ceiling, and sooner than the simulation does.
+func (c *Cluster) FillsAsObserved() bool {
+	return c.growth != nil && c.growth.status == brief.Fails && c.growth.fullAt < c.simulatedEnd()
+}
+
+// FullAt returns when the simulation or disk.growth takes the first disk to its ceiling, or Never.
+func (c *Cluster) FullAt() calc.Millis {
+	if c.FillsAsObserved() {
+		return c.growth.fullAt
+	}
+	return c.simulatedEnd()
+}
+
+// GrowthAlarm says when disk.growth takes a disk above the limit. It is nil unless that is within the time to plan for, or
+// the logs reach a threshold of the service.
+func (c *Cluster) GrowthAlarm() brief.Part {
+	if when := c.simulatedThreshold(); when != nil {
+		return c.thresholdFinding(*when)
+	}
+	if !c.growth.exceedsLimit() {
+		return nil
+	}
+	return c.growthFact()
+}
+
+// growthDates says when the growth takes a disk above the limit, and when it fills one.
+func (c *Cluster) growthDates() brief.ObservedGrowth {
+	g := c.growth
+	dates := brief.ObservedGrowth{Disk: c.fullestName(), Above: brief.AlsoAbove{Limit: c.limit(), At: g.aboveAt}, Full: g.fullAt, IsTight: g.status == brief.Tight}
+	dates.Threshold = c.atThreshold()
+	dates.IsAtLimit, dates.IsChanged = g.isAtLimit, c.differsFromToday()
+	if until := c.HoldsUntil(); c.IsCompared() && until > 0 && g.fullAt > max(until, g.Time) { // the logs grow on, so the disk is full sooner
+		dates.Full = calc.Never
+	}
+	return dates
+}
+
+// growthFact is [Cluster.growthDates], or the level if no date decides.
+func (c *Cluster) growthFact() brief.Part {
+	g := c.growth
+	dates := c.growthDates()
+	worst := c.level()
+	lossDecides := worst.Failure != usage.NoFailure && g.exceedsLimit() && g.fullAt > g.Time
+	hasDate := dates.Full != calc.Never || dates.IsTight && dates.Above.Beside(dates.Full) != nil
+	if lossDecides || !hasDate {
+		return brief.GrownTo{Lost: worst.Failure, Amount: brief.Amount{Bytes: worst.Peak, Size: worst.Size}, Within: g.Time}
+	}
+	return dates
+}
+
+// growthFinding is [Cluster.growthFact] as a headline.
+func (c *Cluster) growthFinding() brief.Finding {
+	fact := c.growthFact()
+	if dates, hasDates := fact.(brief.ObservedGrowth); hasDates {
+		return dates.Headline()
+	}
+	return brief.Finding{Fact: fact}
+}
+
+// laterDates returns [Cluster.growthDates] if they say more than the simulation, and otherwise nil.
+func (c *Cluster) laterDates() brief.Part {
+	if c.growth == nil {
+		return nil
+	}
+	if dates := c.growthDates(); dates.Full < c.simulatedEnd() && !c.fullNow {
+		return dates
+	}
+	return nil
+}
+
+// addDatesToSolution adds the dates of a solved change, and that of today's disks. It warns if the disks do not hold the growth after all,
+// because a search does not follow scheduled changes.
+func (c *Cluster) addDatesToSolution(d *brief.Draft) {
+	dates := c.laterDates()
+	if worst := c.level(); c.growth.exceedsLimit() && worst.Peak-worst.Size/100 > c.limit().Of(worst.Size) {
+		d.Add(brief.Entry{Rank: brief.Failure, Status: c.growth.status, Clause: c.growthFact()})
+		dates = nil
+	}
+	if deadline := c.Deadline(); deadline != nil && !d.NamesDeadline {
+		d.AddDeadline(deadline.Before(dates))
+	} else {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: dates})
+	}
+}
+
+// addCeiling adds the dates of disk.growth, and that of a service's threshold. hasFixes reports that the answer has some, which then leave room
+// for the growth.
+func (c *Cluster) addCeiling(d *brief.Draft, hasFixes bool) {
+	g := c.growth
+	d.UsesGrowth, d.ReachesCeiling = g != nil, c.ReachesCeiling()
+	if g != nil && g.Today != nil && c.StartsSteady(g.description) {
+		d.SteadyLevel = brief.SteadyLevel{Bytes: g.fullest.Peak, Size: g.fullest.Size}
+	}
+	switch {
+	case c.isInstance() && (g != nil || d.ReachesCeiling):
+		c.addInstance(d)
+	case c.isInstance():
+		if c.Baseline != nil && c.Baseline.simulatedThreshold() != nil {
+			d.AddDeadline(brief.Deadline{FullAt: *c.Baseline.simulatedThreshold()})
+			d.NamesDeadline = true
+		}
+	case c.addThreshold(d):
+	case g != nil:
+		c.addObservedGrowth(d, hasFixes)
+	}
+	if c.ceiling.Largest > 0 {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: brief.Enlarged{From: c.Worst.Size, To: c.ceiling.Largest}})
+	}
+}
+
+// AddGrowthOfChange adds the dates of disk.growth to the draft of a change to the files, whose own figures leave it out. The cluster has that
+// change, and today, which may be nil, does not.
+func (c *Cluster) AddGrowthOfChange(d *brief.Draft, today *Cluster) {
+	if c.growth == nil {
+		return
+	}
+	c.isProposed, c.AnswerOnly = true, true
+	c.addCeiling(d, true)
+	if !c.growth.exceedsLimit() {
+		d.Add(brief.Entry{Rank: brief.Risk, Headline: brief.Finding{Verdict: brief.Fit{Status: brief.OK}, Fact: c.levelAs(brief.Peak)}})
+	}
+	if today != nil {
+		today.AddOwnDeadline(d)
+	}
+}
+
+// lostToday returns the failure that takes one of today's disks to its ceiling without any growth, or nil.
+func (c *Cluster) lostToday() *brief.LostToday {
+	today := cmp.Or(c.Baseline, c)
+	worst := today.Worst
+	if worst.Failure == usage.NoFailure || worst.Size == 0 || worst.Peak < today.ceiling.Of(worst.Size) || today.simulatedEnd() != calc.Never || c.isProposed {
+		return nil
+	}
+	return &brief.LostToday{Lost: worst.Failure, Amount: brief.Amount{Bytes: worst.Peak, Size: worst.Size}}
+}
+
+// addObservedGrowth adds the dates of disk.growth. They lead if it takes a disk past a mark in the time to plan for.
+func (c *Cluster) addObservedGrowth(d *brief.Draft, hasFixes bool) {
+	g := c.growth
+	isChanged := c.differsFromToday()
+	if lost := c.lostToday(); lost != nil && isChanged {
+		d.AddDeadline(d.Words().Say("without the change and %s", *lost))
+	} else if lost != nil {
+		found := brief.Finding{Verdict: d.Words().Say("the data does not fit:"), Fact: *lost}
+		if dates := c.laterDates(); dates != nil {
+			found.Then = d.Words().Say("without a loss and %s", dates)
+		}
+		d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Fails, Headline: found, Holds: found})
+		return
+	}
+	inLevels := brief.GrowthInLevels{Observed: g.Daily, Changed: g.PerDay(), Time: g.Time}
+	fits := c.simulatedStatus() == brief.OK
+	passesLimit := !c.Fails() && g.exceedsLimit() && (fits || (g.aboveAt > 0 || g.isAtLimit) && c.level().Failure == usage.NoFailure)
+	hasSameDates := c.IsCompared() && c.result.Full() && g.After(firstFull(c.result)) == 0 // the simulation has all of the growth until then
+	if hasSameDates || !c.FillsAsObserved() && !passesLimit {
+		if dates := c.laterDates(); dates != nil { // alone, the distant dates would hide that the change is urgent
+			d.Add(brief.Entry{Rank: brief.Risk, Says: c.Deadline().Before(dates)})
+		}
+		if c.IsCompared() && (c.Fails() || usage.Differ(inLevels.Observed, inLevels.Changed)) {
+			d.Add(brief.Entry{Rank: brief.Risk, Says: inLevels})
+		}
+		return
+	}
+	entry := brief.Entry{Rank: brief.Failure, Status: g.status, Headline: c.growthFinding(), Refutes: brief.ItsCause}
+	_, hasDates := entry.Headline.Fact.(brief.ObservedGrowth)
+	if c.StartsSteady(g.description) { // today's level rests on the assumptions too
+		entry.Headline.Premise = d.Premise
+	}
+	entry.Holds = entry.Headline
+	if !hasFixes && !c.AnswerOnly && c.placed != nil && c.result.Growing == nil { // the observation stands for the unknown throughputs
+		entry.Fixes = g.dated(c.Hardware(c.placed))
+	}
+	if isChanged {
+		entry.Causes = []brief.Part{inLevels}
+	}
+	d.Add(entry)
+	if !hasDates {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: c.laterDates()})
+	} else if deadline := c.Deadline(); deadline != nil { // the headline has only the later date
+		d.AddDeadline(deadline)
+	}
+}

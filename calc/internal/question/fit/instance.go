@@ -1,0 +1,131 @@
+package fit
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// This file follows the storage of a running instance as one disk. The simulation divides it among brokers.
+
+func (c *Cluster) isInstance() bool { return c.input.Service.Limits.Scope == provider.InstanceStorage }
+
+// fullestName is [Disks.Fullest] for the [Cluster.judgedDisks].
+func (c *Cluster) fullestName() brief.Fullest {
+	if c.isInstance() {
+		return brief.TheInstance
+	}
+	return c.Fullest()
+}
+
+// hardware returns the words for the brokers that end a question, or those for an instance that the answer judges as one disk.
+func (c *Cluster) hardware(units format.Units) string {
+	if !c.isInstance() || c.growth == nil && !c.ReachesCeiling() {
+		return Brokers(c.Cluster, units)
+	}
+	disk, _ := c.instance()
+	return ", " + fmt.Sprintf("on an instance with %s", format.Disk(units, disk.Size))
+}
+
+// sumOfDirs returns the simulated usage of all log directories.
+func (c *Cluster) sumOfDirs() []calc.Bytes {
+	sum := make([]calc.Bytes, len(c.result.Dirs[0].High))
+	for _, dir := range c.result.Dirs {
+		for i, b := range dir.High {
+			sum[i] = intmath.Add(sum[i], b)
+		}
+	}
+	return sum
+}
+
+// instance returns the storage, and what it holds today. Its usage leaves out the expired records that wait for the daily cleanup, because the
+// service deletes those sooner before it deletes any others.
+func (c *Cluster) instance() (all usage.Fullest, today calc.Bytes) {
+	if len(c.result.Dirs) == 0 {
+		return all, 0
+	}
+	all.Size, _ = calc.ParseBytes(link.Pairs(c.input.Typed).Get("disk")) // 0 without one
+	all.Series = c.sumOfDirs()
+	for _, b := range cluster.MeasuredByDir(c.result) {
+		today = intmath.Add(today, b)
+	}
+	today = cmp.Or(c.UsedBytes(), today)
+	late := all.Series[3*len(all.Series)/4:]
+	expired := (slices.Max(late) - slices.Min(late)) / 2 // a measured size is taken to be halfway between two cleanups
+	switch delta := cluster.DeltaOf(c.input.Description); {
+	case delta != nil && !c.ChangesNothing():
+		expired = min(expired, calc.Bytes(intmath.Mul(int64(delta.Start.Swing), int64(delta.Start.Dirs)))) // the logs may also grow
+		for i, b := range all.Series {
+			all.Series[i] = max(b-expired, 0)
+		}
+	case !cluster.StoresMoreThanMeasured(c.input.Description):
+		if c.StartsSteady(c.input.Description) {
+			today = slices.Max(late) - expired
+		}
+		all.Series = slices.Repeat([]calc.Bytes{today}, len(all.Series))
+	}
+	all.Peak = slices.Max(all.Series)
+	return all, today
+}
+
+// addInstance replaces the figures of the brokers by those of an instance that grows, or that is past its threshold.
+func (c *Cluster) addInstance(d *brief.Draft) {
+	disk, today := c.instance()
+	bar := brief.Bar{Label: brief.TheInstance.Label(), Used: today, Peak: disk.Peak, Size: disk.Size}
+	if cluster.LacksSizes(c.input.Description) || c.differsFromToday() {
+		bar.Used = 0
+	}
+	c.growBar(&bar, 0, calc.Never)
+	c.markThreshold(&bar, 0)
+	e := brief.Entry{Rank: brief.Failure, Bars: []brief.Bar{bar}, Refutes: brief.ItsCause | brief.ItsFindings | brief.ItsFixes | brief.ItsFigures}
+	switch {
+	case c.ReachesCeiling():
+		e.Status, e.Headline = brief.Fails, c.ceilingFinding()
+	case c.growth.exceedsLimit():
+		e.Status, e.Headline = brief.Tight, c.growthFinding()
+	default:
+		e.Headline = brief.Finding{Verdict: brief.Fit{Status: brief.OK}, Fact: c.levelAs(brief.Peak)}
+	}
+	e.Holds = e.Headline
+	if e.Status != "" && !c.AnswerOnly {
+		e.Fixes = c.growth.dated([]brief.Fix{c.largerInstance(bar.Peak - disk.Peak)})
+	}
+	if deadline := c.Deadline(); deadline != nil { // a comparison has it in a bar of the brokers
+		d.AddDeadline(deadline)
+	}
+	d.JudgesInstance = true
+	d.Add(e)
+}
+
+// largerInstance returns the fix that keeps the simulated peak and some growth below the limit that the service recommends.
+func (c *Cluster) largerInstance(growth calc.Bytes) brief.Fix {
+	_, today := c.instance()
+	peak := intmath.Add(max(slices.Max(c.sumOfDirs()), today), growth)
+	limit := min(c.limit(), brief.Limit(c.input.Service.Limits.UsagePercent*100))
+	size := c.Units.Up(limit.Disk(peak) + 1)
+	return brief.Fix{Settings: []string{"disk=" + c.Units.SettingUp(size)}, Effect: fmt.Sprintf("peaks at %s", format.Share(peak, size))}
+}
+
+// courseOfInstance is [Cluster.Course] for an instance. It is nil without disk.growth, because only the service's own rules then follow its storage.
+func (c *Cluster) courseOfInstance() *usage.Course {
+	course := c.CourseOfGrowth()
+	if course == nil {
+		return nil
+	}
+	course.ChangesNothing = c.ChangesNothing()
+	if today := c.Baseline.CourseOfGrowth(); today != nil {
+		course.Today, course.Unchanged = today.Today, usage.Resampled(today.Changed, today.Span, course.Span)
+	}
+	course.RatesToday = c.Baseline.rates()
+	c.drawDeadline(course)
+	return course
+}

@@ -1,0 +1,113 @@
+package brief
+
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// This file words what a service does to a disk that reaches its [usage.Ceiling].
+
+// isFull reports whether nothing but a full disk ends the time.
+func (f FullAt) isFull() bool { return f.Ceiling.Action == usage.Fills }
+
+// when returns the time alone. It is empty if the ceiling is reached from the start.
+func (f FullAt) when(w Words) Part {
+	switch {
+	case f.Now:
+		return w.Say("today")
+	case f.At == 0:
+		return nil
+	case f.Within:
+		return w.Say("within %s", f.At)
+	}
+	return w.Say("after %s", format.Date(f.At))
+}
+
+// Acted is an action in the few words of a label.
+type Acted usage.Action
+
+// Phrase returns words such as "writes blocked".
+func (a Acted) Phrase(w Words) Phrase {
+	return w.Say([...]string{
+		usage.Fills:            "full",
+		usage.Outgrows:         "outgrown",
+		usage.BlocksWrites:     "writes blocked",
+		usage.StopsProducers:   "producers stopped",
+		usage.DeletesRecords:   "early deletion",
+		usage.MayDeleteRecords: "early deletion",
+		usage.DeletesOrBlocks:  "threshold reached",
+		usage.CutsRetention:    "retention cut",
+	}[a])
+}
+
+// action returns the clause for a disk, without a time.
+func (f FullAt) action(w Words, disk Part) Phrase {
+	c := f.Ceiling
+	if c.Action == usage.Outgrows {
+		return w.Say("%s outgrows its maximum of %s", disk, format.Disk(w.Units, c.Largest))
+	}
+	return w.Say([...]string{
+		usage.BlocksWrites:     "%s blocks writes",
+		usage.StopsProducers:   "%s stops the producers",
+		usage.DeletesRecords:   "%s deletes unexpired records",
+		usage.MayDeleteRecords: "%s can delete unexpired records",
+		usage.DeletesOrBlocks:  "%s deletes records or blocks writes",
+		usage.CutsRetention:    "%s cuts the retention",
+	}[c.Action], c.Service)
+}
+
+// on returns the clause for a disk, such as "broker 1 is full after 22 h" or "Aiven blocks writes after 10 d".
+func (f FullAt) on(w Words, disk Part) Phrase {
+	fact := w.Say("%s is %s", disk, f)
+	if !f.isFull() {
+		fact = w.Join(" ", f.action(w, disk), f.when(w))
+	}
+	switch f.Ceiling.Proviso {
+	case usage.UnlessAutoscaler:
+		return w.Say("%s, unless its autoscaler is on", fact)
+	case usage.UnlessEnlarged:
+		return w.Say("%s, unless %s enlarges it in time", fact, f.Ceiling.Service)
+	case usage.UnlessTrimmed:
+		return w.Say("%s, unless it can trim tiered topics", fact)
+	case usage.IfDynamicRetention:
+		return w.Say("%s, if dynamic retention is on", fact)
+	}
+	return fact
+}
+
+// AtThreshold is the sentences below the date of a threshold: its level, and the date of the full disk if only an option makes the service act.
+type AtThreshold struct {
+	Ceiling usage.Ceiling
+	Disk    Part
+	Full    calc.Millis // 0 or Never unless it matters
+}
+
+// Phrase returns them. It is empty for any other ceiling.
+func (t AtThreshold) Phrase(w Words) Phrase {
+	var level, otherwise Part
+	switch c := t.Ceiling; {
+	case c.Percent > 0:
+		level = w.Say("its threshold is %d %% usage", c.Percent)
+	case c.Free > 0:
+		level = w.Say("its threshold is %s of free space", c.Free)
+	}
+	if t.Full > 0 && t.Full != calc.Never {
+		otherwise = w.Say("without that option, %s", FillsUp{Disk: t.Disk, FullAt: FullAt{At: t.Full}})
+	}
+	return Several{level, otherwise}.Phrase(w)
+}
+
+// Enlarged says that the figures are for the largest disk that autoscaling provides.
+type Enlarged struct{ From, To calc.Bytes }
+
+// Phrase returns the sentences.
+func (e Enlarged) Phrase(w Words) Phrase {
+	return w.Say("autoscaling enlarges each disk from %s up to %s, and the forecast is for that size", format.Disk(w.Units, e.From), format.Disk(w.Units, e.To))
+}
+
+// Several is sentences that follow each other. Each may be nil.
+type Several []Part
+
+// Phrase returns them.
+func (s Several) Phrase(w Words) Phrase { return Text(w.Sentences(s...)).Phrase(w) }
