@@ -109,3 +109,12 @@ func TestAChangeOfAnInstanceKeepsItsThroughput(t *testing.T) {
 		}
 	}
 }
+
+func TestAChangeThatNoComparisonAcceptsIsRefused(t *testing.T) {
+	t.Parallel()
+	state := linkOfCommand(t, "apsaramq", "disk=3TB topic.size=1.5TB retention=3d brokers=3 replicas=2", answer.Service{ID: "apsaramq"}).With(fields.Option, "replicas")
+	_, err := card.New(card.Source{State: state, Changes: link.Pairs{{Key: "replicas", Value: "9"}}})
+	assert.ErrorContains(t, err, "brokers")
+	_, err = card.New(card.Source{State: state, Changes: link.Pairs{{Key: "replicas", Value: "3"}}})
+	assert.NoError(t, err)
+}

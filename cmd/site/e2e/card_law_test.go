@@ -38,6 +38,7 @@ var cardBlocks = []string{
 	"size *throughput=5MB/s *retention=3d partitions=12 replicas=3 *brokers=6",
 	"simulate *produce=1MB/s *retention=2d",
 	"check --service ibm *retention.bytes=50GB segment.bytes=512MB *partitions=12 storage=2TB",
+	"check --service ibm topic.size=300GB +retention=3d retention.bytes=200GB partitions=12 storage=4TB",
 	"check --service apsaramq disk=20TB *topic.size=5TB +retention=3d today=steady-state",
 }
 
@@ -46,7 +47,7 @@ var defaultBlocks = []string{
 	"size *topic.size=900GB +retention=3d partitions=12 replicas=3 brokers=3 *disk=500GB",
 	"size brokers=12 disk=2TB *disk.used=72% *disk.growth=9GB/day",
 	"size --service aiven brokers=3 disk=1TB *disk.used=60% *disk.growth=5GB/day",
-	"check --service ibm *topic.size=3TB +retention=3d partitions=12 *storage=12TB",
+	"check --service ibm *retention.bytes=50GB *storage=2TB *partitions=12",
 }
 
 // typedValues has the range and the unit of the valid values of a setting, and a wrong value.
@@ -54,7 +55,7 @@ var typedValues = map[string]struct {
 	low, high   int
 	unit, wrong string
 }{
-	"brokers": {10, 18, "", ""}, "partitions": {3, 11, "", "many"}, "disk": {5, 9, "TB", "3T"}, "storage": {12, 12, "TB", "3T"}, "topic.size": {6, 9, "TB", "5TB/day"},
+	"brokers": {10, 18, "", ""}, "partitions": {3, 11, "", "many"}, "disk": {5, 9, "TB", "3T"}, "storage": {4, 4, "TB", "3T"}, "topic.size": {6, 9, "TB", "5TB/day"},
 	"disk.used": {72, 90, "%", "120%"}, "disk.growth": {2, 11, "GB/day", "0.4%/day"},
 	"retention": {8, 12, "d", "soon"}, "retention.bytes": {10, 40, "GB", "20G"}, "throughput": {6, 9, "MB/s", "fast"}, "produce": {2, 4, "MB/s", "-1MB/s"},
 }
