@@ -14,7 +14,7 @@ const unchanging = `
 	Use.BrokerKeys Use.Overrides logs
 	origins unknown emptiedDirs order settings.keys brokerPlaces[].Place.keys Changes[].Place.keys
 	realCluster.brokers realCluster.racks realCluster.topics realCluster.recounted realCluster.sizes realCluster.obstacles realCluster.lagging
-	reassignment.Reassignment.Kept reassignment.removed reassignment.factors reassignment.today
+	reassignment.Reassignment.Kept reassignment.removed reassignment.positions reassignment.factors reassignment.today
 	Topics[].Skew.Weights Topics[].Skew.Keys Topics[].Place.keys Topics[].origins Topics[].unknown
 	Topics[].stored Topics[].classes Topics[].loads Topics[].beforeDeletion`
 
