@@ -92,7 +92,7 @@ func (s *solver) usageLimit(disk calc.Bytes) calc.Bytes {
 		return calc.Bytes(intmath.MulDivUp(int64(disk), share, scenario.Whole)) - 1
 	}
 	free, overhead := s.reservedByService()
-	return min(below(s.usage), below(s.threshold())-overhead, disk-free)
+	return min(below(s.maxUsage())-overhead, disk-free)
 }
 
 // reservedByService returns the space of a broker's disk that the service keeps free, and the space that it uses itself.
@@ -115,7 +115,7 @@ func (s *solver) smallestDisk(a *attempt, peak calc.Bytes) calc.Bytes {
 		return calc.Bytes(min(intmath.MulDiv(int64(used), scenario.Whole, share), 1<<62)) + 1
 	}
 	free, overhead := s.reservedByService()
-	disk := max(above(peak, s.usage), above(peak+overhead, s.threshold()), peak+free, peak+a.internal+1)
+	disk := max(above(peak+overhead, s.maxUsage()), peak+free, peak+a.internal+1)
 	dirs := calc.Bytes(s.template.FewestDirs())
 	return (disk + dirs - 1) / dirs * dirs
 }
