@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/pullrequest"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/diff"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/inventory"
@@ -49,8 +50,9 @@ func (q Diff) ask(j *job) (*Answer, error) {
 	} else if r.Disk != nil && r.Increase() > 0 && !cluster.ReachesHorizon(change.After.Description) {
 		a.disks = j.simulateDisks(common, change.After)
 	}
-	if j.in.Goals.Growth > 0 && r.Disk != nil {
-		a.addGrowthOfDiff(j, common, change)
+	hasThreshold := change.After.Ceiling(usage.Fullest{}, 0).IsThreshold() && !cluster.LacksSizes(change.After.Description)
+	if r.Disk != nil && (j.in.Goals.Growth > 0 || hasThreshold) {
+		a.addCeilingOfDiff(j, common, change)
 	}
 	a.formats = map[Format]func(io.Writer) error{
 		JSON:     a.withSummary("headline", r.JSON),
@@ -59,13 +61,13 @@ func (q Diff) ask(j *job) (*Answer, error) {
 	return a, nil
 }
 
-// addGrowthOfDiff adds the dates of disk.growth, with the change and without it.
-func (a *Answer) addGrowthOfDiff(j *job, common *scenario.Scenario, change *pullrequest.Change) {
+// addCeilingOfDiff adds the dates of disk.growth and of the service's threshold, with the change and without it.
+func (a *Answer) addCeilingOfDiff(j *job, common *scenario.Scenario, change *pullrequest.Change) {
 	draft := a.draft
 	a.draft = func() brief.Draft {
 		d := draft()
 		if changed := j.simulateDisks(common, change.After); changed != nil {
-			changed.AddGrowthOfChange(&d, j.simulateDisks(common, change.Before))
+			changed.AddCeilingOfChange(&d, j.simulateDisks(common, change.Before), change.Rebalances)
 		}
 		return d
 	}

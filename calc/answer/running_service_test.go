@@ -17,7 +17,9 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
 // ceiling is where the documentation of a service ends the time of a disk of 1,000 GB.
@@ -255,4 +257,36 @@ func TestALossThatOverfillsADiskTodayLeads(t *testing.T) {
 	assertDate(t, 330, b.Cause)
 	assert.NotContains(t, strings.Join(b.Findings, " "), "retention")
 	assert.NotContains(t, brief("30%").Headline, "today")
+}
+
+func TestAChangeOfAnInstanceStartsFromItsUsedSpace(t *testing.T) {
+	t.Parallel()
+	brief := func(used string) answer.Brief {
+		today := answer.Load(answer.Input{Service: "apsaramq", Settings: pairs("disk=1TB disk.used=" + used)})
+		added := pairs("new:throughput=0.4MB/s new:retention=1d new:partitions=3") // 104 GB, and up to 10 GB in its active segments
+		a, err := answer.CompareClusters(context.Background(), today, today.With(nil, added...))
+		require.NoError(t, err)
+		return a.Brief()
+	}
+	assert.Contains(t, brief("80%").Headline, "can delete unexpired records")
+	roomy := brief("30%")
+	assert.NotEqual(t, "fails", roomy.Status)
+	assert.InDelta(t, 460e9, float64(roomy.Bars[0].Peak), 60e9)
+}
+
+func TestAddedBrokersInAPullRequestLeaveTodaysDate(t *testing.T) {
+	t.Parallel()
+	pool := func(brokers, gibibytes int) []inventory.Source {
+		return []inventory.Source{{Name: "kafka.yaml", Data: fmt.Appendf(nil, `apiVersion: kafka.strimzi.io/v1beta2
+kind: KafkaNodePool
+metadata: {name: main}
+spec: {replicas: %d, roles: [broker], storage: {type: persistent-claim, size: %dGi}}
+`, brokers, gibibytes)}}
+	}
+	headline := func(after []inventory.Source) string {
+		today := answer.Load(answer.Input{Read: formats.ReadFiles, Settings: pairs("disk.used=70% disk.growth=5GiB/day replicas=3")})
+		return ask(t, today, answer.Diff{Before: pool(3, 1000), After: after}).Brief().Headline
+	}
+	assertDate(t, 60, headline(pool(6, 1000)))
+	assertDate(t, 260, headline(pool(3, 2000)))
 }

@@ -20,7 +20,7 @@ func accountForToday(d *brief.Draft, s *scenario.Scenario, q Question) {
 	if _, isScan := q.(Scan); !isScan && s.Goals.Growth > 0 {
 		if !d.UsesGrowth {
 			d.Unused = append(d.Unused, s.Given(scenario.GrowthKey)...)
-		} else if s.StartsSteady(s.Described(scenario.Plan{})) {
+		} else if _, hasSides := q.(Diff); d.SteadyLevel.Bytes > 0 || !hasSides && s.StartsSteady(s.Described(scenario.Plan{})) {
 			d.Add(brief.Entry{Rank: brief.Risk, Says: d.SteadyLevel})
 		}
 	}

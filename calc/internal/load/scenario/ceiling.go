@@ -38,7 +38,7 @@ func (c *Cluster) Ceiling(fullest usage.Fullest, daily calc.Bytes) (ceiling usag
 	first := slices.IndexFunc(rungs, func(g provider.Rung) bool { return g.Effect == provider.Blocked || g.Effect == provider.Lost })
 	if first < 0 {
 		ceiling.Action = usage.Fills
-		if ceiling.Largest = svc.autoscaled(fullest, daily); ceiling.Largest > 0 {
+		if ceiling.Largest, ceiling.OutrunsAutoscaling = svc.autoscaled(fullest, daily); ceiling.Largest > 0 {
 			ceiling.Action = usage.Outgrows
 		}
 		return ceiling
@@ -78,10 +78,10 @@ func (svc *Service) rule(matches func(*provider.Rule) bool) *provider.Rule {
 }
 
 // autoscaled returns the size to which autoscaling enlarges a disk, or 0 if that is off, or too slow for a daily growth.
-func (svc *Service) autoscaled(disk usage.Fullest, daily calc.Bytes) calc.Bytes {
+func (svc *Service) autoscaled(disk usage.Fullest, daily calc.Bytes) (_ calc.Bytes, isTooSlow bool) {
 	rule, most, target := svc.AutoscalingRule(), svc.Option("disk.max"), svc.Option("auto.scaling.target")
 	if rule == nil || daily == 0 || most == "" && target == "" {
-		return 0
+		return 0, false
 	}
 	steps := rule.Staircase
 	largest, _ := calc.ParseBytes(most) // both are 0 if they are not set
@@ -89,13 +89,13 @@ func (svc *Service) autoscaled(disk usage.Fullest, daily calc.Bytes) calc.Bytes 
 	largest = min(cmp.Or(max(largest, 0), steps.Most), steps.Most)
 	percent := cmp.Or(share/100, steps.Target)
 	if largest <= disk.Size || percent < steps.From || percent > steps.To {
-		return 0
+		return 0, false
 	}
 	perSecond := calc.ByteRate(daily/calc.Bytes(calc.Day/calc.Second) + 1)
 	if grown := steps.Climb(disk.Size, disk.Peak, -1, largest, perSecond, percent, usage.LongestFill); !grown.Keeps && grown.Disk < largest {
-		return 0
+		return 0, true
 	}
-	return largest
+	return largest, false
 }
 
 // ManagesStorage reports whether the customer of a service has no storage that could fill up. With "", the service is the scenario's.

@@ -48,7 +48,7 @@ func (s *Scenario) editsOf(settings []calc.Pair) (edits cluster.Edits, rest []ca
 func (s *Scenario) completeDocument(d *cluster.Description, hasDefaults bool) (problems []*cluster.Problem) {
 	options := s.Document.Cluster
 	f := &form{options: options, racks: d.Racks(), dirs: len(d.Brokers[0].Dirs), dirSize: d.Brokers[0].Dirs[0].Size}
-	isOfInstance := f.dirSize == 0 && !s.HasBrokerDisks() // the merge has left that disk out, because no broker has it
+	isOfInstance := f.dirSize == 0 && !s.HasBrokerDisks()                                              // the merge has left that disk out, because no broker has it
 	if valueOf(s.Settings, "disk") == diskPerBroker(*s.Document) && !s.KeepsDisks() && !isOfInstance { // otherwise a fix or the baseline has the sizes
 		f.sizeDisks(d, options.Get("disk"))
 		cluster.SizeTypedDirs(d)

@@ -16,6 +16,8 @@ type Ceiling struct {
 	Free    units.Bytes
 	Own     units.Bytes // space that the service uses itself, and that the simulated usage lacks
 	Largest units.Bytes // the size to which autoscaling enlarges the disk in time, or 0
+	// OutrunsAutoscaling reports that autoscaling is on, but that the disk fills up between two of its steps.
+	OutrunsAutoscaling bool
 }
 
 // Action is what happens at a [Ceiling].

@@ -20,12 +20,10 @@ func (c *Cluster) judgeCeiling() {
 	c.ceiling = c.input.Ceiling(usage.Fullest{}, 0)
 	c.stayBelowCeiling()
 	c.growth = c.observeGrowth()
-	if c.ceiling.IsThreshold() {
-		c.thresholds = c.simulatedThresholds()
-	}
+	c.thresholds = c.simulatedThresholds()
 }
 
-// stayBelowCeiling lowers the usage limit to a threshold below it, so that no fix ends above either. An instance that grows has the limit that
+// stayBelowCeiling lowers the usage limit to a threshold below it, so that no fix ends above either. An instance has the limit that
 // its service recommends, like a solved one.
 func (c *Cluster) stayBelowCeiling() {
 	size := c.Cluster.SmallestDir()
@@ -33,7 +31,7 @@ func (c *Cluster) stayBelowCeiling() {
 		return
 	}
 	percent := max(intmath.MulDiv(int64(c.ceiling.Of(size)), 100, int64(size)), 1)
-	if c.isInstance() && c.Goals.Growth > 0 {
+	if c.followsInstance() {
 		percent = c.input.Service.Limits.UsagePercent
 	}
 	if share := percent * scenario.Whole / 100; share < c.Goals.UsageLimit() {
@@ -63,20 +61,23 @@ func (c *Cluster) judgedDisks() (disks []usage.Fullest, today []calc.Bytes) {
 	return disks, today
 }
 
-// simulatedThresholds returns when each of the [Cluster.judgedDisks] reaches the threshold without disk.growth.
+// simulatedThresholds returns when each of the [Cluster.judgedDisks] reaches the threshold without disk.growth. It is nil if the ceiling is none.
 func (c *Cluster) simulatedThresholds() (all []brief.FullAt) {
+	if !c.ceiling.IsThreshold() {
+		return nil
+	}
 	disks, today := c.judgedDisks()
 	isChanged := c.differsFromToday()
-	// The swing of disk.used is invented, a size limit has no time, and the service itself simulates how it cleans an instance.
+	// The swing of disk.used is invented, and a size limit has no time.
 	followsLogs := !(c.growth != nil && c.growth.Today != nil && c.DiskUsed() != "") && !cluster.UnknownRatesIn(c.result).Any() &&
-		!cluster.KeysAssumed(c.result) && !c.isInstance()
+		!cluster.KeysAssumed(c.result) && (!c.isInstance() || c.followsInstance())
 	isRunning := c.growth != nil || c.IsCompared() || !cluster.LacksSizes(c.input.Description)
 	for i, disk := range disks {
 		when, level := brief.FullAt{At: calc.Never, Ceiling: c.ceiling}, c.ceiling.Of(disk.Size)
 		switch {
 		case disk.Size == 0 || !isRunning && c.Fails():
-		case today[i] >= level && !isChanged && today[i] <= disk.Size:
-			when.At, when.Now = 0, true
+		case today[i] >= level && (!isChanged || c.isProposed) && today[i] <= disk.Size:
+			when.At, when.Now = 0, !isChanged
 		case followsLogs:
 			when.At = usage.FirstAt(disk.Series, level, c.result.Span)
 			if when.At == 0 && !isChanged {
@@ -125,6 +126,7 @@ func (c *Cluster) ReachesCeiling() bool { return c.FillsAsObserved() || c.simula
 // thresholdFinding is the verdict on a [Cluster.simulatedThreshold].
 func (c *Cluster) thresholdFinding(when brief.FullAt) brief.Finding {
 	var w brief.Words
+	var blocks brief.Part
 	disks, today := c.judgedDisks()
 	i, name := c.firstThreshold(), c.fullestName()
 	found := brief.Finding{Fact: brief.FillsUp{Disk: name, FullAt: when}}
@@ -132,14 +134,25 @@ func (c *Cluster) thresholdFinding(when brief.FullAt) brief.Finding {
 	switch {
 	case when.Now:
 		level.Bytes, level.Basis = today[i], brief.Measured
+		blocks = c.alsoBlocks(level.Amount)
 	case c.differsFromToday():
-		if !c.fromToday().hasDates() {
+		if c.IsCompared() && !c.fromToday().hasDates() {
 			when.At = 0
 		}
 		found.Fact = w.Say("%s, %s", brief.WithChange{}, brief.FillsUp{Disk: name, FullAt: when})
 	}
-	found.Then = brief.Several{level, c.atThreshold()}
+	found.Then = brief.Several{level, c.atThreshold(), blocks}
 	return found
+}
+
+// alsoBlocks says that a usage has also reached a higher threshold, at which the service blocks writes. Otherwise it returns nil.
+func (c *Cluster) alsoBlocks(used brief.Amount) brief.Part {
+	for _, g := range c.input.Service.Limits.Thresholds {
+		if g.Effect == provider.Blocked && g.Percent > c.ceiling.Percent && used.Bytes >= (usage.Ceiling{Percent: g.Percent}).Of(used.Size) {
+			return brief.Words{}.Say("from %d %%, it also blocks writes", g.Percent)
+		}
+	}
+	return nil
 }
 
 // atThreshold returns the sentences that follow the date of the ceiling.

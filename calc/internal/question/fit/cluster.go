@@ -33,9 +33,9 @@ type Cluster struct {
 	ListsDisks bool
 
 	ceiling    usage.Ceiling
-	thresholds []brief.FullAt // see [Cluster.simulatedThresholds]; nil if the ceiling is none
+	thresholds []brief.FullAt // see [Cluster.simulatedThresholds]
 
-	isProposed bool // see [Cluster.AddGrowthOfChange]
+	isProposed bool // see [Cluster.AddCeilingOfChange]
 
 	fullNow bool // a log directory was measured as full
 	input   *scenario.Cluster

@@ -2,8 +2,10 @@ package fit
 
 import (
 	"cmp"
+	"fmt"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -104,7 +106,7 @@ func (c *Cluster) addCeiling(d *brief.Draft, hasFixes bool) {
 		d.SteadyLevel = brief.SteadyLevel{Bytes: g.fullest.Peak, Size: g.fullest.Size}
 	}
 	switch {
-	case c.isInstance() && (g != nil || d.ReachesCeiling):
+	case c.judgesInstance():
 		c.addInstance(d)
 	case c.isInstance():
 		if c.Baseline != nil && c.Baseline.simulatedThreshold() != nil {
@@ -117,21 +119,31 @@ func (c *Cluster) addCeiling(d *brief.Draft, hasFixes bool) {
 	}
 	if c.ceiling.Largest > 0 {
 		d.Add(brief.Entry{Rank: brief.Risk, Says: brief.Enlarged{From: c.Worst.Size, To: c.ceiling.Largest}})
+	} else if c.ceiling.OutrunsAutoscaling {
+		d.Say(brief.Risk, "Autoscaling does not keep up with this growth.")
 	}
 }
 
-// AddGrowthOfChange adds the dates of disk.growth to the draft of a change to the files, whose own figures leave it out. The cluster has that
-// change, and today, which may be nil, does not.
-func (c *Cluster) AddGrowthOfChange(d *brief.Draft, today *Cluster) {
-	if c.growth == nil {
-		return
+// AddCeilingOfChange adds the dates of disk.growth and of a threshold to the draft of a change to the files, whose own figures leave them out.
+// The cluster has that change, and today, which may be nil, does not. rebalances reports that an operator moves replicas to added brokers.
+func (c *Cluster) AddCeilingOfChange(d *brief.Draft, today *Cluster, rebalances bool) {
+	addsEmptyDisks := today != nil && !rebalances && !c.Cluster.Balanced && c.Cluster.DirCount() > today.Cluster.DirCount()
+	if addsEmptyDisks && c.Cluster.SmallestDir() <= today.Cluster.SmallestDir() && today.FullAt() <= c.FullAt() {
+		c, today = today, nil // today's disks fill up as before
+	} else {
+		c.isProposed = true
+		c.thresholds = c.simulatedThresholds()
 	}
-	c.isProposed, c.AnswerOnly = true, true
+	c.AnswerOnly = true
 	c.addCeiling(d, true)
-	if !c.growth.exceedsLimit() {
-		d.Add(brief.Entry{Rank: brief.Risk, Headline: brief.Finding{Verdict: brief.Fit{Status: brief.OK}, Fact: c.levelAs(brief.Peak)}})
+	if level := c.GrownLevel(); level != nil {
+		within := fmt.Sprintf("within %s", format.Horizon(level.Grown))
+		d.Add(brief.Entry{Rank: brief.Note, Bars: []brief.Bar{{Label: "With the growth", Peak: level.Bytes, Size: level.Size, Note: within, Aside: true}}})
+		if !c.growth.exceedsLimit() {
+			d.Add(brief.Entry{Rank: brief.Risk, Headline: brief.Finding{Verdict: brief.Fit{Status: brief.OK}, Fact: *level}})
+		}
 	}
-	if today != nil {
+	if today != nil && (c.growth != nil || today.ReachesCeiling()) {
 		today.AddOwnDeadline(d)
 	}
 }
@@ -182,7 +194,10 @@ func (c *Cluster) addObservedGrowth(d *brief.Draft, hasFixes bool) {
 	if !hasFixes && !c.AnswerOnly && c.placed != nil && c.result.Growing == nil { // the observation stands for the unknown throughputs
 		entry.Fixes = g.dated(c.Hardware(c.placed))
 	}
-	if isChanged {
+	if !hasFixes && entry.Fixes == nil && !c.AnswerOnly && g.largestDisk > 0 {
+		entry.Next = []brief.Step{{Type: "horizon=TIME", For: "for a fix that holds for a shorter time"}}
+	}
+	if isChanged && c.IsCompared() {
 		entry.Causes = []brief.Part{inLevels}
 	}
 	d.Add(entry)

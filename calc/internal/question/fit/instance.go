@@ -19,6 +19,17 @@ import (
 
 func (c *Cluster) isInstance() bool { return c.input.Service.Limits.Scope == provider.InstanceStorage }
 
+// followsInstance reports whether the storage of an instance is followed from today's level. Otherwise the service's own simulation judges it,
+// which starts empty.
+func (c *Cluster) followsInstance() bool {
+	return c.isInstance() && c.Worst.Size > 0 && (c.Goals.Growth > 0 || c.DiskUsed() != "" && c.differsFromToday())
+}
+
+// judgesInstance reports whether [Cluster.addInstance] has the verdict.
+func (c *Cluster) judgesInstance() bool {
+	return c.isInstance() && (c.growth != nil || c.Goals.Growth == 0 && c.followsInstance() || c.ReachesCeiling())
+}
+
 // fullestName is [Disks.Fullest] for the [Cluster.judgedDisks].
 func (c *Cluster) fullestName() brief.Fullest {
 	if c.isInstance() {
@@ -29,7 +40,7 @@ func (c *Cluster) fullestName() brief.Fullest {
 
 // hardware returns the words for the brokers that end a question, or those for an instance that the answer judges as one disk.
 func (c *Cluster) hardware(units format.Units) string {
-	if !c.isInstance() || c.growth == nil && !c.ReachesCeiling() {
+	if !c.judgesInstance() && (!c.isInstance() || c.DiskUsed() == "") {
 		return Brokers(c.Cluster, units)
 	}
 	disk, _ := c.instance()
@@ -64,8 +75,9 @@ func (c *Cluster) instance() (all usage.Fullest, today calc.Bytes) {
 	switch delta := cluster.DeltaOf(c.input.Description); {
 	case delta != nil && !c.ChangesNothing():
 		expired = min(expired, calc.Bytes(intmath.Mul(int64(delta.Start.Swing), int64(delta.Start.Dirs)))) // the logs may also grow
-		for i, b := range all.Series {
-			all.Series[i] = max(b-expired, 0)
+		day := int(calc.Day/c.result.Span) + 1
+		for i := range all.Series { // the time of the cleanup is unknown, so each interval has the peak that follows it
+			all.Series[i] = max(slices.Max(all.Series[i:min(i+day, len(all.Series))])-expired, 0)
 		}
 	case !cluster.StoresMoreThanMeasured(c.input.Description):
 		if c.StartsSteady(c.input.Description) {
@@ -77,7 +89,7 @@ func (c *Cluster) instance() (all usage.Fullest, today calc.Bytes) {
 	return all, today
 }
 
-// addInstance replaces the figures of the brokers by those of an instance that grows, or that is past its threshold.
+// addInstance replaces the figures of the brokers by those of the instance.
 func (c *Cluster) addInstance(d *brief.Draft) {
 	disk, today := c.instance()
 	bar := brief.Bar{Label: brief.TheInstance.Label(), Used: today, Peak: disk.Peak, Size: disk.Size}
@@ -93,10 +105,14 @@ func (c *Cluster) addInstance(d *brief.Draft) {
 	case c.growth.exceedsLimit():
 		e.Status, e.Headline = brief.Tight, c.growthFinding()
 	default:
-		e.Headline = brief.Finding{Verdict: brief.Fit{Status: brief.OK}, Fact: c.levelAs(brief.Peak)}
+		e.Status = c.limit().Status(bar.Peak, bar.Size)
+		level := brief.Usage{Disk: brief.TheInstance, Amount: brief.Amount{Bytes: bar.Peak, Size: bar.Size}, Grown: c.Growth().Time}
+		e.Headline = brief.Finding{Verdict: brief.Fit{Status: e.Status, Limit: c.limit()}, Fact: level}
 	}
-	e.Holds = e.Headline
-	if e.Status != "" && !c.AnswerOnly {
+	if e.Holds = e.Headline; e.Status != brief.Fails {
+		e.Holds.Verdict = nil
+	}
+	if e.Status != brief.OK && !c.AnswerOnly {
 		e.Fixes = c.growth.dated([]brief.Fix{c.largerInstance(bar.Peak - disk.Peak)})
 	}
 	if deadline := c.Deadline(); deadline != nil { // a comparison has it in a bar of the brokers
