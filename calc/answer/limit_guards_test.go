@@ -77,7 +77,11 @@ func TestGuardsASizeLimitIsALossOnlyBelowTheLargestPartition(t *testing.T) {
 			{typed + fmt.Sprintf("topic.size=%dGB remote.storage.enable=true local.retention.ms=1d", daily), nil, each, limitKeepsIfSteady},
 			{"", []string{ordersWith(fmt.Sprint("retention.ms=", days*86_400_000)), logDirsOfOrders(each, 2*each, each)}, 2 * each, limitKeepsIfSteady},
 		}[n%7]
-		for percent, want := range map[int]string{80: limitLoses, 115: form.harmless} {
+		wants := map[int]string{80: limitLoses, 115: form.harmless}
+		if strings.Contains(form.settings, "topic.size") { // the largest partition may have all of it, and the average one has a third
+			wants[80], wants[25] = limitInDoubt, limitLoses
+		}
+		for percent, want := range wants {
 			changes := fmt.Sprintf("throughput=%dx retention=%dd retention.bytes=%dGB", factor, days*(1+2*(n%2)), form.largest*factor*percent/100)
 			assertLimitVerdict(t, want, form.settings, changes, form.files...)
 		}
@@ -106,10 +110,11 @@ func TestGuardsASizeLimitInDoubtIsALoss(t *testing.T) {
 		{rate + "retention=5d disk.growth=500MB/d", "throughput=1.2x", limitLoses}, // the growth rises with it
 		{"partitions=30 throughput=1200GB/d retention=5d disk.growth=5GB/d", "", limitInDoubt},
 		{"partitions=30 throughput=1200GB/d retention=5d disk.growth=6GB/d", "", limitLoses},
-		{"throughput=40GB/d retention=5d disk.growth=600MB/d", "", limitLoses},              // the partition count is assumed
-		{"partitions=30 topic.size=200GB retention=5d disk.growth=600MB/d", "", limitLoses}, // one partition may have it all
-		{"partitions=6 topic.size=1.2TB retention=5d", "", limitLoses},
-		{"partitions=6 topic.size=1.2TB retention=5d", "skew=even", limitLoses},
+		{"throughput=40GB/d retention=5d disk.growth=600MB/d", "", limitLoses},                // the partition count is assumed
+		{"partitions=30 topic.size=200GB retention=5d disk.growth=600MB/d", "", limitInDoubt}, // one partition may have it all
+		{"partitions=6 topic.size=1.2TB retention=5d", "", limitInDoubt},
+		{"partitions=6 topic.size=1.2TB retention=5d", "skew=even", limitInDoubt},
+		{"partitions=6 topic.size=3TB retention=5d", "", limitLoses}, // the average partition reaches it
 		{"partitions=6 topic.size=1.2TB retention=5d skew=even", "", limitInDoubt},
 		{"partitions=6 topic.size=3TB retention=5d skew=even", "", limitLoses},
 		{"partitions=2 topic.size=200GB retention=5d skew=even", "", limitKeepsIfSteady},
@@ -295,7 +300,7 @@ func TestGuardsEveryQuestionJudgesASizeLimitAlike(t *testing.T) {
 		plan.Baseline = new(typedPlan(brokers, row))
 		assert.Equal(t, want, limitVerdict(t, askPlan(t, plan).Brief()), "a plan")
 	}
-	for settings, want := range map[string]string{"partitions=6": limitLoses, "partitions=6 skew=even": limitInDoubt, "skew=even": limitLoses} {
+	for settings, want := range map[string]string{"partitions=6": limitInDoubt, "partitions=6 skew=even": limitInDoubt, "skew=even": limitLoses} {
 		s := load("brokers=6 disk=9TB replicas=1 retention.bytes=400GB "+settings, "name,size,retention.ms,retention.bytes\norders,1.2TB,5d,-1\n")
 		assert.Equal(t, want, limitVerdict(t, ask(t, s, answer.Cluster{AnswerOnly: true}).Brief()), settings)
 	}

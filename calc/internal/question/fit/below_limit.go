@@ -49,7 +49,7 @@ func (t changedSide) largestPartition(today *measured.Size, usedOnDisk calc.Byte
 			return largestPartition{}, false
 		}
 		p.basis, p.measured, p.permille = brief.UsedOnDisk, usedOnDisk, shareOf(usedOnDisk)
-	case t.countAssumed: // the real topic may have only one partition
+	case t.countAssumed, t.mayBeSkewed: // the real topic may have only one partition, or one that has it all
 		p.basis, p.permille = brief.WholeCopy, wholeCopy
 	case today != nil && today.IsListed && len(today.Sizes) > 0:
 		p.basis, p.measured = brief.LargestListed, slices.Max(today.Sizes)

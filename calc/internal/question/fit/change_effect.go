@@ -37,6 +37,7 @@ type changedSide struct {
 	countAssumed bool
 	size         *measured.Size // may be nil
 	isEven       bool           // see [cluster.IsStatedEven]
+	mayBeSkewed  bool           // today's partitions need not have the planned skew
 
 	// Both are nil for a simulation that has no scenario around it.
 	d     *cluster.Description

@@ -16,8 +16,8 @@ import (
 )
 
 // This file chooses between the two wordings of a lower retention.bytes. It gets a threshold if the largest partition, with its remote
-// segments, stays below it for today's whole retention time. No simulation shows that, because its horizon may be shorter. In any other
-// case, and in any doubt, it deletes records. below_limit.go estimates that partition.
+// segments, stays below it for today's whole retention time. No simulation shows that, because its horizon may be shorter. If only the skew
+// is unknown, the average partition stands for the largest. In any other case, it deletes records. below_limit.go estimates that partition.
 
 // SizeLimit is what a lower retention.bytes does. The zero value deletes records.
 type SizeLimit struct {
@@ -76,7 +76,8 @@ func ChangeWithoutBaseline(s *scenario.Scenario, today calc.LogConfig, d *cluste
 		return c
 	}
 	side := sideOf(d, t)
-	side.countAssumed = side.size == nil || !side.size.IsListed && (side.countAssumed || !side.isEven || !side.size.Applies())
+	side.countAssumed = side.size == nil || !side.size.IsListed && (side.countAssumed || !side.size.Applies())
+	side.mayBeSkewed = side.size != nil && !side.size.IsListed && !side.isEven
 	current := cluster.CurrentInput(d, t)
 	if today.RetentionMs != cluster.CurrentLog(d, t).RetentionMs { // it covers the oldest record
 		_ = current.Set("retention.ms", today.RetentionMs.Text()) // it is from a valid config
@@ -104,12 +105,16 @@ func SmallestLimit(s *scenario.Scenario, d *cluster.Description, t *cluster.Topi
 func (j limitJudge) judge(today calc.Input, before, after changedSide) SizeLimit {
 	size, err := calc.ParseBytes(after.input.Get("retention.bytes"))
 	t, isBounded := j.estimate(today, before, after)
+	if isBounded && t.Needs() >= size && t.Basis == brief.WholeCopy {
+		t, isBounded = j.average(today, before, after)
+	}
 	if err != nil || !isBounded || t.Needs() >= size {
 		return SizeLimit{}
 	}
 	t.Limit = size
 	isDoubtful := j.Growth > 0 || t.Basis == brief.UsedOnDisk // nobody knows which topic grows, or which ones use the disks
-	if before.isEven || after.isEven {                        // a total has room for a hot partition, whatever was typed
+	isDoubtful = isDoubtful || t.Basis == brief.AveragePartition
+	if before.isEven || after.isEven { // a total has room for a hot partition, whatever was typed
 		before.isEven, after.isEven = false, false
 		uneven, _ := j.estimate(today, before, after)
 		isDoubtful = isDoubtful || uneven.Needs() >= size
@@ -123,6 +128,16 @@ func (j limitJudge) judge(today calc.Input, before, after changedSide) SizeLimit
 		}
 	}
 	return SizeLimit{HasThreshold: true, IsHarmless: !isDoubtful && t.HasFigure(), Threshold: t}
+}
+
+// average is [limitJudge.estimate] for the average partition. It is bounded only if nothing but the unknown skew makes a partition larger.
+func (j limitJudge) average(today calc.Input, before, after changedSide) (t brief.Threshold, isBounded bool) {
+	before.isEven, before.mayBeSkewed = true, false
+	after.isEven, after.mayBeSkewed = true, false
+	t, isBounded = j.estimate(today, before, after)
+	isBounded = isBounded && t.Basis == brief.EvenWrites
+	t.Basis = brief.AveragePartition
+	return t, isBounded
 }
 
 // estimate returns the size of the largest partition on both sides of a change, and its grounds.

@@ -42,6 +42,7 @@ const (
 	WholeCopy
 	LargestListed
 	UsedOnDisk
+	AveragePartition // the skew is unknown, and may take a partition past the limit
 )
 
 // HasFigure reports whether the input shows how large the partitions get.
@@ -129,6 +130,8 @@ func (t Threshold) figure(w Words) (p Phrase) {
 		p = w.Say("with this skew, the largest partition has %s", t.Largest)
 	case WholeCopy:
 		p = w.Say("a partition with all of the topic's writes has %s", t.Largest)
+	case AveragePartition:
+		p = w.Say("the average partition has %s", t.Largest)
 	case LargestListed:
 		p = w.Say("the largest listed partition has %s today", t.Today)
 		if t.IsTiered { // the limit also counts what the listing lacks
