@@ -194,6 +194,8 @@ type Answer struct {
 	factor          *json.Number // of a solved throughput, or nil
 	paused          []string     // topics that must not get their solved retention yet
 
+	leading func() *solver.Solution // of a [Size]; see [solver.Solution.Leading]
+
 	topic      *fit.Topic      // of a [Partition]
 	judged     *fit.Topic      // the same, or the new side of a [Compare]
 	disks      *fit.Cluster    // of a [Cluster]

@@ -207,6 +207,9 @@ func solvedConfigs(a *Answer) (settings []calc.Pair) {
 	if !ok || !r.Fits {
 		return nil
 	}
+	if a.leading != nil {
+		r = a.leading().Result
+	}
 	for _, t := range r.Topics {
 		for _, key := range slices.Sorted(maps.Keys(t.Config)) {
 			if solver.IsOptional(r, key) {

@@ -20,6 +20,9 @@ import (
 func (j *job) planned(q Question, a *Answer) *Answer {
 	if a.judged != nil {
 		a.judged.Again = j.disksAgain(q)
+		a.judged.Compare = comparer{j, q}
+	} else if a.disks != nil {
+		a.disks.Compare = comparer{j, q}
 	}
 	draft := a.draft
 	a.draft = func() brief.Draft {

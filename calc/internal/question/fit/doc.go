@@ -8,7 +8,7 @@
 //   - A comparison starts in compare.go or compare_cluster.go. transition.go and course.go follow its disks, and change_cause.go,
 //     raised.go and change_fixes.go find what overfills them. change_list.go lists what changes.
 //   - Lost records are listed in shortened.go. change_effect.go says when a change is shown to delete none, and harmless_limit.go when a
-//     size limit gets a threshold.
+//     size limit gets a threshold. limit_trial.go has the comparison that judges a limit at the known traffic.
 //   - Disks that store data today are in running.go, disk_used.go and disk_growth*.go. ceiling.go judges them by the thresholds of their service,
 //     and instance.go as the storage of an instance. deadline.go has their date without a change, and used_space.go the condition of a change that
 //     shrinks them.

@@ -52,9 +52,11 @@ func (c Cut) Worded() Cut {
 // Limit returns what holds for all size limits that have a threshold.
 func (c Cut) Limit() SizeLimit { return c.together().Limit }
 
+// NamedLosses is the number of sentences of [Cut.Causes] that name their topics.
+const NamedLosses = 3
+
 // Causes says which records are deleted. Topics that lose the same ones share a sentence, and those beyond the third sentence are counted.
 func (c Cut) Causes() (causes []brief.Part) {
-	const named = 3
 	var clauses []string
 	topics := map[string][]string{}
 	for _, t := range c.Losses() {
@@ -69,7 +71,7 @@ func (c Cut) Causes() (causes []brief.Part) {
 		switch {
 		case i == 0:
 			causes = append(causes, brief.DeletesRecordsOf{Topics: cluster.InWords(c.d, topics[clause]...), Loss: clause})
-		case i < named:
+		case i < NamedLosses:
 			causes = append(causes, brief.AlsoOf{Topics: cluster.InWords(c.d, topics[clause]...), Loss: clause})
 		default:
 			more += len(topics[clause])

@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -62,6 +63,8 @@ type Search struct {
 
 	// Try simulates changed settings. s is the scenario of the outcome with them. It returns nil if that fails or is canceled.
 	Try func(s calc.Scenario, change []calc.Pair) *Trial
+	// Compare returns the verdict of a comparison on changed settings. It may be nil.
+	Compare func(change []calc.Pair) infer.LimitProbe
 	// Refuses reports whether the service does not accept a change.
 	Refuses        func(change []calc.Pair) bool
 	KeepsRetention bool  // the topic gets no advice on its retention
@@ -107,6 +110,8 @@ type Fix struct {
 	Caveat   brief.Part  // may be nil
 	Until    calc.Millis // the time for which its peak holds, if usage keeps rising; otherwise 0
 
+	// Guaranteed is the size limit that fits even if every partition reaches it, or "" unless Settings has a larger one.
+	Guaranteed string
 	OfExisting string // as in [brief.Fix]
 }
 

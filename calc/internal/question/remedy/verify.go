@@ -27,9 +27,13 @@ type verifier struct {
 	exhausted bool
 }
 
+func (s *Search) newVerifier(target Problem) *verifier {
+	return &verifier{Search: s, target: target, trials: MaxTrials, events: max(maxEvents, 2*s.cost(s.Simulated.Scenario))}
+}
+
 // Fixes returns the fixes for a finding, the least harmful first. exhausted reports that a candidate was skipped for its cost.
 func (s *Search) Fixes(target Problem, candidates Candidates) (all []Fix, exhausted bool) {
-	v := verifier{Search: s, target: target, trials: MaxTrials, events: max(maxEvents, 2*s.cost(s.Simulated.Scenario))}
+	v := s.newVerifier(target)
 	configured := false // a Kafka setting helps on today's disks
 	for _, o := range candidates(s) {
 		if o.hardware {
@@ -40,6 +44,7 @@ func (s *Search) Fixes(target Problem, candidates Candidates) (all []Fix, exhaus
 			continue
 		}
 		if fix := v.best(o); fix != nil {
+			fix = v.withLargestLimit(fix, o)
 			fix.Caveat = o.caveat
 			fix.Change.Loss = max(fix.Change.Loss, o.loss)
 			all = append(all, *fix)

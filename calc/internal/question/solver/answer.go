@@ -3,6 +3,7 @@ package solver
 import (
 	"fmt"
 	"slices"
+	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -98,6 +99,9 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	s.addOtherPlacement(r, both)
 	if r.Fits {
 		r.fact = s.solvedFact(r, a)
+		if r.sizeLimit != nil {
+			r.fact = *r.sizeLimit
+		}
 		if s.ordersNothing() {
 			r.fact = s.stored(r)
 		}
@@ -123,6 +127,7 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	}
 	r.noDisks = !s.service.PerBroker()
 	// These are calculated only if the caller asks for them.
+	r.Leading = sync.OnceValue(func() *Solution { return s.leadingSolution(r, a) })
 	r.Draft = func() brief.Draft { return s.withServiceStatus(s.draft(r, a), r, a) }
 	r.Plan = func() *Plan { return s.question.withHeld(s.plan(r, a)) }
 	if r.StorageBytes != nil { // the service sells the storage of a whole instance

@@ -20,7 +20,7 @@ func (s *solver) doubledCase(a *attempt) (DiskCase, error) {
 	if cluster.UnknownRatesOf(a.topics).Any() {
 		return caseOf(TrafficDoubled, "This case needs the throughput of every topic."), nil
 	}
-	if s.question.AnswerOnly {
+	if s.question.AnswerOnly || s.atTraffic != nil && s.atTraffic.defersDoubling {
 		return pendingCase(TrafficDoubled), nil
 	}
 	if cluster.HasUploadQuota(a.topics) { // the simulation gives each partition the whole quota, and so would find a peak
@@ -104,6 +104,9 @@ func (s *solver) doubledCase(a *attempt) (DiskCase, error) {
 	switch {
 	case c.FullAfter != nil:
 		c.Note = fmt.Sprintf("full in %s", fit.Between(*c.FullAfter, *c.FullAfter))
+		if *c.FullAfter == 0 { // the simulation shows only that it is within its first interval
+			c.Note = fmt.Sprintf("full %s", cluster.DoubledFullText(0, e.Span))
+		}
 		c.Sentence = fmt.Sprintf("The first disk is full %s. That is the time left to react.", cluster.DoubledFullText(*c.FullAfter, e.Span))
 	case behind: // the disk fills up only after the longest time that was simulated
 		c.Sentence = fmt.Sprintf("No disk fills up within %s.", format.Duration(e.Horizon-at))

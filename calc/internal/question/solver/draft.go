@@ -179,7 +179,8 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	ofOneTopic := solved >= 0 && (len(r.Topics) == 1 || s.chosenName() != "")
 	isGuessed := s.scenario.IsCompared() && s.mayLose(a) // it rests on an assumed retention
 	isOfUsage := ofOneTopic && s.scenario.IsDiskUsage(r.Topics[solved].Name)
-	if ofOneTopic && !isGuessed && !isOfUsage && a.retention != calc.Unlimited && r.Paused == nil {
+	isAsToday := a.sizeLimit == noSizeLimit && !s.hasSizeLimit()
+	if ofOneTopic && !isGuessed && !isOfUsage && !isAsToday && a.retention != calc.Unlimited && r.Paused == nil {
 		config, replacesTotal := s.withoutDefaultTotal(r.Topics[solved].Config)
 		prefix := ""
 		if len(s.topics.Topics) > 1 {
@@ -236,6 +237,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if assumed := s.decidingAssumptions(r, a.workload, s.sum(r, a)); assumed != nil {
 		own.Headline.Only = append(own.Headline.Only, brief.Assuming{Values: assumed})
 	}
+	s.addAtTraffic(&d, &own, a)
 	if len(own.Headline.Only) > 2 { // shorten a long headline by the one condition that the bars and the sum show too
 		own.Headline.Only = slices.DeleteFunc(slices.Clone(own.Headline.Only), isInLogDirs)
 	}
@@ -340,6 +342,7 @@ func (s *solver) faults(r *Solution, a *attempt) []brief.Entry {
 	suspects := fit.Suspects(a.topics)
 	for i := range suspects {
 		suspects[i].AnyTime = s.target == SizeLimit // the answer itself says how long that limit keeps records
+		suspects[i].SolvedLimit = a.sizeLimit
 	}
 	if r.noDisks {
 		return fit.Losses(suspects, s.units)
@@ -372,7 +375,7 @@ func (s *solver) nothingFits(r *Solution, a *attempt) brief.Part {
 	if s.target == Brokers && a.cutShort {
 		return brief.NothingFits{Sought: brief.BrokerCount, UpTo: a.brokers}
 	}
-	if s.target == SizeLimit && s.fitsAsItIs(a) { // a limit must hold for any data, which can be far more than the topics have
+	if s.target == SizeLimit && s.fitsWithoutSizeLimit(a) { // a limit must hold for any data, which can be far more than the topics have
 		return brief.NoSafeSizeLimit{}
 	}
 	verdict := brief.NothingFits{Sought: map[Target]brief.Sought{Brokers: brief.BrokerCount, Retention: brief.Retention, SizeLimit: brief.SizeLimit, Throughput: brief.Throughput}[s.target]}

@@ -65,6 +65,8 @@ type solver struct {
 
 	existing map[string]usage.Topic // today's replicas, in a comparison
 
+	atTraffic *atTraffic // nil unless the solver describes the largest size limit at the known traffic
+
 	onlySettled bool // today's records have left the disks
 }
 

@@ -33,7 +33,7 @@ type Result struct {
 	// RetentionMs is the solved retention time, or else the one that all topics share. -1 is unlimited.
 	RetentionMs *calc.Millis `json:"retention_ms"`
 	// RetentionBytes is the size limit per partition that matches a solved retention time, for the
-	// busiest topic.
+	// busiest topic. A solved size limit is the one that fits even if every partition reaches it.
 	RetentionBytes *calc.Bytes `json:"retention_bytes"`
 	// StorageBytes is the storage to buy from a service that does not sell disks per broker.
 	StorageBytes *calc.Bytes `json:"storage_bytes"`
@@ -86,6 +86,8 @@ type Solution struct {
 	// OtherPlacement is nil if it was not solved, because it would make little difference.
 	OtherPlacement *OtherPlacement `json:"other_placement"`
 	MorePartitions *MorePartitions `json:"more_partitions"` // nil unless they are enough
+	// LimitAtTraffic is the size limit of [Solution.Leading] if that is another solution, or -1 for none. Only [Solution.JSON] sets it.
+	LimitAtTraffic *calc.Bytes `json:"retention_bytes_at_known_traffic"`
 
 	// Shortened has today's values of the settings that the answer lowers, as in [fit.Cut.Settings].
 	Shortened []calc.Pair `json:"-"`
@@ -119,6 +121,8 @@ type Solution struct {
 	growing string       // the warning about topics that are still growing, or ""
 	racks   string       // the warning about the disks that racks would need, or ""
 
+	sizeLimit *brief.SolvedLimit // replaces value, unless nil
+
 	hasNoFigure bool         // nothing fits, so there is no value for a sum to explain
 	limits      *givenLimits // nil unless they are the verdict
 	segments    []brief.Fix  // the fix for a solved size limit that is below segment.bytes
@@ -138,6 +142,9 @@ type Solution struct {
 	detailNotes []string // replace Notes in the details, unless nil
 	folded      []string // findings that no first screen shows
 
+	// Leading returns the solution that a screen shows: that for the largest size limit at the known traffic, or else this one. It is nil
+	// for bad input.
+	Leading func() *Solution `json:"-"`
 	// Draft returns the verdict. It is nil for bad input.
 	Draft func() brief.Draft `json:"-"`
 	// Plan returns the disks and their breakdown, or nil if the service sells none.
@@ -168,7 +175,12 @@ type GeneratedPlan struct {
 }
 
 // JSON returns the solution as partsize-size/1.
-func (r *Solution) JSON() ([]byte, error) { return r.marshal(r) }
+func (r *Solution) JSON() ([]byte, error) {
+	if r.Leading != nil && r.Leading() != r {
+		r.LimitAtTraffic = r.Leading().RetentionBytes
+	}
+	return r.marshal(r)
+}
 
 // Size formats bytes in the units of the result's sentences.
 func (r *Result) Size(b calc.Bytes) string { return r.units().Size(b) }

@@ -45,7 +45,7 @@ func (s *solver) addSegmentFix(r *Solution, a *attempt, topics []*cluster.Topic)
 		return
 	}
 	smaller, ok := o.usefulAnswer()
-	if !ok {
+	if !ok || s.atTraffic != nil && !s.better(smaller, a) { // that search finds a guaranteed limit
 		return
 	}
 	fix := s.segmentFix(settings)

@@ -261,6 +261,11 @@ func (h *headline) shorten() bool {
 	case len(h.clauses) > 0:
 		h.moveBelow(h.clauses[len(h.clauses)-1])
 		h.clauses = h.clauses[:len(h.clauses)-1]
+	case h.hasLongLimit():
+		h.shortenLimit()
+	case h.namesLossBesideLimit():
+		h.moveBelow(h.alerts[0])
+		h.alerts = []Part{DeletesRecords{}}
 	case len(h.alerts) > 0 && f.Fact != nil && f.Verdict == nil: // the alerts are the verdict
 		h.moveFinding()
 	case len(h.alerts) > 1:
@@ -331,6 +336,10 @@ func (h *headline) moveBelow(p Part) { h.below = slices.Insert(h.below, 0, p) }
 // moveCondition leaves out the last condition. A condition cannot stand alone, so the fact is repeated below with all of them.
 func (h *headline) moveCondition() {
 	f := &h.finding
+	if _, with := limitIn(f.Fact); with != nil {
+		h.moveConditionOfLimit()
+		return
+	}
 	if _, isShown := f.Only[len(f.Only)-1].(shownBelow); !isShown && !slices.ContainsFunc(h.below, isRepeated) {
 		h.moveBelow(repeated{Finding{Fact: f.Fact, Only: f.Only}})
 	}

@@ -56,10 +56,8 @@ func (s Solved) Phrase(w Words) (p Phrase) {
 		return w.Say("topic %s can keep %s of data", s.Chosen, s.Time)
 	case s.Sought == DiskPerBroker:
 		p = w.Say("each broker needs %s", value)
-	case s.Sought == SizeLimit && s.Time > 0:
-		p = w.Say("%s per partition keeps %s of data", value, s.Time)
 	case s.Sought == SizeLimit:
-		p = w.Say("the disks allow up to %s per partition", value)
+		p = w.Say("%s per partition keeps %s of data", value, s.Time)
 	case s.Sought == Storage:
 		p = w.Say("the instance needs %s of storage", value)
 	case s.Sought == BrokerCount:
@@ -176,6 +174,8 @@ func (d InLogDirs) Phrase(w Words) Phrase {
 type Keeps struct {
 	Time  calc.Millis
 	Topic string // the one that keeps the least, if there are several
+	// IsInLoss reports that the sentence about the lost records has this time too.
+	IsInLoss bool
 }
 
 // Phrase returns words such as "which keeps 3 d of data".
@@ -184,6 +184,14 @@ func (k Keeps) Phrase(w Words) Phrase {
 		return w.Say("which keeps %s of topic %s", k.Time, k.Topic)
 	}
 	return w.Say("which keeps %s of data", k.Time)
+}
+
+// sentence is [Keeps.Phrase] for the line below the headline.
+func (k Keeps) sentence(w Words) Phrase {
+	if k.Topic != "" {
+		return w.Say("this limit keeps %s of topic %s", k.Time, k.Topic)
+	}
+	return w.Say("this limit keeps %s of data", k.Time)
 }
 
 // KeptBySize is [Keeps] for a limit that was not solved for.

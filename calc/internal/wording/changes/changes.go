@@ -47,6 +47,9 @@ func (d Deletes) Phrase(w brief.Words) brief.Phrase {
 	return w.Say("the change deletes records of %s", slices.Concat(d.Whole, d.Partly))
 }
 
+// NamesTopics implements [brief.LossOfTopics].
+func (Deletes) NamesTopics() {}
+
 // KeepOwnValue names the topics that a changed default does not reach.
 type KeepOwnValue struct {
 	Topics  Names

@@ -327,20 +327,25 @@ func (d DeletedEarly) Describe(w brief.Words) Description {
 
 // NotForever is a size limit beside an unlimited retention time.
 type NotForever struct {
-	Limit  calc.Bytes
-	Kept   calc.Millis // 0 if it is unknown
-	Finite bool        // retention.ms is not -1, but longer than any cluster runs
+	Limit    calc.Bytes
+	Kept     calc.Millis // 0 if it is unknown
+	Finite   bool        // retention.ms is not -1, but longer than any cluster runs
+	IsSolved bool        // the headline names the limit
 }
 
 // Phrase says which setting wins.
 func (n NotForever) Phrase(w brief.Words) brief.Phrase {
+	limit := w.Say("retention.bytes=%s", n.Limit.ShortText())
+	if n.IsSolved {
+		limit = w.Say("the size limit")
+	}
 	if n.Kept == 0 && n.Finite {
-		return w.Say("records do not stay forever: retention.bytes=%s deletes the oldest, however long retention.ms is", n.Limit.ShortText())
+		return w.Say("records do not stay forever: %s deletes the oldest, however long retention.ms is", limit)
 	}
 	if n.Kept == 0 {
-		return w.Say("records do not stay forever: retention.bytes=%s deletes the oldest, despite retention.ms=-1", n.Limit.ShortText())
+		return w.Say("records do not stay forever: %s deletes the oldest, despite retention.ms=-1", limit)
 	}
-	return w.Say("records stay for about %s, not forever: retention.bytes=%s deletes them", about(n.Kept), n.Limit.ShortText())
+	return w.Say("records stay for about %s, not forever: %s deletes them", about(n.Kept), limit)
 }
 
 // Describe implements [Fault].

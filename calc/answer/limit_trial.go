@@ -1,0 +1,70 @@
+package answer
+
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file asks the comparison that decides whether a size limit fits at the known traffic.
+
+// comparer is the [fit.Comparer] for a solution or a fix of a question. Its settings continue any change that the question is about.
+type comparer struct {
+	*job
+	question Question
+}
+
+func (c comparer) Verdict(settings []calc.Pair) fit.Compared {
+	a, err := c.ask(settings)
+	if err != nil {
+		return fit.Compared{}
+	}
+	b := a.brief()
+	compared := fit.Compared{Disks: a.disks, Only: b.Leading().Only, Premise: b.Leading().Premise, ShrinksUsedSpace: b.ShrinksUsedSpace}
+	compared.Fits = b.Status == brief.OK
+	if b.Change != nil {
+		compared.Used, compared.Allowed = b.Change.After.Bytes, b.Limit.Of(b.Change.After.Size)
+	}
+	return compared
+}
+
+func (c comparer) Disks(settings []calc.Pair) *fit.Cluster {
+	today, changed, q := c.clusters(settings)
+	_, changed = compared(c.ctx, today, changed, false)
+	a, err := q.ask(&job{c.ctx, changed.forRetry()})
+	if err != nil {
+		return nil
+	}
+	return a.disks
+}
+
+// ask returns the answer of the comparison, without fixes.
+func (c comparer) ask(settings []calc.Pair) (*Answer, error) {
+	changed := c.Scenario
+	switch q := c.question.(type) {
+	case Compare:
+		changed = q.With
+	case Partition:
+	default:
+		today, changed, all := c.clusters(settings)
+		return compareClusters(c.ctx, today, changed, all)
+	}
+	return Ask(c.ctx, c.forRetry(), Compare{changed.With(nil, changed.forMainTopic(settings)...).forRetry()})
+}
+
+// clusters returns both sides of a comparison of all topics, and its question.
+func (c comparer) clusters(settings []calc.Pair) (today, changed *Scenario, all Cluster) {
+	all.AnswerOnly = true
+	switch q := c.question.(type) {
+	case Cluster:
+		all.Seeds, all.Policy = q.Seeds, q.Policy
+	case Size:
+		all.Seeds = q.Seeds
+	}
+	today = c.asToday()
+	changed = today.With(nil, settings...)
+	if c.in.IsCompared() {
+		today = &Scenario{in: c.in.BeforeChange(), progress: c.progress}
+	}
+	return today, changed, all
+}
