@@ -2,6 +2,7 @@ package engine
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/partsize/partsize/app/internal/view"
@@ -56,6 +57,9 @@ func (j *job) addMoves(v *view.Plan, p *planned) {
 	if p.target != "" {
 		return
 	}
+	if len(j.Plan.Cluster.Only("brokers", view.RemoveBrokerKey)) > 0 {
+		addRemovedBrokers(v, p)
+	}
 	if view.IsBalanced(*j.Plan) {
 		leadWithDrop(v, p)
 	}
@@ -70,6 +74,31 @@ func (j *job) addMoves(v *view.Plan, p *planned) {
 	showsRacks := view.HasSnapshot(j.Files) || j.valuesOf(view.ClusterRow).Get(link.Racks) != ""
 	if moves.NeedsRacks || moves.Missing != nil && !showsRacks {
 		v.Placement = slices.Concat(v.Placement, view.Plain(" This assumes that the brokers have no racks."))
+	}
+}
+
+// addRemovedBrokers adds the brokers of the files that the answer lacks, and the others.
+func addRemovedBrokers(v *view.Plan, p *planned) {
+	files, remains := p.scenario.Inventory(), map[int32]bool{}
+	for _, dir := range files.LogDirs {
+		remains[dir.Broker] = false
+	}
+	for _, t := range files.Topics {
+		for n, ids := range t.Replicas {
+			for _, id := range slices.Concat(ids, t.Removing[n]) { // a broker that is down lists no log directory
+				remains[id] = false
+			}
+		}
+	}
+	for _, disk := range p.plan.Cases[0].Disks {
+		remains[disk.Broker] = true
+	}
+	for _, id := range slices.Sorted(maps.Keys(remains)) {
+		if remains[id] {
+			v.Remaining = append(v.Remaining, id)
+		} else {
+			v.Removed = append(v.Removed, id)
+		}
 	}
 }
 

@@ -200,6 +200,9 @@ func (s *scanned) logDir(measured *answer.ScanLogDir) view.RunningLogDir {
 	} else if measured.Broker != nil && !slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return sameBroker(d, *measured) && d.Name != measured.Name }) {
 		v.Label = fmt.Sprintf("Broker %d", *measured.Broker)
 	}
+	if measured.Cordoned {
+		v.Label = fmt.Sprintf("%s (cordoned)", v.Label)
+	}
 	if v.Offline {
 		v.Used, v.When.Text = view.Plain(calc.Printable(measured.Error)), s.when(measured)
 		return v

@@ -224,6 +224,9 @@ func (c *columns) unusedName() string {
 
 // set takes the text of a field. In the column Try, empty text removes the setting.
 func (c *columns) set(field, text string) {
+	if field == "brokers" && text != c.Plan.Cluster.Get(field) { // they were chosen for the earlier count
+		c.write(view.ClusterRow, view.RemoveBrokerKey, "", false)
+	}
 	switch row, key := view.ParseField(field); {
 	case row >= len(view.TopicsOf(c.Plan)):
 	case key == view.NameKey && row != view.ClusterRow:

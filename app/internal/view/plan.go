@@ -122,6 +122,9 @@ type Plan struct {
 	LeadsBalanced  bool        // the answer is for balanced replicas, although the plan has no placement
 	Unbalanced     *Drawn      `json:",omitempty"` // the same brokers under Kafka's placement, if that needs far more
 
+	// Removed are the brokers that a change empties, and Remaining those that it could empty instead.
+	Removed, Remaining []int32 `json:",omitempty"`
+
 	Target     string                 // what was solved for; "" if the question is whether it fits
 	Solved     Pairs                  // the solution, as fields of the form with their texts
 	SolvedText string                 // the solution in words; "" if it has several values
@@ -146,6 +149,9 @@ type Plan struct {
 
 // The setting for where the replicas are, its value for even disks, and that for Kafka's own placement.
 const PlacementKey, Balanced, KafkaPlaces = "placement", "balanced", "kafka"
+
+// RemoveBrokerKey is the setting that names the brokers which a change empties.
+const RemoveBrokerKey = "remove_broker"
 
 // Drawn is the disks and their sum, as in [Plan].
 type Drawn struct {

@@ -30,7 +30,7 @@ var labels = map[string]string{
 	store.TopicSize: "Measured size", store.PartitionSize: "Measured size", view.MeasuredRetention: "At retention",
 	"brokers": "Brokers", link.Racks: "Racks or zones", view.LogDirs: "Disks per broker", "disk": "Size of each disk",
 	view.UsedKey: "Fullest disk usage", view.DiskGrowth: "Disk growth", growthKey: "Growth per month",
-	view.PlacementKey: "Placement", link.Service: "Service",
+	view.PlacementKey: "Placement", view.RemoveBrokerKey: "Brokers to remove", link.Service: "Service",
 }
 
 var hints = map[string]string{

@@ -1,0 +1,38 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/app/internal/ui"
+	"github.com/partsize/partsize/app/internal/view"
+)
+
+// removedBrokers draws a choice for each broker that a change removes, or nil.
+func (v *View) removedBrokers() any {
+	a := v.answer
+	if a.Removed == nil || !v.page.HasForm() || v.page.IsLocked(view.RemoveBrokerKey) {
+		return nil
+	}
+	var selects []any
+	for i, removed := range a.Removed {
+		var choices []view.Choice
+		for _, id := range slices.Sorted(slices.Values(append(slices.Clip(a.Remaining), removed))) {
+			chosen := slices.Clone(a.Removed)
+			chosen[i] = id
+			choices = append(choices, view.Choice{Value: listOfIDs(chosen), Label: fmt.Sprintf("Broker %d", id)})
+		}
+		selects = append(selects, ui.Select("removed-broker-"+ui.Int(i), view.RemoveBrokerKey, choices, listOfIDs(a.Removed),
+			"aria-labelledby", "removed-brokers-label"))
+	}
+	return ui.El("div#removed-brokers", ui.El("span#removed-brokers-label", "Choose which to remove"), selects)
+}
+
+func listOfIDs(ids []int32) string {
+	var texts []string
+	for _, id := range slices.Sorted(slices.Values(ids)) {
+		texts = append(texts, ui.Int(int(id)))
+	}
+	return strings.Join(texts, ",")
+}
