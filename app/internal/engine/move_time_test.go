@@ -21,7 +21,7 @@ func TestThePagesMovesSayWhichThrottleEndsThem(t *testing.T) {
 	p := openFiles(t, []view.File{{Name: "snapshot.json", Data: data}})
 	p.planRunning()
 	p.SetFields("", link.Decode("placement=balanced")...)
-	assert.Regexp(t, `--throttle 100000000 .*about 1 hour 29 minutes\. With a throttle below [6-9]\d0000 bytes`, fmt.Sprint(get(p, view.BalancingPanel).Steps))
+	assert.Regexp(t, `--throttle 100000000 .*about 1 hour 29 minutes\. .*copy that fast\. With a throttle below [6-9]\d0000 bytes`, fmt.Sprint(get(p, view.BalancingPanel).Steps))
 }
 
 func TestThePageNamesARunningMove(t *testing.T) {
