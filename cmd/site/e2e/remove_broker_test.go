@@ -34,7 +34,7 @@ func TestTheSecondOfFiveBrokersIsRetired(t *testing.T) {
 	const choice, download = "#removed-broker-0", `[aria-label="Download: moves.json"]`
 	axe, p := axeSource(t), visit(t, "#v=1&view=running&files=none")
 	p.run(recordExports)
-	p.paste(fiveBrokers())
+	p.pasteAt("body", fiveBrokers())
 	p.waitFor("#sentence + .ask input")
 	p.pressOn("#sentence + .ask input", "1TB")
 	p.waitIdle()
@@ -52,6 +52,7 @@ func TestTheSecondOfFiveBrokersIsRetired(t *testing.T) {
 	p.waitText(".plan", "removes brokers 4 and 5")
 	p.click("#plan-open")
 	p.chooseFile("plan.json", saved)
+	p.click("#discard-edits")
 	p.waitText(".plan", "removes broker 2")
 	p.waitValue(choice, "2")
 

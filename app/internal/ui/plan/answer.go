@@ -87,7 +87,6 @@ func (v *View) fixes() ui.Node {
 		ui.Each(findings[:min(len(findings), shownFindings)], func(w view.Words) ui.Node {
 			return ui.El("div.warning", ui.Icon(view.Warning), ui.El("p", w))
 		}),
-		v.removedBrokers(),
 		v.page.Advice("gaps", &view.Brief{Gaps: v.answer.Gaps}, v.outdated))
 }
 

@@ -26,7 +26,7 @@ func (v *View) removedBrokers() any {
 		selects = append(selects, ui.Select("removed-broker-"+ui.Int(i), view.RemoveBrokerKey, choices, listOfIDs(a.Removed),
 			"aria-labelledby", "removed-brokers-label"))
 	}
-	return ui.El("div#removed-brokers", ui.El("span#removed-brokers-label", "Choose which to remove"), selects)
+	return ui.El("div#removed-brokers", ui.El("span#removed-brokers-label", "Remove"), selects)
 }
 
 func listOfIDs(ids []int32) string {
