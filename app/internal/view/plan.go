@@ -47,7 +47,10 @@ func HasBrokerDisks(cluster Pairs) bool {
 
 // ServicesWithDisks returns the [ServiceChoices] on which a change can start from today's disks.
 func ServicesWithDisks(selected string) []Choice {
-	return ServiceChoices(selected, func(s *provider.Service) bool { return HasBrokerDisks(Pairs{{Key: link.Service, Value: s.ID}}) })
+	return ServiceChoices(selected, func(s *provider.Service) bool {
+		cluster := Pairs{{Key: link.Service, Value: s.ID}}
+		return HasBrokerDisks(cluster) || InstanceOf(cluster).Limits().Scope == InstanceStorage
+	})
 }
 
 // StorageScope says which storage the customer of a service chooses.
