@@ -44,7 +44,6 @@ func TestTheSecondOfFiveBrokersIsRetired(t *testing.T) {
 	p.waitText(".plan", "removes broker 5")
 	p.choose(choice, "Broker 2")
 	p.waitText(".plan", "removes broker 2")
-	p.saveScreenshots("TMP choice") // TMP
 	p.assertAccessible(axe, "dark", 390)
 
 	saved := p.export("#plan-save")
@@ -59,8 +58,7 @@ func TestTheSecondOfFiveBrokersIsRetired(t *testing.T) {
 	p.click(".acts [data-act=export-open]")
 	p.click(noRacks)
 	p.waitText("#balancing .way-out", "no replica is left on broker 2")
-	assert.Regexp(t, `(?s)^To copy\s+400.GB.*?\sTime of the move\s+about 1.hour`, p.text("#balancing .figures"))
-	p.saveScreenshots("TMP dialog") // TMP
+	assert.Regexp(t, `^To copy400.GB.*replicasTime of the moveabout 1.hour`, p.text("#balancing .figures"))
 
 	cli, err := builtCLI()
 	require.NoError(t, err)
