@@ -16,12 +16,20 @@ import (
 // missingToday returns the empty fields of a typed cluster without which no change to it has an answer.
 func (j *job) missingToday() (fields []string) {
 	today := j.Plan.Baseline
-	if today == nil || j.Plan.View() != link.ClusterView && view.InstanceOf(j.Plan.Cluster).Limits().Scope != view.BrokerStorage && !j.hasUsage() {
+	if today == nil {
 		return nil
 	}
 	hasTopics := view.TopicsOf(today) != nil || view.HasVolume(today.Cluster)
+	hardware := []string{"brokers", "disk"}
+	switch scope := view.InstanceOf(j.Plan.Cluster).Limits().Scope; {
+	case j.Plan.View() == link.ClusterView || scope == view.BrokerStorage:
+	case scope == view.InstanceStorage && (j.hasUsage() || !hasTopics):
+		hardware = []string{"disk"}
+	case scope == view.ReservedStorage || !j.hasUsage():
+		return nil
+	}
 	needsHardware := !hasTopics || j.hasUsage() || j.Plan.View() == link.ClusterView
-	for _, key := range []string{"brokers", "disk"} {
+	for _, key := range hardware {
 		isInDirs := key == "disk" && strings.Contains(today.Cluster.Get(view.LogDirs), ":")
 		if needsHardware && today.Cluster.Get(key) == "" && !isInDirs {
 			fields = append(fields, view.TodayField(key))
@@ -44,6 +52,9 @@ func (j *job) askForToday(fields []string) view.Plan {
 	}
 	if view.TopicsOf(j.Plan.Baseline) != nil {
 		v.Question = view.Plain("The answer needs the number of brokers and the size of their disks.")
+	}
+	if view.InstanceOf(j.Plan.Cluster).Limits().Scope == view.InstanceStorage {
+		v.Question = view.Plain("The size and the usage of the instance are enough to start. Add the growth to get a date.")
 	}
 	if j.hasUsage() && slices.Equal(fields, []string{view.TodayField("brokers")}) { // as after the output of df
 		question, _ := j.request("brokers")

@@ -64,7 +64,11 @@ func (s *Store) ExampleFields() view.Pairs {
 	if s.Plan.Baseline == nil || s.Embedded {
 		return nil
 	}
-	return link.Decode(s.notes.Example)
+	fields := link.Decode(s.notes.Example)
+	if view.InstanceOf(s.Plan.Cluster).Limits().Scope == view.InstanceStorage { // the form has no such field
+		return fields.Without(view.TodayField("brokers"))
+	}
+	return fields
 }
 
 // isExampleFigure reports whether a field has one of the four figures of [GrowthExample].

@@ -49,13 +49,16 @@ func (s *Store) moveTo(service, servicePlan string) {
 		before, scope := view.InstanceOf(s.Plan.Cluster).Limits().Scope, instance.Limits().Scope
 		// An example's scheduled changes add a log directory, but a managed broker has only one disk.
 		dropsSteps := isSample(s.Plan) && plan.Cluster.Get(link.ClusterSteps) != "" && !instance.Service.Fills
-		if service != view.AllServices && (scope != provider.BrokerStorage || dropsSteps) {
+		// The figures of a dashboard are those of the selected service, be it a disk or the instance.
+		today := plan.Baseline
+		isMeasured := today != nil && scope != provider.ReservedStorage && (view.TopicsOf(today) == nil || len(today.Cluster.Only(view.UsedKey, view.DiskGrowth)) > 0)
+		if service != view.AllServices && !isMeasured && (scope != provider.BrokerStorage || dropsSteps) {
 			plan.Cluster = plan.Cluster.Without(s.sampleHardware()...)
 		}
 		if isSample(s.Plan) {
 			s.raiseReplication(plan, instance.Service)
 		}
-		changesScope := scope != before && (isOfInstance(before) || isOfInstance(scope))
+		changesScope := scope != before && !isMeasured && (isOfInstance(before) || isOfInstance(scope))
 		hasOtherStorage := service != view.AllServices && (changesScope || dropsSteps)
 		// The size of one disk is not that of an instance. An entered one stays in its field, unused while the size is solved for.
 		usesSize := plan.Question == view.Fit || plan.Cluster.Get("disk") != ""

@@ -52,9 +52,9 @@ func (v *View) summary() []any {
 	return []any{ui.El("span", cause, ui.If(len(cause) > 0 && text != nil, " "), text), button, ui.When(len(a.Fixes) > 0 && v.page.Embed == nil, ui.Button(".bare.to-fixes", toFixes))}
 }
 
-// changeNotices says that a service without disks per broker ignores today's data.
+// changeNotices says that a service without disks per broker ignores today's data, apart from a used space.
 func (v *View) changeNotices() []view.Notice {
-	if v.change == nil || v.page.Text(link.Service) == "" || view.HasBrokerDisks(v.plan.Cluster) {
+	if v.change == nil || v.page.Text(link.Service) == "" || view.HasBrokerDisks(v.plan.Cluster) || v.plan.Cluster.Get(view.UsedKey) != "" {
 		return nil
 	}
 	return []view.Notice{view.Noticef(view.Warning, "This service has no disks per broker, so the answer starts from empty storage.")}

@@ -33,7 +33,14 @@ func (v *View) kindSwitch(id string) any {
 
 func (v *View) changeCluster() ui.Node {
 	title := cmp.Or(ui.If(v.example.Get(view.TodayField("disk")) != "", "Example cluster"), "Cluster")
-	return ui.El("section.sides#cluster", drawHead(ui.El("h2", title), 1), drawPairs(v.clusterPairs()))
+	return ui.El("section.sides#cluster", drawHead(ui.El("h2", title), 1), drawPairs(v.clusterPairs()), drawEntries(v.runsOn()[:1]))
+}
+
+// runsOn returns the field for the service of both sides, and then that for its plan if it has several.
+func (v *View) runsOn() []field {
+	fields := v.serviceFields(view.ServicesWithDisks(v.page.Text(link.Service)))
+	fields[0].Code = "" // the lines above it show no keys
+	return fields
 }
 
 func (v *View) clusterPair(key, fallback string) pair {
@@ -46,7 +53,10 @@ func (v *View) instancePairs() (pairs []pair) {
 	case view.ReservedStorage:
 		pairs = []pair{v.pair(view.ClusterRow, "storage", "Instance storage", notSet)}
 	case view.InstanceStorage:
-		pairs = []pair{v.pair(view.ClusterRow, "disk", view.InstanceDiskLabel, notSet)}
+		disk := v.pair(view.ClusterRow, "disk", view.InstanceDiskLabel, notSet)
+		if pairs = []pair{disk}; v.change.IsTyped() { // the plan keeps the brokers, in case the user selects another service
+			return append(pairs, v.usagePair(disk), v.diskGrowthPair())
+		}
 	}
 	for _, key := range []string{"brokers", "disk", view.UsedKey, view.DiskGrowth} {
 		if v.isInUse(key) && !slices.Contains(keysOf(pairs), key) {
@@ -72,13 +82,18 @@ func (v *View) clusterPairs() []pair {
 	if dirs := v.plan.DisksPerBroker(); dirs > 1 {
 		disk.Hint = view.Count(dirs, "%s disk per broker", "%s disks per broker")
 	}
-	usage := v.clusterPair(view.UsedKey, v.answer.UsageToday)
+	return []pair{v.clusterPair("brokers", ""), disk, v.usagePair(disk), v.diskGrowthPair()}
+}
+
+// usagePair returns the used space of the fullest disk, or of the instance.
+func (v *View) usagePair(disk pair) pair {
+	usage := v.pair(view.ClusterRow, view.UsedKey, cmp.Or(ui.If(!v.hasBrokers(), "Instance usage"), labels[view.UsedKey]), v.answer.UsageToday)
 	if !usage.Today.IsOutput { // as it would be typed
 		usage.Today.Placeholder = cmp.Or(strings.Join(strings.Fields(usage.Today.Placeholder), ""), "% or size")
 	}
 	if share := view.UsedShare(usage.Entry.Today, disk.Entry.Today); share != "" {
 		usage.Today.Note = "= " + share
-	} else if usage.Today.Problem != "" && view.IsSize(usage.Entry.Today) && view.IsSize(disk.Entry.Today) { // the core names a key that has no field here
+	} else if usage.Today.Problem != "" && v.hasBrokers() && view.IsSize(usage.Entry.Today) && view.IsSize(disk.Entry.Today) { // the core names a key that has no field here
 		usage.Today.Problem = "This is more than one disk holds. Enter the size of the fullest disk minus its available space, or a percentage such as 65%."
 	}
 	switch hasTopics := v.change.IsTyped() && view.TopicsOf(v.plan.Baseline) != nil; {
@@ -97,7 +112,7 @@ func (v *View) clusterPairs() []pair {
 			usage.Hint = fmt.Sprintf("within %s", period)
 		}
 	}
-	return []pair{v.clusterPair("brokers", ""), disk, usage, v.diskGrowthPair()}
+	return usage
 }
 
 // course returns an empty course if the answer has none.
@@ -137,7 +152,7 @@ func (v *View) foldedPairs() []pair {
 // goalFields returns the fields that apply to both sides of a change.
 func (v *View) goalFields() []field {
 	ofDisks := slices.DeleteFunc([]field{v.maxUsage(), v.survive()}, func(f field) bool { return !v.hasBrokers() && f.Text == "" })
-	fields := slices.Concat(v.serviceFields(view.ServicesWithDisks(v.page.Text(link.Service))), ofDisks, []field{v.horizon(), v.price()})
+	fields := slices.Concat(v.runsOn()[1:], ofDisks, []field{v.horizon(), v.price()})
 	for _, key := range []string{link.ClusterSeed, link.ClusterFiles, link.ClusterMaps} {
 		if v.page.Text(key) != "" {
 			fields = append(fields, v.option(key, key, ""))

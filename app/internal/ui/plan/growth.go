@@ -47,6 +47,8 @@ func (v *View) diskGrowthPair() pair {
 	p := v.clusterPair(view.DiskGrowth, optional)
 	if p.Hint = "of each disk"; p.Entry.Today == "" {
 		p.Hint = "such as 15 GB a day"
+	} else if !v.hasBrokers() {
+		p.Hint = "of the whole instance"
 	}
 	return p
 }
