@@ -36,8 +36,10 @@ func TestAUsedSpaceShowsNoReservation(t *testing.T) {
 		check := checkAt(t, "ibm", settings)
 		assert.Empty(t, check.Instance.Topics, settings)
 		assert.Equal(t, provider.Unknown, decidingVerdict(check).Effect, settings)
-		tooFew := checkAt(t, "ibm", settings+" retention.bytes=50GiB partitions=12")
-		for _, a := range []*answer.Answer{check, askOnService(t, "ibm", settings, answer.Size{}), tooFew} {
+		tooFew := checkAt(t, "ibm", settings+" retention.bytes=50GiB partitions=12").Brief()
+		assert.Equal(t, "unknown", tooFew.Status, settings)
+		assert.Contains(t, tooFew.Headline, "the other topics", settings)
+		for _, a := range []*answer.Answer{check, askOnService(t, "ibm", settings, answer.Size{})} {
 			b := a.Brief()
 			assert.Equal(t, "unknown", b.Status, settings)
 			require.NotEmpty(t, b.Gaps, settings)

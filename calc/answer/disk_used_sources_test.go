@@ -168,3 +168,23 @@ func TestAnErrorInventsNeitherAPeriodNorALayout(t *testing.T) {
 	assert.Contains(t, text, "log.dirs=/data1:4TB,/data2:2TB,/data3:4TB")
 	assert.Contains(t, text, "if the brokers differ, use the smallest, disk=2TB")
 }
+
+func TestOtherBrokersOrDefaultsChangeNoTopicOfDiskUsed(t *testing.T) {
+	t.Parallel()
+	replicas := func(n int) inventory.Source {
+		return inventory.Source{Name: fmt.Sprintf("server-%d.properties", n), Data: fmt.Appendf(nil, "default.replication.factor=%d\nlog.retention.hours=72\n", n)}
+	}
+	for _, c := range []struct {
+		before, after []inventory.Source
+		want          float64
+	}{
+		{[]inventory.Source{nodePool("a", 4, 100), replicas(3)}, []inventory.Source{nodePool("a", 3, 100), replicas(3)}, 45 * 4.0 / 3},
+		{[]inventory.Source{nodePool("a", 21, 100), replicas(3)}, []inventory.Source{nodePool("a", 20, 100), replicas(3)}, 45 * 21.0 / 20},
+		{[]inventory.Source{nodePool("a", 4, 100), replicas(3)}, []inventory.Source{nodePool("a", 4, 100), replicas(2)}, 45},
+		{[]inventory.Source{mskCluster(6, 1000)}, []inventory.Source{mskCluster(9, 1001)}, 45}, // nothing moves the replicas
+	} {
+		a := ask(t, usedWith("disk.used=45%"), answer.Diff{Before: c.before, After: c.after})
+		assert.InDelta(t, c.want, fullestPercent(a), 1, c.after[0].Name)
+		assert.Contains(t, a.Brief().Question, "0 topics change", c.after[0].Name)
+	}
+}

@@ -77,6 +77,7 @@ func (l *loader) resolve(files []File) {
 func Align(before, after *Description) {
 	old, now := ChoicesOf(before), ChoicesOf(after)
 	before.spread(BrokersOf(before), now.Partitions)
+	alignDiskUsage(before, after)
 	longer := max(old.Horizon, now.Horizon)
 	for _, d := range []*Description{before, after} {
 		if d.Horizon < longer && (d.horizonAssumed || d.Horizon == 0 && d.leastHorizon == 0) {

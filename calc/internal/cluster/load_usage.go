@@ -111,6 +111,33 @@ func divisibleCount(on usage.Cluster, replication int, survives bool) int {
 	return (count + step - 1) / step * step
 }
 
+// alignDiskUsage gives the data of disk.used the same partitions and replicas on both sides of a change of the files. Other brokers or
+// defaults change neither, so the count is one that fills the disks of each side equally.
+func alignDiskUsage(before, after *Description) {
+	const mostPartitions = 5000 // with as many, an uneven share hardly shows
+	old, now := DiskUsageOf(before), DiskUsageOf(after)
+	if old == nil || now == nil {
+		return
+	}
+	count := old.Partitions
+	if old.divisible && now.divisible && old.Partitions != now.Partitions {
+		step := int64(1)
+		for _, on := range []usage.Cluster{BrokersOf(before), BrokersOf(after)} {
+			for _, n := range []int64{int64(max(on.DirCount(), 1)), int64(on.DivisibleStep())} {
+				step = min(step/intmath.GCD(step, n)*n, mostPartitions)
+			}
+		}
+		count = int((int64(max(old.Partitions, now.Partitions)) + step - 1) / step * step)
+	}
+	replication := old.Replication
+	for _, t := range []*Topic{old, now} {
+		if t.Partitions != count || t.Replication != replication {
+			t.Partitions, t.Replication = count, replication
+			Redistribute(t)
+		}
+	}
+}
+
 // BesideDiskUsage returns a description with only the existing topics, apart from the one with the name of [DiskUsage.Topic].
 func BesideDiskUsage(d *Description, name string) *Description {
 	others := *d

@@ -75,7 +75,11 @@ func ThroughputGapOf(topics []*cluster.Topic, several bool) gap.Gap {
 // the number of brokers.
 func AddUsedSpace(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, resizes bool) {
 	if s.ExceedsReservation() {
-		d.Add(brief.Entry{Rank: brief.Doubt, Despite: []brief.Open{reservingTopics},
+		missing := reservingTopics
+		if len(s.Given("retention.bytes", "partitions")) == 2 || len(s.Topics)+len(s.Inventory.Topics) > 0 {
+			missing = otherReservingTopics
+		}
+		d.Add(brief.Entry{Rank: brief.Doubt, Despite: []brief.Open{missing},
 			Causes: []brief.Part{d.Words().Say("more space is in use than the specified topics reserve, so the instance has others")}})
 	}
 	brokers := cluster.BrokersOf(all)
@@ -102,6 +106,12 @@ func AddUsedSpace(d *brief.Draft, s *scenario.Scenario, all *cluster.Description
 var reservingTopics = brief.Open{
 	Gap:   gap.Gap{Missing: "the size limits and partitions of all topics", Next: gap.Set("", "retention.bytes=SIZE", "partitions=N")},
 	Tells: "of today's topics",
+}
+
+// otherReservingTopics is [reservingTopics] beside topics that the input describes.
+var otherReservingTopics = brief.Open{
+	Gap:   gap.Gap{Missing: "the other topics", Next: gap.Advise("NAME:retention.bytes=SIZE NAME:partitions=N")},
+	Tells: "for each topic, or a file with all of them",
 }
 
 // WithoutReservingTopics returns the draft of any question about a used space on such a service, if the input has no topics.
