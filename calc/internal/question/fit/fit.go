@@ -137,8 +137,11 @@ func (d Disks) Bar(c usage.Case, full calc.Millis) brief.Bar {
 	return bar
 }
 
-// lostCause explains the usage after a failure. e may be nil.
+// lostCause explains the usage after a failure. e may be nil. A replaced broker moves no replicas, and has its own note.
 func lostCause(e *usage.Evaluation, c usage.Case) brief.Part {
+	if c.Returned() {
+		return nil
+	}
 	uneven := e != nil && e.SplitsUnevenly(c.Fullest, c.Failure)
 	return brief.ReplicasMoved{Before: len(c.Partitions), After: len(c.Partitions) + c.Received, Uneven: uneven}
 }
