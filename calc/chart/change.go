@@ -186,16 +186,13 @@ func (c *changeChart) drawTimes() {
 	}
 }
 
-// drawLimits draws the size of the disk and its maximum usage, and marks when the usage reaches them.
+// drawLimits draws the size of the disk or the threshold of its service, and its maximum usage, and marks when the usage reaches them.
 func (c *changeChart) drawLimits(o Outlook) {
 	limit, share := c.y(calc.Bytes(float64(c.Size)*float64(o.Limit)/float64(max(o.Size, 1)))), format.Share(o.Limit, o.Size)
 	hasLimit := 0 < o.Limit && o.Limit < o.Size && (c.Threshold == 0 || limit > c.y(c.Threshold)+1)
-	c.level("l-size", c.y(c.Size))
-	var flags []flag
 	ceiling := cmp.Or(c.Threshold, c.Size)
-	if c.Threshold > 0 {
-		c.level("l-size", c.y(c.Threshold))
-	}
+	c.level("l-size", c.y(ceiling))
+	var flags []flag
 	if hasLimit {
 		c.level("l-size.l-limit", limit)
 	}
@@ -229,7 +226,7 @@ func (c *changeChart) drawLimits(o Outlook) {
 	for _, f := range flags {
 		c.summary = append(c.summary, f.text)
 	}
-	c.place("", c.ceilingLabel(o), c.alongLevel(c.y(c.Size))...)
+	c.place("", c.ceilingLabel(o), c.alongLevel(c.y(ceiling))...)
 	if c.FullLater != "" {
 		c.summary = append(c.summary, fmt.Sprintf("%s after %s", cmp.Or(c.Action, "Full"), c.FullLater))
 	}
@@ -241,7 +238,7 @@ func (c *changeChart) drawLimits(o Outlook) {
 	}
 }
 
-// ceilingLabel names the size of the disk, and the threshold below it.
+// ceilingLabel names the size of the disk, or the threshold as a share of that.
 func (c *changeChart) ceilingLabel(o Outlook) string {
 	size := o.SizeText
 	if size == "" || c.OwnSize {
