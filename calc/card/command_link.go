@@ -29,7 +29,7 @@ func (r *reply) planWith(tried link.Pairs) *commandplan.Plan {
 	hasUsage := link.Pairs(in.Settings).Get(scenario.UsedKey) != "" && slices.Contains([]View{Sizing, Cluster, Service}, r.view)
 	plan := commandplan.Of(in, clusterInput(r.change(tried)), r.Change != nil || hasUsage || r.view == Sizing && hasCurve(r.drawn))
 	if r.Change != nil && r.view == Service {
-		plan.Lost = append(plan.Lost, "the page compares only the disks of brokers")
+		plan.Lost = append(plan.Lost, "a link cannot hold a change on this service")
 	}
 	if solution, solves := r.drawn.Detail.(*sizing.Result); solves {
 		plan.Question = string(solution.SolvedFor)

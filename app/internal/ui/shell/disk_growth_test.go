@@ -67,9 +67,9 @@ func TestPlainNumbersKeepTheUnitOfUsageAndGrowth(t *testing.T) {
 		{usedToday, "", "0.65", "65%"},
 		{usedToday, "65%", "2.6", "2.6%"},
 		{usedToday, "2.6 TB", "3", "3TB"},
-		{usedToday, "2.6 TB", "0.9", "0.9TB"},
+		{usedToday, "2.6 TB", "0.9", "90%"}, // the fuller of its two readings
 		{usedToday, "2.6 TB", "70%", "70%"},
-		{usedToday, "800GiB", "90", "90GiB"},
+		{usedToday, "800GiB", "90", "90%"},
 		{growthToday, "", "15", "15GB/day"},
 		{growthToday, "", "15 GiB", "15 GiB/day"},
 		{growthToday, "", "15000000000", "15000000000B/day"},
