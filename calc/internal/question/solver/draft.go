@@ -179,7 +179,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	ofOneTopic := solved >= 0 && (len(r.Topics) == 1 || s.chosenName() != "")
 	isGuessed := s.scenario.IsCompared() && s.mayLose(a) // it rests on an assumed retention
 	isOfUsage := ofOneTopic && s.scenario.IsDiskUsage(r.Topics[solved].Name)
-	isAsToday := a.sizeLimit == noSizeLimit && !s.hasSizeLimit()
+	isAsToday := a.keepsLimits || a.sizeLimit == noSizeLimit && !s.hasSizeLimit()
 	if ofOneTopic && !isGuessed && !isOfUsage && !isAsToday && a.retention != calc.Unlimited && r.Paused == nil {
 		config, replacesTotal := s.withoutDefaultTotal(r.Topics[solved].Config)
 		prefix := ""
@@ -198,7 +198,9 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		own.Next = append(own.Next, step)
 	}
 	changesAll := s.scenario.IsCompared() && s.named == nil && s.question.Topic == "" && len(r.Varied) > 1
-	if s.target == Retention && len(s.varied) > 1 || changesAll {
+	raisesLimits := s.addRaisedLimits(&d, a)
+	s.addStepToTraffic(&d, &own, a)
+	if s.target == Retention && len(s.varied) > 1 || changesAll || raisesLimits {
 		own.Next = append(own.Next, brief.Step{Type: "--topic NAME", For: "solve one topic, and keep the others as they are"})
 	}
 

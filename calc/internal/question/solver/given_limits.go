@@ -136,7 +136,7 @@ func (s *solver) limitsFixes(l *givenLimits) (fixes []brief.Fix) {
 	if !ok || len(o.varied) < len(s.topics.Topics) { // the setting is for all topics, so a fix must be allowed to cut each
 		return fixes
 	}
-	key, value, _ := strings.Cut(o.limitSetting(solved), "=")
+	key, value, _ := strings.Cut(o.limitPair(solved), "=")
 	settings = append(s.forAll(key, value), settings...)
 	if _, a := s.limitsWith(l, settings); a != nil && a.fits {
 		result := fmt.Sprintf("the limits allow %s", format.Share(a.limiting.Scaled, a.disk))

@@ -29,17 +29,18 @@ type atTraffic struct {
 
 // leadingSolution returns the solution for the known traffic if that leads, and otherwise r, whose attempt is a.
 func (s *solver) leadingSolution(r *Solution, a *attempt) *Solution {
-	if s.target != SizeLimit || s.question.Compare == nil || s.atTraffic != nil || !r.Fits || s.limitsByTime() || s.limitsReservation() {
-		return r
-	}
-	// A partition may also be larger today than its throughput explains.
-	deletes := s.cutsKnownTraffic(a) || !s.unknownRates.Any() && s.solvedLosses(a, s.cutBy(a).Worded()) != nil
-	if !deletes || fit.MayBeFillingUp(s.scenario) {
+	if !r.Fits || !s.seeksLargerLimit(a) || fit.MayBeFillingUp(s.scenario) {
 		return r
 	}
 	o := s.under(s.template.Balanced)
 	o.internalMayOverlap = true // as in a comparison
 	larger, compared := o.largestAtTraffic(a)
+	// One limit for all topics gives room to those that have a lower one today, and no other topic may lose records for that.
+	if shared := cmp.Or(larger, a); s.raisedBy(shared) != nil && s.deletes(shared) {
+		if unchanged, verdict := o.withTodaysLimits(a); unchanged != nil {
+			larger, compared = unchanged, verdict
+		}
+	}
 	if larger == nil {
 		return r
 	}
@@ -70,6 +71,52 @@ func (s *solver) leadingSolution(r *Solution, a *attempt) *Solution {
 	return leading
 }
 
+// seeksLargerLimit reports whether an attempt has a guaranteed limit that deletes records, so that the known traffic should decide.
+func (s *solver) seeksLargerLimit(a *attempt) bool {
+	if s.target != SizeLimit || s.question.Compare == nil || s.atTraffic != nil || s.limitsByTime() || s.limitsReservation() {
+		return false
+	}
+	// A partition may also be larger today than its throughput explains.
+	return s.cutsKnownTraffic(a) || !s.unknownRates.Any() && s.solvedLosses(a, s.cutBy(a).Worded()) != nil
+}
+
+// todaysLimit returns the size limit that the topic at an index has today, which may be [noSizeLimit].
+func (s *solver) todaysLimit(topic int) calc.Bytes {
+	_, size := cluster.CurrentLog(s.topics, &s.topics.Topics[topic]).LocalRetention()
+	return size
+}
+
+// raisedBy returns the topics that have a lower limit today than in an attempt, by their index.
+func (s *solver) raisedBy(a *attempt) (topics []int) {
+	for _, i := range s.varied {
+		_, solved := cluster.LogOf(a.topics, &a.topics.Topics[i]).LocalRetention()
+		if today := s.todaysLimit(i); 0 <= today && today < solved {
+			topics = append(topics, i)
+		}
+	}
+	return topics
+}
+
+// withTodaysLimits returns the attempt in which each varied topic keeps its limit, or nil unless a comparison accepts that.
+func (s *solver) withTodaysLimits(guaranteed *attempt) (*attempt, fit.Compared) {
+	wanted := s.withSizeLimits(s.todaysLimit)
+	compared := s.question.Compare.Verdict(s.settingsFor(wanted))
+	a := s.attemptOf(compared.Disks, guaranteed, wanted, noSizeLimit)
+	if a == nil || !s.judged(a, compared).Fits {
+		return nil, compared
+	}
+	a.keepsLimits = true
+	return a, compared
+}
+
+// judged returns the probe of an attempt, with the verdict of its comparison.
+func (s *solver) judged(a *attempt, compared fit.Compared) infer.LimitProbe {
+	probe := s.probeOf(a)
+	// A service may also keep some of the disk for itself.
+	probe.Fits = compared.Fits && (s.service.Offer == nil || probe.Used <= probe.Allowed)
+	return probe
+}
+
 // cutsKnownTraffic reports whether the size limit of an attempt deletes records of a topic with a throughput before its retention time does.
 func (s *solver) cutsKnownTraffic(a *attempt) bool {
 	for topic := range s.limited(a) {
@@ -96,17 +143,17 @@ func (s *solver) largestAtTraffic(guaranteed *attempt) (largest *attempt, verdic
 	search := infer.LimitSearch{From: s.probeOf(guaranteed), Most: min(serviceMaximum, guaranteed.disk), Units: s.units}
 	// A comparison is slow, and its disks alone are enough to choose the first limit.
 	near := min(max(search.From.Projected(), guaranteed.sizeLimit), search.Most)
-	estimate := s.attemptOf(s.question.Compare.Disks(s.settingsFor(near)), guaranteed, near)
+	wanted := s.withSizeLimit(near)
+	estimate := s.attemptOf(s.question.Compare.Disks(s.settingsFor(wanted)), guaranteed, wanted, near)
 	if estimate == nil {
 		return nil, verdict
 	}
 	search.First = s.probeOf(estimate).Projected()
 	try := func(size calc.Bytes) (probe infer.LimitProbe) {
-		compared := s.question.Compare.Verdict(s.settingsFor(size))
-		if a := s.attemptOf(compared.Disks, guaranteed, size); a != nil {
-			probe = s.probeOf(a)
-			// A service may also keep some of the disk for itself.
-			if probe.Fits = compared.Fits && (s.service.Offer == nil || probe.Used <= probe.Allowed); probe.Fits {
+		wanted := s.withSizeLimit(size)
+		compared := s.question.Compare.Verdict(s.settingsFor(wanted))
+		if a := s.attemptOf(compared.Disks, guaranteed, wanted, size); a != nil {
+			if probe = s.judged(a, compared); probe.Fits {
 				largest, verdict = a, compared
 			}
 		}
@@ -128,14 +175,14 @@ func (s *solver) largestAtTraffic(guaranteed *attempt) (largest *attempt, verdic
 	return largest, verdict
 }
 
-// settingsFor returns a size limit for the varied topics as the settings of a solution.
-func (s *solver) settingsFor(size calc.Bytes) []calc.Pair {
-	return append(s.solvedSettings(&attempt{topics: s.withSizeLimit(size)}), s.question.heldSettings()...)
+// settingsFor returns the size limits of the varied topics as the settings of a solution.
+func (s *solver) settingsFor(topics *cluster.Description) []calc.Pair {
+	return append(s.solvedSettings(&attempt{topics: topics}), s.question.heldSettings()...)
 }
 
-// attemptOf returns the disks of a comparison, which may be nil, as the attempt for a size limit. It is nil if the comparison has assumed
-// other brokers or partitions than the guaranteed limit has, because the two values would then be for different clusters.
-func (s *solver) attemptOf(disks *fit.Cluster, guaranteed *attempt, size calc.Bytes) *attempt {
+// attemptOf returns the disks of a comparison, which may be nil, as the attempt for the wanted limits. It is nil if the comparison has
+// assumed other brokers or partitions than the guaranteed limit has, because the two values would then be for different clusters.
+func (s *solver) attemptOf(disks *fit.Cluster, guaranteed *attempt, wanted *cluster.Description, size calc.Bytes) *attempt {
 	if disks == nil {
 		return nil
 	}
@@ -146,7 +193,6 @@ func (s *solver) attemptOf(disks *fit.Cluster, guaranteed *attempt, size calc.By
 	if len(placed.Brokers) != guaranteed.brokers || !slices.EqualFunc(d.Topics, guaranteed.topics.Topics, isSame) {
 		return nil
 	}
-	wanted := s.withSizeLimit(size)
 	for _, i := range s.varied { // the setting must have reached each topic
 		_, has := cluster.LogOf(d, &d.Topics[i]).LocalRetention()
 		if _, limit := cluster.LogOf(wanted, &wanted.Topics[i]).LocalRetention(); has != limit {
@@ -204,9 +250,36 @@ func (s *solver) hasSizeLimit() bool {
 	return slices.ContainsFunc(s.varied, func(i int) bool {
 		t := &s.topics.Topics[i]
 		_, planned := cluster.LogOf(s.topics, t).LocalRetention()
-		_, today := cluster.CurrentLog(s.topics, t).LocalRetention()
-		return planned >= 0 || today >= 0
+		return planned >= 0 || s.todaysLimit(i) >= 0
 	})
+}
+
+// addRaisedLimits names the topics whose own limit the answer raises along with that of others, and reports whether there are any.
+func (s *solver) addRaisedLimits(d *brief.Draft, a *attempt) bool {
+	if s.target != SizeLimit || s.limitsByTime() || len(s.varied) < 2 {
+		return false
+	}
+	raised := slices.DeleteFunc(s.raisedBy(a), func(i int) bool {
+		t := &s.topics.Topics[i]
+		return s.service.IsDefault(t, sizeKey(s.topics.TopicInput(t)))
+	})
+	if len(raised) > 0 {
+		d.Readings = append(d.Readings, brief.RaisesLimitOf(s.topicList(s.namesAt(raised))))
+	}
+	return len(raised) > 0
+}
+
+// addStepToTraffic offers today=steady-state if the guaranteed limit leads only because a topic may still be filling up.
+func (s *solver) addStepToTraffic(d *brief.Draft, own *brief.Entry, a *attempt) {
+	if s.unknownRates.Any() || !s.seeksLargerLimit(a) {
+		return
+	}
+	allowed := s.limit(a)
+	hasRoom := a.needs < allowed-allowed/20 || s.raisedBy(a) != nil // otherwise nearly every partition reaches the limit
+	if hasRoom && fit.MayBeFillingUp(s.scenario) {
+		d.Readings = append(d.Readings, brief.FitsIfAllReachIt)
+		own.Next = append(own.Next, brief.Step{Type: "today=steady-state", For: "confirm that no topic is filling up; a higher limit, or none, may then fit"})
+	}
 }
 
 // addAtTraffic adds the guaranteed limit, and those conditions of the comparison that the answer's own entry lacks.
@@ -214,7 +287,7 @@ func (s *solver) addAtTraffic(d *brief.Draft, own *brief.Entry, a *attempt) {
 	if s.atTraffic == nil {
 		return
 	}
-	keepsAll := !s.cutsKnownTraffic(a) && s.solvedLosses(a, s.cutBy(a).Worded()) == nil
+	keepsAll := a.keepsLimits || !s.cutsKnownTraffic(a) && s.solvedLosses(a, s.cutBy(a).Worded()) == nil
 	d.Readings = append(d.Readings, brief.GuaranteedLimit{Setting: s.atTraffic.guaranteed, IsLocal: s.limitsOnlyTiered(a), OnlyItDeletes: keepsAll})
 	compared := s.atTraffic.compared
 	if !s.scenario.IsCompared() { // the answer to a change gets it later

@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
@@ -235,10 +236,18 @@ func (s *solver) cappedTopics(a *attempt) (names []string) {
 	return names
 }
 
-// keptBySize returns the shortest time for which the size limit of a topic keeps its data, which may be Never.
+// keptBySize returns the shortest time for which the size limit of a topic keeps its data, which may be Never. For a solved limit, only
+// its own topics count.
 func (s *solver) keptBySize(a *attempt) brief.Keeps {
 	shortest := brief.Keeps{Time: calc.Never}
-	for _, t := range a.workload.Topics {
+	var solved map[int]infer.Limited
+	if s.target == SizeLimit {
+		solved = s.limited(a)
+	}
+	for i, t := range a.workload.Topics {
+		if _, isSolved := solved[i]; s.target == SizeLimit && !isSolved {
+			continue
+		}
 		for _, k := range slices.Compact(slices.Clone(t.Profiles)) {
 			p := &a.workload.Profiles[k]
 			log := p.Scenario.Log()
@@ -247,12 +256,12 @@ func (s *solver) keptBySize(a *attempt) brief.Keeps {
 				// Without a retention time (ms < 0), the size limit always decides. One that cuts a time short counts only if it is the answer.
 				sizeDecides := ms < 0 || (kept < ms && s.target == SizeLimit)
 				if sizeDecides && kept < shortest.Time {
-					shortest = brief.Keeps{Time: kept, Topic: textfmt.Clip(t.Name, longestTopicName)}
+					shortest = brief.Keeps{Time: kept, Topic: textfmt.Clip(t.Name, longestTopicName), IsLocal: log.TieredCopy()}
 				}
 			}
 		}
 	}
-	if len(s.topics.Topics) == 1 { // the only topic needs no name
+	if len(s.topics.Topics) == 1 || len(solved) == 1 { // the only topic needs no name, and the headline has that of a chosen one
 		shortest.Topic = ""
 	}
 	return shortest

@@ -176,33 +176,33 @@ type Keeps struct {
 	Topic string // the one that keeps the least, if there are several
 	// IsInLoss reports that the sentence about the lost records has this time too.
 	IsInLoss bool
+	IsLocal  bool // the topic is tiered, so remote storage keeps more
 }
 
 // Phrase returns words such as "which keeps 3 d of data".
-func (k Keeps) Phrase(w Words) Phrase {
+func (k Keeps) Phrase(w Words) Phrase { return w.Say("which keeps %s", k.amount(w)) }
+
+// amount returns words such as "3 d of topic orders".
+func (k Keeps) amount(w Words) Phrase {
+	p := w.Say("%s of data", k.Time)
 	if k.Topic != "" {
-		return w.Say("which keeps %s of topic %s", k.Time, k.Topic)
+		p = w.Say("%s of topic %s", k.Time, k.Topic)
 	}
-	return w.Say("which keeps %s of data", k.Time)
+	if k.IsLocal {
+		p = w.Say("%s on the brokers", p)
+	}
+	return p
 }
 
 // sentence is [Keeps.Phrase] for the line below the headline.
-func (k Keeps) sentence(w Words) Phrase {
-	if k.Topic != "" {
-		return w.Say("this limit keeps %s of topic %s", k.Time, k.Topic)
-	}
-	return w.Say("this limit keeps %s of data", k.Time)
-}
+func (k Keeps) sentence(w Words) Phrase { return w.Say("this limit keeps %s", k.amount(w)) }
 
 // KeptBySize is [Keeps] for a limit that was not solved for.
 type KeptBySize Keeps
 
 // Phrase returns the condition.
 func (k KeptBySize) Phrase(w Words) Phrase {
-	if k.Topic != "" {
-		return w.Say("but the size limit keeps %s of topic %s", k.Time, k.Topic)
-	}
-	return w.Say("but the size limit keeps %s of data", k.Time)
+	return w.Say("but the size limit keeps %s", Keeps(k).amount(w))
 }
 
 // InRecords is a solved throughput in records per day.

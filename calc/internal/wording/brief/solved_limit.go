@@ -12,6 +12,10 @@ import (
 type SolvedLimit struct {
 	Setting string // as key=value; "" if the disks need no limit
 	IsLocal bool   // all its topics are tiered
+	// HasBothKeys reports that only some are. The key of Setting would delete their remote segments.
+	HasBothKeys bool
+	// KeepsTodays reports that the disks fit with the limits that the topics have, and may not fit without them. Setting is "".
+	KeepsTodays bool
 	// AtTraffic reports that it fits only at the known traffic, and not if every partition reaches it.
 	AtTraffic bool
 	Topics    string // those that it applies to, unless that is all
@@ -23,6 +27,8 @@ type SolvedLimit struct {
 // Phrase returns words such as "the disks allow up to retention.bytes=52GiB per partition".
 func (l SolvedLimit) Phrase(w Words) (p Phrase) {
 	switch {
+	case l.KeepsTodays:
+		p = w.Say("the disks need no new size limit")
 	case l.Setting == "" && l.IsLocal:
 		p = w.Say("the disks need no local size limit")
 	case l.Setting == "":
@@ -36,6 +42,9 @@ func (l SolvedLimit) Phrase(w Words) (p Phrase) {
 		p = w.Say("%s for %s", p, textfmt.Count(l.Count, "topic", "topics"))
 	} else if l.Topics != "" {
 		p = w.Say("%s for %s", p, l.Topics)
+	}
+	if l.HasBothKeys {
+		p = w.Say("%s, as local.retention.bytes on tiered topics", p)
 	}
 	if l.AtTraffic {
 		p = w.Say("at today's traffic, %s", p)
@@ -130,6 +139,17 @@ func (g GuaranteedLimit) Phrase(w Words) Phrase {
 		return w.Say("%s, but deletes records", fits)
 	}
 	return w.Say("%s, but deletes more records", fits)
+}
+
+// FitsIfAllReachIt follows a guaranteed limit that leads although the known traffic may allow more.
+const FitsIfAllReachIt Text = "This limit fits even if every partition reaches it."
+
+// RaisesLimitOf is the topics, in words, that have a lower limit today than the solved one.
+type RaisesLimitOf string
+
+// Phrase returns the sentence.
+func (topics RaisesLimitOf) Phrase(w Words) Phrase {
+	return w.Say("this raises today's size limit of %s", string(topics))
 }
 
 // WithConditions appends the conditions that the parts which continue a fact do not have yet.
