@@ -91,7 +91,7 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 	if err != nil {
 		return nil, err
 	}
-	if compare, ok := q.(Compare); ok && (a.isAboutAll || compare.With.in.AddDir != "" || compare.With.judgesWholeDisks() || j.mayReachThreshold(compare)) {
+	if compare, ok := q.(Compare); ok && (a.isAboutAll || compare.With.changesBrokers() || compare.With.judgesWholeDisks() || j.mayReachThreshold(compare)) {
 		return a.withVerdictOnAll(j, compare)
 	}
 	if service, ok := q.(Service); ok && service.ID != "all" {

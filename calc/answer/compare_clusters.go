@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -45,11 +46,17 @@ func compareClusters(ctx context.Context, baseline, changed *Scenario, q Cluster
 			a.Warnings = append(slices.Clip(a.Warnings), warning)
 		}
 	}
+	for _, id := range changed.in.NamedRemovals() { // only the baseline has it
+		a.Warnings = slices.DeleteFunc(slices.Clone(a.Warnings), func(warning string) bool { return warning == cluster.AssumedReturn(id) })
+	}
 	a.disks.Baseline = before.disks
 	draft := a.draft
 	a.draft = func() brief.Draft {
 		d := draft()
 		a.disks.AddBaseline(&d)
+		if changed.in.NamedRemovals() != nil && !changed.in.IsRetry {
+			a.rolloutGuide().AddUnemptied(&d)
+		}
 		for _, kept := range changed.in.KeptPools(baseline.in) { // the change may have been meant to replace them
 			d.Say(brief.Doubt, format.Sentence(kept))
 		}
@@ -59,10 +66,19 @@ func compareClusters(ctx context.Context, baseline, changed *Scenario, q Cluster
 	return a, nil
 }
 
+// changesBrokers reports whether the scenario adds a log directory, or names brokers to remove. No answer about one topic can judge that.
+func (s *Scenario) changesBrokers() bool {
+	return s.in.AddDir != "" || s.in.Given(cluster.RemoveBrokerKey) != nil
+}
+
 // withVerdictOnAll gives the answer about one topic the brief and the text of [CompareClusters], which has the losses of the other
 // topics too. Detail and the JSON fields stay those of a [Compare].
 func (a *Answer) withVerdictOnAll(j *job, q Compare) (*Answer, error) {
-	all, err := CompareClusters(j.ctx, j.Scenario, q.With)
+	today, changed := j.Scenario, q.With
+	if changed.in.NamedRemovals() != nil && !changed.in.SharesSettings { // as in the export
+		today, changed = today.forSelected(), changed.forSelected()
+	}
+	all, err := CompareClusters(j.ctx, today, changed)
 	if err != nil {
 		return nil, err
 	}

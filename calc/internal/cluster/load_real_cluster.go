@@ -60,8 +60,9 @@ func (l *loader) addRealCluster(settings []calc.Pair) {
 	l.addRealBrokers()
 	if len(l.Inventory.LogDirs) > 0 && !l.incomplete {
 		l.realCluster.today = &usage.Today{Uncounted: usage.OtherData{}}
-		l.addAbsentBrokers()
+		l.addAbsentBrokers(NamedRemovals(settings))
 		l.addObstacles()
+		l.closeEmptiedBrokers()
 	}
 	l.applyRealRacks()
 }
@@ -119,7 +120,7 @@ func (l *loader) scannedBrokers() []snapshot.Broker {
 }
 
 // addAbsentBrokers finds the brokers that cannot receive replicas. One that is assigned, but neither listed nor in sync, is down.
-func (l *loader) addAbsentBrokers() {
+func (l *loader) addAbsentBrokers(removed []int32) {
 	runs, listed, today := map[int32]bool{}, map[int32]bool{}, l.realCluster.today
 	for _, t := range l.realCluster.topics {
 		for n, ids := range t.Replicas {
@@ -148,7 +149,9 @@ func (l *loader) addAbsentBrokers() {
 		default:
 			today.Down = append(today.Down, id)
 			l.broker(index, id)
-			l.warn(inventory.Place{}, "broker %d is down; placement=kafka assumes that it returns, and placement=balanced replaces it", id)
+			if !slices.Contains(removed, id) {
+				l.warn(inventory.Place{}, "%s", AssumedReturn(id))
+			}
 		}
 	}
 }

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 
@@ -110,6 +111,36 @@ func (l *loader) removeNamed(p calc.Pair, count int) {
 	default:
 		l.remove(ids)
 		l.reassignment.isNamed = true
+	}
+}
+
+// NamedRemovals returns the IDs that [RemoveBrokerKey] has among some settings, in ascending order. It is nil without a valid list.
+func NamedRemovals(settings []calc.Pair) []int32 {
+	return parseBrokerIDs(valueOf(settings, RemoveBrokerKey))
+}
+
+// AssumedReturn is the warning about a broker that is down, unless [RemoveBrokerKey] names it.
+func AssumedReturn(id int32) string {
+	return fmt.Sprintf("broker %d is down; placement=kafka assumes that it returns, and placement=balanced replaces it", id)
+}
+
+// closeEmptiedBrokers keeps new replicas away from the brokers that a running reassignment takes all replicas from.
+func (l *loader) closeEmptiedBrokers() {
+	loses, keeps := map[int32]bool{}, map[int32]bool{}
+	for _, t := range l.realCluster.topics {
+		for n, ids := range t.Replicas {
+			for _, id := range ids {
+				keeps[id] = true
+			}
+			for _, id := range t.Removing[n] {
+				loses[id] = true
+			}
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(loses)) {
+		if today := l.realCluster.today; !keeps[id] && !l.realCluster.isDown(id) {
+			today.Closed = append(today.Closed, id)
+		}
 	}
 }
 

@@ -303,7 +303,7 @@ func (t *Topic) place(s *Scenario, addOthers func(*Topic, *usage.Site)) {
 	set := func(key, value string) { _ = t.Input.Set(key, value) } // the merge has validated the value
 	brokers := len(d.Brokers)
 	switch {
-	case names.HasKey(t.typed, "brokers"):
+	case names.HasKey(t.typed, "brokers") && s.NamedRemovals() == nil: // otherwise it is the count before the removal
 	case brokers < own.Replication:
 		t.Warnings = append(t.Warnings, fmt.Sprintf("the broker count %d is ignored, because it is below replication.factor=%d; Kafka cannot create this topic on that cluster",
 			brokers, own.Replication))

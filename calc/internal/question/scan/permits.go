@@ -29,14 +29,15 @@ func (m *model) mayReassign(r *replica) bool {
 // newLedger returns the cluster as it is, without moves.
 func (m *model) newLedger() *permit.Ledger {
 	c := permit.Cluster{Limit: scenario.GoalsOf(m.in.Settings).UsageLimit(), Version: cluster.ScannedVersion(m.in.Inventory, m.in.Settings)}
-	dirs := map[*snapshot.Broker][]permit.Dir{}
+	dirs, isEmptied := map[*snapshot.Broker][]permit.Dir{}, m.beingEmptied()
 	for _, d := range m.dirs {
 		v, shared := d.volume, 0
 		if len(v.dirs) > 1 && !v.mayBeSeveral {
 			shared = 1 + slices.Index(m.volumes, v)
 		}
 		dirs[d.Broker] = append(dirs[d.Broker], permit.Dir{
-			Path: d.Path, Size: permit.RealSize(v.total, valueOf(d.Total)), Used: v.used(), Cordoned: m.IsCordoned(d.Broker, d.LogDir),
+			Path: d.Path, Size: permit.RealSize(v.total, valueOf(d.Total)), Used: v.used(),
+			Cordoned: m.IsCordoned(d.Broker, d.LogDir) || isEmptied[d.Broker.ID],
 			// With a typed capacity and unlisted replicas, and without df, the disk may hold more than Used.
 			Unseen: v.total > 0 && d.Usable == nil && m.isPartial(v),
 			Volume: shared, Incoming: v.catchingUp(),

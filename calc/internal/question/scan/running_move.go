@@ -20,6 +20,23 @@ func (m *model) isMoving() bool {
 	})
 }
 
+// beingEmptied returns the brokers that a running move takes all replicas from. They must receive none.
+func (m *model) beingEmptied() map[int32]bool {
+	emptied := map[int32]bool{}
+	for _, t := range m.topics {
+		for i := range t.partitions {
+			for _, id := range t.partitions[i].Removing {
+				emptied[id] = true
+			}
+		}
+	}
+	for id := range emptied {
+		stays := func(p *partition) bool { return slices.Contains(p.Replicas, id) && !slices.Contains(p.Removing, id) }
+		emptied[id] = !slices.ContainsFunc(m.topics, func(t *topic) bool { return t.any(stays) })
+	}
+	return emptied
+}
+
 // runningMove names the partitions that are being moved, with the bytes still to copy. It is "" without any.
 func (m *model) runningMove() string {
 	var names []string

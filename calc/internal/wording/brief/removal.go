@@ -1,6 +1,7 @@
 package brief
 
 import (
+	"slices"
 	"strconv"
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -20,4 +21,14 @@ func (ids RemovesBrokers) Phrase(w Words) Phrase {
 		return w.Say("the change removes broker %s, whose replicas must first move to the others", names[0])
 	}
 	return w.Say("the change removes brokers %s, whose replicas must first move to the others", textfmt.And(textfmt.First(names, most)))
+}
+
+// DropReassignment leaves out the clause [NeedsReassignment], for a headline that is about that reassignment.
+func (d *Draft) DropReassignment() {
+	d.entries = slices.Clone(d.entries) // a draft may be a copy
+	for i := range d.entries {
+		if e := &d.entries[i]; is[NeedsReassignment](e.Clause) {
+			e.Clause = nil
+		}
+	}
 }

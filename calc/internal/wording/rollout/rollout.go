@@ -103,26 +103,28 @@ func Outage(down []int32) string {
 	return textfmt.Sentences(textfmt.Capital(state), "A broker that returns under its old ID needs no moves between brokers.")
 }
 
-var obstacles = [permit.None]string{
-	permit.Unlisted:    "Left out, because the files do not show every replica: %s. Add a new scan of the whole cluster.",
-	permit.Offline:     "Left out, because no running replica is in sync: %s. Keep the disks of the stopped brokers, which have the records.",
-	permit.Reassigning: "Left out, because a reassignment is in progress: %s. Export again when it has ended.",
-	permit.NoBroker:    "Left out, because no other broker can take a new or lost replica: %s. Add a broker.",
-	permit.LosesRack:   "Left out, because more replicas would share a rack: %s. Keep a broker in each rack, or choose other brokers with remove_broker.",
-	permit.Closed:      "Left out, because the destination accepts no replica: %s. Lift a cordon, or repair or add a broker.",
-	permit.LongName:    "Left out, because Kafka cannot move a partition with so long a name between log directories: %s.",
-	permit.Unseen:      "Left out, because the files do not show how full the destination is: %s.",
-	permit.NoRoom:      "Left out, because the copy would fill a disk: %s. Free some space, or add disks or brokers.",
-	permit.Exposes: "Left out, because Kafka could first create the copy in a nearly full log directory, and neither a cordon nor " +
-		"a throttle is possible: %s. Free some space on the fullest disks, or add a broker.",
-	permit.Crowded: "Left out, because the destination is above max.disk.usage: %s. Free some space there first.",
+// obstacles has the reason for each obstacle, as a clause, and the sentence that says what to do.
+var obstacles = [permit.None]struct{ reason, remedy string }{
+	permit.Unlisted:    {"the files do not show every replica", "Add a new scan of the whole cluster."},
+	permit.Offline:     {"no running replica is in sync", "Keep the disks of the stopped brokers, which have the records."},
+	permit.Reassigning: {"a reassignment is in progress", "Export again when it has ended."},
+	permit.NoBroker:    {"no other broker can take a new or lost replica", "Add a broker."},
+	permit.LosesRack:   {"more replicas would share a rack", "Keep a broker without a cordon in each rack, or choose other brokers with remove_broker."},
+	permit.Closed:      {"the destination accepts no replica", "Lift a cordon, or repair or add a broker."},
+	permit.LongName:    {"Kafka cannot move a partition with so long a name between log directories", ""},
+	permit.Unseen:      {"the files do not show how full the destination is", ""},
+	permit.NoRoom:      {"the copy would fill a disk", "Free some space, or add disks or brokers."},
+	permit.Exposes: {"Kafka could first create the copy in a nearly full log directory, and neither a cordon nor a throttle is possible",
+		"Free some space on the fullest disks, or add a broker."},
+	permit.Crowded: {"the destination is above max.disk.usage", "Free some space there first."},
 }
 
 // leftOutWarnings names the partitions that are left out, by their obstacles.
 func leftOutWarnings(partitions map[permit.Obstacle][]placement.Partition) (all []string) {
-	for obstacle, sentence := range obstacles {
+	for obstacle, words := range obstacles {
 		if some := partitions[permit.Obstacle(obstacle)]; some != nil {
-			all = append(all, fmt.Sprintf(sentence, partitionList(some, mostLeftOut)))
+			leftOut := fmt.Sprintf("Left out, because %s: %s.", words.reason, partitionList(some, mostLeftOut))
+			all = append(all, textfmt.Sentences(leftOut, words.remedy))
 		}
 	}
 	return all
