@@ -303,7 +303,7 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 			}
 		}
 		if dir.Cordoned {
-			bar.Note = strings.TrimPrefix(bar.Note+", "+cordoned, ", ")
+			bar.Note = brief.Words{}.Join(", ", brief.Text(bar.Note), brief.Text(cordoned)).String()
 		}
 		// Log directories on one volume have the same figures, so they get one bar, and the price counts the volume once. Every offline
 		// one is shown.
