@@ -17,7 +17,7 @@ func loading(t *testing.T, path string) (*site, *tab) {
 // visibleContent lists the text and position of what the page shows.
 const visibleContent = `$$("main :is(h2, h3, p, dt, dd, label, button, input, select, [role=img])")
 	.filter((e) => e.checkVisibility({contentVisibilityAuto: true}))
-	.map((e) => [e.localName, e.id, e.value, e.role === "img" ? "" : e.textContent.trim(), Math.round(e.getBoundingClientRect().top)].join(" "))`
+	.map((e) => [e.localName, e.id, e.value, e.role === "img" ? "" : e.textContent.trim().replace(/\s+/g, " "), Math.round(e.getBoundingClientRect().top)].join(" "))`
 
 // The prerendered page shows what the program draws, so nothing moves when the program starts.
 func TestPrerenderedPage(t *testing.T) {
