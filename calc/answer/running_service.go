@@ -54,7 +54,9 @@ func (a *Answer) leadWithDisks(disks *Answer) {
 	a.brief = sync.OnceValue(func() *brief.Brief {
 		b := disks.brief()
 		repeatsRules := b.Status == brief.Tight && own().Status == brief.Tight && !disks.disks.IsCompared() && disks.disks.GrowthAlarm() == nil
-		if !rules.BreaksOtherRule() && !repeatsRules && brief.Worst(b.Status, own().Status) == b.Status {
+		// The rules count today's data, even if the change deletes it.
+		isRelieved := rules.ObjectsToUsage() && len(b.Shortened) > 0 && disks.disks.IsCompared()
+		if !rules.BreaksOtherRule() && !repeatsRules && (isRelieved || brief.Worst(b.Status, own().Status) == b.Status) {
 			return b
 		}
 		return own()

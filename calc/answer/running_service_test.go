@@ -197,7 +197,9 @@ func TestAutoscalingCountsOnlyWhileItKeepsUp(t *testing.T) {
 	const cluster = "brokers=3 disk=1000GB disk.used=50% disk.max=8TB "
 	assertDate(t, 75, checkAt(t, "msk", cluster+"disk.growth=100GB/day").Brief().Headline)
 	assert.Contains(t, checkAt(t, "msk", cluster+"disk.growth=2TB/day").Brief().Headline, "is full after 6 hours")
-	assert.Equal(t, "ok", checkAt(t, "msk", cluster+"disk.growth=5GB/day").Brief().Status)
+	slow := checkAt(t, "msk", cluster+"disk.growth=5GB/day").Brief()
+	assert.Equal(t, "ok", slow.Status)
+	assert.Contains(t, slow.Reading, "up to 8 TB")
 }
 
 func TestAGrowthBesideAThroughputStartsFromTheSteadyState(t *testing.T) {

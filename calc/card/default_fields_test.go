@@ -118,3 +118,14 @@ func TestAChangeThatNoComparisonAcceptsIsRefused(t *testing.T) {
 	_, err = card.New(card.Source{State: state, Changes: link.Pairs{{Key: "replicas", Value: "3"}}})
 	assert.NoError(t, err)
 }
+
+func TestAServiceDoesNotObjectToDataThatTheChangeDeletes(t *testing.T) {
+	t.Parallel()
+	const nearlyFull = "topic.size=3TB retention=3d partitions=12 replicas=3 brokers=3 disk=1000GiB today=steady-state"
+	state := linkOfCommand(t, "aiven", nearlyFull, answer.Service{ID: "aiven"}).With(fields.Option, "retention")
+	for retention, want := range map[string]string{"1d": `deletes records.*fits at 32`, "4d": "blocks writes"} {
+		edited, err := card.New(card.Source{State: state, Changes: link.Pairs{{Key: "retention", Value: retention}}})
+		require.NoError(t, err)
+		assert.Regexp(t, want, edited.Headline.String())
+	}
+}

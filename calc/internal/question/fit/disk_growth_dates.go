@@ -3,6 +3,7 @@ package fit
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -118,7 +119,7 @@ func (c *Cluster) addCeiling(d *brief.Draft, hasFixes bool) {
 		c.addObservedGrowth(d, hasFixes)
 	}
 	if c.ceiling.Largest > 0 {
-		d.Add(brief.Entry{Rank: brief.Risk, Says: brief.Enlarged{From: c.Worst.Size, To: c.ceiling.Largest}})
+		d.Readings = append(slices.Clip(d.Readings), brief.Enlarged{From: c.Worst.Size, To: c.ceiling.Largest})
 	} else if c.ceiling.OutrunsAutoscaling {
 		d.Say(brief.Risk, "Autoscaling does not keep up with this growth.")
 	}

@@ -50,6 +50,11 @@ func (c *Service) BreaksOtherRule() bool {
 	return slices.ContainsFunc(c.Verdicts, func(v provider.Verdict) bool { return v.Breach() && !c.aboutDisk(v) && !c.aboutInstance(v) })
 }
 
+// ObjectsToUsage reports whether the deciding verdict is that a broker's disk is too full.
+func (c *Service) ObjectsToUsage() bool {
+	return c.Decides.Effect < provider.Noted && c.aboutDisk(c.Decides)
+}
+
 // With returns the check with a violation that the rules of the service do not see. It replaces their milder verdicts on the usage.
 func (c *Service) With(breach provider.Verdict) *Service {
 	if slices.ContainsFunc(c.Verdicts, func(v provider.Verdict) bool { return v.Breach() && v.Rule == breach.Rule }) {
