@@ -115,10 +115,13 @@ test-full:
 fuzz:
 	.ci/fuzz.sh $(FUZZTIME)
 
+# In the slow packages, a word in its name selects a test.
+test-quick: HARMS := Export|Undo|Alters|Delet|Los[es]|Cut|SizeLimit|Solved(Limit|Retention)|Revert
+test-quick: CHANGES := Change|Baseline|Compar|Limit|Move|Remov|Reassign|Cop(y|ies)|Cordon
 test-quick:
-	@go $(TEST) -run '^TestEverydayScreens$$' ./cmd/partsize
-	@PATH=$$(.ci/test-path.sh) go $(TEST) -run '^Test(Decisions|Guards)' ./calc/answer ./calc/internal/cluster
-	@PATH=$$(.ci/test-path.sh) go $(TEST) $(addprefix ./calc/internal/,question/scan question/why question/remedy question/fit question/solver question/diff \
+	@PATH=$$(.ci/test-path.sh) go $(TEST) -run '^TestEverydayScreens$$|$(HARMS)' ./cmd/partsize
+	@PATH=$$(.ci/test-path.sh) go $(TEST) -run '^Test(Decisions|Guards)|$(HARMS)|$(CHANGES)' ./calc/answer ./calc/internal/cluster
+	@PATH=$$(.ci/test-path.sh) go $(TEST) ./calc/export $(addprefix ./calc/internal/,question/scan question/why question/remedy question/fit question/solver question/diff \
 	  load/observe load/scenario markup/advice model/effect model/permit model/throttle parse/shell wording/brief wording/rollout)
 
 test-native:

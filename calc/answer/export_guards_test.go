@@ -61,6 +61,9 @@ var exportedFiles = map[string]string{
 	"spare":   strings.Join(twoListings("1,2,3", "1,2 1,2"), nextFile),
 	"lagging": strings.Join(twoListings("1,2,3", "1,2 1", "2,3 2,3"), nextFile),
 	"down":    strings.Join(twoListings("1,2", "1,3 1", "1,2 1,2"), nextFile),
+
+	// Each broker has one log directory, and broker 3 is empty.
+	"one-disk": strings.ReplaceAll(strings.Join(twoListings("1,2,3", "1,2 1,2", "1,2 1,2", "1,2 1,2"), nextFile), `,{"logDir":"/b","error":null,"partitions":[]}`, ""),
 }
 
 const nextFile = "\f"
@@ -207,6 +210,7 @@ func TestGuardsAnExportSaysWhatComesFirst(t *testing.T) {
 		"the same disks need nothing":              {typed + "disk=1TB --with retention=4d disk=1000GB", "^0 ", "Enlarge"},
 		"new replicas copy deleted records":        {typed + "--with retention=1d replicas=3", "^1 .*" + waits, ""},
 		"new replicas copy uploaded segments":      {tiered + "--with local.retention.ms=1h replicas=3", waits, ""},
+		"so they do once tiering is turned on":     {typed + "local.retention.ms=1h --with remote.storage.enable=true replicas=3", waits, ""},
 		"balancing copies deleted records":         {typed + "--with retention=1d placement=balanced", waits, ""},
 		"one topic's copies need another's space":  {"table measured brokers=3 --with fraud:replicas=3 orders:retention=1d", waits, ""},
 		"a minimum precedes its replicas":          {typed + "--with replicas=3 min.insync.replicas=3", "^1 .*" + postponed + ".*Set it once", "--add-config"},
@@ -345,7 +349,8 @@ func TestGuardsALevelClusterIsOfferedNoMoves(t *testing.T) {
 	for _, c := range []struct {
 		files, change string
 		moves         bool
-	}{{"spare", "placement=balanced", false}, {"uneven", "placement=balanced", true}, {"down", "placement=balanced", true}, {"spare", "replicas=3 placement=balanced", true}} {
+	}{{"spare", "placement=balanced", false}, {"uneven", "placement=balanced", true}, {"down", "placement=balanced", true}, {"spare", "replicas=3 placement=balanced", true},
+		{"one-disk", "placement=balanced", true}} {
 		change := changeTo(load("racks=1 disk=2TB", strings.Split(exportedFiles[c.files], nextFile)...), c.change)
 		a, err := answer.CompareClusters(t.Context(), change.Before, change.After)
 		require.NoError(t, err)

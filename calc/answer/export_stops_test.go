@@ -191,19 +191,21 @@ func TestGuardsAPartOfAChangeSaysWhatItFills(t *testing.T) {
 		added, unsure = " new:throughput=1kB/s new:partitions=3", "only if they free space"
 	)
 	checkExports(t, map[string]exportCase{
-		"a longer retention precedes fewer replicas": {typed + "--with replicas=2 retention=4d", "^1 .*" + fills + ".*" + grows, unsure},
-		"so it does in a resource":                   {typed + "--format=terraform topic.name=orders --with replicas=2 retention=4d", fills, ""},
-		"so it does in JSON":                         {typed + "--format=json --with replicas=2 retention=4d", fills, ""},
-		"so it does beside a new topic":              {typed + "--with replicas=2 retention=4d" + added, fills + ".*producers of topic new only after", ""},
-		"so it does for all topics":                  {"a:throughput=1kB/s b:throughput=3MB/s brokers=3 disk=1TB replicas=3 partitions=6 log.retention.hours=72 --topic=a --format=properties --with retention=4d disk=2TB", alone, ""},
-		"so it does for a disk usage":                {"brokers=3 disk=1TB disk.used=78% replicas=3 retention=3d --with replicas=2 retention=4d", alone, ""},
-		"a part that fits raises no alarm":           {typed + "--with replicas=2 retention=80h", grows, alone},
-		"a whole change has no rest":                 {typed + "--with retention=4d" + added, "After this change", alone + "|reassignment"},
-		"a disk that fills anyway is not blamed":     {typed + "retention=9d --with replicas=2 retention=10d", grows, alone},
-		"today's disks fill before they grow":        {typed + "--with disk=2TB retention=4d", "Enlarge.*" + alone, grows},
-		"a harmless limit seems to free space":       {typed + "--with brokers=6 retention=4d retention.bytes=1TB", "Add the brokers first.*" + alone, waits + "|" + grows},
-		"a limit that cuts frees space":              {typed + "--with replicas=2 placement=balanced retention=4d retention.bytes=50GB", waits, alone + "|" + grows},
-		"an unknown size has no order":               {"uneven racks=1 placement=balanced retention=9d", unsure, grows},
+		"a longer retention precedes fewer replicas":    {typed + "--with replicas=2 retention=4d", "^1 .*" + fills + ".*" + grows, unsure},
+		"so it does in a resource":                      {typed + "--format=terraform topic.name=orders --with replicas=2 retention=4d", fills, ""},
+		"so it does in JSON":                            {typed + "--format=json --with replicas=2 retention=4d", fills, ""},
+		"so it does beside a new topic":                 {typed + "--with replicas=2 retention=4d" + added, fills + ".*producers of topic new only after", ""},
+		"so it does for all topics":                     {"a:throughput=1kB/s b:throughput=3MB/s brokers=3 disk=1TB replicas=3 partitions=6 log.retention.hours=72 --topic=a --format=properties --with retention=4d disk=2TB", alone, ""},
+		"so it does for a disk usage":                   {"brokers=3 disk=1TB disk.used=78% replicas=3 retention=3d --with replicas=2 retention=4d", alone, ""},
+		"it precedes the brokers' more frequent checks": {typed + "retention=2d log.retention.check.interval.ms=1d --with retention=3d log.retention.check.interval.ms=5min", "^1 .*" + alone, "After this change"},
+		"a later roll precedes fewer replicas":          {"brokers=3 disk=1TB throughput=3kB/s replicas=3 partitions=6 retention=3d segment.ms=1h --with replicas=2 segment.ms=7d", grows, unsure},
+		"a part that fits raises no alarm":              {typed + "--with replicas=2 retention=80h", grows, alone},
+		"a whole change has no rest":                    {typed + "--with retention=4d" + added, "After this change", alone + "|reassignment"},
+		"a disk that fills anyway is not blamed":        {typed + "retention=9d --with replicas=2 retention=10d", grows, alone},
+		"today's disks fill before they grow":           {typed + "--with disk=2TB retention=4d", "Enlarge.*" + alone, grows},
+		"a harmless limit seems to free space":          {typed + "--with brokers=6 retention=4d retention.bytes=1TB", "Add the brokers first.*" + alone, waits + "|" + grows},
+		"a limit that cuts frees space":                 {typed + "--with replicas=2 placement=balanced retention=4d retention.bytes=50GB", waits, alone + "|" + grows},
+		"an unknown size has no order":                  {"uneven racks=1 placement=balanced retention=9d", unsure, grows},
 	})
 }
 

@@ -109,3 +109,18 @@ func TestGuardsADiskWithReplicasIsNotCalledReadyForRemoval(t *testing.T) {
 	assert.Equal(t, answer.Placement{Title: p.Title, Missing: []string{rollout.FewerDirs}, Incomplete: true}, p, "no figures, and no request for a scan")
 	assert.Contains(t, p.Title, "Empty")
 }
+
+// Only one of three brokers has the log directory /c, and a replica in it.
+func TestGuardsADiskOfAnyBrokerIsNotRemovedWithItsReplicas(t *testing.T) {
+	t.Parallel()
+	for broker := 1; broker <= 3; broker++ {
+		files := twoListings("1,2,3", "1,2 1,2", "2,3 2,3")
+		start := fmt.Sprintf(`{"broker":%d,"logDirs":[`, broker)
+		files[1] = strings.Replace(files[1], start+`{"logDir":"/a"`, start+`{"logDir":"/a","error":null,"partitions":[]},{"logDir":"/c"`, 1)
+		m, err := changeTo(load("racks=1 disk=2TB", files...), "log.dirs=/a,/b placement=balanced").Moves(t.Context())
+		require.NoError(t, err, broker)
+		assert.True(t, m.Incomplete, broker)
+		assert.Contains(t, fmt.Sprint(m.Warnings), rollout.FewerDirs, broker)
+		assert.Empty(t, m.Text, broker)
+	}
+}

@@ -99,8 +99,17 @@ func caseFile(t *testing.T, name, file string) string {
 }
 
 // The cases change the working directory, so they run one at a time. A process for each would take longer.
+// isExport reports whether make test-quick runs the case, with the other safeguards.
+func (c regressionCase) isExport() bool { return strings.HasPrefix(c.name, "export/") }
+
 func TestRegressionCases(t *testing.T) {
-	for _, c := range readCases(t, "*/*") {
+	checkCases(t, slices.DeleteFunc(readCases(t, "*/*"), regressionCase.isExport))
+}
+
+func TestRegressionCasesOfExports(t *testing.T) { checkCases(t, readCases(t, "export/*")) }
+
+func checkCases(t *testing.T, cases []regressionCase) {
+	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			if c.Slow || c.Memory > 0 { // it takes seconds to approach a memory limit
 				testsize.Slow(t)

@@ -6,6 +6,9 @@ import (
 	"flag"
 	"io"
 	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -27,7 +30,7 @@ func TestMain(m *testing.M) {
 	}})
 }
 
-// scriptInput is set for the commands of [TestScripts]. Its value is a directory for their input.
+// scriptInput is set for the commands of [runScripts]. Its value is a directory for their input.
 const scriptInput = "PARTSIZE_TEST_INPUT"
 
 // replaceInputPipe waits for the end of standard input, and replaces it by a file with that content. testscript closes its pipe from
@@ -46,14 +49,25 @@ func replaceInputPipe(dir string) {
 	os.Stdin = file
 }
 
-func TestScripts(t *testing.T) {
+// exportScript matches the scripts that make test-quick runs, because they test commands that change a cluster.
+var exportScript = regexp.MustCompile(`^(export|alter_commands|remove_broker)`)
+
+func TestScripts(t *testing.T) { runScripts(t, false) }
+
+func TestScriptsOfExports(t *testing.T) { runScripts(t, true) }
+
+func runScripts(t *testing.T, ofExports bool) {
+	files, err := filepath.Glob("testdata/*.txtar")
+	require.NoError(t, err)
+	files = slices.DeleteFunc(files, func(file string) bool { return exportScript.MatchString(filepath.Base(file)) != ofExports })
+	require.NotEmpty(t, files)
 	inputs := t.TempDir()
 	setup := func(env *testscript.Env) error {
 		env.Setenv(scriptInput, inputs)
 		return traces(env)
 	}
 	testscript.Run(t, testscript.Params{
-		Dir: "testdata", UpdateScripts: *update, RequireExplicitExec: true, ContinueOnError: true, Setup: setup, Condition: condition,
+		Files: files, UpdateScripts: *update, RequireExplicitExec: true, ContinueOnError: true, Setup: setup, Condition: condition,
 	})
 }
 

@@ -68,6 +68,18 @@ func TestAStepAsksForTheOwnerThatNothingShows(t *testing.T) {
 	assert.Contains(t, stepOf(t, r, scan.StepMoveReplicas).Text, "First check that /data/a and /data/b belong to the same broker.")
 }
 
+// Broker 2 also has a /data/b. Without df for that path, nothing shows whether the listing has the same directory.
+func TestNoStepTakesALogDirWithoutACapacityForTheFailedBrokers(t *testing.T) {
+	t.Parallel()
+	c, _ := failedCluster(2, 1, needsBoth)
+	c.capacity = 0
+	c.Brokers[1].LogDirs[0] = snapshot.LogDir{Path: "/data/b", Total: new(calc.Bytes(100e9)), Usable: new(calc.Bytes(1e9))}
+	listing := pastedText("broker-1.txt", listed("/data/b", "events-0", 3, 0)+"\n"+listed("/data/a", "orders-0", 9, 9e9+4096))
+	r := ask(t, answer.Scan{Free: 1e9, On: "1:/data/a"}, []inventory.Source{c.file(), listing})
+	assert.NotContains(t, commandsOf(r), "/data/b/")
+	assert.Contains(t, stepOf(t, r, scan.StepDeleteSegments).Text, "belong to the same broker.")
+}
+
 // Only the copy in /data/a counts, although the failed broker may be the owner of /data/b.
 func TestAPartitionThatIsListedTwiceMayBeAnotherBrokers(t *testing.T) {
 	t.Parallel()
