@@ -222,6 +222,7 @@ func TestGuardsEachCommandHasItsSideOfTheMove(t *testing.T) {
 		"the metadata expires before its topic":        {drain + "retention=4d __remote_log_metadata:retention.ms=40d", "name __remote_log_metadata.*--execute.*name orders", ""},
 		"the steps have no undo":                       {drain + "retention=4d", "WARNINGS.*retention.ms=259200000", anyLoss},
 		"a deletion is not named in its step":          {drain + "retention=1d", "change the topics[^:]*delete records of topic orders.*" + waits, "these configs|WARNINGS.*undo"},
+		"a later topic hides the wait for uploads":     {drain + "orders:remote.storage.enable=true orders:local.retention.ms=1h visits:throughput=1kB/s visits:partitions=2", "name orders.*--create.*" + waits + ".*--execute", ""},
 		"moves copy what is about to be uploaded":      {drain + "remote.storage.enable=true local.retention.ms=1h", waits + ".*--execute", "these configs"},
 		"moves copy what is about to be compacted":     {drain + "cleanup.policy=compact keys=1000", waits + ".*--execute", "these configs"},
 		"moves count on a later deletion":              {skewed + "retention=7d", "copies 300 GB.*--execute.*delete records of topic orders.*retention.bytes", waits},
