@@ -136,13 +136,26 @@ func (s *solver) limitsFixes(l *givenLimits) (fixes []brief.Fix) {
 	if !ok || len(o.varied) < len(s.topics.Topics) { // the setting is for all topics, so a fix must be allowed to cut each
 		return fixes
 	}
-	key, value, _ := strings.Cut(o.limitPair(solved), "=")
-	settings = append(s.forAll(key, value), settings...)
+	settings = append(o.limitForAll(solved), settings...)
 	if _, a := s.limitsWith(l, settings); a != nil && a.fits {
 		result := fmt.Sprintf("the limits allow %s", format.Share(a.limiting.Scaled, a.disk))
 		fixes = append(fixes, briefFix(settings, fit.WithRemoteSegments(result, s.topics, settings), s.effectOf(settings)))
 	}
 	return fixes
+}
+
+// limitForAll returns the settings that give all topics the solved limit. If only some are tiered, each topic is named, because
+// retention.bytes would delete the remote records of those.
+func (s *solver) limitForAll(a *attempt) (settings []calc.Pair) {
+	key, value, _ := strings.Cut(s.limitPair(a), "=")
+	if !s.limitsBothKinds(a) {
+		return s.forAll(key, value)
+	}
+	for i := range a.topics.Topics {
+		t := &a.topics.Topics[i]
+		settings = append(settings, calc.Pair{Key: s.keyOf(t, sizeKey(a.topics.TopicInput(t))), Value: value})
+	}
+	return settings
 }
 
 // limitsWith returns the solver for some further settings, and its cluster with every partition at its size limit. The attempt is nil if

@@ -1,11 +1,15 @@
 package solver
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -19,5 +23,34 @@ func TestSizeLimitsBesideATopicOfUnknownGrowthAreNoAllClear(t *testing.T) {
 		r, err := SolveScenario(in, q, nil)
 		require.NoError(t, err)
 		assert.Equal(t, want, r.Draft().Brief().Status, other)
+	}
+}
+
+func TestAFixForSizeLimitsKeepsRemoteRecords(t *testing.T) {
+	t.Parallel()
+	topics := []string{"a", "b", "c"}
+	for choice := range 1 << len(topics) {
+		settings, tiered := "partitions=4 replication.factor=3 brokers=3 disk=500GB retention.bytes=100GiB", []string{}
+		for i, name := range topics {
+			if choice>>i&1 == 1 {
+				settings += " " + name + ":remote.storage.enable=true"
+				tiered = append(tiered, name)
+			}
+		}
+		req := ask("", settings)
+		req.Topics = topics
+		in, q := Load(req)
+		r, err := SolveScenario(in, q, nil)
+		require.NoError(t, err)
+		fixes := r.Draft().Brief().Fixes
+		lower := fixes[len(fixes)-1]
+		fixed, err := in.With(nil, ask("", strings.Join(lower.Settings, " ")).Settings).Cluster()
+		require.NoError(t, err)
+		for i := range fixed.Topics {
+			log := cluster.LogOf(fixed.Description, &fixed.Topics[i])
+			_, local := log.LocalRetention()
+			assert.Less(t, local, 100*calc.GiB, lower.Settings)
+			assert.Equal(t, slices.Contains(tiered, fixed.Topics[i].Name), log.RetentionBytes == 100*calc.GiB, lower.Settings)
+		}
 	}
 }
