@@ -54,9 +54,7 @@ func compareClusters(ctx context.Context, baseline, changed *Scenario, q Cluster
 	a.draft = func() brief.Draft {
 		d := draft()
 		a.disks.AddBaseline(&d)
-		if changed.in.NamedRemovals() != nil && !changed.in.IsRetry {
-			a.rolloutGuide().AddUnemptied(&d)
-		}
+		a.addUnemptied(&d)
 		for _, kept := range changed.in.KeptPools(baseline.in) { // the change may have been meant to replace them
 			d.Say(brief.Doubt, format.Sentence(kept))
 		}
@@ -64,6 +62,13 @@ func compareClusters(ctx context.Context, baseline, changed *Scenario, q Cluster
 		return d
 	}
 	return a, nil
+}
+
+// addUnemptied adds to a draft why the export of a comparison cannot empty the brokers that it names.
+func (a *Answer) addUnemptied(d *brief.Draft) {
+	if changed := a.disks.Scenario; changed.NamedRemovals() != nil && !changed.IsRetry {
+		a.rolloutGuide().AddUnemptied(d, changed.ReassignmentFrom(a.disks.Baseline.Scenario).GrowsDisks)
+	}
 }
 
 // changesBrokers reports whether the scenario adds a log directory, or names brokers to remove. No answer about one topic can judge that.

@@ -57,7 +57,9 @@ func (c *movingCluster) broker(id int32) *snapshot.Broker { return &c.Brokers[id
 func (c *movingCluster) file() string {
 	for _, b := range c.Brokers {
 		for k := range b.LogDirs {
-			b.LogDirs[k].Usable = new(*b.LogDirs[k].Total)
+			if total := b.LogDirs[k].Total; total != nil {
+				b.LogDirs[k].Usable = new(*total)
+			}
 		}
 	}
 	for _, t := range c.Topics {

@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 )
 
 // ringCluster returns a cluster with one topic, whose partitions each have three neighboring brokers.
@@ -89,6 +90,8 @@ func TestGuardsARemovalFitsOnlyIfItsExportEmptiesTheBroker(t *testing.T) {
 		m, _, said := movesFor(t, c.idle(), tc.change)
 		b := a.Brief()
 		require.Equal(t, tc.reason != "", m.Incomplete, said)
+		solved := ask(t, c.idle().With(nil, pairs(tc.change)...), answer.Size{For: "disk", Baseline: c.idle()}).Brief()
+		assert.Equal(t, tc.reason != "", strings.Contains(solved.Headline, "cannot be emptied"), solved.Headline)
 		if tc.reason == "" {
 			assert.Equal(t, "ok", b.Status, b.Headline)
 			continue
@@ -105,6 +108,36 @@ func TestGuardsARemovalFitsOnlyIfItsExportEmptiesTheBroker(t *testing.T) {
 		a, err := compareWith(t, load(racks+" disk=1TB horizon=10d throughput=0", ringCluster(4, 1).listings()...), "remove_broker=102")
 		require.NoError(t, err)
 		assert.Equal(t, status, a.Brief().Status, a.Brief().Headline)
+	}
+}
+
+func TestGuardsLargerDisksMakeRoomForARemoval(t *testing.T) {
+	t.Parallel()
+	c := idleCluster(4, 1, 1)
+	c.addKept("orders", terabyte/4, []int32{101, 102, 103}, []int32{102, 103, 104}, []int32{103, 104, 101}, []int32{104, 101, 102})
+	for disk, status := range map[string]string{"": "fails", "disk=1001GB": "tight", "disk=2TB": "ok"} {
+		a, err := compareWith(t, c.idle(), "remove_broker=102 "+disk)
+		require.NoError(t, err)
+		assert.Equal(t, status, a.Brief().Status, "%s: %s", disk, a.Brief().Headline)
+		m, _, said := movesFor(t, c.idle(), "remove_broker=102 "+disk)
+		assert.Empty(t, m.Text, "today's disks have no room: %s", said)
+	}
+	c.broker(104).LogDirs[0].Cordoned = true
+	a, err := compareWith(t, c.idle(), "remove_broker=102 disk=2TB")
+	require.NoError(t, err)
+	assert.Contains(t, a.Brief().Headline, "cannot be emptied, because the destination accepts no replica")
+}
+
+func TestGuardsABrokerWithAFailedDiskCanBeRemoved(t *testing.T) {
+	t.Parallel()
+	for failed, check := range map[int32]string{102: "kafka-topics.sh", 106: "kafka-log-dirs.sh"} {
+		c := ringCluster(5, 1)
+		c.Brokers = append(c.Brokers, idleCluster(6, 1, 1).Brokers[5])
+		b := c.broker(failed)
+		b.LogDirs = append(b.LogDirs, snapshot.LogDir{Path: "/failed", Error: "KAFKA_STORAGE_ERROR"})
+		m, rows, said := movesFor(t, c.idle(), "remove_broker=102")
+		require.Len(t, rows, 3, said)
+		assert.Contains(t, m.Steps[len(m.Steps)-1].Code, check, "an offline log directory never lists itself as empty")
 	}
 }
 

@@ -23,6 +23,8 @@ type Rollout struct {
 	DropsDirs bool
 	// DrainsBesideDown reports that a running broker is removed while another is down. Moves is then nil.
 	DrainsBesideDown bool
+	// RemovedListLogs reports that the removed brokers run, and have no log directory that is offline.
+	RemovedListLogs bool
 	// LacksRacks reports that replicas would have to be assigned to brokers whose racks are unknown. Moves then has only moves
 	// within brokers, and nothing may be created.
 	LacksRacks bool
@@ -189,6 +191,7 @@ func newRollout(run *runner, today *usage.Workload, planned []usage.Topic, waiti
 		}
 	}
 	o.DrainsBesideDown = o.Down != nil && slices.ContainsFunc(o.Removed, func(id int32) bool { return !slices.Contains(o.Down, id) })
+	o.RemovedListLogs = !slices.ContainsFunc(o.Removed, o.isClosed)
 	o.Proof = o.proveBrokers()
 	today = run.d.reassignment.undo(today)
 	var existing []int // they come last, because a log directory that a new topic names cannot be cordoned

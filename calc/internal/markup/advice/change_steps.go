@@ -54,14 +54,14 @@ func AwaitDeletion(level string) Step {
 	}
 }
 
-// CheckEmptied is the last step before some brokers are removed. A broker that is down cannot list its logs.
-func CheckEmptied(names string, ids []int32, areDown bool) Step {
+// CheckEmptied is the last step before some brokers are removed. listLogs reports that they can list all their log directories.
+func CheckEmptied(names string, ids []int32, listLogs bool) Step {
 	step := Step{
 		Text: fmt.Sprintf("Check that no replica is left on %s.", names),
 		Code: "kafka-log-dirs.sh" + exportedServer + " --describe --broker-list " + joinIDs(ids, ","), //text:no
 		Note: `Every log directory must be empty, and show "partitions":[] and "error":null. Check right before the removal, because new topics can still get replicas there.`,
 	}
-	if areDown {
+	if !listLogs {
 		step.Code = "kafka-topics.sh" + exportedServer + " --describe" //text:no
 		step.Note = `No partition may list a removed broker under "Replicas".`
 	}

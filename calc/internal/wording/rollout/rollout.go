@@ -342,7 +342,7 @@ func (g *Guide) Steps(c Configs) (steps []advice.Step) {
 		steps = append(steps, g.moveSteps(c)...)
 	}
 	if g.isEmptied() {
-		steps = append(steps, advice.CheckEmptied(brokerNames(g.Removed), g.Removed, g.Down != nil))
+		steps = append(steps, advice.CheckEmptied(brokerNames(g.Removed), g.Removed, g.RemovedListLogs))
 	}
 	if g.Removed != nil {
 		steps[0].Note = textfmt.Sentences(steps[0].Note,

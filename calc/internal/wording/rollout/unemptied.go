@@ -1,6 +1,7 @@
 package rollout
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -11,8 +12,13 @@ import (
 )
 
 // AddUnemptied leads a comparison with the reason why its export cannot empty the removed brokers, if there is one. g may be nil.
-func (g *Guide) AddUnemptied(d *brief.Draft) {
+// growsDisks reports that the change adds disk space.
+func (g *Guide) AddUnemptied(d *brief.Draft, growsDisks bool) {
 	if g == nil || g.Removed == nil || g.isEmptied() {
+		return
+	}
+	if growsDisks && g.lacksOnlyRoom() { // the export checks today's disks, and the comparison has the verdict on the new ones
+		d.Say(brief.Risk, fmt.Sprintf("Enlarge the disks first, because today's have no room for the replicas of %s.", brokerList(g.Removed)))
 		return
 	}
 	d.DropReassignment()
@@ -38,6 +44,16 @@ func (g *Guide) AddUnemptied(d *brief.Draft) {
 		headline.Reason = brief.Reason{Link: brief.Because, Cause: w.Say("%s", reason), Stays: true}
 	}
 	d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Fails, Unconditional: true, Headline: headline, Causes: []brief.Part{brief.Text(why)}})
+}
+
+// lacksOnlyRoom reports whether nothing but full disks is known to keep replicas on the removed brokers.
+func (g *Guide) lacksOnlyRoom() bool {
+	for obstacle := range g.LeftOut {
+		if obstacle != permit.NoRoom && obstacle != permit.Exposes {
+			return false
+		}
+	}
+	return len(g.LeftOut) > 0 && !g.LacksInput() && !g.DrainsBesideDown
 }
 
 // strandedBy returns the first reason why replicas stay on a removed broker, as a clause. It is "" if only [Guide.Missing] has one.
