@@ -43,7 +43,7 @@ func Highest(guess, most int64, limit calc.Bytes, usage func(x int64) (calc.Byte
 		case gap <= 1 || gap <= fits.x/500 || over.bytes == 0 && gap <= fits.x:
 			return fits.x, over.bytes > 0
 		case fits.x == 0:
-			next = max(1, intmath.MulDiv(over.x, int64(limit), int64(max(over.bytes, 4*limit*calc.Bytes(min(round, 1)))))*3/4>>min(2*round, 16))
+			next = max(1, intmath.MulDiv(over.x, int64(limit), int64(max(over.bytes, limit+1, 4*limit*calc.Bytes(min(round, 1)))))*3/4>>min(2*round, 16))
 			next = min(next, over.x-1)
 		case over.bytes == 0 || round > 6 && round%2 == 0: // usage rises in steps
 			next = fits.x + gap/2

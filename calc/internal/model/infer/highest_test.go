@@ -21,3 +21,11 @@ func TestHighestDoesNotLeapFromJustBelowTheLimit(t *testing.T) {
 	assert.InEpsilon(t, limit-fixed, x, 0.002)
 	assert.Less(t, farthest, 2*x)
 }
+
+func TestHighestGoesOnIfTheGuessCannotBeSimulated(t *testing.T) {
+	t.Parallel()
+	for _, simulated := range []int64{0, 1, 500, 999_999} {
+		x, _ := Highest(1_000_000, 1e12, 100, func(x int64) (calc.Bytes, bool) { return calc.Bytes(x), x <= simulated })
+		assert.Equal(t, min(simulated, 100), x, simulated)
+	}
+}
