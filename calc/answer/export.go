@@ -159,7 +159,7 @@ func (c Change) nameOtherTopics(e *Exported, topic string, format export.Format)
 		remedy = "Remove --topic to export the whole change."
 	}
 	if others != nil {
-		e.fail(fmt.Sprintf("Not included, because this export is for %s: %s. %s", topic, textfmt.And(textfmt.First(others, 3)), remedy))
+		e.fail(fmt.Sprintf("Not included, because this export is for %s: %s. %s", cmp.Or(topic, "one topic"), textfmt.And(textfmt.First(others, 3)), remedy))
 	}
 }
 
@@ -195,7 +195,8 @@ func (c Change) ofOtherTopics(topic string) (keys []string) {
 	for _, p := range c.addedSettings() {
 		name, key, isNamed := names.CutTopic(p.Key)
 		row, _, known := calc.SettingOf(key)
-		isChange := isNamed && known && (!row.Own || c.changesCount(name, row.Key, p.Value))
+		isOfNewTopic := slices.Contains(c.After.in.AddedTopics(), name)
+		isChange := isNamed && known && (!row.Own || isOfNewTopic || c.changesCount(name, row.Key, p.Value))
 		if isChange && name != topic && name != calc.MetadataTopicName && c.After.link == nil {
 			keys = append(keys, p.Key)
 		}

@@ -64,6 +64,9 @@ var exportedFiles = map[string]string{
 	"local":        described("local", "remote.storage.enable=true,retention.ms=2592000000,local.retention.ms=86400000"),
 	"counted":      strings.Replace(description(`"partitions":1,"count":3`, ""), `}],"steps"`, `},{"name":"b","produce":"1MB/s","partitions":1}],"steps"`, 1),
 	"pasted":       "All configs for topic orders are:\n  retention.ms=604800000 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=604800000}\n",
+	"stray":        strings.Replace(strings.Join(twoListings("1,2,3", "1,2 1,2", "1,2 1,2", "1,2 1,2"), nextFile), `"partitions":[]`, `"partitions":[{"partition":"old-0.`+strings.Repeat("a", 32)+`-stray-0","size":1000000000,"offsetLag":0,"isFuture":false}]`, 1),
+	"mixed":        strings.Replace(strings.Join(twoListings("1,2", "1,2 1,2"), nextFile), `,{"logDir":"/b","error":null,"partitions":[]}`, "", 1),
+	"clicked":      strings.ReplaceAll(strings.Join(twoListings("1,2", "1,2 1,2"), nextFile), "orders", "clicks"),
 	"defined":      "topic.name=orders\nretention.ms=604800000\n",
 
 	// These are pairs of listings. Each broker has all its replicas in one of two log directories.
@@ -128,12 +131,18 @@ func (in caseInput) addTo(d answer.Document) answer.Document {
 		if i < 0 {
 			i, d.Topics = len(d.Topics), append(d.Topics, answer.DocumentRow{Name: topic})
 		}
-		d.Topics[i].Settings = slices.Clone(d.Topics[i].Settings).With(key, p.Value)
+		row := &d.Topics[i]
+		if slices.Contains(link.PasteKeys, key) {
+			row.Origins = slices.Clone(row.Origins).With(key, p.Value)
+		} else {
+			row.Settings = slices.Clone(row.Settings).With(key, p.Value)
+		}
 	}
 	return d
 }
 
-// changeBetween returns the change from one input to another. With --plan=QUESTION, a saved plan has both.
+// changeBetween returns the change from one input to another. With --plan=QUESTION, a saved plan has both, and with --saved=QUESTION
+// it has the first.
 func changeBetween(today, changes caseInput) (c answer.Change, err error) {
 	isChange := changes.Settings != nil || changes.Files != nil
 	c = answer.Change{After: answer.Load(today.Input), FromDefaults: today.has("--from-defaults")}
@@ -148,7 +157,11 @@ func changeBetween(today, changes caseInput) (c answer.Change, err error) {
 		plan = changes.addTo(plan)
 		plan.Question = today.flags.Get("--plan")
 		c.After = answer.LoadDocument(plan, answer.Input{Topic: today.Topic, Service: today.Service})
-	case isChange:
+	case today.has("--saved"):
+		plan := today.addTo(answer.Document{Question: today.flags.Get("--saved")})
+		c.After = answer.LoadDocument(plan, answer.Input{Topic: today.Topic})
+	}
+	if isChange && !today.has("--plan") {
 		c.Before, c.After, c.Restated = c.After, c.After.With(changes.Files, changes.Settings...), changes.Settings
 	}
 	return c, err
@@ -167,7 +180,8 @@ func exportOf(ctx context.Context, line string) (e answer.Exported, err error) {
 	var a *answer.Answer
 	switch {
 	case today.has("--for"):
-		a, err = answer.Ask(ctx, change.After, answer.Size{For: sizing.Target(today.flags.Get("--for")), Baseline: change.Before, FirstScreen: true})
+		q := answer.Size{For: sizing.Target(today.flags.Get("--for")), Topic: today.Topic, Baseline: change.Before, FirstScreen: true}
+		a, err = answer.Ask(ctx, change.After, q)
 	case today.has("--advice") && change.Before != nil:
 		a, err = answer.CompareClusters(ctx, change.Before, change.After)
 	case today.has("--advice"):

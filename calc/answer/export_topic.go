@@ -172,9 +172,10 @@ func (c Change) ofTopic(ctx context.Context, isResource bool) (*TopicChange, err
 	if isResource {
 		t.After = changed.topic.AsResource()
 	}
+	isNamedRow := c.After.in.Document != nil && changed.topic.Name != cluster.DefaultTopic
 	if t.Read != nil {
 		t.Name = cmp.Or(t.Name, t.Read.Name)
-	} else if slices.Contains(c.After.in.TypedTopics(), changed.topic.Name) {
+	} else if isNamedRow || slices.Contains(c.After.in.TypedTopics(), changed.topic.Name) {
 		t.Name = changed.topic.Name
 	}
 	for _, p := range c.After.in.Settings {

@@ -139,6 +139,9 @@ func overridden(d planfile.Document, settings []calc.Pair) (_ planfile.Document,
 			row := &d.Topics[i]
 			isSpared := len(d.Topics) > 1 && cluster.IsCreatedByKafka(row.Label()) && cluster.AltersTopic(p)
 			if p.Key == row.Label()+":"+key || link.IsTopicSetting(p.Key) && !isSpared {
+				if !HasValue(row.Settings, calc.Pair{Key: key, Value: p.Value}) {
+					row.Origins = asTyped(row.Origins, key)
+				}
 				row.Settings, entered = link.Override(row.Settings, link.Pairs{{Key: key, Value: p.Value}}), true
 			}
 		}

@@ -20,6 +20,7 @@ const hiddenReason = "The pasted files do not show this setting, so Kafka's defa
 type linkInput struct {
 	settings, options link.Pairs
 	topics            []link.FurtherTopic // the main one first
+	changed           *linkInput          // the rows of a plan after [Scenario.With], or nil
 }
 
 // OfLink returns the input of a link. Its main topic is selected.
@@ -33,7 +34,7 @@ func OfLink(settings, options link.Pairs) Input {
 		}
 	}
 	main := link.FurtherTopic{Name: in.Selected, Settings: own, Origins: options.Only(link.PasteKeys...)}
-	in.link = &linkInput{settings, options, append([]link.FurtherTopic{main}, link.FurtherTopics(options)...)}
+	in.link = &linkInput{settings: settings, options: options, topics: append([]link.FurtherTopic{main}, link.FurtherTopics(options)...)}
 	in.Settings = slices.Concat(shared, BrokersOfLink(options), goalsOfLink(options))
 	for _, t := range in.link.topics {
 		in.Topics = append(in.Topics, t.Name)

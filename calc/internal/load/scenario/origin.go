@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -8,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -60,6 +62,15 @@ func (t StatedTopic) IsPastedDefault(p calc.Pair) bool {
 	return HasValue(t.Today.Brokers, p) || t.lists(link.Inherited, row.Key)
 }
 
+// asTyped takes a key off the lists of the settings that the user has not typed.
+func asTyped(origins link.Pairs, key string) link.Pairs {
+	for _, list := range origins.Only(link.Inherited, link.MaybeInherited, link.Solved) {
+		others := without(strings.Split(list.Value, ","), func(listed string) bool { return listed == key })
+		origins = origins.With(list.Key, strings.Join(others, ","))
+	}
+	return origins
+}
+
 func (t StatedTopic) lists(list, key string) bool {
 	return slices.Contains(strings.Split(t.Origins.Get(list), ","), key)
 }
@@ -75,7 +86,8 @@ func (t StatedTopic) With(origins ...Origin) link.Pairs {
 // [Scenario.Cluster].
 func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err error) {
 	if s.link != nil {
-		for _, name := range without(s.Topics, s.IsDiskUsage) {
+		added := without(s.added, func(name string) bool { return s.link.changed == nil || slices.Contains(s.Topics, name) })
+		for _, name := range without(slices.Concat(s.Topics, added), s.IsDiskUsage) {
 			topics = append(topics, s.LinkTopic(name))
 		}
 		return topics, s.Warnings, nil
@@ -156,8 +168,29 @@ func (s *Scenario) restateCount(t *link.FurtherTopic, key string, count *invento
 
 // LinkTopic returns a topic of a scenario that is from a link.
 func (s *Scenario) LinkTopic(name string) StatedTopic {
-	_, shared := link.SplitSettings(s.link.settings)
-	return StatedTopic{FurtherTopic: s.link.topic(name), Shared: shared, Today: s.Today(name)}
+	rows := cmp.Or(s.link.changed, s.link)
+	_, shared := link.SplitSettings(rows.settings)
+	return StatedTopic{FurtherTopic: rows.topic(name), Shared: shared, Today: s.Today(name)}
+}
+
+// with returns the rows of a plan with a change. A row that it adds starts from the defaults.
+func (l *linkInput) with(settings, defaults []calc.Pair) *linkInput {
+	rows := cmp.Or(l.changed, l)
+	d := planfile.Document{Cluster: rows.settings}
+	for _, t := range rows.topics {
+		d.Topics = append(d.Topics, planfile.Row{Name: t.Name, Settings: t.Settings, Origins: t.Origins})
+	}
+	for _, p := range settings {
+		if name := names.TopicOf(p.Key); name != "" && !slices.ContainsFunc(d.Topics, func(r planfile.Row) bool { return r.Name == name }) {
+			d.Topics = append(d.Topics, planfile.Row{Name: name, Settings: defaults})
+		}
+	}
+	d, _ = overridden(d, settings)
+	changed := &linkInput{settings: d.Cluster}
+	for _, row := range d.Topics {
+		changed.topics = append(changed.topics, link.FurtherTopic{Name: row.Name, Settings: row.Settings, Origins: row.Origins})
+	}
+	return &linkInput{settings: l.settings, options: l.options, topics: l.topics, changed: changed}
 }
 
 // topic returns the topic with a name, or an empty one.
