@@ -147,7 +147,7 @@ func suggestedMoves(ctx context.Context, s *Scenario, a *Answer) (_ Moves, err e
 	}
 	if !s.in.HasBrokerDisks() {
 		return refused(rollout.PlacedByService(s.in.Offer().Name))
-	} else if d := a.disks.Description(); cluster.RemovedBrokers(d) != nil || cluster.Reassigns(d) || cluster.ChangesReplication(d) {
+	} else if d := a.disks.Description(); cluster.Reassigns(d) || cluster.ChangesReplication(d) {
 		return refused(rollout.NeedsScan) // the moves would start from replicas that are not there yet
 	}
 	o := rollout.Suggested(a.Detail.(*fleet.Result), s.Inventory(), a.disks.FullAt())

@@ -381,7 +381,7 @@ func changeFromToday(t scenario.StatedTopic, own link.Pairs) *TopicChange {
 // noteLoss notes a topic that exists if its change deletes records. read is as in [TopicChange.effectOf].
 func (p *planExport) noteLoss(t *TopicChange, read func(calc.Input) effect.Config) {
 	e := t.effectOf(t.After, read)
-	if e.LosesBy("retention.bytes") && p.losses.hasThreshold(t) {
+	if p.losses.hasThreshold(t) {
 		e = e.Without("retention.bytes")
 	}
 	if e.Loss == effect.Retained {

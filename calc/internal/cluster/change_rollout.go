@@ -271,7 +271,7 @@ func (o *rollout) proveBrokers() Proof {
 // proveReplicas checks an existing topic against the files. It reports whether its replicas have a place to start from.
 func (o *rollout) proveReplicas(t usage.Topic) bool {
 	own := o.run.topics[o.run.byName[t.Name]]
-	if factor, changes := o.run.d.reassignment.factors[t.Name]; changes && own.Replication < factor {
+	if own.Replication < o.run.d.reassignment.factors[t.Name] {
 		o.Proof = min(o.Proof, CountsDiffer)
 		o.Lowered = append(o.Lowered, t.Name)
 		return false
@@ -296,7 +296,7 @@ func (o *rollout) proveReplicas(t usage.Topic) bool {
 			o.Proof = min(o.Proof, CountsDiffer)
 			o.Recounted = append(o.Recounted, t.Name)
 		}
-	case t.Assignment == nil || o.Proof > ReplicasUnlisted && !o.realCluster.hasLists():
+	case t.Assignment == nil || !o.realCluster.hasLists():
 		o.Proof = min(o.Proof, ReplicasUnlisted)
 	}
 	return t.Assignment != nil

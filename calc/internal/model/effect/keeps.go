@@ -71,7 +71,7 @@ func Inherited(key string, broker func(key string) (string, bool)) (value string
 	// Kafka has its default in the coarsest unit, which a setting in any unit replaces.
 	coarsest := row.Inherits[len(row.Inherits)-1]
 	from = calc.Pair{Key: coarsest.Key, Value: value}
-	if n, err := strconv.ParseInt(value, 10, 64); err == nil && coarsest.Unit > 1 {
+	if n, err := strconv.ParseInt(value, 10, 64); err == nil {
 		from.Value = strconv.FormatInt(n/coarsest.Unit, 10)
 	}
 	return value, from, false

@@ -58,7 +58,7 @@ func (t changedSide) largestPartition(today *measured.Size, usedOnDisk calc.Byte
 		}
 	case s.Skewed(): // the busiest partition is simulated
 		p.basis = brief.SkewedWrites
-	case s.Partitions() == 1, today.Applies() && today.IsTotal && !t.isEven: // one partition may have it all
+	case s.Partitions() == 1, today.Applies() && !t.isEven: // one partition may have it all
 		p.basis, p.permille = brief.WholeCopy, wholeCopy
 	}
 	// The highest throughput that gives the size. That range comes from the segments, and those of disk.used are only Partsize's.

@@ -17,7 +17,7 @@ import (
 // question about all.
 func (s *solver) chooseNamed() {
 	n := s.question.Named
-	if s.question.Topic != "" || !n.Any() {
+	if s.question.Topic != "" {
 		return
 	}
 	if s.question.For == Retention && len(n.Set) == 1 && len(n.New) != 1 && !n.ForAll {
