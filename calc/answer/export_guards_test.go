@@ -304,6 +304,12 @@ func TestGuardsAServicesTopicGetsTheCheckedCounts(t *testing.T) {
 	s := answer.Load(answer.Input{Service: "confluent-cloud", Settings: pairs("orders:throughput=1kB/s")})
 	e, err := answer.ExportTopics(t.Context(), s, ask(t, s, answer.Service{ID: "confluent-cloud"}), answer.KafkaTopics)
 	exportCase{says: `--topic orders --partitions \d+ --replication-factor 3`}.checkOutput(t, e, err)
+
+	for service, says := range map[string]string{"amazon-msk": "--partitions 6 --replication-factor 3", "services": "--partitions 6 (WARN|--config)"} {
+		s := answer.LoadDocument(typedPlan("brokers=6 disk=1TB service="+service, "a topic.produce=1kB/s retention.ms=1d partitions=even"), answer.Input{})
+		e, err := answer.ExportTopics(t.Context(), s, nil, answer.KafkaTopics)
+		exportCase{says: says}.checkOutput(t, e, err)
+	}
 }
 
 func TestGuardsAnAnswerForKafkasPlacementIsNotExportedAsBalanced(t *testing.T) {
@@ -326,6 +332,7 @@ func TestGuardsALinkExportsOnlyWhatWasEntered(t *testing.T) {
 		"an edited solution is dropped":   {"solved=retention.ms", "retention.ms=1d", "retention.ms=2d", "--add-config retention.ms=172800000", ""},
 		"an inherited value is pinned":    {"inherited=retention.ms", "", "retention.ms=1d segment.ms=1h", "--add-config segment.ms", "retention.ms="},
 		"a cleared field hides a loss":    {"", "retention.ms=30d", "segment.ms=1h", "permanently deletes", ""},
+		"a link's value is today's":       {"", "retention.ms=3d", "retention.ms=9d", "UNDO.*--describe", "UNDO.*--add-config"},
 		"a larger segment deletes sooner": {"", "segment.ms=1h", "segment.ms=2h", "--add-config segment.ms", "sooner"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
@@ -122,6 +123,8 @@ func TestGuardsASizeLimitInDoubtIsALoss(t *testing.T) {
 		{"partitions=1 throughput=10GB/d retention=5d oldest.record=13d", "", limitLoses}, // retention does not delete them
 		{rate + "retention=5d oldest.record=11d", "", limitLoses},
 		{rate + "retention=5d backlog=1GB", "", limitLoses},
+		{rate + "retention=5d", "backlog=1GB", limitLoses},
+		{size + "retention=5d remote.storage.enable=true local.retention.bytes=300GB", "", limitKeepsIfSteady},
 		{rate + "retention=5d remote.storage.enable=true", "", limitKeeps},
 		{rate + "retention=5d remote.storage.enable=true remote.log.copy.disable=true", "", limitLoses},
 		{size + "retention=5d remote.storage.enable=true", "", limitLoses}, // a service may keep only one day locally
@@ -136,6 +139,8 @@ func TestGuardsASizeLimitInDoubtIsALoss(t *testing.T) {
 	} {
 		assertLimitVerdict(t, c.want, c.settings, c.changes+" retention.bytes=400GB")
 	}
+	today := load("brokers=3 disk=500TB replicas=1 "+rate+"retention=5d").With(nil, calc.Pair{Key: "steps", Value: "1d retention.ms=30d"})
+	assert.Equal(t, limitLoses, limitVerdict(t, ask(t, today, answer.Compare{With: today.With(nil, pairs("retention.bytes=400GB")...)}).Brief()))
 	week := ordersWith("retention.ms=604800000")
 	assertLimitVerdict(t, limitLoses, "", "retention.bytes=400GB", week, logDirsOfOrders(50, 50))  // a partition is not measured
 	for limit, want := range map[string]string{"300GB": limitLoses, "500GB": limitKeepsIfSteady} { // the hot key stays in one partition
@@ -277,6 +282,8 @@ func TestGuardsAnExportWordsASizeLimitAsAComparisonDoes(t *testing.T) {
 		"it hides that of another topic":     {topic + other + "--with t:retention.bytes=400GB u:retention.bytes=1GB", "can delete records of topic u\\..*" + threshold, ""},
 		"a saved script lacks it":            {topic + other + "--with t:retention.bytes=400GB u:segment.ms=9d", "^0 # .* " + threshold + ".* WARNINGS .*" + threshold, loss},
 		"an unknown time is cut in silence":  {"t:throughput=160GB/d t:partitions=4 --with t:retention.bytes=400GB t:retention=8d", "higher retention.ms", ""},
+		"another topic's limit hides it":     {topic + other + "--topic=t --format=strimzi --with retention.bytes=400GB", threshold, loss},
+		"a listed loss lacks its warning":    {asPlan + "down retention.ms=-1 --with retention.bytes=60GB", "permanently deletes", ""},
 		"a listing makes it a loss":          {"spare disk=9TB --with orders:retention.bytes=400GB", threshold, loss},
 	} {
 		t.Run(name, c.check)
@@ -300,7 +307,8 @@ func TestGuardsEveryQuestionJudgesASizeLimitAlike(t *testing.T) {
 		plan.Baseline = new(typedPlan(brokers, row))
 		assert.Equal(t, want, limitVerdict(t, askPlan(t, plan).Brief()), "a plan")
 	}
-	for settings, want := range map[string]string{"partitions=6": limitInDoubt, "partitions=6 skew=even": limitInDoubt, "skew=even": limitLoses} {
+	for settings, want := range map[string]string{"partitions=6": limitInDoubt, "partitions=6 skew=even": limitInDoubt, "skew=even": limitLoses,
+		"": limitLoses, "partitions=6 throughput=240GB/d": limitLoses} {
 		s := load("brokers=6 disk=9TB replicas=1 retention.bytes=400GB "+settings, "name,size,retention.ms,retention.bytes\norders,1.2TB,5d,-1\n")
 		assert.Equal(t, want, limitVerdict(t, ask(t, s, answer.Cluster{AnswerOnly: true}).Brief()), settings)
 	}

@@ -142,6 +142,7 @@ func TestGuardsNoChangeIsTakenForAnotherSpelling(t *testing.T) {
 		"orders:retention.ms=1d orders:retention.ms=86400000":    true,
 		"topic.produce=1MB/s topic.produce=86.4GB/d":             true,
 		"topic.produce=1MB/s topic.produce=1001kB/s":             false,
+		"topic.produce=7MB/s topic.produce=7MB/h":                false,
 		"produce=1000B/s produce=1000msg/s":                      false,
 		"kafka.version=3.9 kafka.version=4.0":                    false,
 		"retention.bytes=1GiB retention.bytes=1GB":               false,

@@ -39,6 +39,9 @@ func TestOnlyFollowersInSyncUseTheThrottle(t *testing.T) {
 	}
 	assert.False(t, written(func(*guarded) {}).Back().Load().UnknownLeader)
 	assert.True(t, written(func(g *guarded) { g.Leader = nil }).Load().UnknownLeader)
+	assert.True(t, written(func(g *guarded) { g.broker(1).State = Down }).Load().UnknownLeader, "a lost leader sends nothing")
+	g := newGuarded()
+	assert.Equal(t, int32(2), *Traffic{Leader: new(int32(2))}.after(g.Move).Leader, "a leader that stays sends the copies back")
 }
 
 func TestPausedRetentionFillsADisk(t *testing.T) {
@@ -53,6 +56,7 @@ func TestPausedRetentionFillsADisk(t *testing.T) {
 		"also without a forecast":        {all(staysOnItsBroker, nearlyFull), throttle.NoForecast, 1000 * s},
 		"and beside other topics":        {all(staysOnItsBroker, nearlyFull), 1000 * s, 500 * s},
 		"the copy grows too":             {staysOnItsBroker, units.Never, 400_000 * s},
+		"a disk of unknown size":         {all(staysOnItsBroker, func(g *guarded) { g.broker(1).Dirs[0].Size, g.broker(1).Dirs[1].Size = 0, 0 }), units.Day, units.Day},
 		"nothing is written":             {all(staysOnItsBroker, nearlyFull, func(g *guarded) { g.Mean = 0 }), units.Day, units.Day},
 	} {
 		assert.Equal(t, c.want, written(c.edit).FullIn(c.forecast), name)

@@ -113,3 +113,19 @@ func TestASuggestedThrottleEndsTheMove(t *testing.T) {
 		require.LessOrEqual(t, l.Takes(lower+units.ByteRate(upTo(9))), l.Takes(lower), "a higher throttle never takes longer")
 	}
 }
+
+func TestOneCopyIsEnoughForADoubt(t *testing.T) {
+	sure := between(1, 0, 1e9, steady(1e6), 2)
+	doubtful := Copy{Bytes: 1e9, Writes: Inferred(1e6), Leaders: []int32{1, 2}, Receivers: []int32{3}}
+	for _, l := range []Load{loadOf(sure, doubtful), loadOf(doubtful, sure)} {
+		assert.True(t, l.UnknownLeader && l.UnknownWrites && l.InferredWrites, l)
+	}
+	l := loadOf(sure, sure)
+	assert.False(t, l.UnknownLeader || l.UnknownWrites || l.InferredWrites, l)
+}
+
+func TestAThrottleBetweenBrokersIgnoresCopiesWithinOne(t *testing.T) {
+	l := loadOf(between(1, 0, 1e9, steady(1e6), 2), Copy{Bytes: 1e9, Writes: steady(9e6), Within: []int32{3}})
+	assert.Equal(t, units.ByteRate(9e6), l.Least())
+	assert.Equal(t, units.ByteRate(1e6), l.BetweenBrokers().Least())
+}
