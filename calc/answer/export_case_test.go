@@ -57,7 +57,6 @@ var exportedFiles = map[string]string{
 	"assigned":     description(`"assignment":[[1,2]]`, ""),
 	"everywhere":   description(`"assignment":[[1,2,3]]`, ""),
 	"scheduled":    description(`"partitions":1`, `{"at":"1d","settings":{"retention.ms":"3d"}}`),
-	"forever":      described("forever", "retention.ms=-1"),
 	"limited":      described("limited", "retention.ms=604800000,retention.bytes=50000000000"),
 	"compacted":    described("compacted", "cleanup.policy=compact"),
 	"repartition":  described("app-x-repartition", "retention.ms=-1"),
@@ -67,7 +66,6 @@ var exportedFiles = map[string]string{
 	"stray":        strings.Replace(strings.Join(twoListings("1,2,3", "1,2 1,2", "1,2 1,2", "1,2 1,2"), nextFile), `"partitions":[]`, `"partitions":[{"partition":"old-0.`+strings.Repeat("a", 32)+`-stray-0","size":1000000000,"offsetLag":0,"isFuture":false}]`, 1),
 	"mixed":        strings.Replace(strings.Join(twoListings("1,2", "1,2 1,2"), nextFile), `,{"logDir":"/b","error":null,"partitions":[]}`, "", 1),
 	"clicked":      strings.ReplaceAll(strings.Join(twoListings("1,2", "1,2 1,2"), nextFile), "orders", "clicks"),
-	"defined":      "topic.name=orders\nretention.ms=604800000\n",
 
 	// These are pairs of listings. Each broker has all its replicas in one of two log directories.
 	"uneven":  strings.Join(twoListings("1,2,3", "1,2 1,2", "1,2 1,2", "1,2 1,2", "2,3 2,3"), nextFile),
