@@ -66,6 +66,8 @@ var exportedFiles = map[string]string{
 	"stray":        strings.Replace(strings.Join(twoListings("1,2,3", "1,2 1,2", "1,2 1,2", "1,2 1,2"), nextFile), `"partitions":[]`, `"partitions":[{"partition":"old-0.`+strings.Repeat("a", 32)+`-stray-0","size":1000000000,"offsetLag":0,"isFuture":false}]`, 1),
 	"mixed":        strings.Replace(strings.Join(twoListings("1,2", "1,2 1,2"), nextFile), `,{"logDir":"/b","error":null,"partitions":[]}`, "", 1),
 	"clicked":      strings.ReplaceAll(strings.Join(twoListings("1,2", "1,2 1,2"), nextFile), "orders", "clicks"),
+	"cordon":       "node.id=1\nlog.retention.hours=168\ncordoned.log.dirs=*\n",
+	"last-cordon":  "node.id=3\nlog.retention.hours=168\ncordoned.log.dirs=*\n",
 
 	// These are pairs of listings. Each broker has all its replicas in one of two log directories.
 	"uneven":  strings.Join(twoListings("1,2,3", "1,2 1,2", "1,2 1,2", "1,2 1,2", "2,3 2,3"), nextFile),

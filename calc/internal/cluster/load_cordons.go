@@ -41,6 +41,9 @@ func CordonsOf(inv *inventory.Inventory, id int32, paths []string) (cordoned []s
 
 // addCordons applies the cordons of the config files. Before Kafka 4.3, one in server.properties has no effect.
 func (l *loader) addCordons() {
+	if slices.ContainsFunc(l.reassignment.removed, func(b placement.BrokerSpec) bool { return l.Inventory.Cordons[b.ID].Value != "" }) {
+		l.Use.BrokerKeys = append(l.Use.BrokerKeys, CordonKey) // a removed broker receives nothing
+	}
 	isOld := cmp.Or(l.Version, defaultVersion()) < calc.V4_3
 	for i := range l.Brokers {
 		b := &l.Brokers[i]

@@ -26,8 +26,10 @@ func (g *Guide) AddUnemptied(d *brief.Draft, growsDisks bool) {
 	if g.LacksInput() && !g.DrainsBesideDown {
 		e := brief.Entry{Rank: brief.Failure}
 		missing := gap.Gap{Missing: "each broker's rack", Next: gap.Advise("a scan, or racks=1 if the brokers have no racks")}
-		if !g.LacksOnlyRacks() {
+		if g.unproven() != "" || g.blockingTopics() != nil {
 			missing = gap.Gap{Missing: "all brokers and replicas", Next: gap.Advise("a scan")}
+		}
+		if !g.LacksOnlyRacks() {
 			e.Causes = []brief.Part{brief.Text(g.Missing())}
 		}
 		e.Holds.Fact = w.Say("without %s, it is unknown whether %s can be emptied", missing.Missing, brokers)
