@@ -44,6 +44,9 @@ func Export(ctx context.Context, c Change, format export.Format) (export.Output,
 //
 // If a change with a baseline selects none of several topics, the commands are for all of them.
 func (c Change) Export(ctx context.Context, format export.Format) (o Exported, err error) {
+	if planned, _ := c.After.in.PlannedChange(); planned != nil && c.Before != nil && c.After.link == nil {
+		c.Before = &Scenario{in: planned, progress: c.After.progress} // the plan's own change has not been made yet
+	}
 	if c.Before != nil {
 		c = c.besideDiskUsage()
 	}
@@ -123,10 +126,14 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 		o.warn(r.orderWarning())
 		o.addUndo(topic, format)
 		changed := topic.settings()
+		var inheriting []string
 		if format == export.Properties {
 			changed = asBrokerDefaults(changed)
+			if inheriting, err = c.cutByDefaults(changed); err != nil {
+				return Exported{}, err
+			}
 		}
-		said := losses.state(cmp.Or(c.Running, c.After), changed, nil)
+		said := losses.state(cmp.Or(c.Running, c.After), changed, inheriting)
 		warnings = slices.Concat(topic.warnings, said.take(&o, ""))
 		if o.Text != "" {
 			warnings = append(warnings, c.applied(topic.Name, changed).fullDisk(ctx, c.After.in.BeforeChange())...)
@@ -251,14 +258,4 @@ func twoTopicsInJSON() error {
 // refusal returns an [*Invalid] for settings that are valid, but cannot be exported.
 func refusal(problem, hint string) error {
 	return invalidTopics(&scenario.Review{Arguments: []*calc.FieldError{{Problem: problem, Hint: hint}}}, calc.Input{}, report.ProblemsJSON)
-}
-
-// asBrokerDefaults returns some settings of a topic as the broker settings that all topics inherit.
-func asBrokerDefaults(settings []calc.Pair) (defaults []calc.Pair) {
-	for _, p := range settings {
-		if row, _, _ := calc.SettingOf(names.WithoutTopic(p.Key)); len(row.Inherits) > 0 {
-			defaults = append(defaults, calc.Pair{Key: row.Inherits[0].Key, Value: p.Value})
-		}
-	}
-	return defaults
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/export"
 )
 
 func TestGuardsAChangeOfASavedPlanIsExported(t *testing.T) {
@@ -104,5 +105,32 @@ func TestGuardsAnExportOrdersTheConfigsAndTheMoves(t *testing.T) {
 		"a broker with one disk hides the other":     {moves + "mixed " + real + "--with placement=balanced" + added, `"topic":"new".*"/b".*--execute`, ""},
 		"a plan's replicas need no move":             {moves + "--plan=retention brokers=3 disk=300GB a:topic.produce=100kB/s a:partitions=6 --with a:replication.factor=3", "^1 .*needs a reassignment", ""},
 		"fewer replicas need only a scan":            {moves + "table brokers=3 --with replicas=1", "^1 .*deletes replicas. Check min.insync.replicas", ""},
+	})
+}
+
+func TestGuardsAChangeOfAPlannedChangeStartsFromToday(t *testing.T) {
+	t.Parallel()
+	const row = "orders topic.produce=1kB/s partitions=3 replication.factor=3 retention.ms="
+	plan := typedPlan("brokers=3 disk=1TB", row+"2d")
+	plan.Baseline = new(typedPlan("brokers=3 disk=1TB", row+"7d"))
+	saved := answer.LoadDocument(plan, answer.Input{})
+	for days := 1; days < 10; days++ {
+		change := pairs(fmt.Sprintf("orders:retention=%dd", days))
+		for _, format := range []export.Format{export.KafkaConfigs, export.Strimzi, export.Terraform} {
+			said := saidBy(answer.Change{Before: saved, After: saved.With(nil, change...), Restated: change}.Export(t.Context(), format))
+			assert.Equal(t, days < 7, strings.Contains(said, "permanently deletes"), said)
+			assert.NotRegexp(t, "UNDO.*172800000", said)
+		}
+	}
+}
+
+func TestGuardsLinesForTheBrokersCutNoOtherTopicUnasked(t *testing.T) {
+	const files = "--format=properties --topic=orders broker orders plain clicks "
+	checkExports(t, map[string]exportCase{
+		"a topic's value cuts another":     {files + "--with orders:retention=4d", "^2 .*delete records of topic plain", "clicks"},
+		"so it does without a baseline":    {files + "retention=4d", "^2 .*delete records of topic plain", "clicks"},
+		"a longer one keeps all records":   {files + "--with orders:retention=9d", "log.retention.ms=777600000", "delete records of"},
+		"an override keeps its records":    {"--format=properties --topic=plain broker plain orders table --with log.retention.hours=24", "log.retention.ms=86400000", "delete records of"},
+		"a broker setting cuts in silence": {"--format=properties --topic=plain broker plain more --with log.retention.hours=24", "log.retention.ms=86400000.*delete records of topic orders", ""},
 	})
 }
