@@ -37,7 +37,7 @@ func (c Change) cutByDefaults(defaults []calc.Pair) ([]string, error) {
 	if topics := c.othersCutBy(unasked); topics != nil && c.After.link == nil {
 		return nil, refusal(
 			fmt.Sprintf("lines for server.properties apply to every topic without an override, and can delete records of %s", cluster.TopicList(topics)),
-			fmt.Sprintf("use --format kafka-configs to change one topic, or specify %s to change the brokers", unasked[0].Key))
+			fmt.Sprintf("use --format kafka-configs to change one topic; to change the brokers, use --topic %s and set %s", topics[0], unasked[0].Key))
 	}
 	return c.othersCutBy(defaults), nil
 }
