@@ -44,7 +44,7 @@ func Export(ctx context.Context, c Change, format export.Format) (export.Output,
 //
 // If a change with a baseline selects none of several topics, the commands are for all of them.
 func (c Change) Export(ctx context.Context, format export.Format) (o Exported, err error) {
-	if planned, _ := c.After.in.PlannedChange(); planned != nil && c.Before != nil && c.After.link == nil {
+	if planned, _ := c.After.in.PlannedChange(); planned != nil && !c.FromDefaults && c.After.link == nil {
 		c.Before = &Scenario{in: planned, progress: c.After.progress} // the plan's own change has not been made yet
 	}
 	if c.Before != nil {
