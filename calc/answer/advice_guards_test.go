@@ -12,8 +12,9 @@ func TestGuardsAdviceStatesItsLossAndNoOther(t *testing.T) {
 	)
 	checkExports(t, map[string]exportCase{
 		"compaction bounds the age of a segment": {cluster + "partitions=1 throughput=1kB/s retention=7d cleanup.policy=compact,delete --with retention.bytes=60GB", loses, hasThreshold},
-		"so does a retention that never applies": {cluster + "partitions=1 throughput=1kB/s retention=-1 --with retention.bytes=60GB", loses, hasThreshold},
+		"so does a retention that never applies": {limit + "disk=100GB partitions=1 throughput=100kB/s --with retention=-1", loses, hasThreshold},
 		"an assumed retention goes unsaid":       {"--advice --plan=retention.bytes a:topic.size=100GB brokers=3 disk=3TB --with a:retention.bytes=1GB", "assumes that the retention time is 7 days", ""},
+		"a typed throughput explains no size":    {"--advice --for=retention.bytes sizes throughput=100kB/s", `retention.bytes=10\dGB`, "The change deletes records"},
 		"a new policy hides behind a threshold":  {cluster + "compacted throughput=1kB/s cleanup.policy=delete retention=3d retention.bytes=400GB", loses, hasThreshold},
 		"a new row loses records":                {"--advice --plan=retention.bytes brokers=1 disk=100GB a:topic.produce=1MB/s a:partitions=1 a:retention.ms=30d", keeps, ""},
 		"a new topic's fix deletes records":      {limit + "disk=1TB throughput=1MB/s oldest.record=2d replicas=2 --with retention.bytes=1GB new:throughput=1MB/s new:partitions=3 new:remote.storage.enable=true", "segments instead of", "records sooner"},

@@ -350,6 +350,7 @@ func TestGuardsAnExportOfAScannedClusterStatesEachLossOnce(t *testing.T) {
 		{plain, "orders:retention=1d", []string{"Permanently lost"}},
 		{plain, "orders:retention=1d clicks:segment.ms=9d", []string{"Permanently lost"}},
 		{plain, "orders:retention.bytes=5TB", []string{"deletes records if"}},
+		{plain, "orders:retention.bytes=5TB orders:retention=1d", []string{"Permanently lost", "deletes records if"}},
 		{plain, "orders:retention.bytes=5TB clicks:retention=1h", []string{"Permanently lost", "deletes records if"}},
 		{tiered, "orders:retention.bytes=5TB", []string{"Permanently lost"}},
 	} {

@@ -180,12 +180,13 @@ func TestGuardsReplicasInOneRackAreCounted(t *testing.T) {
 		edit     func(*rollout)
 		want     racks
 	}{
-		"a rack is gained":         {one, two, nil, racks{few: 1, spread: 1}},
-		"both are kept":            {two, two, nil, racks{few: 1}},
-		"a rack is lost":           {two, one, nil, racks{few: 2, loses: true}},
-		"its last broker is gone":  {two, one, func(o *rollout) { o.Brokers = o.Brokers[:2] }, racks{few: 1, loses: true}},
-		"a single replica":         {one[:1], one[:1], nil, racks{few: 1}},
-		"the other rack is closed": {one, one, func(o *rollout) { o.ledger.Brokers[2].State = permit.Impaired }, racks{few: 2, closed: true}},
+		"a rack is gained":             {one, two, nil, racks{few: 1, spread: 1}},
+		"both are kept":                {two, two, nil, racks{few: 1}},
+		"a rack is lost":               {two, one, nil, racks{few: 2, loses: true}},
+		"its last broker is gone":      {two, one, func(o *rollout) { o.Brokers = o.Brokers[:2] }, racks{few: 1, loses: true}},
+		"a single replica":             {one[:1], one[:1], nil, racks{few: 1}},
+		"one of its brokers is closed": {one, one, func(o *rollout) { o.Brokers = append(o.Brokers, placement.BrokerSpec{ID: 4, Rack: "west"}) }, racks{few: 2}},
+		"the other rack is closed":     {one, one, func(o *rollout) { o.ledger.Brokers[2].State = permit.Impaired }, racks{few: 2, closed: true}},
 		"its own rack is closed": {one, one, func(o *rollout) {
 			o.ledger.Brokers[0].State, o.ledger.Brokers[1].State = permit.Impaired, permit.Impaired
 		}, racks{few: 2}},
@@ -229,4 +230,48 @@ func TestGuardsOnlyShownValuesReplaceThoseOfAPlan(t *testing.T) {
 	assert.Subset(t, LiveKeys(o.run.d), []string{"brokers", "racks", "disk"})
 	o.realCluster.racks, o.realCluster.brokers[2][1].Size = nil, 0
 	assert.ElementsMatch(t, []string{"brokers", "log.dirs", "volumes"}, LiveKeys(o.run.d))
+}
+
+// An export refuses to empty a log directory, but must replace the replicas of one that has failed.
+func TestGuardsOnlyAHealthyLogDirIsDroppedByAChange(t *testing.T) {
+	for name, edit := range map[string]func(*rollout){
+		"it is offline":               func(o *rollout) { o.realCluster.today.Closed = []int32{1} },
+		"only a description names it": func(o *rollout) { o.realCluster.today = nil },
+	} {
+		o, _ := provenRollout()
+		o.Brokers[0].Dirs = o.Brokers[0].Dirs[:1]
+		assert.True(t, o.losesDir(&o.Brokers[0]))
+		edit(o)
+		assert.False(t, o.losesDir(&o.Brokers[0]), name)
+	}
+}
+
+// A level cluster is offered no moves.
+func TestGuardsOnlyAHealthyBalancedClusterIsLevel(t *testing.T) {
+	for name, edit := range map[string]func(*runner){
+		"Kafka places the replicas": func(run *runner) { run.d.balanced = false },
+		"no file lists them":        func(run *runner) { run.d.realCluster.today = nil },
+		"a broker is down":          func(run *runner) { run.d.realCluster.today.Down = []int32{3} },
+		"a directory is emptied":    func(run *runner) { run.d.emptiedDirs = []string{"/b"} },
+		"no directory is known":     func(run *runner) { run.unplanned[0].Dirs, run.topics[0].Dirs = nil, nil },
+	} {
+		o, today := provenRollout()
+		today.Dirs = [][]string{{"/a", "/a"}}
+		o.run.d.balanced, o.run.unplanned = true, []usage.Topic{*today}
+		o.run.topics[0].Assignment, o.run.topics[0].Dirs = today.Assignment, today.Dirs
+		r := &Result{layout: &layout{runner: o.run}}
+		assert.True(t, IsLevel(r))
+		edit(o.run)
+		assert.False(t, IsLevel(r), name)
+	}
+}
+
+func TestGuardsAForecastOfMovesUsesOnlyATopicsOwnReplicas(t *testing.T) {
+	placed := []usage.Topic{{Name: "orders", Profiles: make([]int, 1), Assignment: [][]int32{{1}}}}
+	assignment := func(name string, partitions int) [][]int32 {
+		return placedAs(&usage.Workload{Topics: []usage.Topic{{Name: name, Profiles: make([]int, partitions)}}}, placed).Topics[0].Assignment
+	}
+	assert.Equal(t, placed[0].Assignment, assignment("orders", 1))
+	assert.Nil(t, assignment("orders", 2))
+	assert.Nil(t, assignment("new", 1))
 }

@@ -37,14 +37,21 @@ func oneMove() *Guide {
 type fact func(*Guide, *Configs)
 
 var facts = map[string]fact{
-	"no-move":   func(g *Guide, _ *Configs) { g.Moves, g.Copies, g.Targets, g.Receivers = nil, 0, nil, nil },
-	"no-copy":   func(g *Guide, _ *Configs) { g.Copies = 0 },
-	"within":    func(g *Guide, _ *Configs) { g.CrossesBrokers, g.Moves[0].Dirs = false, []string{"/a"} },
-	"balances":  func(g *Guide, _ *Configs) { g.Balances = true },
-	"drains":    func(g *Guide, _ *Configs) { g.Removed, g.RemovedListLogs = []int32{3}, true },
-	"down":      func(g *Guide, _ *Configs) { g.Down, g.Precautions.BrokerDown, g.RemovedListLogs = []int32{3}, true, false },
-	"raises":    func(g *Guide, _ *Configs) { g.RaisesFactor, g.Raised = true, map[string]int{"orders": 3} },
-	"lowers":    func(g *Guide, _ *Configs) { g.Lowered = []string{"orders"} },
+	"no-move":  func(g *Guide, _ *Configs) { g.Moves, g.Copies, g.Targets, g.Receivers = nil, 0, nil, nil },
+	"no-copy":  func(g *Guide, _ *Configs) { g.Copies = 0 },
+	"within":   func(g *Guide, _ *Configs) { g.CrossesBrokers, g.Moves[0].Dirs = false, []string{"/a"} },
+	"balances": func(g *Guide, _ *Configs) { g.Balances = true },
+	"drains":   func(g *Guide, _ *Configs) { g.Removed, g.RemovedListLogs = []int32{3}, true },
+	"down": func(g *Guide, _ *Configs) {
+		g.Down, g.Precautions.BrokerDown, g.RemovedListLogs = []int32{3}, true, false
+	},
+	"raises": func(g *Guide, _ *Configs) { g.RaisesFactor, g.Raised = true, map[string]int{"orders": 3} },
+	"lowers": func(g *Guide, _ *Configs) { g.Lowered = []string{"orders"} },
+	"named":  func(g *Guide, _ *Configs) { g.IsNamed = true },
+	"after":  func(_ *Guide, c *Configs) { c.After, c.Grows = "AFTER", true },
+	"script-fills": func(_ *Guide, c *Configs) {
+		c.Stops = &Stops{Script: &Filling{}, Before: calc.Never, Moved: calc.Never}
+	},
 	"creates":   func(g *Guide, _ *Configs) { g.Created = map[string][][]int32{"new": {{1}}} },
 	"reorders":  func(g *Guide, _ *Configs) { g.Reorders = true },
 	"unproven":  func(g *Guide, _ *Configs) { g.Proof = cluster.BrokersDiffer },
@@ -139,6 +146,9 @@ func TestEachRiskIsNamedOnlyWhereItApplies(t *testing.T) {
 	for _, c := range []struct{ says, with, without string }{
 		{"Broker 3 is down", "down", ""},
 		{"removes broker 3", "drains", ""},
+		{"name them with remove_broker", "drains", "drains named"},
+		{"The move prevents the full disk", "script script-fills", "script, script script-fills fills filled"},
+		{"ends the way back", "after no-disk", "after, after no-disk down"},
 		{"Do not remove broker 3", "drains busy stranded", "drains"},
 		{"Only the lost replicas", "balances down", "balances, down, balances down no-move"},
 		{"one rack.*orders-7.*writes can stop", "few-racks", ", few-racks unproven"},
