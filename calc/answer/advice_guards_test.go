@@ -14,6 +14,9 @@ func TestGuardsAdviceStatesItsLossAndNoOther(t *testing.T) {
 		"compaction bounds the age of a segment": {cluster + "partitions=1 throughput=1kB/s retention=7d cleanup.policy=compact,delete --with retention.bytes=60GB", loses, hasThreshold},
 		"so does a retention that never applies": {limit + "disk=100GB partitions=1 throughput=100kB/s --with retention=-1", loses, hasThreshold},
 		"an assumed retention goes unsaid":       {"--advice --plan=retention.bytes a:topic.size=100GB brokers=3 disk=3TB --with a:retention.bytes=1GB", "assumes that the retention time is 7 days", ""},
+		"an unknown retention gets a threshold":  {limit + "disk=1TB fewer racked throughput=100kB/s --with retention=30d", "The change deletes records of orders", ""},
+		"the known traffic hides a loss":         {limit + "disk=300GB shorter clicks throughput=1MB/s log.retention.hours=500", `LOSES \[\{orders:retention.bytes`, ""},
+		"no limit at all deletes records":        {limit + "disk=1TB broker measured scheduled throughput=1MB/s a:oldest.record=20d", "^0 ", "deletes records of topic a"},
 		"a typed throughput explains no size":    {"--advice --for=retention.bytes sizes throughput=100kB/s", `retention.bytes=10\dGB`, "The change deletes records"},
 		"a new policy hides behind a threshold":  {cluster + "compacted throughput=1kB/s cleanup.policy=delete retention=3d retention.bytes=400GB", loses, hasThreshold},
 		"a new row loses records":                {"--advice --plan=retention.bytes brokers=1 disk=100GB a:topic.produce=1MB/s a:partitions=1 a:retention.ms=30d", keeps, ""},
@@ -34,7 +37,7 @@ func TestGuardsASolvedValueReachesOnlyTheTopicsThatItSuits(t *testing.T) {
 		two   = "a:throughput=1MB/s a:retention=9d b:throughput=300kB/s b:retention=30d "
 	)
 	checkExports(t, map[string]exportCase{
-		"a repartition topic gets a retention":   {solve + "disk=1TB repartition orders throughput=100kB/s --with app-x-repartition:throughput=200kB/s", "retention", `repartition:retention.ms`},
+		"a repartition topic gets a retention":   {"--advice --for=retention.bytes repartition brokers=3 disk=1TB --with app-x-repartition:retention.bytes=-1", "^2 retention does not apply", ""},
 		"an idle topic takes the others' value":  {solve + "disk=1TB a:throughput=1MB/s a:retention=3d b:throughput=0 b:retention=3d --with b:segment.ms=1d", `a:retention.ms`, ""},
 		"an idle topic's limit goes to another":  {"--advice --for=retention.bytes brokers=3 disk=1TB orders limited --with orders:retention.bytes=1TB", "for topic orders", "limited:retention.bytes"},
 		"a compacted topic's value goes to all":  {solve + "disk=1TB compacted orders throughput=1kB/s keys=9 --with compacted:retention=9d", `^2 topic "compacted"`, ""},

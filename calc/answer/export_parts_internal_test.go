@@ -8,9 +8,11 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/export"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/wording/rollout"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
@@ -126,4 +128,10 @@ func TestGuardsAThresholdIsOnlyForALowerSizeLimit(t *testing.T) {
 	const today = "retention.ms=7d retention.bytes=1TB"
 	assert.True(t, losses.hasThreshold(ordersChange(today, today, "retention.ms=7d retention.bytes=1GB")))
 	assert.False(t, losses.hasThreshold(ordersChange(today, today, "retention.ms=1d retention.bytes=1TB")))
+}
+
+func TestGuardsATooSmallClusterGetsNoMoves(t *testing.T) {
+	t.Parallel()
+	r := resolvedPlan{shortfall: "Add brokers.", guide: &rollout.Guide{Rollout: &cluster.Rollout{Proof: cluster.Proven, Moves: make([]cluster.Move, 1)}}}
+	assert.Equal(t, export.Output{Warnings: []string{r.shortfall}, Incomplete: true}, r.movesWith(rollout.Configs{}).Output)
 }

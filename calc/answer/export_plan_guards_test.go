@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/export"
@@ -87,6 +88,8 @@ func TestGuardsAnExportOrdersTheConfigsAndTheMoves(t *testing.T) {
 	)
 	checkExports(t, map[string]exportCase{
 		"a refused move lets the configs go first":     {"down " + real + "--with orders:retention=4d remove_broker=2", "need more space. Apply them " + later, ""},
+		"a typed retention hides a deletion":           {asPlan + "--for=retention.bytes --service=aiven one-disk disk=900GB orders:retention=-1 --with orders:replicas=3 volumes=1", deletes, ""},
+		"a service that tiers all topics gets moves":   {moves + "--service=google-managed-kafka uneven " + real, "^1 .*places the replicas itself", "--execute"},
 		"a level cluster waits for moves":              {"level " + real + "--with orders:retention=9d placement=balanced", "--alter", later},
 		"a deletion in the first day is not awaited":   {"--format=strimzi spare racks=1 --with orders:cleanup.policy=compact,delete retention.bytes=50GB brokers=2", deletes, ""},
 		"a renamed topic has an unknown size":          {"--format=strimzi skewed racks=1 topic.name=x --with orders:throughput=1MB/s orders:compression.type=lz4 placement=balanced", "KafkaTopic", "only if they free space"},
@@ -141,4 +144,23 @@ func TestGuardsLinesForTheBrokersCutNoOtherTopicUnasked(t *testing.T) {
 		"an override keeps its records":    {"--format=properties --topic=plain broker plain orders table --with log.retention.hours=24", "log.retention.ms=86400000", "delete records of"},
 		"a broker setting cuts in silence": {"--format=properties --topic=plain broker plain more --with log.retention.hours=24", "log.retention.ms=86400000.*delete records of topic orders", ""},
 	})
+}
+
+func TestGuardsAnyAnswerOrBaselineLeadsToTheSameExport(t *testing.T) {
+	t.Parallel()
+	s := load("racks=1 disk=2TB", strings.Split(exportedFiles["uneven"], nextFile)...)
+	want, err := answer.ExportMoves(t.Context(), s, nil)
+	require.NoError(t, err)
+	require.NotEmpty(t, want.Text)
+	got, err := answer.ExportMoves(t.Context(), s, ask(t, s, answer.Partition{}))
+	require.NoError(t, err)
+	assert.Equal(t, want, got, "an answer without disks has no moves of its own")
+
+	linked := answer.LoadLink(pairs("retention.ms=3d"), nil, nil)
+	for name, change := range map[string]answer.Change{
+		"from the defaults": {Before: linked, After: linked, FromDefaults: true},
+		"beside no link":    {Before: load("retention.ms=3d"), After: linked},
+	} {
+		assert.Contains(t, saidBy(change.Export(t.Context(), export.KafkaConfigs)), "--add-config retention.ms=259200000", name)
+	}
 }

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/partsize/partsize/calc/internal/cluster"
 )
 
 func TestGuardsAChangeOfHardwareSaysWhatItNeeds(t *testing.T) {
@@ -48,4 +50,14 @@ func TestGuardsTheHighestMinInSyncCounts(t *testing.T) {
 	} {
 		assert.Equal(t, want, s.MinInSyncOf("orders", &s.Inventory.Topics[0], pairsOf(stated)), stated)
 	}
+}
+
+func TestGuardsAManifestHidesNoMinInSyncOfASnapshot(t *testing.T) {
+	const running = `{"format":"partsize-snapshot/1","taken_at_ms":1791900600000,"topic_defaults":{"min.insync.replicas":"2"},
+		"brokers":[{"id":1,"state":"running","log_dirs":[{"path":"/a"}]}],
+		"topics":[{"name":"orders","partition_count":1,"config":{},"partitions":[{"id":0,"leader":1,"replicas":[1],"isr":[1]}]}]}`
+	in := inputWith(running, "")
+	in.Files = append(in.Files, cluster.File{Name: "topics.csv", Data: []byte("name,min.insync.replicas\norders,1\n")})
+	s := Load(in)
+	assert.Equal(t, MinInSync{2, true}, s.MinInSyncOf("orders", &s.Inventory.Topics[0], nil))
 }
