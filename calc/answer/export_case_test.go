@@ -70,9 +70,6 @@ var exportedFiles = map[string]string{
 	"level":        strings.ReplaceAll(strings.Join(twoListings("1,2", "1,2 1,2", "2,1 2,1"), nextFile), `,{"logDir":"/b","error":null,"partitions":[]}`, ""),
 	"failed":       strings.Replace(strings.Join(twoListings("1,2,3", "1,2 1,2", "2,3 2,3"), nextFile), `"/b","error":null`, `"/b","error":"KafkaStorageException"`, 1),
 	"racked":       `{"format":"partsize-cluster/1","brokers":[{"id":1,"count":3,"racks":["a","b","b"],"log.dirs":["/a","/b"]}]}`,
-	"forever":      described("forever", "retention.ms=-1"),
-	"unlisted":     twoListings("1,2", "1,2 1,2", "1,2 1,2")[0],
-	"defined":      "topic.name=orders\nretention.ms=604800000\n",
 	"cordon":       "node.id=1\nlog.retention.hours=168\ncordoned.log.dirs=*\n",
 	"last-cordon":  "node.id=3\nlog.retention.hours=168\ncordoned.log.dirs=*\n",
 
