@@ -66,6 +66,7 @@ var exportedFiles = map[string]string{
 	"stray":        strings.Replace(strings.Join(twoListings("1,2,3", "1,2 1,2", "1,2 1,2", "1,2 1,2"), nextFile), `"partitions":[]`, `"partitions":[{"partition":"old-0.`+strings.Repeat("a", 32)+`-stray-0","size":1000000000,"offsetLag":0,"isFuture":false}]`, 1),
 	"mixed":        strings.Replace(strings.Join(twoListings("1,2", "1,2 1,2"), nextFile), `,{"logDir":"/b","error":null,"partitions":[]}`, "", 1),
 	"clicked":      strings.ReplaceAll(strings.Join(twoListings("1,2", "1,2 1,2"), nextFile), "orders", "clicks"),
+	"two-racks":    "All configs for broker 1 are:\n  broker.rack=a sensitive=false synonyms={}\nAll configs for broker 2 are:\n  broker.rack=b sensitive=false synonyms={}\n",
 	"running":      strings.Replace(strings.Join(twoListings("1,2,3", "1,2 1,2", "1,2 1,2"), nextFile), "Replicas: 1,2\tIsr: 1,2", "Replicas: 1,2,3\tIsr: 1,2\tAdding Replicas: 3\tRemoving Replicas: 2", 1),
 	"level":        strings.ReplaceAll(strings.Join(twoListings("1,2", "1,2 1,2", "2,1 2,1"), nextFile), `,{"logDir":"/b","error":null,"partitions":[]}`, ""),
 	"failed":       strings.Replace(strings.Join(twoListings("1,2,3", "1,2 1,2", "2,3 2,3"), nextFile), `"/b","error":null`, `"/b","error":"KafkaStorageException"`, 1),

@@ -195,8 +195,9 @@ func TestARemovedBrokerIsNotAssumedToReturn(t *testing.T) {
 func TestGuardsARemovalAsksOnlyForTheInputThatItLacks(t *testing.T) {
 	const compare = "--advice throughput=0 "
 	checkExports(t, map[string]exportCase{
-		"its cordon counts as skipped":   {compare + "spare cordon racks=1 disk=2TB --with remove_broker=1", "^0 The change fits", "skipped"},
-		"so it does for the last broker": {compare + "spare last-cordon racks=1 disk=2TB --with brokers=2", "^0 The change fits", "skipped"},
-		"small disks hide missing racks": {compare + "one-disk disk=310GB --with remove_broker=1 disk=200GB", "Missing each broker.s rack", "all brokers and replicas"},
+		"its cordon counts as skipped":     {compare + "spare cordon racks=1 disk=2TB --with remove_broker=1", "^0 The change fits", "skipped"},
+		"so it does for the last broker":   {compare + "spare last-cordon racks=1 disk=2TB --with brokers=2", "^0 The change fits", "skipped"},
+		"small disks hide missing racks":   {compare + "one-disk disk=310GB --with remove_broker=1 disk=200GB", "Missing each broker.s rack", "all brokers and replicas"},
+		"racks=1 overrules a file's racks": {"--format=reassignment spare two-racks racks=1 disk=2TB --with remove_broker=1", "^1 .*racks than the files show", "--execute"},
 	})
 }

@@ -259,7 +259,7 @@ func (o *rollout) proveBrokers() Proof {
 			return BrokersDiffer
 		}
 	}
-	if o.realCluster.contradictsRacksOf(o.Brokers) {
+	if o.realCluster.contradictsRacksOf(o.Brokers) || o.realCluster.hidesRacks {
 		return BrokersDiffer
 	}
 	if o.realCluster.unnamedCordon {

@@ -31,6 +31,7 @@ type realCluster struct {
 	limit     int64                                   // the same
 
 	listedTopics  int  // as in [Rollout]
+	hidesRacks    bool // the user has set racks=1, although a file shows several
 	unnamedCordon bool // all log directories of some broker are cordoned, and no file says of which
 }
 
@@ -45,6 +46,7 @@ func (l *loader) addRealCluster(settings []calc.Pair) {
 		topics: map[string]*inventory.Topic{}, sizes: l.Inventory.Sizes, limit: usage.Goals{MaxUsage: l.MaxUsage}.Limit(),
 		obstacles: map[placement.Partition]permit.Obstacle{}, lagging: map[placement.Partition]bool{},
 		version: ScannedVersion(l.Inventory, settings), observed: Observed(l.Inventory),
+		hidesRacks: racks == 1 && l.Inventory.Racks != nil && l.Inventory.Racks.N > 1,
 		partial: slices.ContainsFunc(l.Inventory.Warnings, func(n inventory.Notice) bool {
 			return n.Kind == kafkaconf.SomeReplicas && n.Effect != kafkaconf.Harmless
 		}),
