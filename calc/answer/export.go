@@ -44,9 +44,7 @@ func Export(ctx context.Context, c Change, format export.Format) (export.Output,
 //
 // If a change with a baseline selects none of several topics, the commands are for all of them.
 func (c Change) Export(ctx context.Context, format export.Format) (o Exported, err error) {
-	if planned, _ := c.After.in.PlannedChange(); planned != nil && !c.FromDefaults && c.After.link == nil {
-		c.Before = &Scenario{in: planned, progress: c.After.progress} // the plan's own change has not been made yet
-	}
+	c, isNewRow := c.fromPlannedToday(ctx)
 	if c.Before != nil {
 		c = c.besideDiskUsage()
 	}
@@ -59,7 +57,7 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 	}
 	added := c.After.in.AddedTopics()
 	onlyCreates := c.After.selectsDiskUsage() || c.Before != nil && slices.Contains(added, c.After.in.Selected)
-	if added != nil && onlyCreates && format != export.JSON && format != export.Properties {
+	if (isNewRow || added != nil && onlyCreates) && format != export.JSON && format != export.Properties {
 		o, err = ExportTopics(ctx, c.After, nil, format)
 		if name := c.After.in.Selected; name != "" {
 			c.nameOtherTopics(&o, name, format)
@@ -92,6 +90,9 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 		}
 		if err := c.unnamedInternal(topic); err != nil && format != export.Properties {
 			return o, err
+		}
+		if format == export.Properties {
+			c.showDefaults(topic)
 		}
 		if metadata != nil && link.Pairs(metadata.Typed).Get("retention.ms") != "" { // that replaces the broker property
 			copySetting(&topic.After, topic.Before, effect.MetadataRetention)
@@ -159,6 +160,23 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 	return o, nil
 }
 
+// fromPlannedToday returns the change of a plan's selected topic from what the plan knows about today, because the plan's own change
+// has not been made yet. isNew reports that today's cluster lacks the topic.
+func (c Change) fromPlannedToday(ctx context.Context) (_ Change, isNew bool) {
+	today, planned := c.After.in.PlannedChange()
+	if today == nil || c.FromDefaults || c.After.link != nil {
+		return c, false
+	}
+	changed, err := c.After.edited(scenario.WithoutMetadataSettings).Topic(ctx)
+	if err != nil { // the export reports it, or is for all topics
+		return c, false
+	} else if slices.Contains(planned.AddedTopics(), changed.topic.Name) {
+		return c, true
+	}
+	c.Before = (&Scenario{in: today, progress: c.After.progress}).edited(func(in *scenario.Input) { in.Selected = changed.topic.Name })
+	return c, false
+}
+
 // nameOtherTopics makes the export of one topic incomplete if the change has others too.
 func (c Change) nameOtherTopics(e *Exported, topic string, format export.Format) {
 	others, remedy := c.ofOtherTopics(topic), "Export each topic separately."
@@ -199,7 +217,11 @@ func (c Change) addedSettings() link.Pairs {
 
 // ofOtherTopics returns the keys of the changed configs and counts that name another topic than the exported one.
 func (c Change) ofOtherTopics(topic string) (keys []string) {
-	for _, p := range c.addedSettings() {
+	changed := c.addedSettings()
+	if c.Before != nil {
+		changed = append(changed, c.After.in.DroppedSince(c.Before.in)...)
+	}
+	for _, p := range changed {
 		name, key, isNamed := names.CutTopic(p.Key)
 		row, _, known := calc.SettingOf(key)
 		isOfNewTopic := slices.Contains(c.After.in.AddedTopics(), name)

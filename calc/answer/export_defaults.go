@@ -10,6 +10,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
 )
 
 // This file follows the lines for server.properties to the other topics that inherit them.
@@ -24,44 +26,78 @@ func asBrokerDefaults(settings []calc.Pair) (defaults []calc.Pair) {
 	return defaults
 }
 
-// cutByDefaults returns the topics beside the selected one that can lose records to new broker defaults. That is an error, unless the
-// change names those broker settings itself.
-func (c Change) cutByDefaults(defaults []calc.Pair) ([]string, error) {
-	unasked := slices.DeleteFunc(slices.Clone(defaults), func(p calc.Pair) bool {
-		inherited, _, _ := calc.SettingOf(p.Key)
-		return slices.ContainsFunc(c.addedSettings(), func(typed calc.Pair) bool {
-			row, synonym, _ := calc.SettingOf(typed.Key)
-			return synonym != nil && row.Key == inherited.Key
-		})
-	})
-	if topics := c.othersCutBy(unasked); topics != nil && c.After.link == nil {
-		return nil, refusal(
-			fmt.Sprintf("lines for server.properties apply to every topic without an override, and can delete records of %s", cluster.TopicList(topics)),
-			fmt.Sprintf("use --format kafka-configs to change one topic; to change the brokers, use --topic %s and set %s", topics[0], unasked[0].Key))
+// typedDefaults returns the topic configs whose broker setting the change names, such as retention.ms for log.retention.hours.
+func (c Change) typedDefaults() (keys []string) {
+	for _, p := range c.addedSettings() {
+		if row, synonym, _ := calc.SettingOf(p.Key); synonym != nil && !row.Own {
+			keys = append(keys, row.Key)
+		}
 	}
-	return c.othersCutBy(defaults), nil
+	return keys
 }
 
-// othersCutBy returns the user's topics, apart from the selected one, that inherit a broker default which can delete their records.
-func (c Change) othersCutBy(defaults []calc.Pair) (topics []string) {
-	today := cmp.Or(c.Before, c.After).in
-	if today.Selected == "" { // the input has no other topic
-		return nil
+// showDefaults takes the overrides that hide a changed broker setting out of a topic, because lines for the brokers must have it.
+func (c Change) showDefaults(t *TopicChange) {
+	for _, key := range c.typedDefaults() {
+		if t.Before.Get(key) == t.After.Get(key) {
+			t.Before.Reset(key)
+			t.After.Reset(key)
+		}
 	}
-	d := today.Described(scenario.Plan{OneTopic: true})
+}
+
+// cutByDefaults returns the topics that may lose records to new broker defaults, if the input has several. It is an error if another topic
+// is known to lose some, unless the change names that broker setting itself.
+func (c Change) cutByDefaults(defaults []calc.Pair) (topics []string, err error) {
+	today := cmp.Or(c.Before, c.After).in
+	d, typed := today.Described(scenario.Plan{OneTopic: true}), c.typedDefaults()
+	if today.Selected == "" || len(d.Topics) < 2 {
+		return nil, nil
+	}
+	var unasked []string
 	for i := range d.Topics {
 		t := &d.Topics[i]
-		own := d.TopicInput(t)
-		var inherited []calc.Pair
 		for _, p := range defaults {
 			row, _, _ := calc.SettingOf(p.Key)
-			if _, overrides := own.Given(row.Key); !overrides {
-				inherited = append(inherited, calc.Pair{Key: row.Key, Value: p.Value})
+			mayLose, loses := lossByDefault(today, d, t, calc.Pair{Key: row.Key, Value: p.Value})
+			if mayLose {
+				topics = append(topics, t.Name)
+			}
+			if loses && t.Name != today.Selected && !slices.Contains(typed, row.Key) && c.After.link == nil {
+				unasked = append(unasked, t.Name)
 			}
 		}
-		if t.Name != today.Selected && cluster.IsUserTopic(t) && effect.OfSettings(cluster.CurrentInput(d, t), inherited...).Loss == effect.Retained {
-			topics = append(topics, t.Name)
-		}
 	}
-	return topics
+	if unasked != nil {
+		cut := cluster.TopicList(slices.Compact(unasked))
+		return nil, refusal(fmt.Sprintf("lines for server.properties apply to every topic without an override, and can delete records of %s", cut),
+			fmt.Sprintf("use --format kafka-configs to change one topic, or specify the brokers' setting, such as %s", defaults[0].Key))
+	}
+	return slices.Compact(topics), nil
+}
+
+// lossByDefault reports whether a topic may lose records if a config is inherited from the brokers, and whether the input shows that it does.
+func lossByDefault(s *scenario.Scenario, d *cluster.Description, t *cluster.Topic, config calc.Pair) (mayLose, loses bool) {
+	if !cluster.IsUserTopic(t) {
+		return false, false
+	}
+	_, overrides := d.TopicInput(t).Given(config.Key)
+	if overrides && !mayBeInherited(s.Inventory, t.Name, config.Key) {
+		return false, false
+	}
+	current := cluster.CurrentInput(d, t)
+	mayLose = effect.Of(effect.SetIn(current), effect.Config{config.Key: config.Value}).Loss == effect.Retained
+	return mayLose, mayLose && !overrides && effect.OfSettings(current, config).Loss == effect.Retained
+}
+
+// mayBeInherited reports whether a listed config of a topic may be the brokers' value, which kafka-topics.sh prints for every topic.
+func mayBeInherited(inv *inventory.Inventory, topic, key string) (isUnclear bool) {
+	for _, t := range inv.Topics {
+		setting, isListed := t.Setting(key)
+		if t.Partitions != nil && t.Live && !isListed {
+			return false
+		}
+		isUnclear = isUnclear || t.Name == topic && setting.Origin == kafkaconf.OriginUnclear
+	}
+	return isUnclear
 }

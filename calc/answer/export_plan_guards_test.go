@@ -138,12 +138,38 @@ func TestGuardsAChangeOfAPlannedChangeStartsFromToday(t *testing.T) {
 func TestGuardsLinesForTheBrokersCutNoOtherTopicUnasked(t *testing.T) {
 	const files = "--format=properties --topic=orders broker orders plain clicks "
 	checkExports(t, map[string]exportCase{
-		"a topic's value cuts another":     {files + "--with orders:retention=4d", "^2 .*delete records of topic plain", "clicks"},
-		"so it does without a baseline":    {files + "retention=4d", "^2 .*delete records of topic plain", "clicks"},
-		"a longer one keeps all records":   {files + "--with orders:retention=9d", "log.retention.ms=777600000", "delete records of"},
-		"an override keeps its records":    {"--format=properties --topic=plain broker plain orders table --with log.retention.hours=24", "log.retention.ms=86400000", "delete records of"},
-		"a broker setting cuts in silence": {"--format=properties --topic=plain broker plain more --with log.retention.hours=24", "log.retention.ms=86400000.*delete records of topic orders", ""},
+		"a topic's value cuts another":          {files + "--with orders:retention=4d", "^2 .*delete records of topic plain", "clicks"},
+		"so it does without a baseline":         {files + "retention=4d", "^2 .*delete records of topic plain", "clicks"},
+		"a longer one keeps all records":        {files + "--with orders:retention=9d", "log.retention.ms=777600000", "delete records of"},
+		"a listed value counts as an override":  {"--format=properties --topic=orders orders clicks --with orders:retention=4d", "log.retention.ms=345600000.*delete records of .*clicks", ""},
+		"an unknown default goes unnamed":       {"--format=properties --topic=orders orders plain --with orders:retention=9d", "log.retention.ms=777600000.*delete records of topic plain", ""},
+		"an override hides the brokers' change": {files + "--with log.retention.hours=96", "log.retention.ms=345600000.*delete records of topic plain", ""},
+		"an override keeps its records":         {"--format=properties --topic=plain broker plain orders table --with log.retention.hours=24", "log.retention.ms=86400000.*delete records of topic plain\\.", "orders"},
+		"a broker setting cuts in silence":      {"--format=properties --topic=plain broker plain more --with log.retention.hours=24", "log.retention.ms=86400000.*delete records of topics plain and orders", ""},
 	})
+}
+
+func TestGuardsAPlannedChangeAltersOnlyTopicsOfItsBaseline(t *testing.T) {
+	t.Parallel()
+	plan := func(topics string, days int) answer.Document {
+		var rows []string
+		for name := range strings.FieldsSeq(topics) {
+			rows = append(rows, fmt.Sprintf("%s topic.produce=1kB/s partitions=3 replication.factor=3 retention.ms=%dd", name, days))
+		}
+		return typedPlan("brokers=3 disk=1TB", rows...)
+	}
+	for name, c := range map[string]struct{ today, planned, topic, says, neverSays string }{
+		"a new topic is altered":          {"a", "b", "", "^0 .*--create.*--topic b", "--alter"},
+		"a deleted topic is in the way":   {"a b", "a", "", "^0 .*--alter.*name a .*UNDO.*604800000", ""},
+		"another topic's cut goes unsaid": {"a b", "a b", "a", "^1 .*Not included.*b:retention.ms", "name b"},
+	} {
+		d := plan(c.planned, 2)
+		d.Baseline = new(plan(c.today, 7))
+		t.Run(name, func(t *testing.T) {
+			e, err := answer.Change{After: answer.LoadDocument(d, answer.Input{Topic: c.topic})}.Export(t.Context(), export.KafkaConfigs)
+			exportCase{says: c.says, neverSays: c.neverSays}.checkOutput(t, e, err)
+		})
+	}
 }
 
 func TestGuardsAnyAnswerOrBaselineLeadsToTheSameExport(t *testing.T) {

@@ -187,7 +187,8 @@ func (t *terminal) exportChange(source *inputFlags, baseArgs, changes []string, 
 	restated, _ := splitArguments(changes)
 	isCommand := format == export.KafkaConfigs || format == "text"
 	if name := onlyTopicOf(restated); in.Topic == "" && name != "" {
-		if today := answer.Load(in); needsTopic(today) && !(isCommand && today.With(nil, restated...).MovesReplicas()) { // moves depend on all topics
+		// Moves depend on all topics, and a saved plan may change the others too.
+		if today := answer.Load(in); needsTopic(today) && !(isCommand && (today.Question() != nil || today.With(nil, restated...).MovesReplicas())) {
 			in.Topic = name
 		}
 	}
