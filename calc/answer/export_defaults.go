@@ -42,6 +42,7 @@ func (c Change) showDefaults(t *TopicChange) {
 		if t.Before.Get(key) == t.After.Get(key) {
 			t.Before.Reset(key)
 			t.After.Reset(key)
+			t.today.Overrides = t.today.Overrides.Without(key)
 		}
 	}
 }

@@ -138,14 +138,16 @@ func TestGuardsAChangeOfAPlannedChangeStartsFromToday(t *testing.T) {
 func TestGuardsLinesForTheBrokersCutNoOtherTopicUnasked(t *testing.T) {
 	const files = "--format=properties --topic=orders broker orders plain clicks "
 	checkExports(t, map[string]exportCase{
-		"a topic's value cuts another":          {files + "--with orders:retention=4d", "^2 .*delete records of topic plain", "clicks"},
-		"so it does without a baseline":         {files + "retention=4d", "^2 .*delete records of topic plain", "clicks"},
-		"a longer one keeps all records":        {files + "--with orders:retention=9d", "log.retention.ms=777600000", "delete records of"},
-		"a listed value counts as an override":  {"--format=properties --topic=orders orders clicks --with orders:retention=4d", "log.retention.ms=345600000.*delete records of .*clicks", ""},
-		"an unknown default goes unnamed":       {"--format=properties --topic=orders orders plain --with orders:retention=9d", "log.retention.ms=777600000.*delete records of topic plain", ""},
-		"an override hides the brokers' change": {files + "--with log.retention.hours=96", "log.retention.ms=345600000.*delete records of topic plain", ""},
-		"an override keeps its records":         {"--format=properties --topic=plain broker plain orders table --with log.retention.hours=24", "log.retention.ms=86400000.*delete records of topic plain\\.", "orders"},
-		"a broker setting cuts in silence":      {"--format=properties --topic=plain broker plain more --with log.retention.hours=24", "log.retention.ms=86400000.*delete records of topics plain and orders", ""},
+		"a topic's value cuts another":            {files + "--with orders:retention=4d", "^2 .*delete records of topic plain", "clicks"},
+		"so it does without a baseline":           {files + "retention=4d", "^2 .*delete records of topic plain", "clicks"},
+		"a longer one keeps all records":          {files + "--with orders:retention=9d", "log.retention.ms=777600000", "delete records of"},
+		"a short override hides the brokers' cut": {"--format=properties broker pasted orders:retention=1d --with log.retention.hours=96", "^0 log.retention.ms=345600000.*permanently deletes", "Restoring"},
+		"a long one makes a raise a cut":          {"--format=properties broker pasted orders:retention=30d --with log.retention.hours=240", "^0 log.retention.ms=864000000", "permanently deletes"},
+		"a listed value counts as an override":    {"--format=properties --topic=orders orders clicks --with orders:retention=4d", "log.retention.ms=345600000.*delete records of .*clicks", ""},
+		"an unknown default goes unnamed":         {"--format=properties --topic=orders orders plain --with orders:retention=9d", "log.retention.ms=777600000.*delete records of topic plain", ""},
+		"an override hides the brokers' change":   {files + "--with log.retention.hours=96", "log.retention.ms=345600000.*delete records of topic plain", ""},
+		"an override keeps its records":           {"--format=properties --topic=plain broker plain orders table --with log.retention.hours=24", "log.retention.ms=86400000.*delete records of topic plain\\.", "orders"},
+		"a broker setting cuts in silence":        {"--format=properties --topic=plain broker plain more --with log.retention.hours=24", "log.retention.ms=86400000.*delete records of topics plain and orders", ""},
 	})
 }
 
