@@ -1,6 +1,7 @@
 package answer_test
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"strings"
@@ -38,7 +39,7 @@ func TestGuardsAComparisonOfOneTopicKeepsTheRemoval(t *testing.T) {
 		c.idle(), load("brokers=4 throughput=0", c.file()), load("racks=1 disk=1TB throughput=0", c.listings()...),
 	} {
 		_, err := compareWith(t, today, "remove_broker=101,102")
-		assert.ErrorContains(t, err, "has 3 replicas, but the cluster has 2 brokers")
+		assert.ErrorContains(t, err, "has 3 replicas, but the change leaves 2 brokers")
 	}
 	for _, typed := range []string{"throughput=1MB/s", "throughput=1MB/s brokers=5 disk=9TB"} {
 		_, err := compareWith(t, load(typed), "remove_broker=2")
@@ -48,6 +49,29 @@ func TestGuardsAComparisonOfOneTopicKeepsTheRemoval(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, "ok", a.Brief().Status)
 	assert.InEpsilon(t, 0.2, float64(a.Fullest.Peak)/float64(terabyte), 0.01)
+}
+
+// Someone who replaces one of three brokers needs the new broker first, and not fewer replicas.
+func TestGuardsTooFewRemainingBrokersAskForTheNewOneFirst(t *testing.T) {
+	t.Parallel()
+	for brokers := 3; brokers <= 4; brokers++ {
+		c := ringCluster(brokers, 1)
+		for _, today := range []*answer.Scenario{c.idle(), load("racks=1 disk=1TB throughput=0", c.listings()...)} {
+			for _, change := range []string{"remove_broker=102", fmt.Sprintf("brokers=%d", brokers-1)} {
+				_, compared := compareWith(t, today, change)
+				_, exported := changeTo(today, change).Moves(t.Context())
+				if brokers == 4 {
+					assert.NoError(t, errors.Join(compared, exported), change)
+					continue
+				}
+				for _, err := range []error{compared, exported} {
+					require.Error(t, err, change)
+					assert.Regexp(t, `the change leaves 2 brokers; keep more brokers, or first add the new ones|^brokers=2: .*; use 3$`, err.Error())
+					assert.NotContains(t, err.Error(), "lower the replication factor", change)
+				}
+			}
+		}
+	}
 }
 
 func TestGuardsASecondRemovalDoesNotReplaceTheFirst(t *testing.T) {
