@@ -32,8 +32,7 @@ type Cluster struct {
 	// ListsDisks gives a comparison [brief.Draft.DiskBars].
 	ListsDisks bool
 
-	ceiling    usage.Ceiling
-	thresholds []brief.FullAt // see [Cluster.simulatedThresholds]
+	outlook outlook
 
 	isProposed bool // see [Cluster.AddCeilingOfChange]
 
@@ -69,7 +68,7 @@ func OfCluster(s *scenario.Scenario, input *scenario.Cluster, r *cluster.Result)
 			c.Worst.Moved = worst.Moved
 		}
 	}
-	c.judgeCeiling()
+	c.lookAhead()
 	return c
 }
 
@@ -245,7 +244,8 @@ func (c *Cluster) judge(d *brief.Draft) (own brief.Entry, answered bool) {
 	if fact, isUsage := verdict.Fact.(brief.Usage); isUsage && c.growth != nil {
 		verdict.Fact = c.levelAs(fact.Basis)
 	}
-	if full := c.addBars(d); full.Fact != nil {
+	c.addBars(d)
+	if full := c.fullVerdict(); full.Fact != nil {
 		verdict = full
 	}
 	if outgrown, ok := c.outgrown(verdict); ok && c.Baseline == nil {
@@ -346,56 +346,48 @@ func (c *Cluster) addSamePeak(d *brief.Draft) {
 	}
 }
 
-// addBars adds a bar per log directory, and returns the verdict on the first that is full, if there is one.
-func (c *Cluster) addBars(d *brief.Draft) (verdict brief.Finding) {
-	const full = len(cluster.Levels) - 1
+// fullVerdict returns the verdict on the first log directory that the logs fill. It is empty if they fill none.
+func (c *Cluster) fullVerdict() (verdict brief.Finding) {
+	filled := c.outlook.filled()
+	if filled == nil {
+		return verdict
+	}
+	dir := &c.result.Dirs[filled[0]]
+	name := brief.LogDir{Broker: dir.Broker}
+	if c.Fullest() == brief.FullestLogDir {
+		name.Path = dir.Path
+	}
+	verdict = brief.Finding{Verdict: brief.Fit{Status: brief.Fails}, Fact: brief.FillsUp{Disk: name, FullAt: c.outlook.fills[filled[0]]}}
+	if len(filled) > 1 {
+		verdict.Also = []brief.Part{brief.MoreFillUp(len(filled) - 1)}
+	}
+	return verdict
+}
+
+// addBars adds a bar per log directory.
+func (c *Cluster) addBars(d *brief.Draft) {
 	r, several := c.result, c.Fullest() == brief.FullestLogDir
 	var bars []brief.Bar
 	if lost := c.level(); lost.Failure != usage.NoFailure {
 		bars = append(bars, c.Bar(lost, calc.Never))
 	}
-	present, fulls := cluster.MeasuredByDir(r), 0
 	used := cluster.MeasuredBeforeDeletion(r)
-	for _, i := range c.byUrgency() {
-		dir := &r.Dirs[i]
+	for _, i := range c.outlook.urgency {
+		dir, when := &r.Dirs[i], c.outlook.fills[i]
 		_, peak := dir.Peak()
 		if peak == 0 && dir.Size == 0 && slices.Contains(cluster.DownBrokers(r), dir.Broker) {
 			continue
 		}
-		at := dir.Crosses[full]
-		timed := at != calc.Never && (!cluster.UnknownRatesIn(r).Any() || dir.Surely[full] != calc.Never)
-		if !timed {
-			at = calc.Never // only a size limit lets it fill up
-		} else if cluster.UnknownRatesIn(r).Any() {
-			at = dir.Surely[full]
-		} else if at < calc.Day { // later, an interval is only a small part of the time
-			at += timeInInterval(dir, at, r.Span)
-		}
-		bar := c.Bar(usage.Case{Fullest: usage.Fullest{Peak: peak, Size: dir.Size}}, at)
+		bar := c.Bar(usage.Case{Fullest: usage.Fullest{Peak: peak, Size: dir.Size}}, when.At)
 		bar.Label = fmt.Sprintf("Broker %d", dir.Broker)
 		bar.Used, bar.OfDisk = used[i], true
-		name := brief.LogDir{Broker: dir.Broker}
 		if several {
 			bar.Label = fmt.Sprintf("%d %s", dir.Broker, dir.Path)
-			name.Path = dir.Path
 		}
-		when := brief.FullAt{At: at}
-		if measured.IsFull(present[i], dir.Size) && present[i] <= dir.Size {
-			timed = true
-			when = brief.FullAt{Now: true}
-		} else if present[i] > dir.Size {
-			when = brief.FullAt{} // from the start
-		} else if at == 0 && present[i] < dir.Size {
-			when = brief.FullAt{At: r.Span, Within: true}
-		}
-		if timed {
+		if when.At != calc.Never {
 			bar.Note = when.Phrase(d.Words()).String()
-			fulls++
 		} else if bar.Used > 0 && dir.Size > 0 && !cluster.UnknownRatesIn(r).Any() {
 			bar.Note = fmt.Sprintf("peaks at %s", format.Share(peak, dir.Size))
-		}
-		if timed && fulls == 1 {
-			verdict = brief.Finding{Verdict: brief.Fit{Status: brief.Fails}, Fact: brief.FillsUp{Disk: name, FullAt: when}}
 		}
 		if !c.isInstance() {
 			c.growBar(&bar, i, when.At)
@@ -406,25 +398,7 @@ func (c *Cluster) addBars(d *brief.Draft) (verdict brief.Finding) {
 	if !cluster.UnknownRatesIn(r).NothingKnown() {
 		d.Bars = bars
 	}
-	if fulls > 1 {
-		verdict.Also = []brief.Part{brief.MoreFillUp(fulls - 1)}
-	}
 	if several {
 		d.BarsTitle = "Broker, log directory"
 	}
-	return verdict
-}
-
-// timeInInterval returns how long a log directory lasts after the start of the interval in which it fills up. That is 0 unless it grows
-// as fast as in the interval before, because a burst may come at any time.
-func timeInInterval(dir *cluster.Dir, start, span calc.Millis) calc.Millis {
-	i := int(start / span)
-	if i < 2 {
-		return 0
-	}
-	rise, before := dir.High[i]-dir.High[i-1], dir.High[i-1]-dir.High[i-2]
-	if usage.Differ(rise, before) {
-		return 0
-	}
-	return calc.Millis(intmath.MulDiv(int64(span), int64(dir.Size-dir.High[i-1]), int64(max(rise, before))))
 }

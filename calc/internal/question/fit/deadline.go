@@ -19,7 +19,7 @@ func (c *Cluster) Deadline() *brief.Deadline {
 		return nil
 	}
 	from := c.fromToday()
-	deadline := from.deadline(before.simulatedFullAt())
+	deadline := from.deadline(before.outlook.byLogs)
 	if c.growth == nil || before.growth == nil || from.Delta == nil {
 		return deadline
 	}
@@ -28,34 +28,19 @@ func (c *Cluster) Deadline() *brief.Deadline {
 		// The baseline's own simulation starts those topics empty.
 		growth := c.growthWithoutChange().DiskGrowth
 		growth.Explained = 0
-		at = min(at, growth.Reaches(before.ceiling.Of(start.Size), []calc.Bytes{start.Used}, before.result.Span))
+		at = min(at, growth.Reaches(before.outlook.ceiling.Of(start.Size), []calc.Bytes{start.Used}, before.result.Span))
 	}
 	if at <= c.growth.Time && (deadline == nil || at < deadline.At) {
-		return &brief.Deadline{FullAt: brief.FullAt{At: at, Now: at == 0, Ceiling: before.ceiling}, IsObserved: true}
+		return &brief.Deadline{FullAt: brief.FullAt{At: at, Now: at == 0, Ceiling: before.outlook.ceiling}, IsObserved: true}
 	}
 	return deadline
 }
 
 // AddOwnDeadline tells the solution for a measured cluster when the disks that it has today are full.
 func (c *Cluster) AddOwnDeadline(d *brief.Draft) {
-	full := c.simulatedFullAt()
-	if c.FillsAsObserved() {
-		full = &brief.FullAt{At: c.growth.fullAt, Ceiling: c.ceiling}
-	}
-	if full != nil && !d.NamesDeadline && !cluster.KeysAssumed(c.result) {
+	if full := c.outlook.end; full != nil && !d.NamesDeadline && !cluster.KeysAssumed(c.result) {
 		d.AddDeadline(brief.TodaysDisksFill{FullAt: *full})
 	}
-}
-
-// simulatedFullAt returns when the simulation takes the first disk to its ceiling, or nil.
-func (c *Cluster) simulatedFullAt() *brief.FullAt {
-	if i := c.firstThreshold(); i >= 0 {
-		return &c.thresholds[i]
-	}
-	if full, fills := c.addBars(&brief.Draft{Units: c.Units}).Fact.(brief.FillsUp); fills && !c.isInstance() {
-		return &full.FullAt
-	}
-	return nil
 }
 
 // deadline returns the time at which the baseline's own simulation fills a disk, if that counts from today. The time may be nil.

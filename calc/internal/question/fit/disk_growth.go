@@ -1,7 +1,6 @@
 package fit
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,7 +8,6 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -42,12 +40,12 @@ func (c *Cluster) observeGrowth() *observedGrowth {
 	if daily == 0 || c.Worst.Size == 0 || c.StartsSteady(d) && cluster.DeltaOf(d) == nil && !hasSteadyState {
 		return nil
 	}
-	disks, today := c.judgedDisks()
+	disks, today := c.outlook.disks, c.outlook.today
 	g := c.growthOf(daily, disks, today)
 	if !c.Fails() {
-		c.ceiling = c.input.Ceiling(c.Worst.Fullest, g.PerDay())
+		c.outlook.ceiling = c.input.Ceiling(c.Worst.Fullest, g.PerDay())
 	}
-	g.Ceiling, g.largestDisk = c.ceiling, c.input.Service.Limits.MaxDisk
+	g.Ceiling, g.largestDisk = c.outlook.ceiling, c.input.Service.Limits.MaxDisk
 	for _, disk := range disks {
 		full := calc.Never
 		if disk.Size > 0 {
@@ -79,7 +77,7 @@ func (c *Cluster) observeGrowth() *observedGrowth {
 	return g
 }
 
-// growthOf returns a daily growth on the [Cluster.judgedDisks], without its dates.
+// growthOf returns a daily growth on the [outlook.disks], without its dates.
 func (c *Cluster) growthOf(daily calc.Bytes, disks []usage.Fullest, today []calc.Bytes) *observedGrowth {
 	d := c.input.Description
 	delta := cluster.DeltaOf(d)
@@ -191,7 +189,7 @@ func (c *Cluster) GrownLevel() *brief.Usage {
 
 // simulatedStatus returns the status of the worst case without disk.growth, on the disk that autoscaling provides for that.
 func (c *Cluster) simulatedStatus() string {
-	return c.limit().Status(c.Worst.Peak, c.ceiling.Size(c.Worst.Size))
+	return c.limit().Status(c.Worst.Peak, c.outlook.ceiling.Size(c.Worst.Size))
 }
 
 // growthWithoutChange returns the growth of the baseline, for the same time.
@@ -216,21 +214,11 @@ func (c *Cluster) levelWithoutChange() usage.Case {
 	}
 	worst := before.Deciding()
 	worst.Peak = intmath.Add(worst.Peak, c.growthWithoutChange().Added(worst.Fullest, before.result.Span))
-	worst.Size = before.ceiling.Size(worst.Size)
+	worst.Size = before.outlook.ceiling.Size(worst.Size)
 	return worst
 }
 
-// byUrgency is [cluster.ByUrgency] with the growth, which may fill a smaller disk first.
-func (c *Cluster) byUrgency() []int {
-	order := cluster.ByUrgency(c.result)
-	if c.growth == nil || c.isInstance() || !c.FillsAsObserved() && c.Fails() {
-		return order
-	}
-	stable.Sort(order, func(i, k int) int { return cmp.Compare(c.growth.fullByDir[i], c.growth.fullByDir[k]) })
-	return order
-}
-
-// growBar adds the growth to the bar of one of the [Cluster.judgedDisks], which the simulation fills at some time, or Never.
+// growBar adds the growth to the bar of one of the [outlook.disks], which the simulation fills at some time, or Never.
 func (c *Cluster) growBar(bar *brief.Bar, i int, full calc.Millis) {
 	g := c.growth
 	if g == nil || bar.Size == 0 {

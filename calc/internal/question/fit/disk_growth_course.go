@@ -77,8 +77,8 @@ func (c *Cluster) withGrowth(course *usage.Course) *usage.Course {
 	course.Overshoots = course.Overshoots && usage.Differ(course.Peak, course.Changed[intervals-1])
 	course.IsRough = !course.ChangesNothing && (course.IsRough || course.Undated)
 	course.Undated, course.IsObserved = false, true
-	if c.ceiling.Largest > 0 {
-		course.Size, course.OwnSize = c.ceiling.Largest, true
+	if c.outlook.ceiling.Largest > 0 {
+		course.Size, course.OwnSize = c.outlook.ceiling.Largest, true
 	}
 	c.drawThreshold(course)
 	c.dateCourse(course, span, end)
@@ -91,12 +91,12 @@ func (c *Cluster) dateCourse(course *usage.Course, span, end calc.Millis) {
 	dates := c.growthDates()
 	w := brief.Words{}
 	var inCase brief.Part
-	above, full := dates.Above.At, min(dates.Full, c.simulatedEnd())
+	above, full := dates.Above.At, min(dates.Full, c.outlook.logsAt)
 	if disk.Failure != usage.NoFailure { // those dates are for normal operation
 		growth := c.growth.In(disk.Failure)
 		inCase = w.Say("with %s", brief.Lost(disk.Failure))
-		above = growth.At(c.limit().Of(c.ceiling.Size(disk.Size))+1, disk.Fullest, span)
-		full = growth.At(c.ceiling.Of(disk.Size), disk.Fullest, span)
+		above = growth.At(c.limit().Of(c.outlook.ceiling.Size(disk.Size))+1, disk.Fullest, span)
+		full = growth.At(c.outlook.ceiling.Of(disk.Size), disk.Fullest, span)
 	}
 	if drawn := usage.FirstAt(course.Changed, c.limit().Of(course.Size)+1, course.Span); drawn > 0 && drawn < above-above/10 { // the logs gain more
 		above = drawn
@@ -107,7 +107,7 @@ func (c *Cluster) dateCourse(course *usage.Course, span, end calc.Millis) {
 	case full >= course.FullAt:
 	case full <= end:
 		course.FullAt = full
-		course.Full = w.Join(" ", brief.FullAt{At: full, Ceiling: c.ceiling}, inCase).Capital()
+		course.Full = w.Join(" ", brief.FullAt{At: full, Ceiling: c.outlook.ceiling}, inCase).Capital()
 	default:
 		course.FullLater = w.Join(" ", w.Say("%s", format.Date(full)), inCase).String()
 	}

@@ -13,23 +13,10 @@ import (
 
 // This file adds the dates of disk.growth to an answer.
 
-// FillsAsObserved reports whether disk.growth takes a disk to its ceiling, and sooner than the simulation does.
-func (c *Cluster) FillsAsObserved() bool {
-	return c.growth != nil && c.growth.status == brief.Fails && c.growth.fullAt < c.simulatedEnd()
-}
-
-// FullAt returns when the simulation or disk.growth takes the first disk to its ceiling, or Never.
-func (c *Cluster) FullAt() calc.Millis {
-	if c.FillsAsObserved() {
-		return c.growth.fullAt
-	}
-	return c.simulatedEnd()
-}
-
 // GrowthAlarm says when disk.growth takes a disk above the limit. It is nil unless that is within the time to plan for, or
 // the logs reach a threshold of the service.
 func (c *Cluster) GrowthAlarm() brief.Part {
-	if when := c.simulatedThreshold(); when != nil {
+	if when := c.outlook.threshold(); when != nil {
 		return c.thresholdFinding(*when)
 	}
 	if !c.growth.exceedsLimit() {
@@ -77,7 +64,7 @@ func (c *Cluster) laterDates() brief.Part {
 	if c.growth == nil {
 		return nil
 	}
-	if dates := c.growthDates(); dates.Full < c.simulatedEnd() && !c.fullNow {
+	if dates := c.growthDates(); dates.Full < c.outlook.logsAt && !c.fullNow {
 		return dates
 	}
 	return nil
@@ -110,17 +97,17 @@ func (c *Cluster) addCeiling(d *brief.Draft, hasFixes bool) {
 	case c.judgesInstance():
 		c.addInstance(d)
 	case c.isInstance():
-		if c.Baseline != nil && c.Baseline.simulatedThreshold() != nil {
-			d.AddDeadline(brief.Deadline{FullAt: *c.Baseline.simulatedThreshold()})
+		if c.Baseline != nil && c.Baseline.outlook.threshold() != nil {
+			d.AddDeadline(brief.Deadline{FullAt: *c.Baseline.outlook.threshold()})
 			d.NamesDeadline = true
 		}
 	case c.addThreshold(d):
 	case g != nil:
 		c.addObservedGrowth(d, hasFixes)
 	}
-	if c.ceiling.Largest > 0 {
-		d.Readings = append(slices.Clip(d.Readings), brief.Enlarged{From: c.Worst.Size, To: c.ceiling.Largest})
-	} else if c.ceiling.OutrunsAutoscaling {
+	if c.outlook.ceiling.Largest > 0 {
+		d.Readings = append(slices.Clip(d.Readings), brief.Enlarged{From: c.Worst.Size, To: c.outlook.ceiling.Largest})
+	} else if c.outlook.ceiling.OutrunsAutoscaling {
 		d.Say(brief.Risk, "Autoscaling does not keep up with this growth.")
 	}
 }
@@ -133,7 +120,7 @@ func (c *Cluster) AddCeilingOfChange(d *brief.Draft, today *Cluster, rebalances 
 		c, today = today, nil // today's disks fill up as before
 	} else {
 		c.isProposed = true
-		c.thresholds = c.simulatedThresholds()
+		c.findEnd()
 	}
 	c.AnswerOnly = true
 	c.addCeiling(d, true)
@@ -153,7 +140,7 @@ func (c *Cluster) AddCeilingOfChange(d *brief.Draft, today *Cluster, rebalances 
 func (c *Cluster) lostToday() *brief.LostToday {
 	today := cmp.Or(c.Baseline, c)
 	worst := today.Worst
-	if worst.Failure == usage.NoFailure || worst.Size == 0 || worst.Peak < today.ceiling.Of(worst.Size) || today.simulatedEnd() != calc.Never || c.isProposed {
+	if worst.Failure == usage.NoFailure || worst.Size == 0 || worst.Peak < today.outlook.ceiling.Of(worst.Size) || today.outlook.logsAt != calc.Never || c.isProposed {
 		return nil
 	}
 	return &brief.LostToday{Lost: worst.Failure, Amount: brief.Amount{Bytes: worst.Peak, Size: worst.Size}}

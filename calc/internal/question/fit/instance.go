@@ -30,7 +30,7 @@ func (c *Cluster) judgesInstance() bool {
 	return c.isInstance() && (c.growth != nil || c.Goals.Growth == 0 && c.followsInstance() || c.ReachesCeiling())
 }
 
-// fullestName is [Disks.Fullest] for the [Cluster.judgedDisks].
+// fullestName is [Disks.Fullest] for the [outlook.disks].
 func (c *Cluster) fullestName() brief.Fullest {
 	if c.isInstance() {
 		return brief.TheInstance

@@ -1,0 +1,217 @@
+package fit
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/stable"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file calculates when and why the disks of a cluster reach their end. Headlines, bars, curves and fixes only read the result.
+
+// outlook is the future of the disks on one side of a question.
+type outlook struct {
+	// disks has each log directory in normal operation, or an instance as one disk. today has what each stores now, or 0.
+	disks   []usage.Fullest
+	today   []calc.Bytes
+	ceiling usage.Ceiling
+
+	fills      []brief.FullAt // when the logs fill each log directory, or Never if nothing dates that
+	thresholds []brief.FullAt // when they take each of the disks to the ceiling; nil unless that is a threshold
+	urgency    []int          // the indexes of the log directories, the most urgent first
+
+	// logsAt is the earliest time at which the logs may take a disk to its ceiling without disk.growth, or Never.
+	logsAt calc.Millis
+	// byLogs is that date as an answer states it, or nil.
+	byLogs *brief.FullAt
+
+	cause endCause
+	end   *brief.FullAt // the date of the cause, or nil
+}
+
+// endCause is what takes the first disk to its ceiling.
+type endCause uint8
+
+const (
+	byLogs      endCause = iota // they fill a disk, if anything does
+	byThreshold                 // the logs reach a threshold of the service
+	byGrowth                    // disk.growth is sooner than the logs
+)
+
+// lookAhead calculates the outlook.
+func (c *Cluster) lookAhead() {
+	o := &c.outlook
+	o.disks, o.today = c.judgedDisks()
+	o.ceiling = c.input.Ceiling(usage.Fullest{}, 0)
+	c.stayBelowCeiling()
+	c.growth = c.observeGrowth()
+	o.fills = c.simulatedFills()
+	c.findEnd()
+}
+
+// findEnd completes the outlook with the date that decides, and its cause.
+func (c *Cluster) findEnd() {
+	o := &c.outlook
+	o.thresholds = c.simulatedThresholds()
+	o.logsAt, o.byLogs, o.cause = calc.Never, nil, byLogs
+	if !c.isInstance() {
+		o.logsAt = firstFull(c.result)
+	}
+	if i := o.firstThreshold(); i >= 0 {
+		o.logsAt, o.byLogs, o.cause = min(o.logsAt, o.thresholds[i].At), &o.thresholds[i], byThreshold
+	}
+	if g := c.growth; g != nil && g.status == brief.Fails && g.fullAt < o.logsAt {
+		o.cause = byGrowth
+	}
+	o.urgency = c.byUrgency()
+	if filled := o.filled(); filled != nil && o.byLogs == nil && !c.isInstance() {
+		o.byLogs = &o.fills[filled[0]]
+	}
+	o.end = o.byLogs
+	if o.cause == byGrowth {
+		o.end = &brief.FullAt{At: c.growth.fullAt, Ceiling: o.ceiling}
+	}
+}
+
+// judgedDisks returns [outlook.disks] and [outlook.today].
+func (c *Cluster) judgedDisks() (disks []usage.Fullest, today []calc.Bytes) {
+	if c.isInstance() {
+		instance, used := c.instance()
+		return []usage.Fullest{instance}, []calc.Bytes{used}
+	}
+	today = cluster.MeasuredByDir(c.result)
+	isSteady := c.StartsSteady(c.input.Description) && !c.IsCompared()
+	for i := range c.result.Dirs {
+		disks = append(disks, cluster.AsDisk(&c.result.Dirs[i]))
+		if isSteady {
+			today[i] = disks[i].Peak
+		}
+	}
+	return disks, today
+}
+
+// simulatedFills returns [outlook.fills].
+func (c *Cluster) simulatedFills() (all []brief.FullAt) {
+	const full = len(cluster.Levels) - 1
+	r := c.result
+	lacksRates := cluster.UnknownRatesIn(r).Any()
+	for i, present := range cluster.MeasuredByDir(r) {
+		dir := &r.Dirs[i]
+		when := brief.FullAt{At: dir.Crosses[full]}
+		if when.At != calc.Never && lacksRates { // Never if only a size limit lets it fill up
+			when.At = dir.Surely[full]
+		} else if when.At < calc.Day { // later, an interval is only a small part of the time
+			when.At += timeInInterval(dir, when.At, r.Span)
+		}
+		switch {
+		case measured.IsFull(present, dir.Size) && present <= dir.Size:
+			when = brief.FullAt{Now: true}
+		case when.At == calc.Never:
+		case present > dir.Size:
+			when = brief.FullAt{} // from the start
+		case when.At == 0 && present < dir.Size:
+			when = brief.FullAt{At: r.Span, Within: true}
+		}
+		all = append(all, when)
+	}
+	return all
+}
+
+// timeInInterval returns how long a log directory lasts after the start of the interval in which it fills up. That is 0 unless it grows
+// as fast as in the interval before, because a burst may come at any time.
+func timeInInterval(dir *cluster.Dir, start, span calc.Millis) calc.Millis {
+	i := int(start / span)
+	if i < 2 {
+		return 0
+	}
+	rise, before := dir.High[i]-dir.High[i-1], dir.High[i-1]-dir.High[i-2]
+	if usage.Differ(rise, before) {
+		return 0
+	}
+	return calc.Millis(intmath.MulDiv(int64(span), int64(dir.Size-dir.High[i-1]), int64(max(rise, before))))
+}
+
+// simulatedThresholds returns [outlook.thresholds].
+func (c *Cluster) simulatedThresholds() (all []brief.FullAt) {
+	o := &c.outlook
+	if !o.ceiling.IsThreshold() {
+		return nil
+	}
+	isChanged := c.differsFromToday()
+	// The swing of disk.used is invented, and a size limit has no time.
+	followsLogs := !(c.growth != nil && c.growth.Today != nil && c.DiskUsed() != "") && !cluster.UnknownRatesIn(c.result).Any() &&
+		!cluster.KeysAssumed(c.result) && (!c.isInstance() || c.followsInstance())
+	isRunning := c.growth != nil || c.IsCompared() || !cluster.LacksSizes(c.input.Description)
+	for i, disk := range o.disks {
+		when, level := brief.FullAt{At: calc.Never, Ceiling: o.ceiling}, o.ceiling.Of(disk.Size)
+		switch {
+		case disk.Size == 0 || !isRunning && c.Fails():
+		case o.today[i] >= level && (!isChanged || c.isProposed) && o.today[i] <= disk.Size:
+			when.At, when.Now = 0, !isChanged
+		case followsLogs:
+			when.At = usage.FirstAt(disk.Series, level, c.result.Span)
+			if when.At == 0 && !isChanged {
+				when.At, when.Within = c.result.Span, true
+			}
+		}
+		all = append(all, when)
+	}
+	return all
+}
+
+// byUrgency is [cluster.ByUrgency] with disk.growth, which may fill a smaller disk first.
+func (c *Cluster) byUrgency() []int {
+	order := cluster.ByUrgency(c.result)
+	if c.growth == nil || c.isInstance() || !c.FillsAsObserved() && c.Fails() {
+		return order
+	}
+	stable.Sort(order, func(i, k int) int { return cmp.Compare(c.growth.fullByDir[i], c.growth.fullByDir[k]) })
+	return order
+}
+
+// firstThreshold returns the index of the first disk that reaches the threshold without disk.growth, or -1.
+func (o *outlook) firstThreshold() int {
+	first := -1
+	for i, when := range o.thresholds {
+		if when.At != calc.Never && (first < 0 || when.At < o.thresholds[first].At) {
+			first = i
+		}
+	}
+	return first
+}
+
+// filled returns the log directories that the logs fill at a known time, the most urgent first, or nil.
+func (o *outlook) filled() []int {
+	if all := slices.DeleteFunc(slices.Clone(o.urgency), func(i int) bool { return o.fills[i].At == calc.Never }); len(all) > 0 {
+		return all
+	}
+	return nil
+}
+
+// threshold returns when the logs take a disk to a threshold, or nil if they do not, or if disk.growth does so sooner.
+func (o *outlook) threshold() *brief.FullAt {
+	if o.cause != byThreshold {
+		return nil
+	}
+	return o.end
+}
+
+// FillsAsObserved reports whether disk.growth takes a disk to its ceiling, and sooner than the simulation does.
+func (c *Cluster) FillsAsObserved() bool { return c.outlook.cause == byGrowth }
+
+// ReachesCeiling reports whether disk.growth takes a disk to its ceiling in the time to plan for, or the logs take it to a threshold.
+func (c *Cluster) ReachesCeiling() bool { return c.outlook.cause != byLogs }
+
+// FullAt returns the earliest time at which the first disk may reach its ceiling, or Never.
+func (c *Cluster) FullAt() calc.Millis {
+	if c.FillsAsObserved() {
+		return c.outlook.end.At
+	}
+	return c.outlook.logsAt
+}
