@@ -31,6 +31,7 @@ type fileSet struct {
 	racks          rackEvidence
 	quota          *storageQuota
 	service        declaredService
+	scaling        scalingIndex
 	kafkaDirs      map[string]bool // the directories with topics or brokers at any depth
 	envFiles       []*file
 	extended       map[*yaml.Node]bool // the compose services that another file extends

@@ -52,6 +52,7 @@ func (s *fileSet) parse(texts []inventory.Text) []*inventory.Document {
 	s.requireTopics()
 	s.countRacks()
 	s.applyQuota()
+	s.applyAutoscaling()
 	s.shareServiceOptions()
 	documents := make([]*inventory.Document, len(texts))
 	for i, f := range s.files {

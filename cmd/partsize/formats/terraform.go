@@ -51,6 +51,8 @@ func (f *file) readBlocks(pass pass) {
 			if resourceTypes[block.Labels[0]].isCluster == (pass == clusterResources) {
 				f.resource(block)
 			}
+		case isScalerBlock(block) && pass == otherResources:
+			f.readScaler(block)
 		case block.Type == "resource" && len(block.Labels) == 2 && pass == otherResources:
 			f.unsupportedResource(block.Labels[0], block.Labels[1], block.TypeRange.Start.Line)
 			f.addUnapplied(block.Labels[0], f.keysIn(block))
@@ -181,6 +183,9 @@ func (f *file) resource(block *hclsyntax.Block) {
 		}
 		n := f.bodyNode(block.Body, it, wanted)
 		n.Line = block.TypeRange.Start.Line
+		if block.Labels[0] == mskClusterType {
+			f.addClusterName(block.Labels[1], child(f.identifyingArguments(block, it, keys("cluster_name")), "cluster_name"))
+		}
 		before := len(f.topics)
 		applied := f.readResource(kind, block.Labels[1], n)
 		f.describeInstance(block, it, n, applied, f.topics[before:])

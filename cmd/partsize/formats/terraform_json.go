@@ -29,16 +29,21 @@ func (f *file) terraformJSON(root *yaml.Node) {
 	var readModule func(module *yaml.Node, isPrior bool)
 	read := func(resource, values *yaml.Node) {
 		name, kind := text(child(resource, "name")), text(child(resource, "type"))
+		address := text(child(resource, "address"))
+		f.planModule, _, _ = strings.Cut(cmp.Or(address, text(child(resource, "module"))), kind+".")
 		switch t := resourceTypes[kind]; {
 		case text(child(resource, "mode")) == "data" || !isMap(values):
+		case isScaler(kind):
+			f.readPlannedScaler(root, resource, withUnknowns(values, unknown[address]))
 		case t.read == nil:
 			f.unsupportedResource(kind, name, resource.Line)
 			found := &file{}
 			found.findUnapplied(values, "")
 			f.addUnapplied(kind, found.unapplied)
 		default:
-			address := text(child(resource, "address"))
-			f.planModule, _, _ = strings.Cut(cmp.Or(address, text(child(resource, "module"))), kind+".")
+			if kind == mskClusterType {
+				f.addClusterName(name, child(values, "cluster_name"))
+			}
 			arguments := &yaml.Node{Kind: yaml.MappingNode, Line: resource.Line}
 			for key, value := range pairs(withUnknowns(values, unknown[address])) {
 				if slices.Contains(t.arguments, key.Value) || isStorageKey(key.Value) {

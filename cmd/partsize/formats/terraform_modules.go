@@ -114,7 +114,7 @@ func (f *file) moduleCall(block *hclsyntax.Block, pass pass) {
 func (d *directory) mayDeclareKafka() bool {
 	return d.hasResources || slices.ContainsFunc(d.files, func(g *file) bool {
 		return slices.ContainsFunc(g.module.body.Blocks, func(b *hclsyntax.Block) bool {
-			return isModuleCall(b) || b.Type == "resource" && len(b.Labels) == 2 && isKafkaResource(b.Labels[0])
+			return isModuleCall(b) || g.mayScaleKafka(b) || b.Type == "resource" && len(b.Labels) == 2 && isKafkaResource(b.Labels[0])
 		})
 	})
 }
@@ -127,7 +127,7 @@ func (f *file) evaluateModule(block *hclsyntax.Block, callee *directory, pass pa
 		return
 	}
 	instances, unresolved := f.instances(block.Body)
-	topics := f.set.topics
+	topics, scalers := f.set.topics, len(f.set.scaling.scalers)
 	for it := range instances {
 		if f.err != nil || caller.budget.exhausted() {
 			return
@@ -152,6 +152,8 @@ func (f *file) evaluateModule(block *hclsyntax.Block, callee *directory, pass pa
 		f.unresolved("", unresolved.Anchor, unresolved.Value, unresolved.Line, unresolved.HeadComment)
 	case callee.hasResources:
 		f.warn(kafkaconf.Incomplete, unresolved.Line, "%s: %s is unresolved; one %s is assumed", unresolved.Anchor, safe(unresolved.Value), safe(name))
+	default:
+		f.set.scaling.doubt(scalers, unresolved)
 	}
 }
 
