@@ -137,7 +137,21 @@ func (r *reply) agreesWith(opened *answer.Answer) bool {
 	if r.Change != nil && hasDisks(r.said) && hasDisks(opened) && !isNear(int64(r.said.Fullest.Peak), int64(opened.Fullest.Peak)) {
 		return false // the headline may be from a simulation of one topic
 	}
+	// The plan of a running cluster continues today's logs, whose segments can move a peak a little.
+	own, its := judgedBar(r.drawn), judgedBar(opened)
+	if !isNear(int64(own.Size), int64(its.Size)) || max(own.Peak-its.Peak, its.Peak-own.Peak) > own.Peak/500 {
+		return false
+	}
 	return r.said.Brief().Status == other.Status && slices.EqualFunc(figuresOf(r.drawn), figuresOf(opened), isNear)
+}
+
+// judgedBar returns the bar that decides a check against a service. The others show today's level. It is empty for any other answer.
+func judgedBar(a *answer.Answer) (none answer.Bar) {
+	bars := a.Brief().Bars
+	if a.Instance == nil || len(bars) == 0 {
+		return none
+	}
+	return bars[max(0, slices.IndexFunc(bars, func(b answer.Bar) bool { return !b.Aside }))]
 }
 
 // figuresOf returns the figures that two answers to one question must share. Their sentences may differ.
@@ -145,7 +159,6 @@ func figuresOf(a *answer.Answer) (all []int64) {
 	if a.Fullest != nil {
 		all = append(all, int64(a.Fullest.Peak), int64(a.Fullest.Size))
 	}
-	brief := a.Brief()
 	switch detail := a.Detail.(type) {
 	case *calc.Answer:
 		all = append(all, int64(detail.Timeline.Peak().Log.Bytes), int64(detail.Timeline.Peak().Remote.Bytes), detail.Scenario.Partitions())
@@ -153,9 +166,6 @@ func figuresOf(a *answer.Answer) (all []int64) {
 		all = append(all, int64(detail.From), int64(detail.Least.Time), int64(detail.Restart.Segments))
 	case *sizing.Result:
 		all = append(all, solvedFigures(a)...)
-	}
-	if a.Instance != nil && len(brief.Bars) > 0 {
-		all = append(all, int64(brief.Bars[0].Peak), int64(brief.Bars[0].Size))
 	}
 	return all
 }
