@@ -18,9 +18,10 @@ var ceilingsByRule = map[[2]string]usage.Ceiling{
 	{"aiven", "disk.use"}:          {Action: usage.BlocksWrites, Proviso: usage.UnlessAutoscaler},
 	{"apsaramq", "cloud"}:          {Action: usage.MayDeleteRecords}, // it deletes expired records sooner before that
 	{"doublecloud", "disk.use"}:    {Action: usage.Fills, Proviso: usage.UnlessEnlarged},
-	{"huawei-dms", "disk.use"}:     {Action: usage.DeletesOrBlocks},
+	{"huawei-dms", "disk.use"}:     {Action: usage.DeletesOrBlocks, Proviso: usage.UnlessAutoscaler},
 	{"strimzi", "quotas"}:          {Action: usage.StopsProducers},
 	{"tencent-ckafka", "disk.use"}: {Action: usage.CutsRetention, Proviso: usage.IfDynamicRetention},
+	{"yandex", "disk.use"}:         {Action: usage.BlocksWrites, Proviso: usage.UnlessAutoscaler},
 }
 
 // Ceiling returns the first threshold at which the service blocks writes or deletes unexpired records, or else the maximum of its autoscaling,

@@ -65,7 +65,7 @@ func (f FullAt) on(w Words, disk Part) Phrase {
 	}
 	switch f.Ceiling.Proviso {
 	case usage.UnlessAutoscaler:
-		return w.Say("%s, unless its autoscaler is on", fact)
+		return w.Say("%s, unless autoscaling enlarges the disks", fact)
 	case usage.UnlessEnlarged:
 		return w.Say("%s, unless %s enlarges it in time", fact, f.Ceiling.Service)
 	case usage.UnlessTrimmed:
