@@ -125,7 +125,7 @@ func (r *resolver) checkEvents(s *Scenario) int64 {
 			}
 			r.addEither(key, e.WithHint(fmt.Sprintf("use %s or more", nearest)), shorter)
 		} else {
-			r.addEither(key, e.WithHint(shorter), "lower the throughput")
+			r.addEither(key, e.WithHint(shorter), "lower the throughput per partition, such as with more partitions")
 		}
 	}
 	// check reports whether a configuration is within both limits. step is true if a scheduled change sets it.

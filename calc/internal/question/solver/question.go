@@ -191,8 +191,7 @@ func suitsServiceOfFiles(c *scenario.Cluster, q Question) bool {
 		return true
 	}
 	// The other services sell storage for a whole instance, or none, so only the size of that storage can be asked for.
-	asksForStorage := !describesBrokers && (q.For == "" || q.For == Disk)
-	return c.Service.Limits.Scope != provider.NoStorage && asksForStorage
+	return !describesBrokers && (q.For == "" || q.For == Disk)
 }
 
 // typedValue returns the value of one of the user's settings.
