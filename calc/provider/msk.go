@@ -171,8 +171,11 @@ func (r *Request) brokerCount(rule *Rule) *Verdict {
 		if brokers == r.orderable(brokers) { // orderable rounds up to a multiple of the zones
 			return nil
 		}
-		return &Verdict{Fixes: []Fix{count("brokers", r.orderable(brokers))}, Sentence: fmt.Sprintf(
-			"brokers=%d must be a multiple of %d on %s, which has the same number of brokers in each zone.", brokers, r.zones(), r.who())}
+		sentence := fmt.Sprintf("brokers=%d must be a multiple of %d on %s, which has the same number of brokers in each zone.", brokers, r.zones(), r.who())
+		if today := r.surroundings().BrokersToday; today > 0 && today%2 == 0 && brokers%2 == 0 && r.Plan().ID != "express" {
+			sentence = fmt.Sprintf("%s If the cluster has two zones, set racks=2.", sentence)
+		}
+		return &Verdict{Fixes: []Fix{count("brokers", r.orderable(brokers))}, Sentence: sentence}
 	}
 	quota, _ := r.option("broker.quota")
 	if brokers <= quota {

@@ -126,7 +126,7 @@ func (r *Request) orderable(brokers int64) int64 {
 }
 
 // zones returns the number of zones that must have equally many brokers, or 1. Without racks it is the service's usual
-// number, unless the broker count fits only two.
+// number, unless today's broker count fits only two.
 func (r *Request) zones() int64 {
 	usual := r.Limits().Zones
 	if usual == 0 || r.Plan().ID == "express" { // the service has no zones, or is MSK Express, which always has three
@@ -134,7 +134,7 @@ func (r *Request) zones() int64 {
 	} else if zones := r.specifiedZones(); zones > 0 {
 		return zones
 	}
-	return int64(usage.Zones(usual, int(r.brokers())))
+	return int64(usage.Zones(usual, cmp.Or(r.surroundings().BrokersToday, int(r.brokers()))))
 }
 
 // specifiedZones returns the number of racks that the user has specified for a service with zones, if there are several, or else 0.

@@ -1,6 +1,7 @@
 package provider
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -51,7 +52,7 @@ func (r *Request) cluster() usage.Cluster {
 		}
 	}
 	if zones := r.Limits().Zones; zones > 0 && !s.Racked { // without specified racks, the service's zones are the racks
-		usage.AssignRacks(c.Brokers, usage.Zones(zones, len(c.Brokers)))
+		usage.AssignRacks(c.Brokers, usage.Zones(zones, cmp.Or(s.BrokersToday, len(c.Brokers))))
 	}
 	return c
 }

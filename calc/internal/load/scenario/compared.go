@@ -65,6 +65,19 @@ func (s *Scenario) BrokersToday() int {
 	return len(cluster.BrokersOf(s.comparison.scenario.mergeAll(false).Description).Brokers)
 }
 
+// brokersInAssumedZones returns [Scenario.BrokersToday] if a service's zones were derived from that number, or else 0. A cluster cannot
+// change its zones, so the number after the change says nothing about them.
+func (s *Scenario) brokersInAssumedZones() int {
+	if !s.IsCompared() || s.Offer() == nil || s.Given("racks") != nil {
+		return 0
+	}
+	today := s.comparison.scenario.mergeAll(false).Description
+	if today.BrokersAssumed() || !slices.ContainsFunc(cluster.Assumed(today), func(a calc.Assumption) bool { return a.Key == "racks" }) {
+		return 0
+	}
+	return s.BrokersToday()
+}
+
 // Supposing returns the scenario with settings that have been true all along, so that they also explain the measured sizes and today's data.
 func (s *Scenario) Supposing(settings []calc.Pair) *Scenario {
 	other := s.Edited(func(in *Input) { in.Settings = slices.Concat(in.Settings, settings) })

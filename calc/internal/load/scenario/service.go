@@ -27,6 +27,7 @@ type Service struct {
 
 	brokers  string            // their specified number, or ""
 	zones    int               // their specified number, or 0
+	today    int               // see [Scenario.brokersInAssumedZones]
 	defaults []calc.Pair       // that were applied, as "topic:key"
 	supplied map[string]bool   // the keys of defaults, and of the values that the service overrides
 	assumed  []calc.Assumption // about the options
@@ -63,6 +64,7 @@ func (s *Scenario) serviceDefaults(svc *Service, options []calc.Pair) func(*clus
 		if svc.Limits.Zones == 0 {
 			return nil
 		}
+		svc.today = s.brokersInAssumedZones()
 		return svc.Zones
 	}
 }
@@ -229,9 +231,9 @@ func (svc *Service) countCopies(d *cluster.Description, req *provider.Request) {
 	svc.defaults = slices.DeleteFunc(svc.defaults, func(p calc.Pair) bool { return strings.HasSuffix(p.Key, ":replication.factor") })
 }
 
-// Zones returns the usual number of availability zones for a broker count, which is 0 if it is open.
+// Zones returns the usual number of availability zones for a broker count, which is 0 if it is open. A change keeps today's zones.
 func (svc *Service) Zones(brokers int) (int, calc.Assumption) {
-	zones := usage.Zones(svc.Limits.Zones, brokers)
+	zones := usage.Zones(svc.Limits.Zones, cmp.Or(svc.today, brokers))
 	return zones, calc.Assumption{Key: "racks", Value: strconv.Itoa(zones), Why: "The service has the same number of brokers in each availability zone."}
 }
 

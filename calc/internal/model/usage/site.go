@@ -17,6 +17,8 @@ type Site struct {
 	Goals
 	// Racked reports whether the racks were specified, even as one.
 	Racked bool
+	// BrokersToday is the number of brokers before a change, if the zones of a service were derived from it, or else 0.
+	BrokersToday int
 	// Existing has the topics with a replica assignment or with [Topic.Initial], by name.
 	Existing map[string]Topic
 	// Name is that of the calculation's own topic, if it has only one.
