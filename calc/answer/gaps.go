@@ -98,6 +98,9 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	addCompressed(d, j, q, o.Description)
 	addDividedDisk(d, j, q, o.Description)
 	addSharedRate(d, j)
+	if existing := cluster.InUsedSpace(o.Description); existing != nil && !s.IsCompared() {
+		d.Say(brief.Note, d.Words().Sentences(d.Words().Say("this assumes that the used space and its growth include %s", cluster.TopicList(existing))))
+	}
 	addToleratedOutage(d, j, q)
 	if _, isMetadata := q.(Metadata); !isMetadata {
 		fit.AddCleanerOff(d, o.Description, solved || disk.Size > 0)

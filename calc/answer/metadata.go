@@ -129,11 +129,15 @@ func (j *job) disksOf(check *scenario.MetadataCheck, tiered bool) (*Answer, erro
 		}
 	})
 	var q Question = Cluster{}
-	if c, err := s.in.Cluster(); err != nil {
+	c, err := s.in.Cluster()
+	if err != nil {
 		return nil, err
-	} else if service := s.in.Inventory.Service; !tiered && service != "" && s.in.Given("disk") == nil {
+	}
+	hasDisks := cluster.BrokersOf(c.Description).Disk() > 0
+	needsDate := hasDisks && s.in.Goals.Growth > 0 // the rules of a service know only the steady state
+	if service := s.in.Inventory.Service; !tiered && service != "" && s.in.Given("disk") == nil && !needsDate {
 		q = Service{ID: service}
-	} else if cluster.BrokersOf(c.Description).Disk() == 0 {
+	} else if !hasDisks {
 		return nil, nil
 	}
 	a, err := (&job{j.ctx, s}).askInFull(q)

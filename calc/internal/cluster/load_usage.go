@@ -24,6 +24,18 @@ type DiskUsage struct {
 	IsOneTopic bool
 	// Described has the other topics of today. It is nil without disk.used.
 	Described *usage.Used
+	// Included are the topics without a size or a throughput that the used space and its observed growth account for.
+	Included []string
+	// StartsSteady reports that the topics with a throughput exist, and start with the sizes in Described. A comparison finds those itself.
+	StartsSteady bool
+}
+
+// InUsedSpace returns [DiskUsage.Included].
+func InUsedSpace(d *Description) []string { return d.inUsedSpace }
+
+// isIncluded reports whether a topic is one of [DiskUsage.Included], and no change makes its throughput matter.
+func (d *Description) isIncluded(t *Topic) bool {
+	return slices.Contains(d.inUsedSpace, t.Name) && (d.change == nil || !d.change.baseline.touches(d, t))
 }
 
 // IsDiskUsage reports whether a topic stands for the data of disk.used. No screen, fix or export may describe it as a topic.
@@ -79,7 +91,7 @@ func IsDivisible(t *Topic) bool { return t.divisible }
 
 // divideDiskUsage makes the data of disk.used divisible. A default or a change says nothing about the partitions that it has today.
 func (l *loader) divideDiskUsage() {
-	l.usageSetting = l.DiskUsage.Typed
+	l.usageSetting, l.inUsedSpace = l.DiskUsage.Typed, l.DiskUsage.Included
 	for i := range l.Topics {
 		t := &l.Topics[i]
 		if t.Name != l.DiskUsage.Topic || l.DiskUsage.IsCounted {
@@ -197,6 +209,12 @@ func (l *loader) addUsed() {
 		return
 	}
 	l.used = new(*l.DiskUsage.Described)
+	for i := range l.Topics {
+		t := &l.Topics[i]
+		if held := l.used.Topics[t.Name].Partitions; l.DiskUsage.StartsSteady && t.Present == nil && len(held) == t.Partitions {
+			t.Present = slices.Clone(held)
+		}
+	}
 	t := DiskUsageOf(l.Description)
 	if t == nil || len(t.Present) == 0 || len(t.size.Sizes) == 0 {
 		return

@@ -64,7 +64,7 @@ func UnknownRatesOf(d *Description) UnknownRates {
 			u.Others = u.Others || d.isWritten(t)
 		} else if !t.divisible && hasLimit(LogOf(d, t)) && (!hasSteps && !names.HasKey(t.Settings, "steps") || staysLimited(d, t)) {
 			u.Limited = append(u.Limited, t)
-		} else {
+		} else if !d.isIncluded(t) {
 			u.Open = append(u.Open, t)
 		}
 	}

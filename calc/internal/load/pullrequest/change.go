@@ -53,6 +53,7 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 	before, after := newSide(old, oldFiles), newSide(changed, newFiles)
 	after.isAfter = true
 	after.keepPoolOrder(before)
+	after.keepZones(before)
 	before.excuseUnchanged(after)
 	after.excuseUnchanged(before)
 	common := fillUnresolved(before, after)
@@ -108,11 +109,11 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 	unnamed := without(s.GapsOf(oneSided, scenario.Plan{}), func(g gap.Gap) bool {
 		return slices.ContainsFunc(unread, func(named gap.Gap) bool { return scenario.BaseName(named.Of) == scenario.BaseName(g.Of) })
 	})
-	c.Gaps = slices.Concat(stale, unread, ignored, overridden, lost, unnamed)
+	c.Gaps = slices.Concat(stale, unread, ignored, overridden, lost, unnamed, reducedAutoscaling(c.Before, c.After))
 	if planned == nil {
 		c.Gaps = append(c.Gaps, serviceChanges(before.Inventory, after.Inventory)...)
 	}
-	c.Standing = slices.Concat(disagreement, s.GapsOf(without(twoSided, isOfOthers), scenario.Plan{}))
+	c.Standing = slices.Concat(disagreement, before.StartingSizeGaps(), s.GapsOf(without(twoSided, isOfOthers), scenario.Plan{}))
 	c.OfOthers = s.GapsOf(without(twoSided, func(n inventory.Notice) bool {
 		return !isOfOthers(n) || len(after.running) > 0 && after.own[n.File] // the cluster shows what that file has done
 	}), scenario.Plan{})
@@ -177,6 +178,15 @@ func newSide(s *scenario.Scenario, files []cluster.File) *side {
 	}
 	side.declared = scenario.DeclaredIn(side.files)
 	return side
+}
+
+// keepZones gives a cluster on Amazon MSK the zones that it has today, if the reader has derived them from the new number of brokers.
+func (s *side) keepZones(before *side) {
+	inv, old := s.Inventory, before.Inventory
+	isAssumed := slices.ContainsFunc(inv.Unknown, func(u inventory.Unknown) bool { return u.Key == "racks" })
+	if isAssumed && inv.Service == "amazon-msk" && old.Service == inv.Service && old.Racks != nil {
+		inv.Racks = old.Racks
+	}
 }
 
 // removeSettings removes the settings that the running cluster has because the old files declared them.

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -181,7 +182,7 @@ func shown(name string) string { return textfmt.Clip(calc.Printable(kafkaconf.Re
 func serviceChanges(before, after *inventory.Inventory) []gap.Gap {
 	offer := func(inv *inventory.Inventory) (words []string) {
 		for _, o := range inv.ServiceOptions {
-			if o.Key != "broker.size" {
+			if o.Key != "broker.size" && o.Key != "disk.max" && o.Key != "auto.scaling.target" {
 				words = append(words, o.Key+"="+o.Value)
 			}
 		}
@@ -191,4 +192,20 @@ func serviceChanges(before, after *inventory.Inventory) []gap.Gap {
 		return nil
 	}
 	return []gap.Gap{{Missing: "the effect of changing the service's plan or capacity", Next: gap.Do("run partsize check on the new files")}}
+}
+
+// reducedAutoscaling returns a gap if the change turns autoscaling off, lowers its maximum or starts it later. The disks may depend on it, even
+// if no topic changes.
+func reducedAutoscaling(before, after *scenario.Cluster) []gap.Gap {
+	valuesOf := func(c *scenario.Cluster) (most calc.Bytes, target int) {
+		most, _ = calc.ParseBytes(c.Service.Option("disk.max")) // both are 0 if they are not set
+		target, _ = strconv.Atoi(c.Service.Option("auto.scaling.target"))
+		return most, target
+	}
+	oldMost, oldTarget := valuesOf(before)
+	most, target := valuesOf(after)
+	if oldMost == 0 || most >= oldMost && target <= oldTarget {
+		return nil
+	}
+	return []gap.Gap{{Missing: "the effect of reducing the storage autoscaling", Next: gap.Do("run partsize check on the new files")}}
 }

@@ -31,6 +31,8 @@ type diskUsage struct {
 	bytes calc.Bytes // its value, if that is a size
 	disk  calc.Bytes // see [sizeOfEachDisk], or the storage of an instance
 	size  calc.Pair  // the setting with the size of the remainder
+	// isOfStartingSize reports that the value is a share, and that disk may be outdated; see [Scenario.startingSize].
+	isOfStartingSize bool
 	// joined is the number of disks that each log directory of today has, if its size is a product such as 4x1TB.
 	joined int
 	// scope is the storage that the value is of; see [Scenario.usedScope].
@@ -146,6 +148,7 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 	}
 	units, disk := format.Choose(s.written).For(disks.Disk(), format.Decimal), sizeOfEachDisk(disks)
 	total := calc.Bytes(intmath.MulDiv(int64(disks.Capacity()), share, Whole))
+	start, mayHaveGrown := s.startingSize()
 	switch {
 	case bytes > 0 && disks.Disk() == 0: // the size of an instance may be the question
 		total = bytes
@@ -153,6 +156,8 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 		return invalid(typed, "is a size, but the disks differ in size", "use the percentage of the fullest disk, such as 80%")
 	case bytes > disk && scope != provider.BrokerStorage:
 		return invalid(typed, fmt.Sprintf("is more than the instance's storage of %s", format.Disk(units, disk)), "use the used space of the whole instance")
+	case bytes > disk && mayHaveGrown:
+		return invalid(typed, fmt.Sprintf("is more than the disks' starting size of %s", start), "set disk to the size that autoscaling has given them by today")
 	case bytes > disk:
 		return invalid(typed, fmt.Sprintf("is more than a disk of %s holds", format.Disk(units, disk)), useOneDisk)
 	case bytes > 0:
@@ -160,6 +165,7 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 		total = calc.Bytes(intmath.Mul(int64(bytes), int64(disks.DirCount())))
 	}
 	read := diskUsage{DiskUsage: cluster.DiskUsage{Typed: typed}, share: share, bytes: bytes, disk: disk, scope: scope}
+	read.isOfStartingSize = mayHaveGrown && bytes == 0
 	if p := cmp.Or(s.diskProduct(), s.planned); p.Count > 0 {
 		if total, _ := calc.ParseBytes(p.Total); total == disk { // the product is valid
 			read.joined = p.Count
@@ -183,7 +189,9 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 	}
 
 	s.used = read
-	s.used.Described, s.used.mayBeNew = cluster.StoredToday(others), mayBeNew(typed, others)
+	s.used.Described = cluster.StoredToday(others)
+	s.used.Included, s.used.mayBeNew = s.unmeasuredTopics(typed, others)
+	s.used.StartsSteady = s.Goals.Growth > 0 && s.Goals.SteadyToday && len(others.Topics) > 0
 	stored := s.used.Described.Total()
 	// A typed share is rounded to a percent, and a typed throughput is rarely within 5 %.
 	if stored > total+total/20+disks.Capacity()/200 {
@@ -270,19 +278,28 @@ func (s *Scenario) filesHavePlacement() bool {
 	return len(s.Inventory.Sizes) > 0 || slices.ContainsFunc(s.Inventory.Topics, isAssigned) || s.hasDescription()
 }
 
-// mayBeNew returns [diskUsage.mayBeNew]. Counting a new topic as part of today's usage would hide all that it adds.
-func mayBeNew(typed calc.Pair, d *cluster.Description) *calc.FieldError {
-	var names []string
+// unmeasuredTopics returns [cluster.DiskUsage.Included] and [diskUsage.mayBeNew]. Counting a new topic as part of today's usage would hide all
+// that it adds. Beside [GrowthKey], a topic without a throughput adds nothing, and [TodayKey] confirms that the others exist.
+func (s *Scenario) unmeasuredTopics(typed calc.Pair, d *cluster.Description) (existing []string, mayBeNew *calc.FieldError) {
+	var open []string
+	grows := s.Goals.Growth > 0
 	for i := range d.Topics {
-		if t := &d.Topics[i]; cluster.SizeOf(t) == nil {
-			names = append(names, t.Name)
+		switch t := &d.Topics[i]; {
+		case cluster.SizeOf(t) != nil:
+		case grows && !t.HasThroughput():
+			existing = append(existing, t.Name)
+		case !grows || !s.Goals.SteadyToday:
+			open = append(open, t.Name)
 		}
 	}
-	if names == nil {
-		return nil
+	if open == nil {
+		return existing, nil
 	}
-	return invalid(typed, fmt.Sprintf("may or may not include %s", cluster.TopicList(names)),
-		`use "partsize compare" with existing topics before --with and new ones after it, or set NAME:topic.size`)
+	hint := `use "partsize compare" with existing topics before --with and new ones after it, or set NAME:topic.size` //text:yes
+	if grows {
+		hint = `set today=steady-state if all topics exist, or use "partsize compare" with the new ones after --with` //text:yes
+	}
+	return existing, invalid(typed, fmt.Sprintf("may or may not include %s", cluster.TopicList(open)), hint)
 }
 
 // addRemainder adds the topic of the remainder with its size. If it is alone, the settings without a name describe it.
@@ -305,10 +322,10 @@ func (in *Input) addRemainder(size string, isAlone bool) {
 // AsToday returns the scenario as a side of a comparison. Its disks then keep their sizes. Its topics exist, so [UsedKey] includes them.
 func (s *Scenario) AsToday() *Scenario {
 	s = s.KeepingDisks()
-	if s.used.mayBeNew == nil {
+	if s.used.mayBeNew == nil && !s.used.StartsSteady {
 		return s
 	}
-	return s.Edited(func(in *Input) { in.used.mayBeNew = nil })
+	return s.Edited(func(in *Input) { in.used.mayBeNew, in.used.StartsSteady = nil, false })
 }
 
 // readUsageOfPlan reads [UsedKey] in a plan's baseline, and returns the plan without it. Both the input and that of the baseline, plain, get

@@ -63,6 +63,9 @@ func (s *Scenario) TieredTopics() *MetadataCheck {
 		_, _, setting := calc.SettingOf(p.Key)
 		if key, own := strings.CutPrefix(p.Key, calc.MetadataTopicName+":"); own && s.link != nil { // the row is also a topic of the cluster
 			c.Own = append(c.Own, calc.Pair{Key: key, Value: p.Value})
+		} else if isServiceOption(p.Key) && s.Offer() != nil { // the check of the disks uses it
+			r := provider.Request{Service: s.Offer()}
+			c.Problems = append(c.Problems, calc.Problems(r.Set(p.Key, p.Value))...)
 		} else if (setting || !cluster.IsBrokerKey(p.Key)) && (p.Key != "produce.series" || s.SeriesScope != "topic") {
 			c.set(p, byPrefix[names.TopicPrefix(p.Key)], s.Settings)
 		}
@@ -314,7 +317,7 @@ func isAboutTiering(in calc.Input, typed []calc.Pair) bool {
 	if slices.ContainsFunc(calc.Settings(), func(s calc.Setting) bool { return isRemote(s.Key) && in.IsSet(s.Key) }) {
 		return true
 	}
-	return slices.ContainsFunc(typed, func(p calc.Pair) bool { return p.Key != "kafka.version" }) && valueOf(typed, "disk") == ""
+	return slices.ContainsFunc(typed, func(p calc.Pair) bool { return p.Key != "kafka.version" && !isServiceOption(p.Key) }) && valueOf(typed, "disk") == ""
 }
 
 // complete takes the broker count from the files if the user sets none, and the retention that the metadata topic inherits.

@@ -50,6 +50,9 @@ func (s *Scenario) Link() (l Link, warnings []string, err error) {
 		for _, o := range inv.ServiceOptions {
 			l.Shared = l.Shared.With(o.Key, o.Value)
 		}
+		if start, mayHaveGrown := s.startingSize(); mayHaveGrown { // a link cannot tell it from today's size
+			c.Warnings = append(c.Warnings, fmt.Sprintf("%s is only the starting size of the disks; if autoscaling has enlarged them, use today's size", start))
+		}
 	}
 	if p, isOne := s.OneVolume(); isOne && p.Volumes == p.Count && s.Volumes() == 1 { // its total would say that it is one volume
 		l.Shared = l.Shared.With("disk", p.Text())

@@ -2,6 +2,7 @@ package solver
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -20,6 +21,9 @@ func (s *solver) topicFormula(c *clusterSum, t topicSum, unit format.Unit) strin
 	p := &format.Product{Unit: unit, Bytes: t.product}
 	if used := cluster.DiskUsageOf(s.topics); used != nil && used.Name == t.Name && cluster.SizeOf(used).Applies() {
 		return "from the disk usage, with all replicas"
+	}
+	if t.basis == byMeasuredSize && slices.Contains(cluster.InUsedSpace(s.topics), t.Name) {
+		return "counted with the existing data"
 	}
 	switch t.basis {
 	case byMeasuredSize:
