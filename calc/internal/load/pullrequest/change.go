@@ -113,7 +113,11 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 	if planned == nil {
 		c.Gaps = append(c.Gaps, serviceChanges(before.Inventory, after.Inventory)...)
 	}
-	c.Standing = slices.Concat(disagreement, before.StartingSizeGaps(), s.GapsOf(without(twoSided, isOfOthers), scenario.Plan{}))
+	c.Standing = slices.Concat(disagreement, s.GapsOf(without(twoSided, isOfOthers), scenario.Plan{}))
+	for _, g := range before.StartingSizeGaps() {
+		g.If = "" // that would ask for the size before --with
+		c.Standing = append(c.Standing, g)
+	}
 	c.OfOthers = s.GapsOf(without(twoSided, func(n inventory.Notice) bool {
 		return !isOfOthers(n) || len(after.running) > 0 && after.own[n.File] // the cluster shows what that file has done
 	}), scenario.Plan{})
