@@ -60,7 +60,7 @@ func coarseSpan(log *snapshot.Log) units.Millis {
 }
 
 func removeDates(log *snapshot.Log) {
-	log.ListedAt, log.Created = 0, 0
+	log.ListedAt, log.Created, log.Assigned = 0, 0, 0
 	for i := range log.Segments {
 		log.Segments[i].Modified = snapshot.None
 	}

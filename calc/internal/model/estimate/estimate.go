@@ -56,6 +56,8 @@ type Partition struct {
 	Purged units.Millis
 	// Backdated reports that many records follow the one with the largest timestamp, although that is old.
 	Backdated bool
+	// Copies are the listed replicas whose older segments have the dates of a copy. It is nil after a live scan.
+	Copies []Copy
 }
 
 // Traffic is what is estimated for both a partition and a topic.

@@ -46,7 +46,7 @@ func (t *Topic) silence(all []measurement) units.Millis {
 	}
 	silence := units.Never
 	for i := range all {
-		if all[i].Oldest != nil {
+		if all[i].Oldest != nil || all[i].Copies != nil {
 			silence = min(silence, max(all[i].Throughput.Span, 1))
 		}
 	}
@@ -59,6 +59,8 @@ func (m *measurement) log(retention, silence units.Millis) traffic.Log {
 	l.Young = !slices.ContainsFunc(m.partition.Readings, func(r snapshot.Reading) bool { return r.Start > 0 })
 	if m.Oldest != nil {
 		l.Span = max(l.Span, m.Oldest.Low)
+	} else if m.Copies != nil && silence > 0 { // its source had reached the retention
+		l.Span = max(l.Span, retention)
 	}
 	for _, log := range m.partition.Logs {
 		l.Stored = max(l.Stored, int64(log.Bytes))

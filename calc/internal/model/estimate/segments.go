@@ -20,6 +20,7 @@ const (
 // measureSegments estimates a partition from a listing. It uses the replica that covers the longest period, because the
 // segments of a replica that was copied recently all have the date of the copy.
 func (m *measurement) measureSegments(c *config) {
+	m.findCopies(c)
 	best := *m
 	for i := range m.partition.Logs {
 		log := &m.partition.Logs[i]
@@ -94,36 +95,59 @@ func (m *measurement) measureLog(log *snapshot.Log, c *config) {
 		m.Throughput.Source, m.Records.Source = Idle, Idle
 		return
 	}
-	if slices.ContainsFunc(segments, func(s snapshot.Segment) bool { return s.Modified <= 0 || s.Modified > now }) {
+	if !isDated(log) {
+		return
+	}
+	if copied := m.CopiedSegments(log); copied > 0 {
+		m.measureCopy(log, copied)
 		return
 	}
 	m.Oldest = &Age{now - segments[0].Modified, units.Never}
 	if log.Created > 0 && log.Created <= segments[0].Modified {
 		m.Oldest.High = now - log.Created
 	}
-	lastWrite := segments[len(segments)-1].Modified
-	if n := len(segments); n > 1 && segments[n-1].Bytes == 0 {
-		lastWrite = segments[n-2].Modified
-	}
 	began := firstWrite(log, c)
-	if silence := now - lastWrite; silence > max(recordSpan(log, c, began, lastWrite), shortPeriod) {
-		m.Throughput, m.Records = Rate{Source: Idle, Span: silence}, Rate{Source: Idle, Span: silence}
+	if silence := now - lastWrite(log); silence > max(recordSpan(log, c, began, lastWrite(log)), shortPeriod) {
+		m.setIdle(silence)
 		return
 	}
-	points := writtenOverTime(log, dirty, began)
+	m.measureCurve(log, writtenOverTime(log, dirty, began))
+	m.complete = m.curve != nil && segments[0].Base == 0 && m.curve[0].total == 0 && dirty == 0
+}
+
+func (m *measurement) setIdle(silence units.Millis) {
+	m.Throughput, m.Records = Rate{Source: Idle, Span: silence}, Rate{Source: Idle, Span: silence}
+}
+
+// measureCurve sets the rates from the result of [writtenOverTime], unless that is too short.
+func (m *measurement) measureCurve(log *snapshot.Log, points curve) {
+	now := log.ListedAt
 	if len(points) < 2 || now-points[0].at < minPeriod {
 		return
 	}
-	end := points[len(points)-1]
 	span := min(now-points[0].at, averagingPeriod)
-	m.Throughput = Rate{Mean: perDay(end.total-points.totalAt(now-span), span), Source: Segments, Span: span}
+	m.Throughput = Rate{Mean: perDay(points.end().total-points.totalAt(now-span), span), Source: Segments, Span: span}
 	if m.recordSize.known() {
 		m.Records = Rate{Mean: times(m.Throughput.Mean, ratio{m.recordSize.den, m.recordSize.num}), Source: Segments, Span: span}
 	}
-	m.curve, m.complete = points, segments[0].Base == 0 && points[0].total == 0 && dirty == 0
+	m.curve = points
 	for _, p := range points[1 : len(points)-1] {
 		m.sampled = append(m.sampled, p.at)
 	}
+}
+
+// isDated reports whether all segments of a log have a plausible date.
+func isDated(log *snapshot.Log) bool {
+	return !slices.ContainsFunc(log.Segments, func(s snapshot.Segment) bool { return s.Modified <= 0 || s.Modified > log.ListedAt })
+}
+
+// lastWrite returns when a log received its last record.
+func lastWrite(log *snapshot.Log) units.Millis {
+	last := len(log.Segments) - 1
+	if last > 0 && log.Segments[last].Bytes == 0 {
+		last--
+	}
+	return log.Segments[last].Modified
 }
 
 // firstWrite returns when the oldest segment was created, or 0 if it must have stayed empty for a while after that.
@@ -148,18 +172,18 @@ func recordSpan(log *snapshot.Log, c *config, began, lastWrite units.Millis) uni
 	return intmath.Add(later, inOldest)
 }
 
-// writtenOverTime returns the total bytes at the last write to each segment, from the first segment that is not cleaned.
-func writtenOverTime(log *snapshot.Log, dirty int, began units.Millis) (points curve) {
+// writtenOverTime returns the total bytes at the last write to each segment, from the one with the index first.
+func writtenOverTime(log *snapshot.Log, first int, began units.Millis) (points curve) {
 	segments, now := log.Segments, log.ListedAt
 	switch {
-	case dirty > 0:
-		points = curve{{at: segments[dirty-1].Modified}}
+	case first > 0:
+		points = curve{{at: segments[first-1].Modified}}
 	// The first segment of a partition is created with the topic, which can be long before the first write.
 	case began > 0 && (segments[0].Base > 0 || len(segments) == 1 || now-segments[0].Modified < shortPeriod):
 		points = curve{{at: began}}
 	}
 	var total int64
-	for _, s := range segments[dirty:] {
+	for _, s := range segments[first:] {
 		total = intmath.Add(total, int64(s.Bytes))
 		if len(points) > 0 {
 			s.Modified = max(s.Modified, points[len(points)-1].at)

@@ -33,7 +33,7 @@ func (m *model) history(p *partition, log *snapshot.Log) []piece {
 		return p.historyOfOffsets(log.Bytes, max(m.TakenAt, last.At))
 	}
 	if len(log.Segments) > 0 && !slices.ContainsFunc(log.Segments, func(s snapshot.Segment) bool { return s.Modified <= 0 }) {
-		return p.historyOfSegments(log)
+		return p.historyOfSegments(p.redated(log))
 	}
 	return []piece{newPiece(log.Bytes, -p.timeFor(log.Bytes), 0)}
 }
@@ -49,6 +49,29 @@ func (p *partition) timeFor(size calc.Bytes) calc.Millis {
 		return 0
 	}
 	return min(timeToWrite(size, rate), maxAge)
+}
+
+// redated returns a log whose copied segments have the dates that its throughput implies, as far back as the retention allows.
+// They are an estimate, so no deletion may rest on them.
+func (p *partition) redated(log *snapshot.Log) *snapshot.Log {
+	copied := p.estimate.CopiedSegments(log)
+	if copied == 0 {
+		return log
+	}
+	dated := *log
+	dated.Created, dated.Segments = 0, slices.Clone(log.Segments)
+	var all, later calc.Bytes // of the copied segments after the oldest
+	for _, s := range log.Segments[1:copied] {
+		all += s.Bytes
+	}
+	end := log.Segments[copied-1].Modified
+	retention, _ := p.topic.today.localTime()
+	span := min(p.timeFor(all), max(retention-(log.ListedAt-end), 0))
+	for i := copied - 2; i >= 0; i-- {
+		later += log.Segments[i+1].Bytes
+		dated.Segments[i].Modified = min(log.Segments[i].Modified, end-scaled(span, later, max(all, 1)))
+	}
+	return &dated
 }
 
 // historyOfSegments takes the date of each segment as its largest timestamp. It joins the segments of a very long log.
