@@ -222,7 +222,7 @@ func TestGuardsOfAnExportedChange(t *testing.T) {
 		"a lower replication factor":    {change: "orders:replicas=2", says: "lower the replication factor of topic orders.*kafka-reassign-partitions.sh"},
 		"no room":                       {edit: smallDisks, change: "brokers=3", says: "would fill a disk.*Do not remove brokers 104 and 105"},
 		"room after a deletion":         {edit: smallDisks, change: "brokers=3 orders:retention=1d clicks:retention=1d", hasMoves: true, says: "must be down to"},
-		"the last broker of a rack":     {edit: func(c *movingCluster) { c.broker(105).Rack = "other" }, change: "brokers=4", says: "share a rack"},
+		"the last broker of a rack":     {edit: func(c *movingCluster) { c.broker(105).Rack = "other" }, change: "brokers=4", says: "rack other would lose its last broker"},
 		"a drain stops the writes of a single replica": {
 			edit: minimum("2", ""), change: "brokers=4", hasMoves: true, says: lowers + then + "--delete-config min.insync.replicas", neverSays: "name clicks|name orders",
 		},

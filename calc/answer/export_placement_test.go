@@ -239,7 +239,7 @@ func TestGuardsMovesNeedProof(t *testing.T) {
 		"a repair":          {"racks=1 disk=2TB", down, true, []int32{1, 2}, `^Broker 3 is down\. .*old ID.* 5 of 12 .*not add --throttle`},
 		"a repair, no rack": {"", down, false, nil, "racks=1"},
 		"a nearly full disk": {"racks=1 disk=810GB", twoListings("1,2", slices.Repeat([]string{"1,3 1", "2,3 2"}, 4)...), false, nil,
-			"neither a cordon nor a throttle is possible: orders-"},
+			"neither a cordon nor a throttle is possible.* partitions of orders"},
 		"no room": {"racks=1 disk=810GB max.disk.usage=99%", twoListings("1,2", slices.Repeat([]string{"1,3 1", "2,3 2"}, 4)...), false, []int32{1, 2},
 			"would fill a disk: orders-"},
 		"a repair that fills a disk": {"racks=1 disk=1TB topic.produce=4MB/s", twoListings("1,2", "1,3 1", "1,3 1", "1,3 1", "2,4 2", "2,4 2"),

@@ -98,8 +98,8 @@ func TestGuardsARemovalFitsOnlyIfItsExportEmptiesTheBroker(t *testing.T) {
 	}{
 		{6, 3, "remove_broker=102", "", nil},
 		{6, 3, "remove_broker=102", "", func(c *movingCluster) { c.broker(102).LogDirs[0].Cordoned = true }},
-		{4, 3, "remove_broker=102", "more replicas would share a rack", nil},
-		{6, 3, "remove_broker=102,105", "more replicas would share a rack", nil},
+		{4, 3, "remove_broker=102", "would lose its last broker", nil},
+		{6, 3, "remove_broker=102,105", "would lose its last broker", nil},
 		{6, 3, "remove_broker=102", "more replicas would share a rack", func(c *movingCluster) { c.broker(105).LogDirs[0].Cordoned = true }},
 		{4, 1, "remove_broker=102", "the destination accepts no replica", func(c *movingCluster) { c.broker(104).LogDirs[0].Cordoned = true }},
 		{5, 1, "remove_broker=102", "is down", func(c *movingCluster) { c.stop(104) }},

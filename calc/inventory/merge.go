@@ -64,8 +64,8 @@ func (m *merger) add(file string, d *Document) {
 		return
 	}
 	inv.Files = append(inv.Files, f)
-	if c := *private.Of(d); c != nil {
-		*private.Of(inv) = c
+	if c := private.Of(d).Cluster; c != nil {
+		private.Of(inv).Cluster = c
 	}
 	if d.Config != nil {
 		m.addConfig(file, d)
@@ -279,7 +279,7 @@ func (m *merger) addTopic(read *kafkaconf.Topic, d *Document, at Place) {
 	for _, u := range read.Unknown() {
 		next.Unknown = append(next.Unknown, Unknown{u.Key, u.Why})
 	}
-	if c := *private.Of(d); c != nil {
+	if c := private.Of(d).Cluster; c != nil {
 		next.Live, next.Unknown = true, unknownInSnapshot(c.Topic(read.Name))
 		m.scanned[read.Name] = next.Unknown
 	}

@@ -33,6 +33,7 @@ const (
 type loadedCluster struct {
 	balancedCluster
 	backlog time.Duration // a producer starts with the records of this time
+	expiry  time.Duration // the retention of all topics, if they share one
 	topics  []string
 	writers []*partitionWriter
 	running sync.WaitGroup
@@ -236,6 +237,9 @@ func (c *loadedCluster) checkFullestDisk(t *testing.T, predicted calc.Bytes) {
 // checkRecords reads a partition. Every acknowledged record must be at its offset, unless it has expired.
 func (c *loadedCluster) checkRecords(t *testing.T, w *partitionWriter) {
 	retention := map[string]time.Duration{"orders": longestBusyRetention, "clicks": 75 * time.Second, "fraud": 30 * time.Second}[w.topic]
+	if c.expiry > 0 {
+		retention = c.expiry
+	}
 	start := map[string]map[int32]kgo.Offset{w.topic: {w.partition: kgo.NewOffset().AtStart()}}
 	client, err := kafkatest.NewClient(c.Address(1, kafkatest.Plaintext), kgo.ConsumePartitions(start))
 	require.NoError(t, err)

@@ -104,7 +104,7 @@ func exportCommand(t *terminal, args []string) error {
 		return err
 	}
 	baseArgs = source.takeService(baseArgs)
-	if err := t.noteService(source.service, format); err != nil {
+	if err := t.noteService(source.service, format, removesBrokers(slices.Concat(baseArgs, changes))); err != nil {
 		return err
 	}
 	line := exportLineOf(args)
@@ -147,7 +147,7 @@ func removesBrokers(args []string) bool {
 }
 
 // noteService rejects an unknown service. Only the reports apply the rules of a known one.
-func (t *terminal) noteService(id, format string) error {
+func (t *terminal) noteService(id, format string, isRemoval bool) error {
 	if id == "" {
 		return nil
 	}
@@ -155,8 +155,12 @@ func (t *terminal) noteService(id, format string) error {
 	if err != nil {
 		return bad("", "--service: %v", err)
 	}
+	checker := "partsize check"
+	if isRemoval { // check does not take it
+		checker = "partsize compare"
+	}
 	if format != "md" && format != "cluster-md" {
-		t.report(`warning: The export is not checked against the rules of %s. Run "partsize check" with the same settings.`, offer.Name)
+		t.report(`warning: The export is not checked against the rules of %s. Run "%s" with the same settings.`, offer.Name, checker)
 	}
 	return nil
 }

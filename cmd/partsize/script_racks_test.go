@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -70,5 +71,66 @@ func TestBalancingUsesTheRacksOfTheScript(t *testing.T) {
 		out, messages := export(racks...)
 		assert.NotContains(t, out, "orders")
 		assert.Contains(t, messages, "needs each broker's rack")
+	}
+}
+
+// reportedOutputs writes the outputs of four brokers whose properties files have no rack, with further lines from the brokers' configs.
+func reportedOutputs(t *testing.T, reports string) (dir string) {
+	dir = t.TempDir()
+	for id := 1; id <= 4; id++ {
+		text := strings.NewReplacer("broker.rack=\n", "", "# partsize-collect end", reports+"# partsize-collect end").Replace(outputWithRack(id, ""))
+		require.NoError(t, os.WriteFile(filepath.Join(dir, fmt.Sprintf("%d.txt", id)), []byte(text), 0o600))
+	}
+	return dir
+}
+
+func reportsOf(key string, values ...string) (lines string) {
+	for i, value := range values {
+		lines += fmt.Sprintf("# broker %d: %s=%s\n", i+1, key, value)
+	}
+	return lines
+}
+
+func TestMovesUseTheRacksThatAllBrokersReport(t *testing.T) {
+	for racks, refusal := range map[string]string{
+		"a b c b": "", "null null null null": "", "a b a a": "rack b would lose its last broker", "a b c null": "each broker's rack", "a b c": "each broker's rack",
+	} {
+		var pasted string
+		for i, rack := range strings.Fields(racks) {
+			pasted += fmt.Sprintf("All configs for broker %d are:\n  broker.rack=%s sensitive=false synonyms={}\n", i+1, rack)
+		}
+		withPaste := reportedOutputs(t, "")
+		require.NoError(t, os.WriteFile(filepath.Join(withPaste, "5.txt"), []byte(pasted), 0o600))
+		for dir, files := range map[string]string{
+			reportedOutputs(t, reportsOf("broker.rack", strings.Fields(racks)...)): "1.txt 2.txt 3.txt 4.txt", withPaste: "1.txt 2.txt 3.txt 4.txt 5.txt",
+		} {
+			out, messages, code := runScript(t, dir, "partsize export "+files+" --with remove_broker=2 --format reassignment")
+			assert.NotContains(t, messages, "share a rack", racks)
+			assert.NotContains(t, messages, "not used", racks)
+			if refusal != "" {
+				assert.Empty(t, out, racks)
+				assert.Contains(t, strings.Join(strings.Fields(messages), " "), refusal, racks)
+				continue
+			}
+			assert.Zero(t, code, messages)
+			assert.Equal(t, 8, strings.Count(out, `"topic"`), out)
+			assert.NotRegexp(t, `"replicas":\[[\d,]*2`, out)
+		}
+	}
+}
+
+func TestMovesAvoidTheCordonThatTheScriptReports(t *testing.T) {
+	const files = " 1.txt 2.txt 3.txt 4.txt "
+	racks := reportsOf("broker.rack", "null", "null", "null", "null")
+	for cordon, says := range map[string]string{"*": "Broker 4 is cordoned", "/data/kafka": "Broker 4 is cordoned", "": "may be new or retiring", "null": "may be new or retiring"} {
+		dir := reportedOutputs(t, racks+reportsOf("cordoned.log.dirs", "", "", "", cordon))
+		isOpen := strings.HasPrefix(says, "may")
+		screen, messages, _ := runScript(t, dir, "partsize scan --details"+files)
+		assert.Contains(t, strings.Join(strings.Fields(screen), " "), says)
+		assert.Equal(t, isOpen, strings.Contains(screen, "empty-broker"), screen)
+		assert.NotContains(t, messages, "default")
+
+		out, messages, _ := runScript(t, dir, "partsize export"+files+"--with placement=balanced --format reassignment")
+		assert.Equal(t, isOpen, regexp.MustCompile(`"replicas":\[[\d,]*4`).MatchString(out), "%s%s", out, messages)
 	}
 }

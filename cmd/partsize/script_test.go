@@ -257,6 +257,38 @@ func TestScriptReportsOnlyTheKindOfAToolsError(t *testing.T) {
 	}
 }
 
+func TestScriptPrintsOnlyTheRacksAndCordonsOfTheBrokersConfigs(t *testing.T) {
+	inEveryShell(t, func(b *madeUpBroker) {
+		b.start(b.properties)
+		ofBrokers := func(script string) {
+			b.standIn("kafka-configs.sh", `case $* in *brokers) ;; *) echo 'All configs for topic orders are:'
+				echo '  retention.ms=604800000 sensitive=false synonyms={}'; exit ;; esac
+				`+script)
+		}
+		ofBrokers(`echo 'All configs for broker 7 are:
+  broker.rack=zone a sensitive=false synonyms={STATIC_BROKER_CONFIG:broker.rack=${vault:` + scriptSecret + `}}
+  broker.rack.token=` + scriptSecret + ` sensitive=false synonyms={}
+  cordoned.log.dirs=* sensitive=false synonyms={DYNAMIC_BROKER_CONFIG:cordoned.log.dirs=*}
+  log.retention.hours=1 sensitive=false synonyms={}
+  metrics.url=https://user:` + scriptSecret + `@example.invalid broker.rack=x sensitive=false synonyms={}
+All configs for broker 8 are:
+  broker.rack=null sensitive=false synonyms={}'`)
+		out := b.collect()
+		assert.Equal(b, []string{"7: broker.rack=zone a", "7: cordoned.log.dirs=*", "8: broker.rack=null"}, out.lines("# broker "))
+		assert.NotContains(b, out.text, "hours=1")
+		whole := out.scan(b.T)
+		assert.True(b, whole.LogDirs[0].Cordoned)
+		assert.Empty(b, whole.Warnings)
+
+		ofBrokers("echo " + scriptSecret + " | tee /dev/stderr; exit 1")
+		out = b.collect()
+		assert.Equal(b, []string{"kafka-configs for brokers: error"}, out.lines("# failed: "))
+		failed := out.scan(b.T)
+		assert.Equal(b, whole.Brief, failed.Brief)
+		assert.Empty(b, failed.Warnings)
+	})
+}
+
 func TestScriptStartsAtItsOwnHost(t *testing.T) {
 	testsize.Slow(t)
 	b := newMadeUpBroker(t)

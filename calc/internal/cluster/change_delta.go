@@ -32,6 +32,8 @@ type Delta struct {
 	Surplus calc.Bytes
 	// Removed is [RemovedBrokers].
 	Removed []int32
+	// AssumedRacks is the number of racks that their removal assumes, or 0 if the input shows each broker's rack.
+	AssumedRacks int
 	AssumedToday
 	// Topics returns what the change does to each topic.
 	Topics func() []TopicChange
@@ -57,7 +59,7 @@ var SteadyToday = calc.Assumption{
 // diagnose fills in the [Delta] of a description whose topics have received their data.
 func (b *Baseline) diagnose(d *Description, topics []continuation) {
 	delta := d.change
-	delta.Removed = RemovedBrokers(d)
+	delta.Removed, delta.AssumedRacks = RemovedBrokers(d), assumedRacks(d)
 	delta.Topics = sync.OnceValue(func() []TopicChange { return b.topicChanges(d) })
 	for _, c := range topics {
 		if c.addedPartitions() < 0 {

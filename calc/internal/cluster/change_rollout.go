@@ -37,6 +37,12 @@ type Rollout struct {
 	RaisesFactor bool // a move adds replicas
 	// Stranded are the partitions that are left out, although they must leave a removed broker or gain replicas.
 	Stranded []placement.Partition
+	// Leaving are those of them that a running reassignment is taking off the removed brokers.
+	Leaving []placement.Partition
+	// LostRacks are the racks in which the change leaves no running broker.
+	LostRacks []string
+	// KeepsCanary reports that partitions of Amazon MSK's canary topics stay on the removed brokers.
+	KeepsCanary bool
 	// Extended has the brokers of all partitions of the topics that get more, if Kafka must not choose them. The added ones have
 	// today's replication factor, as Kafka requires.
 	Extended map[string][][]int32
@@ -134,6 +140,7 @@ func RolloutOf(r *Result, waiting ...string) *Rollout {
 	}
 	if needsBrokers {
 		o.LacksRacks, o.Moves = true, nil
+		o.forgetRacks()
 		return &o.Rollout
 	}
 	within := replan(func(t *usage.Today) { t.WithinBrokers = true })
@@ -152,6 +159,18 @@ type rollout struct {
 	sized     bool    // the size of some log directory is known
 	mustCopy  bool    // some partition must leave a removed broker, or gain replicas
 	exposing  []int32 // the brokers behind [permit.Exposes]
+}
+
+// forgetRacks removes the obstacles that rest on assumed racks.
+func (o *rollout) forgetRacks() {
+	isAssumed := map[placement.Partition]bool{}
+	for _, p := range o.LeftOut[permit.LosesRack] {
+		isAssumed[p] = true
+	}
+	delete(o.LeftOut, permit.LosesRack)
+	if o.Stranded = slices.DeleteFunc(o.Stranded, func(p placement.Partition) bool { return isAssumed[p] }); len(o.Stranded) == 0 {
+		o.Stranded = nil
+	}
 }
 
 // withOtherReceivers returns the rollout that leaves out the fewest partitions, if some brokers cannot receive theirs safely.
@@ -192,7 +211,7 @@ func newRollout(run *runner, today *usage.Workload, planned []usage.Topic, waiti
 	}
 	o.DrainsBesideDown = o.Down != nil && slices.ContainsFunc(o.Removed, func(id int32) bool { return !slices.Contains(o.Down, id) })
 	o.RemovedListLogs = !slices.ContainsFunc(o.Removed, o.isClosed)
-	o.Proof = o.proveBrokers()
+	o.Proof, o.LostRacks = o.proveBrokers(), o.lostRacks()
 	today = run.d.reassignment.undo(today)
 	var existing []int // they come last, because a log directory that a new topic names cannot be cordoned
 	for i, t := range today.Topics {
@@ -221,6 +240,22 @@ func newRollout(run *runner, today *usage.Workload, planned []usage.Topic, waiti
 }
 
 func (o *rollout) isRemoved(id int32) bool { return slices.Contains(o.Removed, id) }
+
+func (o *rollout) lostRacks() (racks []string) {
+	for _, id := range o.Removed {
+		rack := o.realCluster.racks[id]
+		if rack != "" && !slices.ContainsFunc(o.Brokers, func(b placement.BrokerSpec) bool { return b.Rack == rack }) {
+			racks = append(racks, rack)
+		}
+	}
+	slices.Sort(racks)
+	return slices.Compact(racks)
+}
+
+// isCanary reports whether Amazon MSK manages a topic for its health checks. AWS says to leave those partitions on removed brokers.
+func isCanary(topic string) bool {
+	return topic == "__amazon_msk_canary" || topic == "__amazon_msk_canary_state" //text:no
+}
 
 // isLeavingRemoved reports whether a running reassignment has yet to take a partition off a removed broker. Its replica list lacks that broker.
 func (o *rollout) isLeavingRemoved(p placement.Partition) bool {
@@ -379,6 +414,11 @@ func (o *rollout) reassign(existing []int, today, planned []usage.Topic) {
 			if !o.Balances && slices.Equal(ids, t.Assignment[n]) && !o.isLeavingRemoved(from.Partition) {
 				continue
 			}
+			if o.Removed != nil && isCanary(t.Name) {
+				t.Assignment[n], t.Dirs[n] = from.Brokers, from.Dirs
+				o.KeepsCanary = o.KeepsCanary || slices.ContainsFunc(ids, o.isRemoved)
+				continue
+			}
 			c := change{from, t, o.moveOf(from, moveIn(*t, n))}
 			if o.ledger.Crowds(c.Move) { // it must not rule out the cordon that the others need
 				last = append(last, c)
@@ -415,6 +455,9 @@ func (o *rollout) addIfPermitted(m permit.Move) bool {
 	}
 	if isNeeded {
 		o.Stranded = append(o.Stranded, m.Partition)
+	}
+	if o.isLeavingRemoved(m.Partition) && !slices.ContainsFunc(m.From, func(r permit.Replica) bool { return o.isRemoved(r.Broker) }) {
+		o.Leaving = append(o.Leaving, m.Partition)
 	}
 	return false
 }

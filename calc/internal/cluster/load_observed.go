@@ -108,7 +108,10 @@ func (l *loader) addObserved(typed []calc.Pair) {
 }
 
 // Observed returns the running cluster that an inventory's snapshot or listings show, or nil.
-func Observed(inv *inventory.Inventory) *estimate.Cluster { return *private.Of(inv) }
+func Observed(inv *inventory.Inventory) *estimate.Cluster { return private.Of(inv).Cluster }
+
+// ReportedRacks returns [estimate.Observed.Racks] of an inventory.
+func ReportedRacks(inv *inventory.Inventory) map[int32]string { return private.Of(inv).Racks }
 
 // addOtherData notes the space that is neither free nor in replicas. The directories on one volume share it equally.
 func (l *loader) addOtherData(c *estimate.Cluster) {

@@ -66,6 +66,7 @@ func (l *loader) addRealCluster(settings []calc.Pair) {
 		l.addObstacles()
 		l.closeEmptiedBrokers()
 	}
+	l.addReportedRacks()
 	l.applyRealRacks()
 }
 

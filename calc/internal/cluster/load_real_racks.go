@@ -5,8 +5,35 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
 )
+
+// addReportedRacks takes the racks from the brokers' configs, if all running brokers report one, or all report that they have none.
+func (l *loader) addReportedRacks() {
+	v, reported := &l.realCluster, ReportedRacks(l.Inventory)
+	if len(reported) == 0 || len(l.Brokers) == 0 {
+		return
+	}
+	racks, racked := map[int32]string{}, 0
+	for _, b := range l.Brokers {
+		if rack, isReported := reported[b.ID]; isReported {
+			racks[b.ID], racked = rack, racked+min(len(rack), 1)
+		} else if !v.isDown(b.ID) {
+			return
+		}
+	}
+	if racked != 0 && racked != len(racks) {
+		return
+	}
+	if !v.knowsRacksOf(l.Brokers) { // a snapshot or a description comes first
+		v.racks = racks
+	}
+	if maps.Equal(v.racks, racks) {
+		l.Use.Parts |= inventory.RackCounts
+	}
+}
 
 // applyRealRacks puts the brokers into their real racks, if all are known. Only a different number of racks is a what-if.
 func (l *loader) applyRealRacks() {
@@ -34,6 +61,14 @@ func (v *realCluster) knowsRacksOf(brokers []placement.BrokerSpec) bool {
 		_, known := v.racks[b.ID]
 		return !known && !v.isDown(b.ID)
 	})
+}
+
+// assumedRacks returns [Delta.AssumedRacks].
+func assumedRacks(d *Description) int {
+	if v := &d.realCluster; d.reassignment.removed == nil || v.today == nil || v.oneRack || v.knowsRacksOf(d.withRemovedBrokers()) {
+		return 0
+	}
+	return len(usage.Cluster{Brokers: d.withRemovedBrokers()}.Racks())
 }
 
 // likelyRack returns the rack that most partitions of a stopped broker lack, or else a rack of its own. No move depends on it.

@@ -373,11 +373,11 @@ owner_of() {
 	stat -Lc %u "$@" 2>/dev/null | grep -vx 0 | head -n 1
 }
 
-# describe TOOL ARGUMENT... prints the output of one of Kafka's tools with --describe.
+# describe STEP ARGUMENT... prints the output of one of Kafka's tools with --describe. The first word of the step names the tool.
 describe() {
 	name=$1
 	shift
-	tool=$(find_tool "$name") || { failed "$name" 'not on the PATH'; return 1; }
+	tool=$(find_tool "${name%% *}") || { failed "$name" 'not on the PATH'; return 1; }
 	set -- "$tool" --describe --bootstrap-server "$server" "$@"
 	[ -z "$client_file" ] || set -- "$@" --command-config "$client_file"
 
@@ -398,6 +398,16 @@ describe() {
 	output=$(try "$name" "$@") && printf '\n%s\n' "$output"
 }
 
+# racks_and_cordons reads the configs of the brokers. It keeps only these two values, because any other can hold a secret.
+racks_and_cordons() {
+	awk '
+		/^All configs for broker [0-9]+ are:$/ { broker = $5 }
+		broker != "" && /^  (broker[.]rack|cordoned[.]log[.]dirs)=.* sensitive=false/ {
+			sub(/ sensitive=false.*/, "")
+			print "# broker " broker ": " substr($0, 3)
+		}'
+}
+
 print_tools() {
 	[ -n "$server" ] || [ -z "$broker" ] || server=$(own_listener)
 	if [ -z "$server" ]; then
@@ -405,6 +415,7 @@ print_tools() {
 	elif describe kafka-topics; then
 		describe kafka-configs --all --entity-type topics
 		describe kafka-log-dirs
+		describe 'kafka-configs for brokers' --all --entity-type brokers | racks_and_cordons
 		return
 	fi
 	failed 'kafka-configs, kafka-log-dirs' "skipped; to connect, run $usage"

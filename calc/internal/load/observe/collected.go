@@ -50,7 +50,8 @@ const (
 	DuStep // its sizes are lower bounds
 	ListingStep
 	OpenFilesStep
-	ToolsStep // one or more of Kafka's tools
+	ToolsStep         // one or more of Kafka's tools
+	BrokerConfigsStep // only the racks and the cordons are missing
 )
 
 // Reason is why a step of collect.sh has failed.

@@ -40,6 +40,7 @@ func (r *reading) read(fallback bool, options inventory.Options, read Reader) *i
 	}
 	r.take(inputs, inv)
 	addFilters(sourcesOf(r.used), inv)
+	r.addReports(inv)
 	return inv
 }
 

@@ -144,6 +144,8 @@ func failureOf(line collected.Failure) Failure {
 	switch step, isCommand := map[string]Step{"df": DfStep, "du": DuStep, "ls": ListingStep}[command]; {
 	case isCommand:
 		f.Step, f.Subject = step, subject
+	case line.What == collected.BrokerConfigs:
+		f.Step = BrokerConfigsStep
 	case line.What == "open files":
 		f.Step = OpenFilesStep
 	case line.What == "another Kafka process":

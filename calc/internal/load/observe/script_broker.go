@@ -10,6 +10,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/collected"
@@ -116,7 +117,7 @@ func (r *reading) addScripts(b *builder, m *matcher, inv *inventory.Inventory) e
 		}
 		r.found.Collected = append(r.found.Collected, c)
 	}
-	r.addRacks(b)
+	r.addRacks(b, inv)
 	if slices.ContainsFunc(r.scripts, func(s *script) bool { return s.Configs != nil }) {
 		inv.Warnings = slices.DeleteFunc(inv.Warnings, r.isAboutShortPaste)
 	}
@@ -138,7 +139,7 @@ func (s *script) describeUnusedFile() string {
 }
 
 // addRacks gives the brokers their racks, if the files show all of them. A broker without one would count as being in a rack of its own.
-func (r *reading) addRacks(b *builder) {
+func (r *reading) addRacks(b *builder, inv *inventory.Inventory) {
 	racks := map[int32]string{}
 	for i, s := range r.scripts {
 		// A config provider, as in Strimzi's "${strimzidir:/opt/kafka/init:rack.id}", has the same text on all brokers.
@@ -146,6 +147,7 @@ func (r *reading) addRacks(b *builder) {
 			racks[r.found.Collected[i].Broker] = rack
 		}
 	}
+	maps.Copy(racks, cluster.ReportedRacks(inv)) // a properties file may be waiting for a restart
 	for id := range b.brokers {
 		if b.scanned || id < 0 || racks[id] == "" { // a snapshot has the racks that Kafka reports
 			return

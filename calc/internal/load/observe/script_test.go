@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -255,6 +256,23 @@ func TestScriptOutputInASavedPlan(t *testing.T) {
 		require.Len(t, want.LogDirs, 1, name)
 		assert.Equal(t, want.LogDirs, got.LogDirs, name)
 		assert.Equal(t, want.Sizes, got.Sizes, name)
+	}
+}
+
+func TestReportedRacksAndCordonsStayInASavedPlan(t *testing.T) {
+	const end = "# partsize-collect end"
+	old := replaced(t, savedScript(t, "running"), end, "# broker 1: cordoned.log.dirs=*\n# broker 2: broker.rack=b\n"+end)
+	text := replaced(t, savedScript(t, "running"), "# 2026-12-30 ", "# 2026-12-31 ", "node.id=1", "node.id=3",
+		end, "# broker 1: broker.rack=null\n# broker 1: cordoned.log.dirs=\n# broker 3: cordoned.log.dirs=*\n"+end)
+	files := Split([]inventory.Source{source("a.txt", text), source("b.txt", old)}, nil)
+	extracts, err := files.Extracts(inventory.Options{}, inventory.Read)
+	require.NoError(t, err)
+	for _, read := range []*Files{files, Split(extracts, nil)} {
+		inv := read.Inventory(inventory.Options{}, inventory.Read)
+		require.NoError(t, inv.Err())
+		assert.Equal(t, map[int32]string{1: "", 2: "b"}, cluster.ReportedRacks(inv))
+		assert.Len(t, inv.Cordons, 1, "the newer output shows that broker 1 is open again")
+		assert.Equal(t, "*", inv.Cordons[3].Value)
 	}
 }
 

@@ -74,6 +74,9 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 	m.Use.Parts |= c.Service.used
 	c.Notices, _ = m.Inventory.Review(m.Use) // the next line reports the problems
 	warnings, err := m.Review()
+	for _, p := range cluster.ProblemsOf(err) { // the merge may find the same mistake again
+		errs = slices.DeleteFunc(errs, func(known error) bool { return known.Error() == p.Error() })
+	}
 	c.Description, c.Warnings, c.Unused = m.Description, append(warnings, c.Service.warnings...), m.Unused
 	cluster.SetUnits(c.Description, s.Units)
 	if offer := c.Service.Offer; offer != nil && !offer.Fills && !names.HasKey(c.Typed, "volumes") {

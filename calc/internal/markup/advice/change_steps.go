@@ -54,16 +54,25 @@ func AwaitDeletion(level string) Step {
 	}
 }
 
-// CheckEmptied is the last step before some brokers are removed. listLogs reports that they can list all their log directories.
-func CheckEmptied(names string, ids []int32, listLogs bool) Step {
+// CheckEmptied is the last step before some brokers are removed. listLogs reports that they can list all their log directories,
+// and keepsCanary that Amazon MSK's canary topics stay on them.
+func CheckEmptied(names string, ids []int32, listLogs, keepsCanary bool) Step {
 	step := Step{
 		Text: fmt.Sprintf("Check that no replica is left on %s.", names),
 		Code: "kafka-log-dirs.sh" + exportedServer + " --describe --broker-list " + joinIDs(ids, ","), //text:no
 		Note: `Every log directory must be empty, and show "partitions":[] and "error":null. Check right before the removal, because new topics can still get replicas there.`,
 	}
+	if keepsCanary {
+		step.Text = fmt.Sprintf("Check that only Amazon MSK's canary topics are left on %s.", names)
+		step.Note = `Every log directory must show "error":null, and no topic but __amazon_msk_canary and __amazon_msk_canary_state, which AWS says to leave. ` +
+			"Check right before the removal, because new topics can still get replicas there."
+	}
 	if !listLogs {
 		step.Code = "kafka-topics.sh" + exportedServer + " --describe" //text:no
 		step.Note = `No partition may list a removed broker under "Replicas".`
+		if keepsCanary {
+			step.Note = `Only partitions of __amazon_msk_canary and __amazon_msk_canary_state may list a removed broker under "Replicas".`
+		}
 	}
 	step.Note = textfmt.Sentences(step.Note, "If a new topic has landed there, scan and export again.", "A broker may also be a controller (see process.roles). Removing it can then cost the quorum its majority.")
 	return step

@@ -14,6 +14,13 @@ type Cluster struct {
 	Volumes   []Volume
 }
 
+// Observed is what files show of a running cluster, beyond the exported fields of an inventory.
+type Observed struct {
+	Cluster *Cluster // nil without a snapshot or listings
+	// Racks has broker.rack of the brokers that have reported it. It is "" for one that has none.
+	Racks map[int32]string
+}
+
 // DefaultHorizon is how far every question looks ahead of a snapshot.
 const DefaultHorizon = 30 * units.Day
 

@@ -17,3 +17,6 @@ const (
 
 // Is reports whether a file has the format.
 func (f Format) Is(data []byte) bool { return bytes.HasPrefix(data, []byte(f)) }
+
+// BrokerHeading is a key in the list "identity" of [Settings]. Its value is the ID of the broker that has reported the next setting.
+const BrokerHeading = "broker" //text:no

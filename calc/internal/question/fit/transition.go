@@ -218,6 +218,7 @@ func (f FromToday) addDelta(d *brief.Draft) {
 	}
 	if f.Delta.Removed != nil {
 		d.Add(brief.Entry{Rank: brief.Risk, Says: brief.RemovesBrokers(f.Delta.Removed)})
+		d.AssumedRacks = f.Delta.AssumedRacks
 	}
 	f.addNeeds(d)
 	if f.Delta.AtMost > 0 {

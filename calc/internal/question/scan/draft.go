@@ -80,6 +80,7 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	if move := r.model.runningMove(); move != "" {
 		d.CauseLines = append(d.CauseLines, brief.Text(move))
 	}
+	d.Say(brief.Note, r.model.retiredBrokers())
 	if r.Failure != nil && deleted != "" { // the recovery steps displace the findings, but no cause
 		own.Causes = slices.Insert(own.Causes, 0, brief.Part(brief.Text(deleted)))
 	}
@@ -194,7 +195,11 @@ func (r *Result) addFindings(d *brief.Draft, named *Finding, beside []largeCause
 		// After a failure, the recovery comes first. So does a move that is running, which may itself be the balancing.
 		mayBalance := r.Failure == nil && !r.model.isMoving()
 		if mayBalance && (f.ID == EmptyBroker || isOnlyUneven) {
-			d.Add(brief.Entry{Rank: rank, Next: []brief.Step{{Type: balancedSetting, For: "with partsize cluster, the disks after balancing"}}})
+			step := brief.Step{Type: balancedSetting, For: "with partsize cluster, the disks after balancing"}
+			if f.ID == EmptyBroker {
+				step.For = "with partsize cluster, unless a broker is retiring"
+			}
+			d.Add(brief.Entry{Rank: rank, Next: []brief.Step{step}})
 		}
 		if others[i] != nil {
 			text = sentences(text, fmt.Sprintf(also, firstOf(others[i], 3)))

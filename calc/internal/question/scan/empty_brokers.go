@@ -36,10 +36,11 @@ func (m *model) emptyBrokers() []Finding {
 	fact := brief.EmptyBrokers(someBrokers(ids))
 	f := Finding{
 		ID: EmptyBroker, Broker: &ids[0], Title: fact.Phrase(brief.Words{}).Capital(), fact: fact,
-		Cause: sentences(fmt.Sprintf(textfmt.Plural(len(ids), "Broker %s is probably new.", "Brokers %s are probably new."), fact.Names),
+		Cause: sentences(fmt.Sprintf(textfmt.Plural(len(ids), "Broker %s may be new or retiring.", "Brokers %s may be new or retiring."), fact.Names),
 			"Kafka does not move existing replicas to a new broker."),
 		Evidence: fmt.Sprintf("The fullest broker stores %s.", m.units.Size(most)),
-		Next:     "Plan a reassignment with placement=balanced, and export its moves.",
+		Next: textfmt.Plural(len(ids), "If it is new, plan a reassignment with placement=balanced, and export its moves.",
+			"If they are new, plan a reassignment with placement=balanced, and export its moves."),
 	}
 	if m.isMoving() {
 		f.Next = awaitMove
@@ -54,6 +55,27 @@ func (m *model) emptyBrokers() []Finding {
 		f.Evidence = fmt.Sprintf("If you move replicas there, the disks are %s full on average.", format.Share(used, total))
 	}
 	return []Finding{f}
+}
+
+// retiredBrokers names the brokers that are cordoned and store nothing, as between a drain and the stop. It is "" without any.
+func (m *model) retiredBrokers() string {
+	isRetired := map[*snapshot.Broker]bool{}
+	for _, d := range m.dirs {
+		others, seen := isRetired[d.Broker]
+		isRetired[d.Broker] = (others || !seen) && len(d.replicas) == 0 && m.IsCordoned(d.Broker, d.LogDir)
+	}
+	var ids []int32
+	for i := range m.Brokers {
+		b := &m.Brokers[i]
+		isAssigned := func(p *partition) bool { return slices.Contains(p.Replicas, b.ID) }
+		if isRetired[b] && b.ID >= 0 && !m.notGiven(snapshot.GapLogDirs, b) && !slices.ContainsFunc(m.topics, func(t *topic) bool { return t.any(isAssigned) }) {
+			ids = append(ids, b.ID)
+		}
+	}
+	if ids == nil {
+		return ""
+	}
+	return fmt.Sprintf(textfmt.Plural(len(ids), "Broker %s is cordoned, and has no replicas.", "Brokers %s are cordoned, and have no replicas."), someBrokers(ids).Names)
 }
 
 // hasRoomToSpare reports whether a broker without replicas has a volume that could relieve the fullest one. Other data rules that out

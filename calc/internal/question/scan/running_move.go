@@ -58,6 +58,27 @@ func (m *model) runningMove() string {
 	return fmt.Sprintf("A move of %s is in progress, with %s still to copy.", firstOf(names, 3), m.units.Size(left))
 }
 
+// awaitDrain returns the step for the replicas that a running reassignment takes off a log directory. It is nil without any.
+func (p *planner) awaitDrain() []FirstStep {
+	var freed, left calc.Bytes
+	for _, r := range p.dir.replicas {
+		if slices.Contains(r.partition.Removing, r.Broker) {
+			freed, left = sum(freed, r.Bytes), sum(left, r.partition.leftToFetch())
+		}
+	}
+	if freed == 0 {
+		return nil
+	}
+	step := FirstStep{
+		Kind: FirstWait, Text: fmt.Sprintf("A running move frees %s here once it ends.", p.units.Size(p.units.Down(freed))),
+		Note: "A move can stall, so scan again to see that it advances.",
+	}
+	if left > 0 {
+		step.Note = sentences(fmt.Sprintf("It has %s still to copy.", p.units.Size(left)), step.Note)
+	}
+	return []FirstStep{*step.finished()}
+}
+
 // leftToFetch returns what the new replicas of a reassignment still lack.
 func (p *partition) leftToFetch() (left calc.Bytes) {
 	var whole calc.Bytes // the leader's log, or else the largest

@@ -16,6 +16,9 @@ type Draft struct {
 	Premise Part // the assumptions of a favourable answer
 	Price   Part // it ends any headline, or else the cause
 
+	// AssumedRacks is the number of racks that a removal of brokers assumes, or 0. It is a condition of the headline.
+	AssumedRacks int
+
 	// Readings say how input with two meanings was read, or what a [Threshold] rests on. They follow the headline, and only a loss of records comes before them.
 	Readings []Part
 

@@ -53,6 +53,9 @@ func (b *Brief) writeHeadline(causes []Part) {
 	if b.ShrinksUsedSpace {
 		h.preferUsedSpace()
 	}
+	if b.AssumedRacks > 0 && b.entries[b.leader].Rank == Answer && (b.Deciding == 0 || b.figureLeads()) {
+		h.condition = ifRacks{b.AssumedRacks, h.condition}
+	}
 	if h.condition != nil {
 		h.joinReassignment()
 	}
@@ -115,7 +118,7 @@ func (b *Brief) nextLines() []Part {
 func (b *Brief) undecided() (_ Finding, caveat Part) {
 	if b.figureLeads() {
 		own := b.Leading()
-		if b.condition() == nil && !b.leadsAboveLimit() {
+		if b.condition() == nil && !b.leadsAboveLimit() && !b.lacksOnlyRacks() {
 			own.Verdict = nil
 		}
 		return own, nil

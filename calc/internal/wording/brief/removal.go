@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 )
 
 // RemovesBrokers names the brokers that a change removes.
@@ -21,6 +22,28 @@ func (ids RemovesBrokers) Phrase(w Words) Phrase {
 		return w.Say("the change removes broker %s, whose replicas must first move to the others", names[0])
 	}
 	return w.Say("the change removes brokers %s, whose replicas must first move to the others", textfmt.And(textfmt.First(names, most)))
+}
+
+// RacksGap is the gap of a removal whose level leads, although the brokers' racks are unknown.
+var RacksGap = gap.Gap{Missing: "each broker's rack", Next: gap.Advise("a scan, or racks=1 if the brokers have no racks"), Small: true}
+
+func (b *Brief) lacksOnlyRacks() bool { return b.Deciding == 1 && b.Gaps[0] == RacksGap }
+
+// ifRacks is the condition for [Draft.AssumedRacks], and another one, which may be nil.
+type ifRacks struct {
+	count int
+	other Part
+}
+
+func (c ifRacks) Phrase(w Words) Phrase {
+	condition := w.Say("if the brokers have no racks")
+	if c.count > 1 {
+		condition = w.Say("if the racks alternate by broker ID")
+	}
+	if c.other == nil {
+		return condition
+	}
+	return w.Say("%s, and %s", condition, c.other)
 }
 
 // DropReassignment leaves out the clause [NeedsReassignment], for a headline that is about that reassignment.

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -97,7 +98,7 @@ func (g *Guide) Missing() string {
 		if g.blockingTopics() != nil {
 			delete(leftOut, permit.Unlisted)
 		}
-		all = append(all, leftOutWarnings(leftOut)...)
+		all = append(all, leftOutWarnings(leftOut, g.LostRacks...)...)
 	}
 	reasons := textfmt.Sentences(all...)
 	if reasons == "" || g.HasFile() || g.Removed == nil && !g.RaisesFactor {
@@ -190,6 +191,12 @@ func (g *Guide) isEmptied() bool { return g.Removed != nil && g.Empties() && !g.
 func (g *Guide) notEmptied() string {
 	if g.Removed == nil || g.isEmptied() {
 		return ""
+	} else if g.isBeingEmptied() {
+		return textfmt.Sentences(format.Sentence(g.beingEmptied()), g.doNotRemove())
 	}
+	return g.doNotRemove()
+}
+
+func (g *Guide) doNotRemove() string {
 	return fmt.Sprintf("Do not remove %s before all replicas have moved.", brokerNames(g.Removed))
 }

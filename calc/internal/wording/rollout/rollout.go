@@ -13,7 +13,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
-	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/placement"
@@ -103,33 +102,6 @@ func Outage(down []int32) string {
 	return textfmt.Sentences(textfmt.Capital(state), "A broker that returns under its old ID needs no moves between brokers.")
 }
 
-// obstacles has the reason for each obstacle, as a clause, and the sentence that says what to do.
-var obstacles = [permit.None]struct{ reason, remedy string }{
-	permit.Unlisted:    {"the files do not show every replica", "Add a new scan of the whole cluster."},
-	permit.Offline:     {"no running replica is in sync", "Keep the disks of the stopped brokers, which have the records."},
-	permit.Reassigning: {"a reassignment is in progress", "Export again when it has ended."},
-	permit.NoBroker:    {"no other broker can take a new or lost replica", "Add a broker."},
-	permit.LosesRack:   {"more replicas would share a rack", "Keep a broker without a cordon in each rack, or choose other brokers with remove_broker."},
-	permit.Closed:      {"the destination accepts no replica", "Lift a cordon, or repair or add a broker."},
-	permit.LongName:    {"Kafka cannot move a partition with so long a name between log directories", ""},
-	permit.Unseen:      {"the files do not show how full the destination is", ""},
-	permit.NoRoom:      {"the copy would fill a disk", "Free some space, or add disks or brokers."},
-	permit.Exposes: {"Kafka could first create the copy in a nearly full log directory, and neither a cordon nor a throttle is possible",
-		"Free some space on the fullest disks, or add a broker."},
-	permit.Crowded: {"the destination is above max.disk.usage", "Free some space there first."},
-}
-
-// leftOutWarnings names the partitions that are left out, by their obstacles.
-func leftOutWarnings(partitions map[permit.Obstacle][]placement.Partition) (all []string) {
-	for obstacle, words := range obstacles {
-		if some := partitions[permit.Obstacle(obstacle)]; some != nil {
-			leftOut := fmt.Sprintf("Left out, because %s: %s.", words.reason, partitionList(some, mostLeftOut))
-			all = append(all, textfmt.Sentences(leftOut, words.remedy))
-		}
-	}
-	return all
-}
-
 // rackWarning counts the partitions that end in too few racks, or is "".
 func (g *Guide) rackWarning() string {
 	n, names := len(g.FewRacks), partitionList(g.FewRacks, 3)
@@ -172,7 +144,7 @@ func (g *Guide) Warnings() (all []string) {
 	if warning := g.rackWarning(); warning != "" {
 		all = append(all, warning)
 	}
-	all = slices.Concat(all, g.moves().Warnings(g.units), leftOutWarnings(g.LeftOut))
+	all = slices.Concat(all, g.moves().Warnings(g.units), leftOutWarnings(g.LeftOut, g.LostRacks...))
 	if g.Lagging != nil {
 		all = append(all, fmt.Sprintf("Not moved, because a replica is out of sync: %s.", partitionList(g.Lagging, mostLeftOut)))
 	}
@@ -342,7 +314,7 @@ func (g *Guide) Steps(c Configs) (steps []advice.Step) {
 		steps = append(steps, g.moveSteps(c)...)
 	}
 	if g.isEmptied() {
-		steps = append(steps, advice.CheckEmptied(brokerNames(g.Removed), g.Removed, g.RemovedListLogs))
+		steps = append(steps, advice.CheckEmptied(brokerNames(g.Removed), g.Removed, g.RemovedListLogs, g.KeepsCanary))
 	}
 	if g.Removed != nil {
 		steps[0].Note = textfmt.Sentences(steps[0].Note,
