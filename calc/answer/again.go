@@ -136,7 +136,7 @@ func (r retry) disks() *fit.Retry {
 	retried := &fit.Retry{Assumed: a.Assumed}
 	switch {
 	case a.disks != nil && a.Detail != nil: // a Diff has no Detail, and its disks are only for a projection
-		retried.Worst = a.disks.Worst
+		retried.Worst = a.disks.WorstInTime()
 		retried.Description = a.disks.Description()
 		retried.GrowsAfter = a.disks.HoldsUntil()
 	case a.judged != nil:
@@ -144,6 +144,9 @@ func (r retry) disks() *fit.Retry {
 		retried.GrowsAfter = a.judged.HoldsUntil()
 	default:
 		retried.Worst = usage.Case{Fullest: usage.Fullest{Peak: a.Fullest.Peak, Size: a.Fullest.Size}}
+		if a.scaled != nil {
+			retried.Worst = a.scaled.InTime(retried.Worst)
+		}
 	}
 	return retried
 }

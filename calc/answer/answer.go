@@ -41,6 +41,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/question/solver"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -91,7 +92,8 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 	if err != nil {
 		return nil, err
 	}
-	if compare, ok := q.(Compare); ok && (a.isAboutAll || compare.With.changesBrokers() || compare.With.judgesWholeDisks() || j.mayReachThreshold(compare)) {
+	if compare, ok := q.(Compare); ok && (a.isAboutAll || compare.With.changesBrokers() || compare.With.judgesWholeDisks() || j.mayReachThreshold(compare) ||
+		s.in.Autoscales() || compare.With.in.Autoscales()) {
 		return a.withVerdictOnAll(j, compare)
 	}
 	if service, ok := q.(Service); ok && service.ID != "all" {
@@ -100,6 +102,8 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 	}
 	if _, ok := q.(Partition); ok && s.selectsDiskUsage() {
 		return a.withVerdictOnUsage(j)
+	} else if ok && s.in.Autoscales() {
+		return a.withAutoscaledVerdict(j)
 	}
 	if size, ok := q.(Size); ok && size.For == "" {
 		return a.leadingWithFit(j, size)
@@ -201,6 +205,7 @@ type Answer struct {
 	disks      *fit.Cluster    // of a [Cluster]
 	solved     *fit.Cluster    // the solution of a [Size] as a change of a running cluster, or nil
 	service    *render.Service // of a [Service]
+	scaled     *usage.Scaled   // of a [Diff] with autoscaling, or nil
 	balanced   bool            // a [Size] or a [Cluster] is for balanced replicas
 	screenOnly bool            // Text has no details
 	// isAboutAll reports that a [Compare] has selected the one topic that its change names, although the change also reaches others, or
@@ -215,7 +220,7 @@ type Answer struct {
 // LogDir is the peak usage of a log directory.
 type LogDir struct {
 	Peak calc.Bytes
-	Size calc.Bytes // 0 if unknown
+	Size calc.Bytes // 0 if unknown; with autoscaling, the size that the answer is judged by
 }
 
 // Format is an output format.

@@ -124,7 +124,7 @@ type Bar struct {
 	Label  string     `json:"label"`
 	Used   calc.Bytes `json:"used_bytes"` // as measured, or 0
 	Peak   calc.Bytes `json:"peak_bytes"`
-	Size   calc.Bytes `json:"size_bytes"` // 0 if unknown
+	Size   calc.Bytes `json:"size_bytes"` // 0 if unknown; with autoscaling, the size at the peak
 	Note   string     `json:"note"`       // such as "full in 22 h"
 	Aside  bool       `json:"aside"`      // it is shown for comparison, and does not decide the status
 	Status string     `json:"status"`
@@ -220,7 +220,7 @@ func (a *Answer) Brief() Brief {
 		}
 	}
 	for _, bar := range b.BarsForPrograms() {
-		out.Bars = append(out.Bars, Bar{bar.Label, bar.Used, bar.Peak, bar.Size, bar.Note, bar.Aside, bar.Status, bar.Caption})
+		out.Bars = append(out.Bars, Bar{bar.Label, bar.Used, bar.Peak, bar.SizeAtPeak(), bar.Note, bar.Aside, bar.Status, bar.Caption})
 	}
 	for _, fix := range b.Fixes {
 		out.Fixes = append(out.Fixes, Fix{
@@ -244,6 +244,7 @@ func (a *Answer) decide(j *job, q Question) *brief.Brief {
 		asked = compare.With.in
 	}
 	d.Add(brief.Entry{Rank: brief.Doubt, Causes: []brief.Part{brief.Text(fit.MissingUnit(typed))}}) // it explains all the rest
+	accountForAutoscaling(&d, asked, q)
 	accountForToday(&d, asked, q)
 	if reading := asked.LimitReading(); reading != "" {
 		d.Readings = slices.Concat([]brief.Part{d.Words().Say("%s", reading)}, d.Readings)

@@ -22,7 +22,7 @@ func CompareClusters(ctx context.Context, baseline, changed *Scenario) (*Answer,
 
 func compareClusters(ctx context.Context, baseline, changed *Scenario, q Cluster) (*Answer, error) {
 	baseline, changed = compared(ctx, baseline, changed, false)
-	before, err := Ask(ctx, baseline.forRetry(), Cluster{AnswerOnly: true})
+	before, err := Ask(ctx, baseline.forBaseline(), Cluster{AnswerOnly: true})
 	if err != nil {
 		return nil, err
 	}
@@ -35,7 +35,7 @@ func compareClusters(ctx context.Context, baseline, changed *Scenario, q Cluster
 			asLong := baseline.edited(func(in *scenario.Input) {
 				in.Settings = append(slices.Clip(in.Settings), calc.Pair{Key: "horizon", Value: horizon.Text()})
 			})
-			if again, err := Ask(ctx, asLong.forRetry(), Cluster{AnswerOnly: true}); err == nil {
+			if again, err := Ask(ctx, asLong.forBaseline(), Cluster{AnswerOnly: true}); err == nil {
 				again.disks.Scenario = baseline.in // the horizon is no setting of the user
 				before = again
 			}
@@ -64,6 +64,13 @@ func compareClusters(ctx context.Context, baseline, changed *Scenario, q Cluster
 	return a, nil
 }
 
+// forBaseline is [Scenario.forRetry] for today's side of a comparison.
+func (s *Scenario) forBaseline() *Scenario {
+	today := s.forRetry()
+	today.in.IsBaseline = true
+	return today
+}
+
 // addUnemptied adds to a draft why the export of a comparison cannot empty the brokers that it names.
 func (a *Answer) addUnemptied(d *brief.Draft) {
 	if changed := a.disks.Scenario; changed.NamedRemovals() != nil && !changed.IsRetry {
@@ -80,7 +87,7 @@ func (s *Scenario) changesBrokers() bool {
 // topics too. Detail and the JSON fields stay those of a [Compare].
 func (a *Answer) withVerdictOnAll(j *job, q Compare) (*Answer, error) {
 	today, changed := j.Scenario, q.With
-	if changed.in.NamedRemovals() != nil && !changed.in.SharesSettings { // as in the export
+	if (changed.in.NamedRemovals() != nil || today.in.Autoscales() || changed.in.Autoscales()) && !changed.in.SharesSettings { // as in the export
 		today, changed = today.forSelected(), changed.forSelected()
 	}
 	all, err := CompareClusters(j.ctx, today, changed)

@@ -7,7 +7,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/pullrequest"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
-	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/diff"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/inventory"
@@ -44,13 +43,14 @@ func (q Diff) ask(j *job) (*Answer, error) {
 	}
 	if r.Disk != nil {
 		a.Fullest = &LogDir{r.Disk.Fullest.Peak, r.Disk.Fullest.Size}
+		a.scaled = r.Disk.Scaled
 	}
 	if r.Fails() {
 		a.Status = Fails
 	} else if r.Disk != nil && r.Increase() > 0 && !cluster.ReachesHorizon(change.After.Description) {
 		a.disks = j.simulateDisks(common, change.After)
 	}
-	hasThreshold := change.After.Ceiling(usage.Fullest{}, 0).IsThreshold() && !cluster.LacksSizes(change.After.Description)
+	hasThreshold := change.After.Ceiling().IsThreshold() && !cluster.LacksSizes(change.After.Description)
 	if r.Disk != nil && (j.in.Goals.Growth > 0 || hasThreshold) {
 		a.addCeilingOfDiff(j, common, change)
 	}

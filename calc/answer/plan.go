@@ -84,6 +84,7 @@ type PlanDisk struct {
 	Broker            int32
 	Rack, Path        string
 	Size              calc.Bytes  // 0 if unknown
+	Maximum           calc.Bytes  // 0 unless autoscaling enlarges the disk. Size is then that at the peak.
 	SizeText, Percent string      // as printed, with a solved size rounded up; "" without a size
 	PeakText          string      // in the unit of SizeText
 	Peak, Other       calc.Bytes  // Other and the parts add up to Peak
@@ -138,7 +139,7 @@ func planOf(p *solver.Plan) *Plan {
 		one := planCase(c, p)
 		if p.Course != nil && one.Deciding && one.Disks != nil {
 			today := p.Units.Size(p.Course.Today.Used)
-			if size := p.Course.Today.Size; size > 0 {
+			if size := cmp.Or(p.Course.Enlarged.Today, p.Course.Today.Size); size > 0 {
 				today = Percent(p.Course.Today.Used, size)
 			}
 			one.Change = usage.ChangeOf(p.Course, today)
@@ -196,8 +197,11 @@ func planCase(c solver.DiskCase, p *solver.Plan) PlanCase {
 			if c.Growth.Daily > 0 && dir.Peak >= dir.Size && !dir.Lost {
 				disk.FullAt = min(disk.FullAt, c.Growth.At(dir.Size, c.DiskOf(dir), c.Span))
 			}
-			disk.SizeText = p.DiskText(dir.Size)
-			disk.Percent = Percent(dir.Peak, dir.Size)
+			if reached := c.Fullest.SizeAtPeak; reached > 0 {
+				disk.Size, disk.Maximum = reached, dir.Size
+			}
+			disk.SizeText = p.DiskText(disk.Size)
+			disk.Percent = Percent(dir.Peak, disk.Size)
 		}
 		if (dir.Peak == bar.Peak || dir.Peak == c.Fullest.Peak && c.Growth.Daily == 0) && dir.Size == c.Fullest.Size {
 			disk.Percent = out.Percent

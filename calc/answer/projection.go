@@ -93,6 +93,7 @@ func (j *job) unfinishedCluster(q Question, a *Answer) *fit.Cluster {
 	if err != nil {
 		return nil
 	}
+	c.Autoscale(false)
 	if _, early := cluster.EndsEarly(c.Description); !early && (c.Horizon > 0 || a.othersGrowUntil == 0) {
 		return nil
 	}

@@ -4,7 +4,7 @@ import (
 	"sync"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -12,15 +12,15 @@ import (
 // This file gives a check against a service the deadline of a running cluster. The service's rules know only the steady state, so that date is
 // the one of the question [Cluster].
 
-// runningDisks returns the answer about the disks of a running cluster at a service. It is nil unless it counts a growth, or finds an instance
-// past its threshold.
+// runningDisks returns the answer about the disks of a running cluster at a service. It is nil unless it counts a growth or autoscaling,
+// or finds an instance past its threshold.
 func (j *job) runningDisks(service string) *Answer {
 	offer, err := provider.ServiceOf(service)
-	if err != nil || !j.in.IsRunning() || j.in.Goals.Growth == 0 && !offer.Cleans {
+	if err != nil || j.in.AutoscalingOn(offer.ID).Keys == nil && (!j.in.IsRunning() || j.in.Goals.Growth == 0 && !offer.Cleans) {
 		return nil
 	}
 	a, err := Ask(j.ctx, &Scenario{j.in.RunningOn(offer.ID), j.link, j.progress}, Cluster{AnswerOnly: j.in.IsRetry})
-	if err != nil || a.disks.GrownLevel() == nil && !a.disks.ReachesCeiling() { // the check reports any problem
+	if err != nil || a.disks.GrownLevel() == nil && !a.disks.ReachesCeiling() && !a.disks.IsAutoscaled() { // the check reports any problem
 		return nil
 	}
 	return a
@@ -39,8 +39,14 @@ func (a *Answer) leadWithDisks(disks *Answer) {
 		all := rules.With(breach)
 		a.Status, a.Summary, a.Detail = Fails, all.Summary(), all.Verdicts
 		a.details, a.formats[JSON] = all.WriteDetails, writing(all.JSON)
-	} else if disks.Status == Fails && disks.disks.IsCompared() {
+	} else if disks.Status == Fails && (disks.disks.IsCompared() || disks.disks.IsAutoscaled()) {
 		a.Status = Fails
+	} else if all := rules.WithoutFullDisk(disks.Summary); all != rules && disks.disks.IsAutoscaled() {
+		a.Summary, a.Detail = all.Summary(), all.Verdicts
+		a.details, a.formats[JSON] = all.WriteDetails, writing(all.JSON)
+		if !all.Breach() {
+			a.Status = disks.Status
+		}
 	}
 	draft, own := a.draft, a.brief
 	a.draft = func() brief.Draft {
@@ -53,6 +59,9 @@ func (a *Answer) leadWithDisks(disks *Answer) {
 	a.ledBy = disks
 	a.brief = sync.OnceValue(func() *brief.Brief {
 		b := disks.brief()
+		if disks.disks.IsAutoscaled() && rules.DecidesOnUsage() && !rules.BreaksOtherRule() { // only that answer follows today's data
+			return b
+		}
 		repeatsRules := b.Status == brief.Tight && own().Status == brief.Tight && !disks.disks.IsCompared() && disks.disks.GrowthAlarm() == nil
 		// The rules count today's data, even if the change deletes it.
 		isRelieved := rules.ObjectsToUsage() && len(b.Shortened) > 0 && disks.disks.IsCompared()
@@ -66,13 +75,13 @@ func (a *Answer) leadWithDisks(disks *Answer) {
 // judgeRunningRows gives a row the verdict of its own check if only that counts the growth, or knows which storage disk.used is of. It reports
 // whether any has counted the growth.
 func (j *job) judgeRunningRows(rows []provider.Row) (usesGrowth bool) {
-	if j.in.Goals.Growth == 0 && j.in.DiskUsed() == "" {
+	if j.in.Goals.Growth == 0 && j.in.DiskUsed() == "" && j.in.Given(scenario.MaxDiskKey, scenario.TargetKey) == nil {
 		return false
 	}
 	for i := range rows {
 		v := &rows[i].Verdict
 		own := j.onPlan(v.Plan).forRetry()
-		readsAnew := j.in.DiskUsed() != "" && !own.in.RunningOn(v.Service).HasBrokerDisks()
+		readsAnew := j.in.DiskUsed() != "" && !own.in.RunningOn(v.Service).HasBrokerDisks() || own.in.AutoscalingOn(v.Service).Keys != nil
 		if own.in.ManagesStorage(v.Service) || !readsAnew && (j.in.Goals.Growth == 0 || v.Breach()) {
 			continue
 		}
@@ -103,7 +112,7 @@ func (j *job) mayReachThreshold(q Compare) bool {
 		return false
 	}
 	c, err := j.cluster()
-	if err != nil || !c.Ceiling(usage.Fullest{}, 0).IsThreshold() {
+	if err != nil || !c.Ceiling().IsThreshold() {
 		return false
 	}
 	all, err := compareClusters(j.ctx, j.Scenario, q.With, Cluster{AnswerOnly: true})

@@ -231,7 +231,7 @@ func (j *job) rejectFullDisks(rows []provider.Row) {
 	all := j.in.Described(scenario.Plan{})
 	overflows := false
 	if cluster.Unexplained(all) != nil {
-		today := fit.MeasuredFullest(all)
+		today := cluster.MeasuredFullest(all)
 		overflows = 0 < today.Size && today.Size <= today.Peak
 	}
 	if !overflows && cluster.UploadBacklog(all, cluster.BrokersOf(all), usage.NoFailure) == nil {

@@ -32,6 +32,11 @@ func accountForToday(d *brief.Draft, s *scenario.Scenario, q Question) {
 		unused = append(unused, scenario.GrowthKey)
 	}
 	service, _ := q.(Service)
+	if slices.Contains(d.Unused, scenario.MaxDiskKey) && d.OnlyDisksFail() && unused == nil {
+		found := brief.Finding{Fact: w.Say("this answer leaves out %s", scenario.MaxDiskKey)}
+		g := gap.Gap{Missing: "a forecast with autoscaling", Next: gap.Run("partsize cluster"), MayExcuse: true}
+		d.Add(brief.Entry{Rank: brief.Doubt, Says: found, Despite: []brief.Open{{Gap: g}}})
+	}
 	if unused == nil || s.ManagesStorage(service.ID) {
 		return
 	}

@@ -209,10 +209,10 @@ func (c *changeChart) drawLimits(o Outlook) {
 			text = fmt.Sprintf("%s from here", c.Action)
 		} else if c.Undated && c.FullAt > 0 {
 			text = "Full from here"
-		} else if date := c.distantDate(c.FullAt, c.AboveAt); date != "" && !c.isNew { // the headline of a new cluster has one unit for both dates
+		} else if date := c.distantDate(c.FullAt, c.AboveAt); date != "" && !c.isNew && c.Enlarged.Changed == 0 { // the headline of a new cluster has one unit for both dates
 			text = fmt.Sprintf("Full after %s", date)
 		}
-		flags = append(flags, flag{point: point{c.x(c.FullAt), c.y(ceiling)}, class: "at-size", text: text})
+		flags = append(flags, flag{point: point{c.x(c.FullAt), c.y(cmp.Or(c.FullLevel, ceiling))}, class: "at-size", text: text})
 	}
 	// If the new disks fill up too, their dates need the room, unless today's have a date of their own.
 	hasOldSize := (c.FullAt == calc.Never || c.Deadline != "") && 0 < c.Today.Size && c.Today.Size <= c.high && usage.Differ(c.Today.Size, c.Size)
@@ -245,6 +245,9 @@ func (c *changeChart) ceilingLabel(o Outlook) string {
 		size = format.Disk(c.units, c.Size)
 	}
 	label := fmt.Sprintf("Full: %s", size)
+	if c.Enlarged.Changed > 0 {
+		label = fmt.Sprintf("Maximum: %s", size)
+	}
 	if c.Threshold > 0 {
 		label = fmt.Sprintf("%s at %s of %s", c.Action, format.Share(c.Threshold, c.Size), size)
 	}
@@ -286,7 +289,7 @@ func (c *changeChart) shareOf(used, size calc.Bytes) string {
 	case c.Size:
 		return format.Share(used, size)
 	}
-	return fmt.Sprintf("%s of %s", format.Share(used, size), format.Disk(c.units, size))
+	return fmt.Sprintf("%s of %s", format.Share(used, size), format.OnDisk(c.units, size, c.Size))
 }
 
 // hasOther reports whether the usage without the change has a curve of its own.
@@ -295,7 +298,7 @@ func (c *changeChart) hasOther() bool { return c.unchanged != nil && !c.ChangesN
 // markRenewal labels the level that the change itself leads to. Months of growth would squeeze it into the edge of the chart.
 func (c *changeChart) markRenewal() {
 	at := c.RenewedAt
-	if c.SettlesAt != calc.Never || !c.hasOther() || c.Undated || c.Today.Size != c.Size || at <= 0 || at > min(c.end()/3, c.FullAt) {
+	if c.SettlesAt != calc.Never || !c.hasOther() || c.Enlarged.Changed > 0 || c.Undated || c.Today.Size != c.Size || at <= 0 || at > min(c.end()/3, c.FullAt) {
 		return
 	}
 	i := int(at/c.Span) + 1 // the interval of that time may start before a deletion
@@ -317,9 +320,14 @@ func (c *changeChart) markRenewal() {
 	c.summary = append(c.summary, text)
 }
 
-func (c *changeChart) levelText(b calc.Bytes) string { return c.shareOf(b, c.Size) }
+func (c *changeChart) levelText(b calc.Bytes) string {
+	return c.shareOf(b, cmp.Or(c.Enlarged.Changed, c.Size))
+}
 
 func (c *changeChart) todayText() string {
+	if size := c.Enlarged.Today; size > 0 {
+		return c.shareOf(c.Today.Used, size)
+	}
 	if c.Today.Size != c.Size { // a share of another disk would not match the axis
 		return format.NoBreak(format.OnDisk(c.units, c.Today.Used, c.Size))
 	}
@@ -373,7 +381,7 @@ func (c *changeChart) nameCurves() {
 	if shown := c.shown(c.Unchanged); hasOther && c.Today.Size == c.Size { // a share of another disk would not match the axis
 		// If the chart ends early, a level that still rises would be compared with the change's peak at a later time.
 		if last := slices.Max(shown[len(shown)*3/4:]); level != "" || !usage.Differ(last, slices.Max(c.Unchanged)) {
-			without += ": " + c.levelText(last)
+			without += ": " + c.shareOf(last, cmp.Or(c.Enlarged.Unchanged, c.Size))
 		}
 	}
 	end := c.changed.at(c.right)

@@ -519,3 +519,11 @@ func (d *Disk) finish() {
 	}
 	d.Spans = slices.DeleteFunc(d.Spans, func(s Span) bool { return s.Used.Empty() }) // a simulation that was cut has not reached them
 }
+
+// up rounds a time up to a multiple of every. Never stays as it is.
+func up(at, every calc.Millis) calc.Millis {
+	if at > calc.Never-every {
+		return calc.Never
+	}
+	return (at + every - 1) / every * every
+}

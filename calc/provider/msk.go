@@ -106,7 +106,7 @@ var amazonMSK = Service{
 		{ID: "disk.shrink", Says: "The disk size cannot be reduced. An increase needs up to 24 hours, and the next one is possible after 6 hours.", Plans: []string{"provisioned"}, Effect: Refused,
 			Fixed: &Fixed{Key: "disk", May: OnlyUp}, Source: mskStorage,
 			Pass: "was:disk=1TiB disk=2TiB partitions=1", Break: "was:disk=2TiB disk=1TiB partitions=1"},
-		{ID: "growth", Says: "Storage autoscaling adds 10 % or 10 GiB, whichever is larger, at most once every 6 hours, up to 16 TiB. Usage is checked every minute. The target must be between 10 and 80 %, and 50 to 60 % is recommended.",
+		{ID: "growth", Says: "Storage autoscaling adds 10 % or 10 GiB, whichever is larger, up to 16 TiB. It pauses for 6 to over 24 hours after each step. Usage is checked every minute. The target must be between 10 and 80 %, and 50 to 60 % is recommended.",
 			Plans: []string{"provisioned"}, Effect: Outgrown,
 			Staircase: &Staircase{Least: 10 * calc.GiB, Percent: 10, CoolDown: 6 * calc.Hour, Look: calc.Minute, From: 10, To: 80, Target: 60, Most: 16 * calc.TiB}, Source: mskExpand,
 			Pass: "disk=1000GiB auto.scaling.target=60 produce=1MiB/s partitions=4 retention.ms=7d", Break: "disk=1000GiB auto.scaling.target=60 produce=10MiB/s partitions=4 retention.ms=7d"},

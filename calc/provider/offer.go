@@ -112,6 +112,9 @@ func (r *Request) largerDisk(least calc.Bytes) []Fix {
 		disk, _ := limits.Purchasable(least)
 		fix = set("disk", cmp.Or(disk, limits.MaxDisk).Text())
 	}
+	if r.autoscalesInTime() { // a higher maximum buys the space only when it is needed
+		return []Fix{set("disk.max", fix.Value)}
+	}
 	if volumes := r.text("volumes"); r.volumes(nil) > 1 { // without the option volumes, disk would be the size of all volumes together
 		fix.Text += " per volume"
 		fix.Also = []calc.Pair{{Key: "volumes", Value: volumes}}

@@ -2,12 +2,12 @@ package provider
 
 import (
 	"fmt"
-	"math"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // Growth is the result of simulating storage autoscaling on one broker.
@@ -27,9 +27,6 @@ type GrowthStep struct {
 	At       calc.Millis
 	From, To calc.Bytes
 }
-
-// maxSteps limits the enlargements of one simulation. At one every 6 hours, they last more than ten years.
-const maxSteps = 16_000
 
 // Climb simulates storage autoscaling until usage reaches most, the disk is full, or the horizon ends. Usage starts at
 // stored and grows at rate. The disk grows when usage reaches target percent, up to limit. most is the steady-state
@@ -62,56 +59,29 @@ func (f *fill) at(t calc.Millis) calc.Bytes {
 	return calc.Bytes(f.by(t))
 }
 
-// reaches returns the time at which usage reaches b, or math.MaxInt64.
-func (f *fill) reaches(b calc.Bytes) calc.Millis {
+// reaches is a [usage.Reaches].
+func (f *fill) reaches(b calc.Bytes, from calc.Millis) calc.Millis {
 	if f.most >= 0 && b > f.most {
-		return math.MaxInt64
+		return calc.Never
 	}
-	return f.when(int64(b))
+	return max(f.when(int64(b)), from)
 }
 
 // climb is [Staircase.Climb] for any course of the usage.
 func (s *Staircase) climb(disk, limit calc.Bytes, used fill, target int64, horizon calc.Millis) Growth {
-	g := Growth{Keeps: true, Disk: disk, Pace: calc.ByteRate(intmath.MulDiv(int64(s.step(disk)), 1000, int64(s.CoolDown)))}
-	if limit <= 0 || limit > s.Most {
-		limit = s.Most // 0 means no limit of the user's own, and none can exceed the service's maximum
+	c := usage.Staircase(*s).Climb(disk, limit, used.reaches, target, horizon)
+	g := Growth{Keeps: c.FullAt == calc.Never, Disk: c.Size, Use: used.at(horizon)}
+	g.Pace = calc.ByteRate(intmath.MulDiv(int64(s.step(disk)), 1000, int64(s.CoolDown)))
+	for _, step := range c.Steps {
+		g.Steps = append(g.Steps, GrowthStep(step))
 	}
-	next := calc.Millis(0) // the end of the cool-down
-	for range maxSteps {
-		full := used.reaches(g.Disk + 1) // the first byte that does not fit
-		// The next step is at the first check that sees the target reached, but not during the cool-down. Checks are s.Look apart.
-		at := max(next, up(used.reaches(calc.Bytes(intmath.MulDivUp(int64(g.Disk), target, 100))), s.Look))
-		if g.Disk >= limit || at > horizon || at >= full {
-			// The disk has its maximum size, or needs no further step within the horizon, or is full before the next step.
-			if full <= horizon {
-				g.Keeps, g.FullAt = false, full
-			}
-			break
-		}
-		to := min(g.Disk+s.step(g.Disk), limit)
-		g.Steps = append(g.Steps, GrowthStep{at, g.Disk, to})
-		g.Disk = to
-		next = at + s.CoolDown
-	}
-	g.Use = used.at(horizon)
 	if !g.Keeps {
-		g.Use = g.Disk // a full disk holds no more
+		g.FullAt, g.Use = c.FullAt, g.Disk // a full disk holds no more
 	}
 	return g
 }
 
-// up rounds a time up to a multiple of every. math.MaxInt64 stands for never, and does not overflow.
-func up(at, every calc.Millis) calc.Millis {
-	if at > math.MaxInt64-every {
-		return math.MaxInt64
-	}
-	return (at + every - 1) / every * every
-}
-
-// step returns the size of one enlargement. On Amazon MSK it is 10 % of the disk, and at least 10 GiB.
-func (s *Staircase) step(disk calc.Bytes) calc.Bytes {
-	return max(s.Least, calc.Bytes(intmath.MulDivUp(int64(disk), s.Percent, 100)))
-}
+func (s *Staircase) step(disk calc.Bytes) calc.Bytes { return usage.Staircase(*s).Step(disk) }
 
 // autoscaledDisk is a broker's autoscaled disk with the inputs of its simulation.
 type autoscaledDisk struct {
@@ -120,7 +90,8 @@ type autoscaledDisk struct {
 	disk   calc.Bytes    // at the start
 	used   fill
 	varies bool       // used follows the simulation, because the throughput is not constant
-	limit  calc.Bytes // maximum size; 0: the service's
+	limit  calc.Bytes // maximum size
+	slow   Growth     // with a [usage.LongPause] after each step
 }
 
 // chase simulates the storage autoscaling of the fullest broker for ten years. If it cannot, ok is false, and why is the
@@ -156,7 +127,7 @@ func (r *Request) chase(rule *Rule) (c autoscaledDisk, why *Verdict, ok bool) {
 		return c, r.askForKeys(u.growing, true), false // a compacted topic without a key count may only seem to grow
 	}
 	limit, _ := r.option("disk.max")
-	c = autoscaledDisk{rate: rate, disk: calc.Bytes(disk), limit: calc.Bytes(limit)}
+	c = autoscaledDisk{rate: rate, disk: calc.Bytes(disk), limit: usage.Staircase(*s).Limit(calc.Bytes(limit))}
 	stored := r.storedOn(l)
 	if measured := r.measuredOn(l); measured < c.disk { // more than that was measured on other disks, or after these have grown
 		stored = max(stored, measured)
@@ -170,7 +141,8 @@ func (r *Request) chase(rule *Rule) (c autoscaledDisk, why *Verdict, ok bool) {
 			c.used.points = append(c.used.points, Arrived{calc.Millis(i+1) * span, stored})
 		}
 	}
-	c.Growth = s.climb(c.disk, c.limit, c.used, target, 3650*calc.Day)
+	slow := Staircase(usage.Staircase(*s).Slow())
+	c.Growth, c.slow = s.climb(c.disk, c.limit, c.used, target, usage.LongestFill), slow.climb(c.disk, c.limit, c.used, target, usage.LongestFill)
 	return c, nil, true
 }
 
@@ -192,25 +164,25 @@ func (r *Request) grown() (calc.Bytes, bool) {
 	return 0, false
 }
 
-// outgrown checks whether autoscaling keeps up with the topics.
+// outgrown checks whether autoscaling keeps up with the topics. If only a long pause between its steps fills a disk, that is a warning.
 func (r *Request) outgrown(rule *Rule) *Verdict {
 	c, why, ok := r.chase(rule)
-	if !ok || c.Keeps {
+	lags := !c.slow.Keeps && c.slow.Disk < c.limit
+	if !ok || c.Keeps && !lags {
 		return why
 	}
 	s := rule.Staircase
-	cause := fmt.Sprintf("The fullest broker receives %s, and storage autoscaling adds %s.", r.units().Rate(calc.ByteRate(c.used.rate)), r.units().Rate(c.Pace))
-	if c.Disk >= s.Most || c.limit > 0 && c.Disk >= c.limit {
-		cause = fmt.Sprintf("The fullest broker fills its disk, because storage autoscaling stops at the maximum size of %s.", r.size(c.Disk))
-	} else if c.varies {
-		cause = fmt.Sprintf("The fullest broker receives too much at its peak throughput, because storage autoscaling adds only %s.", r.units().Rate(c.Pace))
+	slow := fmt.Sprintf("If autoscaling pauses for %d hours between steps, the fullest broker is full after %s.", int64(usage.LongPause/calc.Hour), c.slow.FullAt)
+	var v *Verdict
+	if c.Keeps {
+		v = stating(slow, fmt.Sprintf("With the shortest pause of %s, it keeps up.", s.CoolDown))
+		v.Effect = Advised
+	} else if v = r.fillsDespiteSteps(s, c); lags && c.slow.FullAt < c.FullAt {
+		v.explain(slow)
 	}
-	v := stating(cause,
-		fmt.Sprintf("Its disk of %s grows by %s every %s. After %s the disk is full at %s, %s after the start.",
-			r.size(c.disk), r.size(s.step(c.disk)), s.CoolDown, textfmt.Count(int64(len(c.Steps)), "step", "steps"), r.size(c.Disk), c.FullAt))
 	v.propose = func() []Fix {
 		l := &Ladder{Whose: "broker"}
-		u, room := r.usage(l), r.maxUsage().level(c.disk)
+		u, room := r.usage(l), r.maxUsage().level(max(c.slow.Disk, c.disk))
 		if u.growing != nil {
 			u.largest = u.growing // no disk or broker count is enough, so the fix must limit the topic that grows
 			return r.retainLess(l, u, room)
@@ -218,6 +190,25 @@ func (r *Request) outgrown(rule *Rule) *Verdict {
 		return slices.Concat(r.largerDisk(r.maxUsage().least(u.bytes)), r.moreBrokers(l, room), r.retainLess(l, u, room))
 	}
 	return v
+}
+
+// fillsDespiteSteps returns the verdict on a disk that fills up even with the shortest pause.
+func (r *Request) fillsDespiteSteps(s *Staircase, c autoscaledDisk) *Verdict {
+	cause := fmt.Sprintf("The fullest broker receives %s, and storage autoscaling adds %s.", r.units().Rate(calc.ByteRate(c.used.rate)), r.units().Rate(c.Pace))
+	if c.Disk >= c.limit {
+		cause = fmt.Sprintf("The fullest broker fills its disk, because storage autoscaling stops at the maximum size of %s.", r.size(c.Disk))
+	} else if c.varies {
+		cause = fmt.Sprintf("The fullest broker receives too much at its peak throughput, because storage autoscaling adds only %s.", r.units().Rate(c.Pace))
+	}
+	return stating(cause,
+		fmt.Sprintf("Its disk of %s grows by %s every %s. After %s the disk is full at %s, %s after the start.",
+			r.size(c.disk), r.size(s.step(c.disk)), s.CoolDown, textfmt.Count(int64(len(c.Steps)), "step", "steps"), r.size(c.Disk), c.FullAt))
+}
+
+// autoscalesInTime reports whether autoscaling is on, and brings the disks to its maximum size before they fill up.
+func (r *Request) autoscalesInTime() bool {
+	c, ok := ChaseOf(*r)
+	return ok && c.limit > c.disk && c.slow.Disk >= c.limit
 }
 
 // Chase is the size and usage of an autoscaled broker disk over time.

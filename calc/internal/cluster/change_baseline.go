@@ -22,6 +22,7 @@ type Baseline struct {
 	horizon calc.Millis
 	planned calc.Millis // the horizon of the question, or 0
 	goals   usage.Goals // of the changed cluster
+	grownTo calc.Bytes  // see [GrownTo]
 }
 
 // baselineTopic is a topic of a [Baseline].
@@ -153,6 +154,7 @@ func (b *Baseline) place(r *runner, survive usage.Failure) (err error) {
 	if survive != usage.NoFailure {
 		normal, err = b.StartOn(sizes, r.cluster, usage.NoFailure, alive)
 	}
+	b.grownTo = GrownTo(r.cluster.Autoscaling, normal.Used)
 	for _, past := range b.topics {
 		if normal.IsFull() && past.Present == nil {
 			past.stored = nil

@@ -79,6 +79,7 @@ func (p *Permits) brokerOf(spec placement.BrokerSpec) permit.Broker {
 		b.State = permit.Impaired
 	}
 	for _, dir := range spec.Dirs {
+		dir.Size = p.run.d.autoscaling.BoughtSize(dir.Size) // no move waits for autoscaling
 		d := permit.Dir{
 			Path: dir.Path, Size: dir.Size, Used: p.run.d.other.In(spec.ID, dir.Path, dir.Size),
 			Cordoned: slices.Contains(spec.Cordoned, dir.Path), Unseen: p.realCluster.partial,

@@ -3,6 +3,7 @@ package cluster
 import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // FullestToday returns the fullest log directory with today's data: where the files show the replicas, and where a result places them.
@@ -19,4 +20,18 @@ func FullestToday(r *Result) (measured, placed Level) {
 		raise(&placed, present, dir.Size)
 	}
 	return measured, placed
+}
+
+// MeasuredFullest returns the fullest log directory with the topics at their measured sizes. It is empty without disks.
+func MeasuredFullest(all *Description) usage.Fullest {
+	brokers := BrokersOf(all)
+	if brokers.Disk() == 0 {
+		return usage.Fullest{}
+	}
+	w := AsMeasured(all)
+	fullest, err := usage.Evaluate(w, usage.NewPlacement(brokers, w.Topics)).Fullest(usage.LogDir, usage.NoFailure)
+	if err != nil {
+		return usage.Fullest{}
+	}
+	return fullest
 }

@@ -17,7 +17,7 @@ func BrokersOf(d *Description) usage.Cluster {
 	c := usage.Cluster{Version: cmp.Or(d.Version, defaultVersion()), Brokers: d.Brokers, Seed: d.Seed, Balanced: d.balanced, Internal: d.addsInternal(), Other: d.other, Order: d.order}
 	c.HasReplicas = d.drawsBesideKnownReplicas()
 	c.Today, c.Divisible, c.Used = d.realCluster.today, d.divided, d.used
-	c.UsageLimit = d.realCluster.limit
+	c.UsageLimit, c.Autoscaling = d.realCluster.limit, d.autoscaling
 	if d.reassignment.Kept != nil {
 		c = c.WithToday(func(t *usage.Today) { t.Reassignment = d.reassignment.Reassignment })
 	}

@@ -25,8 +25,8 @@ var ceilingsByRule = map[[2]string]usage.Ceiling{
 }
 
 // Ceiling returns the first threshold at which the service blocks writes or deletes unexpired records, or else the maximum of its autoscaling,
-// or else the full disk. Autoscaling counts only if it keeps up with the daily growth of the fullest disk.
-func (c *Cluster) Ceiling(fullest usage.Fullest, daily calc.Bytes) (ceiling usage.Ceiling) {
+// or else the full disk.
+func (c *Cluster) Ceiling() (ceiling usage.Ceiling) {
 	svc := &c.Service
 	if svc.Offer == nil || !svc.HasDisks() {
 		return ceiling
@@ -39,8 +39,8 @@ func (c *Cluster) Ceiling(fullest usage.Fullest, daily calc.Bytes) (ceiling usag
 	first := slices.IndexFunc(rungs, func(g provider.Rung) bool { return g.Effect == provider.Blocked || g.Effect == provider.Lost })
 	if first < 0 {
 		ceiling.Action = usage.Fills
-		if ceiling.Largest, ceiling.OutrunsAutoscaling = svc.autoscaled(fullest, daily); ceiling.Largest > 0 {
-			ceiling.Action = usage.Outgrows
+		if a := cluster.AutoscalingOf(c.Description); a != nil {
+			ceiling.Action, ceiling.Largest = usage.Outgrows, a.Most
 		}
 		return ceiling
 	}
@@ -66,6 +66,14 @@ func (svc *Service) AutoscalingRule() *provider.Rule {
 	return svc.rule(func(r *provider.Rule) bool { return r.Staircase != nil })
 }
 
+// Resizes reports whether a running cluster can get larger disks.
+func (svc *Service) Resizes() bool {
+	forbids := func(r *provider.Rule) bool {
+		return r.Fixed != nil && r.Fixed.Key == "disk" && r.Fixed.May == provider.NoChange && r.Effect == provider.Refused
+	}
+	return svc.Offer == nil || svc.rule(forbids) == nil
+}
+
 // rule returns the first of the plan's rules that matches, or nil.
 func (svc *Service) rule(matches func(*provider.Rule) bool) *provider.Rule {
 	r := provider.Request{Service: svc.Offer}
@@ -76,27 +84,6 @@ func (svc *Service) rule(matches func(*provider.Rule) bool) *provider.Rule {
 		}
 	}
 	return nil
-}
-
-// autoscaled returns the size to which autoscaling enlarges a disk, or 0 if that is off, or too slow for a daily growth.
-func (svc *Service) autoscaled(disk usage.Fullest, daily calc.Bytes) (_ calc.Bytes, isTooSlow bool) {
-	rule, most, target := svc.AutoscalingRule(), svc.Option("disk.max"), svc.Option("auto.scaling.target")
-	if rule == nil || daily == 0 || most == "" && target == "" {
-		return 0, false
-	}
-	steps := rule.Staircase
-	largest, _ := calc.ParseBytes(most) // both are 0 if they are not set
-	share, _ := parseUsage(calc.Pair{}, target)
-	largest = min(cmp.Or(max(largest, 0), steps.Most), steps.Most)
-	percent := cmp.Or(share/100, steps.Target)
-	if largest <= disk.Size || percent < steps.From || percent > steps.To {
-		return 0, false
-	}
-	perSecond := calc.ByteRate(daily/calc.Bytes(calc.Day/calc.Second) + 1)
-	if grown := steps.Climb(disk.Size, disk.Peak, -1, largest, perSecond, percent, usage.LongestFill); !grown.Keeps && grown.Disk < largest {
-		return 0, true
-	}
-	return largest, false
 }
 
 // ManagesStorage reports whether the customer of a service has no storage that could fill up. With "", the service is the scenario's.

@@ -25,6 +25,8 @@ type Cluster struct {
 	Warnings []string
 	Notices  []inventory.Notice // about the files; they are the first of the warnings
 	Unused   []string           // as in [Review]
+
+	source *Scenario
 }
 
 // Cluster returns all topics and brokers. The settings with one of the keys in open are left out, because the question is
@@ -35,7 +37,7 @@ func (s *Scenario) Cluster(open ...string) (*Cluster, error) {
 
 // cluster is [Scenario.Cluster] with options for the merge. defaults selects those of the service.
 func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cluster, error) {
-	c := &Cluster{Goals: s.Goals}
+	c := &Cluster{Goals: s.Goals, source: s}
 	var errs []error
 	for _, p := range s.Problems {
 		errs = append(errs, &cluster.Problem{Text: ArgumentText(p)})

@@ -35,6 +35,7 @@ func (s *Scenario) startingFrom(before *Scenario, progress func(done, all int) b
 				return nil
 			}
 			today.ShareStorage()
+			today.Autoscale(true)
 		}
 		baseline, err := cluster.NewBaseline(today.Description, before.Goals.OfDisks(), s.Goals.OfDisks(), progress)
 		if err != nil {

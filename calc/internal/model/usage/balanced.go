@@ -104,9 +104,9 @@ func (b *balancing) disks() balance.Cluster {
 			Closed: slices.Contains(broker.Cordoned, dir.Path) || slices.Contains(b.today.Closed, broker.ID),
 		}
 		d.Crowded, d.Free = b.today.Crowded[id], b.today.Free[id]>>b.shift
-		if dir.Size > 0 && b.safeIntervals > 0 {
-			d.Usable = units.Bytes(intmath.MulDiv(int64(dir.Size), b.UsageLimit, 100*100)) >> b.shift
-			d.Room = max(dir.Size-1-other, 0) >> b.shift
+		if bought := b.Autoscaling.BoughtSize(dir.Size); bought > 0 && b.safeIntervals > 0 { // no move waits for autoscaling
+			d.Usable = units.Bytes(intmath.MulDiv(int64(bought), b.UsageLimit, 100*100)) >> b.shift
+			d.Room = max(bought-1-other, 0) >> b.shift
 		}
 		c.Disks = append(c.Disks, d)
 	}
@@ -169,7 +169,8 @@ func (b *balancing) partitionsIn(order []int) (topics [][]balance.Partition) {
 func (e *Evaluation) intervalsBeforeFull(l *layout) int {
 	first := e.Len()
 	for i, dir := range e.Dirs {
-		fills := func(b units.Bytes) bool { return dir.Size > 0 && b >= dir.Size-dir.Other }
+		size := e.Autoscaling.BoughtSize(dir.Size)
+		fills := func(b units.Bytes) bool { return size > 0 && b >= size-dir.Other }
 		if first > 1 && fills(e.bound(l.partitionsOf[i])) {
 			if at := slices.IndexFunc(e.Sum(nil, l.partitionsOf[i]), fills); at >= 0 {
 				first = min(first, at)

@@ -15,9 +15,7 @@ type Ceiling struct {
 	Percent int64
 	Free    units.Bytes
 	Own     units.Bytes // space that the service uses itself, and that the simulated usage lacks
-	Largest units.Bytes // the size to which autoscaling enlarges the disk in time, or 0
-	// OutrunsAutoscaling reports that autoscaling is on, but that the disk fills up between two of its steps.
-	OutrunsAutoscaling bool
+	Largest units.Bytes // the maximum size of autoscaling, or 0
 }
 
 // Action is what happens at a [Ceiling].
@@ -50,12 +48,9 @@ const (
 // IsThreshold reports whether the service acts before the disk is full.
 func (c Ceiling) IsThreshold() bool { return c.Percent > 0 || c.Free > 0 }
 
-// Size returns the size of a disk once autoscaling has ended.
-func (c Ceiling) Size(disk units.Bytes) units.Bytes { return max(disk, c.Largest) }
-
 // Of returns the usage at which a disk reaches the ceiling.
 func (c Ceiling) Of(disk units.Bytes) units.Bytes {
-	level := c.Size(disk) - c.Free
+	level := disk - c.Free
 	if c.Percent > 0 {
 		level = units.Bytes(intmath.MulDivUp(int64(disk), c.Percent, 100))
 	}

@@ -22,11 +22,15 @@ type Course struct {
 	// FullAt is Never unless a disk fills up. Full then says when, in the words of the headline.
 	FullAt units.Millis
 	Full   string
+	// FullLevel is the usage then, if autoscaling falls behind. Otherwise it is 0.
+	FullLevel units.Bytes
 	// Threshold is the usage at which a service acts before the disk is full, or 0. FullAt and FullLater are then its dates, and Action names it.
 	Threshold units.Bytes
 	Action    string
-	// OwnSize reports that Size is not that of a simulated disk, but that of an instance, or of a disk after autoscaling.
+	// OwnSize reports that Size is not that of a simulated disk, but that of an instance, or the maximum of autoscaling.
 	OwnSize bool
+	// Enlarged has the sizes that the levels are shares of. Each is 0 unless autoscaling enlarges the disks of that side.
+	Enlarged struct{ Today, Changed, Unchanged units.Bytes }
 	// FullLater is the time until disk.growth fills a disk, if that is after the end of the series.
 	FullLater string
 	// Deadline says when today's disks are full without the change, which is at DeadlineAt and DeadlineLevel. It is "" if they last.

@@ -1,6 +1,7 @@
 package usage
 
 import (
+	"cmp"
 	"errors"
 	"math"
 	"slices"
@@ -135,6 +136,8 @@ type Fullest struct {
 	Path   string
 	Size   units.Bytes // of the log directory; 0 if unknown, and for a broker
 	Seed   int64
+	// SizeAtPeak is 0 unless autoscaling enlarges the disk, whose Size is then the maximum.
+	SizeAtPeak units.Bytes
 
 	Peak units.Bytes
 	// Scaled is the usage of a whole broker with the disk of [Cluster.Disk] that is as full as this log directory. It is
@@ -154,6 +157,9 @@ type Fullest struct {
 	refilled *layout // see [Fullest.Returned]
 	topUp    TopUp
 }
+
+// ShownSize returns the size that the peak is stated as a share of.
+func (f Fullest) ShownSize() units.Bytes { return cmp.Or(f.SizeAtPeak, f.Size) }
 
 // Fullest returns the fullest log directory or broker in normal operation, or after the worst failure of one kind.
 func (e *Evaluation) Fullest(scope Scope, failure Failure) (Fullest, error) {

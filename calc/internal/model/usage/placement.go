@@ -30,6 +30,8 @@ type Cluster struct {
 	Used      *Used // may be nil
 	// HasReplicas reports that Kafka places some partitions beside others whose brokers are known, so the brokers are not interchangeable.
 	HasReplicas bool
+	// Autoscaling may be nil. With it, the disks have its maximum size.
+	Autoscaling *Autoscaling
 }
 
 // DefaultLogDir is the log directory of a broker for which the input names none.
@@ -94,6 +96,7 @@ func IsRetiring(b placement.BrokerSpec) bool {
 // unknown.
 func (c Cluster) WithDisk(disk units.Bytes) Cluster {
 	c = c.Resized(len(c.Brokers))
+	c.Autoscaling = nil
 	for _, b := range c.Brokers {
 		for i := range b.Dirs {
 			if b.Dirs[i].Size = disk / units.Bytes(len(b.Dirs)); disk > 0 {

@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/changes"
@@ -18,6 +19,8 @@ import (
 func brokerChanges(before, after *side) (all []changes.Brokers) {
 	old := cluster.BrokersOf(before.Description)
 	now := cluster.BrokersOf(after.Description)
+	oldMaximum, maximum, autoscales := old.Disk(), now.Disk(), old.Autoscaling != nil || now.Autoscaling != nil
+	old, now = old.AsBought(), now.AsBought()
 	add := func(key string, isKnown bool, from, to int64) {
 		if isKnown && from != to && from > 0 && to > 0 {
 			all = append(all, changes.Brokers{Key: key, Before: from, After: to})
@@ -29,6 +32,7 @@ func brokerChanges(before, after *side) (all []changes.Brokers) {
 		add("disk", true, int64(old.Disk()), int64(now.Disk()))
 		add("volumes", true, int64(old.FewestDirs()), int64(now.FewestDirs()))
 	}
+	add(scenario.MaxDiskKey, autoscales, int64(oldMaximum), int64(maximum))
 	add("racks", counted, int64(len(old.Racks())), int64(len(now.Racks())))
 	add("disk.total", counted && all == nil, int64(old.Capacity()), int64(now.Capacity()))
 	from, to := smallerDir(old, now)

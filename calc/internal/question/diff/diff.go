@@ -129,6 +129,8 @@ func Compare(c *pullrequest.Change, maxIncrease *calc.Bytes, progress func(done,
 	c.Before.ShareStorage()
 	known := len(c.After.Warnings)
 	c.After.ShareStorage()
+	c.Before.Autoscale(true)
+	c.After.Autoscale(true)
 	r.Warnings = slices.Concat(c.Warnings, c.After.Warnings[known:])
 
 	configs := map[string]*config{}

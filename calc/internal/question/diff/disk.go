@@ -17,6 +17,8 @@ type Dir struct {
 	Broker     int32
 	Path       string
 	Peak, Size calc.Bytes
+
+	sizeAtPeak calc.Bytes // 0 without autoscaling. With it, Size is the maximum.
 }
 
 // share returns the usage in a unit that is fine enough to show any increase of a few kilobytes.
@@ -33,9 +35,12 @@ type Disk struct {
 	Exceeded      bool
 	// Filling names the topics that the change makes grow without end, at a known throughput.
 	Filling []string
+	// Scaled is nil unless autoscaling enlarges the disks after the change.
+	Scaled *usage.Scaled
 
 	tally
 	severalDirs bool
+	usedToday   calc.Bytes // of the fullest disk, if that was measured with autoscaling
 	// Of a change that adds brokers or volumes, stayEmpty reports that existing replicas stay off them, and reassigned that
 	// the figures are those after a reassignment.
 	stayEmpty, reassigned bool
@@ -143,6 +148,9 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 	}
 	d.Exceeded = d.Exceeded || d.Filling != nil
 	r.Disk = d
+	if err := r.followAutoscaling(after, oldPlaced, today); err != nil {
+		return placementError(err)
+	}
 	r.Assumed = cluster.MergeAssumptions(r.Assumed, cluster.Assumed(after.Description))
 	if r.delta != nil && !today.IsFull() {
 		r.Assumed = append(r.Assumed, r.delta.Assumed...)
@@ -183,6 +191,7 @@ func brokersOf(before, after *side) (old, now usage.Cluster) {
 	case now.Disk() == 0 || after.BrokersAssumed() && len(now.Brokers) <= len(old.Brokers):
 		now.Brokers = old.Brokers
 	}
+	old.Autoscaling, now.Autoscaling = policyOf(old, before, after), policyOf(now, after, before)
 	return old, now
 }
 
@@ -204,7 +213,7 @@ func (d *Disk) compareEach(before, after []Dir) {
 		return [...]int{1, 0, 2}[1+cmp.Compare(dir.share(), old[id{dir.Broker, dir.Path}].share())]
 	}
 	d.After = slices.MaxFunc(after, func(a, b Dir) int { return cmp.Or(rank(a)-rank(b), cmp.Compare(a.share(), b.share())) })
-	d.Before = cmp.Or(old[id{d.After.Broker, d.After.Path}], Dir{d.After.Broker, d.After.Path, 0, d.After.Size})
+	d.Before = cmp.Or(old[id{d.After.Broker, d.After.Path}], Dir{Broker: d.After.Broker, Path: d.After.Path, Size: d.After.Size})
 }
 
 // layout turns the topics of both sides into those of package usage.
@@ -369,7 +378,7 @@ func peaks(e *usage.Evaluation, survive usage.Failure) ([]Dir, error) {
 			peaks[i] = max(peaks[i], worst.Peak)
 		}
 		if dir.Size > 0 {
-			dirs = append(dirs, Dir{id, dir.Path, peaks[i], dir.Size})
+			dirs = append(dirs, Dir{Broker: id, Path: dir.Path, Peak: peaks[i], Size: dir.Size})
 		}
 	}
 	return dirs, nil

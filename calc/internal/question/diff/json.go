@@ -117,7 +117,10 @@ func (f Figure) bytesOrNull() *calc.Bytes {
 	return &f.Bytes
 }
 
-func (d Dir) json() dirJSON { return dirJSON{d.Peak, d.Size, format.Permille(d.Peak, d.Size)} }
+func (d Dir) json() dirJSON {
+	size := d.amount().Size
+	return dirJSON{d.Peak, size, format.Permille(d.Peak, size)}
+}
 
 // ProblemsJSON returns the JSON answer for invalid input.
 func ProblemsJSON(err error, warnings []string) ([]byte, error) {

@@ -1,6 +1,7 @@
 package diff
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -166,7 +167,9 @@ func (r *Result) total() changes.Total {
 	return changes.Total{Before: r.comparableBefore.Disks, After: r.comparableAfter.Disks, Simulated: r.simulated, OfOthers: oneSided}
 }
 
-func (d Dir) amount() brief.Amount { return brief.Amount{Bytes: d.Peak, Size: d.Size} }
+func (d Dir) amount() brief.Amount {
+	return brief.Amount{Bytes: d.Peak, Size: cmp.Or(d.sizeAtPeak, d.Size)}
+}
 
 // unknown reports whether no topic has a size.
 func (d *Disk) unknown() bool { return d.Fullest.Peak+d.Before.Peak == 0 }

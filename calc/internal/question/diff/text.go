@@ -21,6 +21,9 @@ import (
 func (r *Result) Draft(s *scenario.Scenario, again fit.Again) brief.Draft {
 	var q quote = calc.Printable
 	disks := fit.Disks{Scenario: s, Goals: s.Goals, Cluster: r.brokers, Units: r.units(), Again: again}
+	if r.Disk != nil && r.Disk.Scaled != nil {
+		disks = disks.WithSizes(brief.Enlargement{Today: r.Disk.Scaled.Start, AtPeak: r.Disk.After.sizeAtPeak})
+	}
 	d := disks.Draft(r.change.After.Unused)
 	d.Gaps = append(d.Gaps, r.inputGaps...)
 	d.Assumed = r.Assumed
@@ -65,8 +68,9 @@ func (r *Result) Draft(s *scenario.Scenario, again fit.Again) brief.Draft {
 	}
 	if r.Disk != nil && !r.Disk.unknown() {
 		r.addBars(&d, &own, disks)
+		r.addAutoscaling(&d)
 	}
-	if r.Disk != nil && r.Disk.Exceeded && r.Disk.Filling == nil && !r.isRefused() && !s.IsRetry && !change.WaitingIsEnough() {
+	if r.Disk != nil && (r.Disk.Exceeded || r.Disk.lags()) && r.Disk.Filling == nil && !r.isRefused() && !s.IsRetry && !change.WaitingIsEnough() {
 		own.Fixes = r.fixes(disks)
 	}
 	d.Price = disks.Price()
@@ -124,6 +128,7 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, disks fit.Disks) {
 	disk := r.Disk
 	d.BarsTitle = disk.subject(calc.Printable).Phrase(d.Words()).Capital()
 	d.Bars = []brief.Bar{{Label: "Before", Peak: disk.Before.Peak, Size: disk.Before.Size, Aside: true}}
+	d.Bars[0].Enlarged = brief.Enlargement{Today: disk.Before.sizeAtPeak, AtPeak: disk.Before.sizeAtPeak}
 	for i, dir := range slices.Compact([]Dir{disk.After, disk.Fullest}) {
 		bar := disks.Bar(usage.Case{Fullest: usage.Fullest{Peak: dir.Peak, Size: dir.Size}}, calc.Never)
 		bar.Label = []string{"After", "Fullest"}[i]

@@ -56,7 +56,7 @@ func (d Disks) with(estimate func() *usage.Evaluation, settings ...string) *Retr
 	return d.Again(d.typed("", pairsOf(settings)))
 }
 
-// worstOf returns the worst case of a retry, which may be nil, with disk.growth. found is false if it has no disks.
+// worstOf returns the worst case of a retry, which may be nil, with disk.growth and the size that autoscaling provides in time. found is false if it has no disks.
 func (d Disks) worstOf(r *Retry) (worst usage.Case, found bool) {
 	switch {
 	case r == nil:
@@ -65,7 +65,15 @@ func (d Disks) worstOf(r *Retry) (worst usage.Case, found bool) {
 		return d.growth.raise(r.Worst, r.Description), r.Worst.Size > 0
 	}
 	r.Placed.Alive = d.Alive
-	worst, err := r.Placed.WorstWith(d.growth.with(r.Description, r.Placed.Cluster), d.Goals.OfDisks().Survive)
+	growth, survive := d.growth.with(r.Description, r.Placed.Cluster), d.Goals.OfDisks().Survive
+	worst, err := r.Placed.WorstWith(growth, survive)
+	if policy := r.Placed.Autoscaling; policy != nil && err == nil && worst.Peak < worst.Size {
+		var course usage.Case
+		course, err = r.Placed.Worst(usage.LogDir, survive)
+		a, growing := cluster.Paced(policy, r.Description), usage.GrowingDisks{DiskGrowth: growth}
+		worst = a.WithMargin().Follow(course, growing, r.Placed.Span).InTime(worst)
+		worst.SizeAtPeak = a.Follow(course, growing, r.Placed.Span).Size
+	}
 	return worst, err == nil && r.Placed.Disk() > 0
 }
 

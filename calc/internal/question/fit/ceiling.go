@@ -111,6 +111,9 @@ func (c *Cluster) drawThreshold(course *usage.Course) {
 
 // ceilingFinding is the verdict on disks for which [Cluster.ReachesCeiling] holds.
 func (c *Cluster) ceilingFinding() brief.Finding {
+	if c.lags() {
+		return c.autoscaled().Headline(brief.Words{Units: c.Units})
+	}
 	if when := c.outlook.threshold(); when != nil {
 		return c.thresholdFinding(*when)
 	}

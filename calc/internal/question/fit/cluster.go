@@ -74,12 +74,12 @@ func OfCluster(s *scenario.Scenario, input *scenario.Cluster, r *cluster.Result)
 
 // Fails reports whether a log directory is full in the worst case.
 func (c *Cluster) Fails() bool {
-	return c.fullNow || c.result.Full() || c.limit().Status(c.Worst.Peak, c.Worst.Size) == brief.Fails
+	return c.outlook.cause == byLag || c.fullNow || c.result.Full() || c.limit().Status(c.Worst.Peak, c.Worst.Size) == brief.Fails
 }
 
 // ExceedsLimit reports whether the replicas, as they are placed, take a disk above the maximum usage.
 func (c *Cluster) ExceedsLimit() bool {
-	return c.placed != nil && (c.simulatedStatus() != brief.OK || c.growth.exceedsLimit())
+	return c.placed != nil && (c.simulatedStatus() != brief.OK || c.growth.exceedsLimit() || c.lags())
 }
 
 // Draft returns the verdict, its cause and the fixes.
@@ -132,8 +132,8 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	var fixes diskFixes
 	held, keyless := cluster.Keyless(c.input.Description, cluster.WorkloadOf(r))
-	needsFix := unknown.Open == nil && !answered && (c.Fails() || c.growth.exceedsLimit() || c.simulatedStatus() != brief.OK)
-	if needsFix && c.Baseline != nil && c.fromToday().WaitingIsEnough() && c.settlesWithRoom() { // that is worth neither a purchase nor a deletion
+	needsFix := unknown.Open == nil && !answered && (c.Fails() || c.growth.exceedsLimit() || c.simulatedStatus() != brief.OK || c.lags())
+	if needsFix && !c.lags() && c.Baseline != nil && c.fromToday().WaitingIsEnough() && c.settlesWithRoom() { // that is worth neither a purchase nor a deletion
 		needsFix = false
 		if !c.AnswerOnly {
 			fixes.ofChange, _ = c.changeSearch().fixes()
@@ -224,6 +224,9 @@ func (c *Cluster) exportStep() brief.Step {
 func (c *Cluster) Summary() string {
 	d := c.Disks.Draft(nil)
 	own, _ := c.judge(&d)
+	if c.lags() {
+		c.addAutoscaling(&d)
+	}
 	d.Add(own)
 	return d.Summary()
 }
@@ -369,7 +372,9 @@ func (c *Cluster) addBars(d *brief.Draft) {
 	r, several := c.result, c.Fullest() == brief.FullestLogDir
 	var bars []brief.Bar
 	if lost := c.level(); lost.Failure != usage.NoFailure {
-		bars = append(bars, c.Bar(lost, calc.Never))
+		bar := c.Bar(lost, calc.Never)
+		c.markLag(&bar, lost.Failure)
+		bars = append(bars, bar)
 	}
 	used := cluster.MeasuredBeforeDeletion(r)
 	for _, i := range c.outlook.urgency {
@@ -387,11 +392,12 @@ func (c *Cluster) addBars(d *brief.Draft) {
 		if when.At != calc.Never {
 			bar.Note = when.Phrase(d.Words()).String()
 		} else if bar.Used > 0 && dir.Size > 0 && !cluster.UnknownRatesIn(r).Any() {
-			bar.Note = fmt.Sprintf("peaks at %s", format.Share(peak, dir.Size))
+			bar.Note = fmt.Sprintf("peaks at %s", format.Share(peak, bar.SizeAtPeak()))
 		}
 		if !c.isInstance() {
 			c.growBar(&bar, i, when.At)
 			c.markThreshold(&bar, i)
+			c.markLag(&bar, usage.NoFailure)
 		}
 		bars = append(bars, bar)
 	}

@@ -68,6 +68,9 @@ func (s Storage) Price(diskPrice int64, service *provider.Service) brief.Part {
 func (d Disks) Price() brief.Part {
 	storage := d.remote
 	storage.Disks = d.Cluster.Capacity()
+	if d.sizes.AtPeak > 0 {
+		storage.Disks = d.Cluster.WithDisk(d.sizes.AtPeak).Capacity()
+	}
 	return storage.Price(d.Goals.Price, d.service())
 }
 

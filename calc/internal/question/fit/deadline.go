@@ -19,6 +19,9 @@ func (c *Cluster) Deadline() *brief.Deadline {
 		return nil
 	}
 	from := c.fromToday()
+	if own := before.outlook; own.cause == byLag && own.end != nil {
+		return &brief.Deadline{FullAt: *own.end, IsObserved: before.growth != nil}
+	}
 	deadline := from.deadline(before.outlook.byLogs)
 	if c.growth == nil || before.growth == nil || from.Delta == nil {
 		return deadline

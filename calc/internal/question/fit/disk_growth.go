@@ -3,12 +3,12 @@ package fit
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -19,8 +19,8 @@ import (
 type observedGrowth struct {
 	usage.GrowingDisks
 	description *cluster.Description
-	observedOn  int        // log directories
-	largestDisk calc.Bytes // that the service sells, or 0
+	observedOn  int // log directories
+	service     *scenario.Service
 
 	aboveAt, fullAt calc.Millis // when the first disk passes the limit, and when it reaches its ceiling; or Never
 	sizeAt          calc.Millis // when it would be full on Apache Kafka
@@ -32,7 +32,7 @@ type observedGrowth struct {
 	status          string           // within the time to plan for
 }
 
-// observeGrowth returns nil without disk.growth, or if nothing is known about today's data. It adds any autoscaling to the ceiling.
+// observeGrowth returns nil without disk.growth, or if nothing is known about today's data.
 func (c *Cluster) observeGrowth() *observedGrowth {
 	d := c.input.Description
 	daily := c.CountedGrowth(&c.input.Service, d)
@@ -42,14 +42,11 @@ func (c *Cluster) observeGrowth() *observedGrowth {
 	}
 	disks, today := c.outlook.disks, c.outlook.today
 	g := c.growthOf(daily, disks, today)
-	if !c.Fails() {
-		c.outlook.ceiling = c.input.Ceiling(c.Worst.Fullest, g.PerDay())
-	}
-	g.Ceiling, g.largestDisk = c.outlook.ceiling, c.input.Service.Limits.MaxDisk
+	g.Ceiling, g.service = c.outlook.ceiling, &c.input.Service
 	for _, disk := range disks {
 		full := calc.Never
 		if disk.Size > 0 {
-			if at := g.At(c.limit().Of(g.Ceiling.Size(disk.Size))+1, disk, c.result.Span); at < g.aboveAt {
+			if at := g.At(c.limit().Of(disk.Size)+1, disk, c.result.Span); at < g.aboveAt {
 				g.aboveAt, g.first[0] = at, disk
 			}
 			full = g.At(g.Ceiling.Of(disk.Size), disk, c.result.Span)
@@ -60,14 +57,14 @@ func (c *Cluster) observeGrowth() *observedGrowth {
 		}
 	}
 	if first := g.first[0]; g.Today != nil && first.Size > 0 {
-		room := c.limit().Of(g.Ceiling.Size(first.Size)) - g.Today[usage.DirID{Broker: first.Broker, Path: first.Path}]
+		room := c.limit().Of(first.Size) - g.Today[usage.DirID{Broker: first.Broker, Path: first.Path}]
 		g.isAtLimit = max(room, -room) <= first.Size/10_000 // the limit has hundredths of a percent
 	}
 	if g.isAtLimit {
 		g.aboveAt = 0
 	}
 	worst := c.findFullest(g, disks)
-	g.status = c.limit().Status(worst.Peak, g.Ceiling.Size(worst.Size))
+	g.status = c.limit().Status(worst.Peak, worst.Size)
 	switch {
 	case g.fullAt <= g.Time, worst.Failure != usage.NoFailure && worst.Peak >= g.Ceiling.Of(worst.Size):
 		g.status = brief.Fails
@@ -126,7 +123,6 @@ func (c *Cluster) findFullest(g *observedGrowth, disks []usage.Fullest) (worst u
 		g.worst = g.fullest
 		g.worst.Peak = intmath.Add(g.worst.Peak, g.Added(g.fullest.Fullest, c.result.Span))
 	}
-	g.worst.Size = g.Ceiling.Size(g.worst.Size)
 	return worst
 }
 
@@ -167,7 +163,9 @@ func (c *Cluster) level() usage.Case {
 	if c.growth == nil {
 		return c.Worst
 	}
-	return c.growth.worst
+	worst := c.growth.worst
+	worst.SizeAtPeak = c.sizes.AtPeak
+	return worst
 }
 
 // levelAs returns [Cluster.level] as a fact.
@@ -187,9 +185,9 @@ func (c *Cluster) GrownLevel() *brief.Usage {
 	return new(c.levelAs(brief.Peak))
 }
 
-// simulatedStatus returns the status of the worst case without disk.growth, on the disk that autoscaling provides for that.
+// simulatedStatus returns the status of the worst case without disk.growth.
 func (c *Cluster) simulatedStatus() string {
-	return c.limit().Status(c.Worst.Peak, c.outlook.ceiling.Size(c.Worst.Size))
+	return c.limit().Status(c.Worst.Peak, c.Worst.Size)
 }
 
 // growthWithoutChange returns the growth of the baseline, for the same time.
@@ -214,7 +212,6 @@ func (c *Cluster) levelWithoutChange() usage.Case {
 	}
 	worst := before.Deciding()
 	worst.Peak = intmath.Add(worst.Peak, c.growthWithoutChange().Added(worst.Fullest, before.result.Span))
-	worst.Size = before.outlook.ceiling.Size(worst.Size)
 	return worst
 }
 
@@ -228,13 +225,13 @@ func (c *Cluster) growBar(bar *brief.Bar, i int, full calc.Millis) {
 	if !c.isInstance() {
 		disk = cluster.AsDisk(&c.result.Dirs[i])
 	}
-	bar.Peak, bar.Size = intmath.Add(bar.Peak, g.Added(disk, c.result.Span)), g.Ceiling.Size(disk.Size)
+	bar.Peak = intmath.Add(bar.Peak, g.Added(disk, c.result.Span))
 	switch at := g.fullByDir[i]; {
 	case bar.Peak >= g.Ceiling.Of(disk.Size) && at < full:
 		bar.Status = brief.Fails
 		bar.Note = brief.FullAt{At: at, Ceiling: g.Ceiling}.Phrase(brief.Words{}).String()
 	case full == calc.Never && bar.Used > 0:
-		bar.Note = fmt.Sprintf("%s within %s", format.Share(bar.Peak, bar.Size), format.Horizon(g.Time))
+		bar.Note = fmt.Sprintf("%s within %s", format.Share(bar.Peak, bar.SizeAtPeak()), format.Horizon(g.Time))
 	case full == calc.Never && g.Today != nil && bar.Peak > 0:
 		bar.Note = fmt.Sprintf("within %s", format.Horizon(g.Time))
 	}
@@ -293,24 +290,12 @@ func (c *Cluster) settlesWithRoom() bool {
 	return c.limit().Status(settled.Peak, settled.Size) == brief.OK
 }
 
-// dated names the time for which some fixes leave room. It leaves out a disk that the service does not sell.
-func (g *observedGrowth) dated(fixes []brief.Fix) (offered []brief.Fix) {
-	if g == nil {
-		return fixes
-	}
-	for _, fix := range fixes {
-		if text, isDisk := strings.CutPrefix(strings.Join(fix.Settings, " "), "disk="); isDisk && len(fix.Settings) == 1 {
-			if size, _ := calc.ParseBytes(text); g.largestDisk > 0 && size > g.largestDisk {
-				continue
-			}
-			if g.Ceiling.Largest > 0 { // autoscaling buys that space only when it is needed
-				fix.Settings = []string{"disk.max=" + text}
-			}
+// dated names the time for which some fixes leave room.
+func (g *observedGrowth) dated(fixes []brief.Fix) []brief.Fix {
+	for i, fix := range fixes {
+		if g != nil && fix.Until == 0 {
+			fixes[i] = fix.OnlyUntil(g.Time)
 		}
-		if fix.Until == 0 {
-			fix = fix.OnlyUntil(g.Time)
-		}
-		offered = append(offered, fix)
 	}
-	return offered
+	return fixes
 }

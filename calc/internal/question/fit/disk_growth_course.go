@@ -39,6 +39,7 @@ func (c *Cluster) withGrowth(course *usage.Course) *usage.Course {
 	const intervals = 730 // half days of a year
 	g := c.growth
 	if g == nil {
+		c.drawAutoscaling(course)
 		c.drawThreshold(course)
 		return course
 	}
@@ -77,9 +78,7 @@ func (c *Cluster) withGrowth(course *usage.Course) *usage.Course {
 	course.Overshoots = course.Overshoots && usage.Differ(course.Peak, course.Changed[intervals-1])
 	course.IsRough = !course.ChangesNothing && (course.IsRough || course.Undated)
 	course.Undated, course.IsObserved = false, true
-	if c.outlook.ceiling.Largest > 0 {
-		course.Size, course.OwnSize = c.outlook.ceiling.Largest, true
-	}
+	c.drawAutoscaling(course)
 	c.drawThreshold(course)
 	c.dateCourse(course, span, end)
 	return course
@@ -95,7 +94,7 @@ func (c *Cluster) dateCourse(course *usage.Course, span, end calc.Millis) {
 	if disk.Failure != usage.NoFailure { // those dates are for normal operation
 		growth := c.growth.In(disk.Failure)
 		inCase = w.Say("with %s", brief.Lost(disk.Failure))
-		above = growth.At(c.limit().Of(c.outlook.ceiling.Size(disk.Size))+1, disk.Fullest, span)
+		above = growth.At(c.limit().Of(disk.Size)+1, disk.Fullest, span)
 		full = growth.At(c.outlook.ceiling.Of(disk.Size), disk.Fullest, span)
 	}
 	if drawn := usage.FirstAt(course.Changed, c.limit().Of(course.Size)+1, course.Span); drawn > 0 && drawn < above-above/10 { // the logs gain more

@@ -3,7 +3,6 @@ package fit
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -16,8 +15,8 @@ import (
 // GrowthAlarm says when disk.growth takes a disk above the limit. It is nil unless that is within the time to plan for, or
 // the logs reach a threshold of the service.
 func (c *Cluster) GrowthAlarm() brief.Part {
-	if when := c.outlook.threshold(); when != nil {
-		return c.thresholdFinding(*when)
+	if c.lags() || c.outlook.threshold() != nil {
+		return c.ceilingFinding()
 	}
 	if !c.growth.exceedsLimit() {
 		return nil
@@ -45,7 +44,7 @@ func (c *Cluster) growthFact() brief.Part {
 	lossDecides := worst.Failure != usage.NoFailure && g.exceedsLimit() && g.fullAt > g.Time
 	hasDate := dates.Full != calc.Never || dates.IsTight && dates.Above.Beside(dates.Full) != nil
 	if lossDecides || !hasDate {
-		return brief.GrownTo{Lost: worst.Failure, Amount: brief.Amount{Bytes: worst.Peak, Size: worst.Size}, Within: g.Time}
+		return brief.GrownTo{Lost: worst.Failure, Amount: brief.Amount{Bytes: worst.Peak, Size: worst.ShownSize()}, Within: g.Time}
 	}
 	return dates
 }
@@ -61,7 +60,7 @@ func (c *Cluster) growthFinding() brief.Finding {
 
 // laterDates returns [Cluster.growthDates] if they say more than the simulation, and otherwise nil.
 func (c *Cluster) laterDates() brief.Part {
-	if c.growth == nil {
+	if c.growth == nil || c.lags() {
 		return nil
 	}
 	if dates := c.growthDates(); dates.Full < c.outlook.logsAt && !c.fullNow {
@@ -91,9 +90,14 @@ func (c *Cluster) addCeiling(d *brief.Draft, hasFixes bool) {
 	g := c.growth
 	d.UsesGrowth, d.ReachesCeiling = g != nil, c.ReachesCeiling()
 	if g != nil && g.Today != nil && c.StartsSteady(g.description) {
-		d.SteadyLevel = brief.SteadyLevel{Bytes: g.fullest.Peak, Size: g.fullest.Size}
+		d.SteadyLevel = brief.SteadyLevel{Bytes: g.fullest.Peak, Size: cmp.Or(c.sizes.Today, g.fullest.Size)}
 	}
+	c.addAutoscaling(d)
 	switch {
+	case c.lags():
+		if deadline := c.Deadline(); deadline != nil { // the headline has only the date with the change
+			d.AddDeadline(deadline)
+		}
 	case c.judgesInstance():
 		c.addInstance(d)
 	case c.isInstance():
@@ -104,11 +108,6 @@ func (c *Cluster) addCeiling(d *brief.Draft, hasFixes bool) {
 	case c.addThreshold(d):
 	case g != nil:
 		c.addObservedGrowth(d, hasFixes)
-	}
-	if c.outlook.ceiling.Largest > 0 {
-		d.Readings = append(slices.Clip(d.Readings), brief.Enlarged{From: c.Worst.Size, To: c.outlook.ceiling.Largest})
-	} else if c.outlook.ceiling.OutrunsAutoscaling {
-		d.Say(brief.Risk, "Autoscaling does not keep up with this growth.")
 	}
 }
 
@@ -126,8 +125,8 @@ func (c *Cluster) AddCeilingOfChange(d *brief.Draft, today *Cluster, rebalances 
 	c.addCeiling(d, true)
 	if level := c.GrownLevel(); level != nil {
 		within := fmt.Sprintf("within %s", format.Horizon(level.Grown))
-		d.Add(brief.Entry{Rank: brief.Note, Bars: []brief.Bar{{Label: "With the growth", Peak: level.Bytes, Size: level.Size, Note: within, Aside: true}}})
-		if !c.growth.exceedsLimit() {
+		d.Add(brief.Entry{Rank: brief.Note, Bars: []brief.Bar{{Label: "With the growth", Peak: level.Bytes, Size: c.level().Size, Enlarged: c.sizes, Note: within, Aside: true}}})
+		if !c.growth.exceedsLimit() && !c.lags() {
 			d.Add(brief.Entry{Rank: brief.Risk, Headline: brief.Finding{Verdict: brief.Fit{Status: brief.OK}, Fact: *level}})
 		}
 	}
@@ -143,7 +142,7 @@ func (c *Cluster) lostToday() *brief.LostToday {
 	if worst.Failure == usage.NoFailure || worst.Size == 0 || worst.Peak < today.outlook.ceiling.Of(worst.Size) || today.outlook.logsAt != calc.Never || c.isProposed {
 		return nil
 	}
-	return &brief.LostToday{Lost: worst.Failure, Amount: brief.Amount{Bytes: worst.Peak, Size: worst.Size}}
+	return &brief.LostToday{Lost: worst.Failure, Amount: brief.Amount{Bytes: worst.Peak, Size: cmp.Or(today.sizes.Today, worst.Size)}}
 }
 
 // addObservedGrowth adds the dates of disk.growth. They lead if it takes a disk past a mark in the time to plan for.
@@ -182,7 +181,7 @@ func (c *Cluster) addObservedGrowth(d *brief.Draft, hasFixes bool) {
 	if !hasFixes && !c.AnswerOnly && c.placed != nil && c.result.Growing == nil { // the observation stands for the unknown throughputs
 		entry.Fixes = g.dated(c.Hardware(c.placed))
 	}
-	if !hasFixes && entry.Fixes == nil && !c.AnswerOnly && g.largestDisk > 0 {
+	if !hasFixes && entry.Fixes == nil && !c.AnswerOnly && g.service.Limits.MaxDisk > 0 {
 		entry.Next = []brief.Step{{Type: "horizon=TIME", For: "for a fix that holds for a shorter time"}}
 	}
 	if isChanged && c.IsCompared() {

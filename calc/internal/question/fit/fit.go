@@ -31,7 +31,8 @@ type Disks struct {
 	// SameBrokers leaves out the fix with more brokers.
 	SameBrokers bool
 
-	growth *observedGrowth // every fix leaves room for it
+	growth *observedGrowth   // every fix leaves room for it
+	sizes  brief.Enlargement // empty without autoscaling
 
 	remote  Storage // without the disks
 	limited bool    // the topics count at their size limits, so nothing is predicted
@@ -64,6 +65,12 @@ func (d Disks) Draft(unused []string) brief.Draft {
 	return draft
 }
 
+// WithSizes returns the disks for bars that autoscaling enlarges.
+func (d Disks) WithSizes(sizes brief.Enlargement) Disks {
+	d.sizes = sizes
+	return d
+}
+
 // Fullest returns the kind of disk that decides.
 func (d Disks) Fullest() brief.Fullest {
 	switch {
@@ -82,7 +89,7 @@ func (d Disks) forWhy(worst usage.Case) why.Disks {
 
 // Usage returns how full the fullest disk is in a case.
 func (d Disks) Usage(c usage.Case, basis brief.Basis) brief.Usage {
-	return brief.Usage{Disk: d.Fullest(), Amount: brief.Amount{Bytes: c.Peak, Size: c.Size}, Basis: basis}
+	return brief.Usage{Disk: d.Fullest(), Amount: brief.Amount{Bytes: c.Peak, Size: c.ShownSize()}, Basis: basis}
 }
 
 // Finding returns the verdict on the worst case. Without a size of the disks, it has only the figure.
@@ -118,7 +125,7 @@ func (d Disks) findingAtLimits(c usage.Case) brief.Finding {
 
 // Bar returns the bar of a case. full is when it is full in normal operation, or Never.
 func (d Disks) Bar(c usage.Case, full calc.Millis) brief.Bar {
-	bar := brief.Bar{Label: d.Fullest().Label(), Peak: c.Peak, Size: c.Size}
+	bar := brief.Bar{Label: d.Fullest().Label(), Peak: c.Peak, Size: c.Size, Enlarged: d.sizes}
 	if c.Failure != usage.NoFailure {
 		bar.Label = brief.Lost(c.Failure).Label()
 	}

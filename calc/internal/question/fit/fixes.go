@@ -16,12 +16,12 @@ import (
 
 func (d Disks) peaksAt(c usage.Case) string {
 	if d.limited {
-		return fmt.Sprintf("the limits allow %s", format.Share(c.Peak, c.Size))
+		return fmt.Sprintf("the limits allow %s", format.Share(c.Peak, c.ShownSize()))
 	}
 	if c.IsSettled {
-		return fmt.Sprintf("settles at %s", format.Share(c.Peak, c.Size))
+		return fmt.Sprintf("settles at %s", format.Share(c.Peak, c.ShownSize()))
 	}
-	return fmt.Sprintf("peaks at %s", format.Share(c.Peak, c.Size))
+	return fmt.Sprintf("peaks at %s", format.Share(c.Peak, c.ShownSize()))
 }
 
 // Hardware returns the fixes that change no topic: a reassignment, a larger disk, and otherwise more brokers.
@@ -72,6 +72,9 @@ func (d Disks) reassignment(balanced *Retry) []brief.Fix {
 
 // largerDisk proposes the smallest disk of a whole broker for the worst case.
 func (d Disks) largerDisk(e *usage.Evaluation, worst usage.Case) []brief.Fix {
+	if e.Autoscaling != nil {
+		return d.moreRoom(e, worst)
+	}
 	dirs, described := int64(1), d.WithoutAddedDir(e.Cluster)
 	for _, b := range described.Brokers {
 		dirs = max(dirs, int64(len(b.Dirs)))
@@ -79,7 +82,7 @@ func (d Disks) largerDisk(e *usage.Evaluation, worst usage.Case) []brief.Fix {
 	needed := calc.Bytes(intmath.Mul(int64(d.limit().Disk(worst.Peak)), dirs))
 	for range 3 { // if the disks differ today, another log directory may be the fullest afterwards
 		value, disk := d.DiskSetting(needed, d.Units)
-		if disk == 0 {
+		if disk == 0 || !d.canBuy(disk) {
 			break
 		}
 		if d.Volumes() > 1 {
@@ -106,6 +109,14 @@ func (d Disks) largerDisk(e *usage.Evaluation, worst usage.Case) []brief.Fix {
 		return []brief.Fix{fix}
 	}
 	return nil
+}
+
+// canBuy reports whether the service of a growing cluster can give each broker a disk of some size.
+func (d Disks) canBuy(disk calc.Bytes) bool {
+	if d.growth == nil {
+		return true
+	}
+	return d.growth.service.Resizes() && (d.growth.service.Limits.MaxDisk == 0 || disk <= d.growth.service.Limits.MaxDisk)
 }
 
 // moreBrokers proposes the number of brokers that "size" finds, with balanced replicas if that needs clearly fewer. The replicas

@@ -113,7 +113,7 @@ func (c *Cluster) addInstance(d *brief.Draft) {
 		e.Holds.Verdict = nil
 	}
 	if e.Status != brief.OK && !c.AnswerOnly {
-		e.Fixes = c.growth.dated([]brief.Fix{c.largerInstance(bar.Peak - disk.Peak)})
+		e.Fixes = c.growth.dated(c.largerInstance(bar.Peak - disk.Peak))
 	}
 	if deadline := c.Deadline(); deadline != nil { // a comparison has it in a bar of the brokers
 		d.AddDeadline(deadline)
@@ -122,13 +122,16 @@ func (c *Cluster) addInstance(d *brief.Draft) {
 	d.Add(e)
 }
 
-// largerInstance returns the fix that keeps the simulated peak and some growth below the limit that the service recommends.
-func (c *Cluster) largerInstance(growth calc.Bytes) brief.Fix {
+// largerInstance returns the fix that keeps the simulated peak and some growth below the limit that the service recommends, or nil.
+func (c *Cluster) largerInstance(growth calc.Bytes) []brief.Fix {
 	_, today := c.instance()
 	peak := intmath.Add(max(slices.Max(c.sumOfDirs()), today), growth)
 	limit := min(c.limit(), brief.Limit(c.input.Service.Limits.UsagePercent*100))
 	size := c.Units.Up(limit.Disk(peak) + 1)
-	return brief.Fix{Settings: []string{"disk=" + c.Units.SettingUp(size)}, Effect: fmt.Sprintf("peaks at %s", format.Share(peak, size))}
+	if !c.canBuy(size) {
+		return nil
+	}
+	return []brief.Fix{{Settings: []string{"disk=" + c.Units.SettingUp(size)}, Effect: fmt.Sprintf("peaks at %s", format.Share(peak, size))}}
 }
 
 // courseOfInstance is [Cluster.Course] for an instance. It is nil without disk.growth, because only the service's own rules then follow its storage.

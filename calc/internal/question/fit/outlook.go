@@ -21,6 +21,8 @@ type outlook struct {
 	disks   []usage.Fullest
 	today   []calc.Bytes
 	ceiling usage.Ceiling
+	// scaled is nil without autoscaling. With it, the disks have their maximum size.
+	scaled *usage.Scaled
 
 	fills      []brief.FullAt // when the logs fill each log directory, or Never if nothing dates that
 	thresholds []brief.FullAt // when they take each of the disks to the ceiling; nil unless that is a threshold
@@ -42,15 +44,20 @@ const (
 	byLogs      endCause = iota // they fill a disk, if anything does
 	byThreshold                 // the logs reach a threshold of the service
 	byGrowth                    // disk.growth is sooner than the logs
+	byLag                       // a disk fills up before autoscaling has enlarged it enough
 )
 
 // lookAhead calculates the outlook.
 func (c *Cluster) lookAhead() {
 	o := &c.outlook
 	o.disks, o.today = c.judgedDisks()
-	o.ceiling = c.input.Ceiling(usage.Fullest{}, 0)
+	o.ceiling = c.input.Ceiling()
 	c.stayBelowCeiling()
 	c.growth = c.observeGrowth()
+	if o.scaled = c.followAutoscaling(); o.scaled != nil {
+		c.sizes = brief.Enlargement{Today: o.scaled.Start, AtPeak: o.scaled.Size}
+		c.Worst.SizeAtPeak = o.scaled.Size
+	}
 	o.fills = c.simulatedFills()
 	c.findEnd()
 }
@@ -76,6 +83,13 @@ func (c *Cluster) findEnd() {
 	o.end = o.byLogs
 	if o.cause == byGrowth {
 		o.end = &brief.FullAt{At: c.growth.fullAt, Ceiling: o.ceiling}
+	}
+	if o.scaled != nil && o.scaled.Fails() && (o.scaled.Short.Kind != usage.AfterLoss || o.end == nil) {
+		o.cause, o.end = byLag, nil
+		if lag := o.scaled.Short; lag.Kind != usage.AfterLoss { // a failure has no date
+			o.end = &brief.FullAt{At: lag.At, Now: lag.At == 0 && !c.differsFromToday()}
+			o.logsAt = min(o.logsAt, lag.At)
+		}
 	}
 }
 
@@ -117,6 +131,9 @@ func (c *Cluster) simulatedFills() (all []brief.FullAt) {
 			when = brief.FullAt{} // from the start
 		case when.At == 0 && present < dir.Size:
 			when = brief.FullAt{At: r.Span, Within: true}
+		}
+		if c.IsAutoscaled() {
+			when.Ceiling = c.outlook.ceiling
 		}
 		all = append(all, when)
 	}
@@ -205,7 +222,8 @@ func (o *outlook) threshold() *brief.FullAt {
 // FillsAsObserved reports whether disk.growth takes a disk to its ceiling, and sooner than the simulation does.
 func (c *Cluster) FillsAsObserved() bool { return c.outlook.cause == byGrowth }
 
-// ReachesCeiling reports whether disk.growth takes a disk to its ceiling in the time to plan for, or the logs take it to a threshold.
+// ReachesCeiling reports whether disk.growth takes a disk to its ceiling in the time to plan for, the logs take it to a threshold, or autoscaling
+// falls behind.
 func (c *Cluster) ReachesCeiling() bool { return c.outlook.cause != byLogs }
 
 // FullAt returns the earliest time at which the first disk may reach its ceiling, or Never.

@@ -103,7 +103,7 @@ func addAboveSimulated(d *brief.Draft, s *scenario.Scenario, all *cluster.Descri
 	if isMeasured(d) || !slices.ContainsFunc(cluster.Sizes(all), agrees) || slices.ContainsFunc(all.Topics, shrinks) {
 		return
 	}
-	today := MeasuredFullest(all)
+	today := cluster.MeasuredFullest(all)
 	status := d.Limit.Status(today.Peak, today.Size)
 	covers := func(b brief.Bar) bool {
 		simulated := d.Limit.Status(b.Peak, b.Size)
@@ -120,7 +120,7 @@ func AddMeasuredAboveDisk(d *brief.Draft, s *scenario.Scenario, all *cluster.Des
 	if cluster.Sizes(all) == nil || brief.Worst(d.Answer().Status) != brief.OK {
 		return
 	}
-	if today := MeasuredFullest(all); d.Limit.Status(today.Peak, today.Size) == brief.Fails {
+	if today := cluster.MeasuredFullest(all); d.Limit.Status(today.Peak, today.Size) == brief.Fails {
 		d.Add(measuredEntry(s, all, today, brief.Fails))
 	}
 }

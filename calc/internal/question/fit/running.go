@@ -1,6 +1,7 @@
 package fit
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -25,6 +26,7 @@ func (c *Cluster) addRelief(d *brief.Draft) {
 		return
 	}
 	before, after := cluster.FullestToday(c.result)
+	before.Size, after.Size = cmp.Or(c.sizes.Today, before.Size), cmp.Or(c.sizes.Today, after.Size)
 	drop := brief.Shift{Disk: c.Fullest(), From: levelOf(before), To: levelOf(after), Exact: true}
 	if drop.To.IsBelow(drop.From) && drop.Shows(d.Words()) {
 		d.Add(brief.Entry{Rank: brief.Risk, Holds: brief.Finding{Fact: drop}})
@@ -48,7 +50,7 @@ func (c *Cluster) ofRealDisk(verdict brief.Finding) brief.Finding {
 		fact.Disk = name
 	}
 	verdict.Fact = fact
-	if c.limit().Status(fact.Bytes, fact.Size) != brief.Tight || fact.Basis != brief.Peak {
+	if c.limit().Status(fact.Bytes, c.Worst.Size) != brief.Tight || fact.Basis != brief.Peak {
 		return verdict
 	}
 	above := brief.AboveLimit{Usage: fact, Limit: c.limit(), At: usage.FirstAt(dir.High, c.limit().Of(dir.Size)+1, c.result.Span)}

@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/render"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -56,10 +57,15 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 		disks.remote = remoteOf(s)
 	}
 	d := disks.Draft(c.Unused)
-	d.UsesGrowth = r.UsesGrowth
+	d.UsesGrowth, d.UsesAutoscaling = r.UsesGrowth, r.Usage != nil || r.Rows != nil
 	d.Question = Topics(disks.Units, s.TypedTopics(), topics...)
 	if r.Usage != nil && r.Usage.Brokers > 0 || r.Rows != nil && s.Given("brokers") != nil {
-		d.Question += Brokers(disks.Cluster, disks.Units)
+		bought := disks.Cluster
+		if r.Rows == nil && s.AutoscalingOn(c.Request.Service.ID).Keys != nil {
+			size, _ := calc.ParseBytes(link.Pairs(c.Request.Given()).Get("disk")) // 0 without one
+			bought = bought.WithDisk(size)
+		}
+		d.Question += Brokers(bought, disks.Units)
 	}
 	switch {
 	case r.Rows != nil:
@@ -108,26 +114,12 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 // addMeasured says that the measured sizes alone exceed the maximum usage, for a check that lacks a throughput.
 func addMeasured(d *brief.Draft, s *scenario.Scenario, all *cluster.Description) {
 	disks := Disks{Scenario: s, Goals: s.Goals, Cluster: cluster.BrokersOf(all)}
-	today := usage.Case{Fullest: MeasuredFullest(all)}
+	today := usage.Case{Fullest: cluster.MeasuredFullest(all)}
 	if disks.limit().Status(today.Peak, today.Size) == brief.OK || cluster.Unexplained(all) != nil { // [Qualify] adds that
 		return
 	}
 	now := disks.Usage(today, brief.Measured)
 	d.Add(brief.Entry{Rank: brief.Risk, Holds: brief.Finding{Fact: now}, Despite: d.Answer().Despite})
-}
-
-// MeasuredFullest returns the fullest log directory with the topics at their measured sizes. It is empty without disks.
-func MeasuredFullest(all *cluster.Description) usage.Fullest {
-	brokers := cluster.BrokersOf(all)
-	if brokers.Disk() == 0 {
-		return usage.Fullest{}
-	}
-	w := cluster.AsMeasured(all)
-	fullest, err := usage.Evaluate(w, usage.NewPlacement(brokers, w.Topics)).Fullest(usage.LogDir, usage.NoFailure)
-	if err != nil {
-		return usage.Fullest{}
-	}
-	return fullest
 }
 
 func isOverfull(bar brief.Bar) bool { return !bar.Aside && 0 < bar.Size && bar.Size <= bar.Peak }

@@ -89,6 +89,11 @@ func (t *Topic) Fails() bool {
 		t.input.HasThroughput() && t.limit().Status(t.Worst.Peak, t.Worst.Size) == brief.Fails
 }
 
+// NeedsMoreSpace reports whether a disk exceeds the usage limit in the worst case.
+func (t *Topic) NeedsMoreSpace() bool {
+	return t.fullAt() != calc.Never || t.limit().Status(t.Worst.Peak, t.Worst.Size) != brief.OK
+}
+
 // HoldsUntil returns the simulated time if the usage still grows then, and otherwise 0.
 func (t *Topic) HoldsUntil() calc.Millis {
 	if t.input.HasThroughput() && !t.Why().Settles() {

@@ -131,7 +131,7 @@ func (f FromToday) AddTo(d *brief.Draft, sides *Sides) {
 		if fills && !full.Now && (full.At == 0 || !f.hasDates() && sides.Grown == 0) {
 			sides.After.Note = "full" //text:yes
 		}
-		d.Change.After = brief.Amount{Bytes: sides.After.Peak, Size: sides.After.Size}
+		d.Change.After = brief.Amount{Bytes: sides.After.Peak, Size: sides.After.SizeAtPeak()}
 		d.Change.Growth = cmp.Or(d.Change.Growth, sides.Grown)
 		d.Change.HasDeadline = sides.Deadline != nil
 		d.WasMeasured = isMeasured(d)
@@ -254,7 +254,7 @@ func (f FromToday) bars(sides Sides) []brief.Bar {
 		before.Note = sides.Deadline.FullAt.Phrase(brief.Words{}).String()
 	}
 	aside := func(label string, c usage.Case, at calc.Millis) brief.Bar {
-		return brief.Bar{Label: label, Peak: c.Peak, Size: c.Size, Aside: true, Note: f.noteOfTime(at)}
+		return brief.Bar{Label: label, Peak: c.Peak, Size: c.Size, Enlarged: after.Enlarged, Aside: true, Note: f.noteOfTime(at)}
 	}
 	var start usage.Start
 	if way != nil {
@@ -268,6 +268,9 @@ func (f FromToday) bars(sides Sides) []brief.Bar {
 	if today.Peak > 0 && f.Delta.Unknown == nil && len(sides.Others) == 0 && !start.SwingsTo(before.Peak) {
 		before.Caption = "Without it"
 		bars = []brief.Bar{aside("Today", today, 0), before, after}
+	}
+	if size := before.Enlarged.Today; size == 0 || bars[0].Peak <= size { // the first bar is today's level
+		bars[0].Enlarged = brief.Enlargement{Today: size, AtPeak: size}
 	}
 	if way == nil || len(sides.Others) > 0 {
 		return append(bars, sides.Others...)

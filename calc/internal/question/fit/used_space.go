@@ -26,7 +26,7 @@ func AddShrunkSpace(d *brief.Draft, today, changed *cluster.Description, e *usag
 		return
 	}
 	share := calc.Bytes(intmath.MulDiv(int64(freed), int64(worst.Size), int64(max(capacityAfter(worst.Failure, e.Cluster, worst.Size), 1))))
-	level := brief.Amount{Bytes: intmath.Add(worst.Peak, share), Size: worst.Size}
+	level := brief.Amount{Bytes: intmath.Add(worst.Peak, share), Size: worst.ShownSize()}
 	d.Add(brief.Entry{Rank: brief.Failure, Says: brief.IfOnlyNamed{Topics: cluster.TopicList(named), Several: len(named) > 1, Amount: level}})
 }
 

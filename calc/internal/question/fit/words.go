@@ -247,6 +247,7 @@ func Brokers(c usage.Cluster, units format.Units) string {
 }
 
 func brokersOf(c usage.Cluster) explain.Brokers {
+	c = c.AsBought()
 	brokers := explain.Brokers{Count: len(c.Brokers), Racks: len(c.Racks())}
 	first := c.Brokers[0].Dirs
 	differs := func(b placement.BrokerSpec) bool {

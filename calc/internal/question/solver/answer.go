@@ -47,7 +47,7 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	r.BinaryUnits = s.units == format.Binary
 	r.ClusterBytes = slices.Max(s.evaluate(a).Total())
 	r.BrokerWrites = w.sizes.Writes(a.brokers)
-	r.DiskBytes = &a.disk
+	r.DiskBytes = new(a.boughtDisk())
 	r.Brokers = &a.brokers
 	r.RetentionMs = sharedRetention(w)
 	// A balanced placement is not random, and nor is one in which every replica is assigned already.
@@ -313,7 +313,8 @@ func hasGrowth(w *workload) bool {
 // describe returns an attempt as a cluster description, with the seed and failure of its limiting case.
 func (s *solver) describe(a *attempt) *cluster.Description {
 	d := *a.topics
-	d.Brokers, d.Internal = a.placement.Brokers, a.placement.Internal
+	cluster.SetBrokers(&d, a.placement.Cluster)
+	d.Internal = a.placement.Internal
 	if s.target == Disk {
 		d.Brokers = a.placement.WithDisk(a.disk).Brokers
 	}

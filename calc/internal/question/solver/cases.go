@@ -25,6 +25,7 @@ type DiskCase struct {
 	Fullest     usage.Fullest
 	Span        calc.Millis        // of the series of Fullest
 	Growth      usage.GrowingDisks // it comes on top of Fullest
+	scaled      *usage.Scaled      // nil without autoscaling
 	Moves       bool               // replicas can change their log directory
 	Pending     bool               // it was not calculated, because the caller wants only the answer
 	// Contents returns all log directories. It is nil if the case does not apply, or is pending.
@@ -34,9 +35,10 @@ type DiskCase struct {
 // Bar returns the fullest log directory. One without a free block is at least at 100 %.
 func (c DiskCase) Bar() brief.Bar {
 	bar := brief.Bar{Label: c.Label, Peak: c.level(), Size: c.Fullest.Size, Note: c.Note, Aside: true}
+	bar.Enlarged.AtPeak = c.Fullest.SizeAtPeak
 	if c.Full || c.added() > 0 && bar.Size > 0 && bar.Peak >= c.Growth.Ceiling.Of(bar.Size) {
 		bar.Status = brief.Fails
-		bar.Peak = max(bar.Peak, bar.Size)
+		bar.Peak = max(bar.Peak, bar.SizeAtPeak())
 		bar.Note = cmp.Or(bar.Note, "full") //text:yes
 	}
 	return bar
@@ -111,6 +113,7 @@ func (s *solver) addFailures(r *Solution, a *attempt) error {
 	doubled.Growth = r.growthIn(TrafficDoubled)
 	doubled.Sentence = doubled.withGrowthSentence()
 	r.diskCases = append(r.diskCases, doubled)
+	s.autoscaleCases(r, a)
 	for _, c := range r.diskCases[1:] {
 		r.Failures = append(r.Failures, c.Case)
 	}

@@ -1,6 +1,7 @@
 package solver
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -31,6 +32,8 @@ func (s *solver) addCost(r *Solution, a *attempt) {
 		storage.Disks = *r.StorageBytes
 	} else if s.target == Disk { // the placement has no disk sizes, because they are solved for
 		storage.Disks = a.placement.WithDisk(a.disk).Capacity()
+	} else if policy := a.placement.Autoscaling; policy != nil {
+		storage.Disks = a.placement.WithDisk(cmp.Or(r.deciding().Fullest.SizeAtPeak, policy.Holding(r.diskCases[0].level()))).Capacity()
 	} else if s.finalDirs != nil { // steps add or remove disks
 		storage.Disks = s.disksOf(a).capacity
 	}

@@ -76,7 +76,7 @@ func (c DiskCase) withGrowthSentence() string {
 	if c.added() == 0 || c.Fullest.Size == 0 {
 		return c.Sentence
 	}
-	grown := brief.Words{}.Sentences(brief.GrownTo{Amount: brief.Amount{Bytes: c.level(), Size: c.Fullest.Size}, Within: c.Growth.Time})
+	grown := brief.Words{}.Sentences(brief.GrownTo{Amount: brief.Amount{Bytes: c.level(), Size: c.Fullest.ShownSize()}, Within: c.Growth.Time})
 	if !c.Full {
 		return grown
 	}
@@ -117,16 +117,14 @@ func (p *Plan) addGrowth() {
 // grown returns the case with disk.growth as a share of each log directory. Their series stay without it.
 func (c DiskCase) grown(topic int, limit brief.Limit) DiskCase {
 	all := slices.Clone(c.Contents())
-	c.Fullest.Size = c.Growth.Ceiling.Size(c.Fullest.Size)
 	for i, dir := range all {
-		all[i].Size = c.Growth.Ceiling.Size(dir.Size)
 		if added := c.Growth.Added(c.DiskOf(dir), c.Span); added > 0 && !dir.Lost {
 			all[i].Peak = intmath.Add(dir.Peak, added)
 			all[i].Shares = append(slices.Clip(dir.Shares), usage.Share{Topic: topic, Bytes: added})
 		}
 	}
 	c.Contents = func() []usage.Contents { return all }
-	c.WithinLimit = (c.WithinLimit || c.Growth.Ceiling.Largest > 0) && limit.Status(c.level(), c.Fullest.Size) == brief.OK
+	c.WithinLimit = c.WithinLimit && limit.Status(c.level(), c.Fullest.Size) == brief.OK
 	return c
 }
 

@@ -51,10 +51,12 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	}
 	if r.limits != nil { // the verdict is on the given size limits, not on the solved value
 		s.addLimits(&d, r)
+		d.UsesAutoscaling = a.placement.Autoscaling != nil
 		return d
 	}
 	d.Sum = s.leadingSum(r, a)
 	s.addFromToday(&d, leading)
+	s.addAutoscaling(&d, r, a)
 	s.addBrokersAfterUploads(&d, leading)
 	if s.target == Brokers { // a broker count can be mistaken for a full sizing, which also covers the network and the CPU
 		d.Footnote = s.luckNote(a)
@@ -416,9 +418,9 @@ func (s *solver) words(a *attempt, topics []calc.Input) string {
 	case !s.service.PerBroker(): // such a service shows its customers no brokers
 		return text + ", " + fmt.Sprintf("on %s", s.service.Offer.Name)
 	case s.target == Brokers && s.racks > 1:
-		return text + ", " + fmt.Sprintf("on brokers with %s in %d racks", s.diskSize(s.disk), s.racks)
+		return text + ", " + fmt.Sprintf("on brokers with %s in %d racks", s.diskSize(a.boughtDisk()), s.racks)
 	case s.target == Brokers:
-		return text + ", " + fmt.Sprintf("on brokers with %s", s.diskSize(s.disk))
+		return text + ", " + fmt.Sprintf("on brokers with %s", s.diskSize(a.boughtDisk()))
 	}
 	return text + fit.Brokers(brokers, s.units)
 }
@@ -457,6 +459,9 @@ func (r *Solution) settingsOf(config map[string]int64, prefix string) string {
 func (s *solver) addBars(d *brief.Draft, r *Solution, a *attempt) {
 	d.BarsInDetails = true
 	d.BarsTitle = fmt.Sprintf("Peak of the fullest broker, on a disk of %s", s.diskText(a.disk))
+	if a.placement.Autoscaling != nil {
+		d.BarsTitle = "Peak of the fullest broker, on the disk that autoscaling provides"
+	}
 	if r.LogDirs > 1 {
 		d.BarsTitle = fmt.Sprintf("Peak of the fullest log directory, on a disk of %s", s.sizeUp(r.deciding().Fullest.Size))
 	}

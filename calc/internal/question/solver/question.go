@@ -172,6 +172,7 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 		}
 		return s, errors.Join(s.checkThroughput(), targetErr)
 	}
+	s.autoscale(c)
 	s.applyDefaults()
 	s.simplifyTopics(c.Typed)
 	s.weighKeys()

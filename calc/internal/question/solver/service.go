@@ -79,6 +79,9 @@ func (s *solver) stored(r *Solution) brief.Stores {
 // at most half of the disk, because a small cluster rarely has enough consumer groups to come near their bound. A
 // max.disk.usage that the user sets is the headroom as it is.
 func (s *solver) limit(a *attempt) calc.Bytes {
+	if a.lag != nil { // the disk is full before it reaches its maximum size
+		return min(a.lag.Early().Size, a.needs) - 1
+	}
 	if !s.usageAssumed || s.internalMayOverlap {
 		return s.usageLimit(a.disk)
 	}

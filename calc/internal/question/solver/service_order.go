@@ -241,7 +241,7 @@ func (s *solver) orderSentence(r *Solution, a *attempt, req *provider.Request) s
 	if limits.Zones > 0 && s.racks > 1 { // the racks are zones only on a service that spreads its brokers over zones
 		brokers += " " + fmt.Sprintf("in %d zones", s.racks)
 	}
-	sentence := fmt.Sprintf("On %s, use %s with %s each.", name, brokers, s.diskText(a.disk))
+	sentence := fmt.Sprintf("On %s, use %s with %s each.", name, brokers, s.diskText(a.boughtDisk()))
 	// Explain a solved count that is set by the limit on replicas, because the disks alone would suggest fewer brokers. One broker less
 	// in each zone would exceed that limit. most is 0 without a limit, and fewer is 0 if each zone has only one broker.
 	most, fewer := limits.MaxReplicasPerBroker, a.brokers-s.racks

@@ -21,7 +21,7 @@ func AddStoredData(d *brief.Draft, r *Result, s *scenario.Scenario, all *cluster
 			return
 		}
 		// The solution deletes the excess, so it stays the answer. But the data cannot move to these disks before that.
-		if today := fit.MeasuredFullest(all); d.Limit.Status(today.Peak, today.Size) == brief.Fails {
+		if today := cluster.MeasuredFullest(all); d.Limit.Status(today.Peak, today.Size) == brief.Fails {
 			d.Add(brief.Entry{
 				Rank: brief.Risk, Status: brief.Tight,
 				Clause: brief.Text(fmt.Sprintf("today's data needs %s", format.Share(today.Peak, today.Size))),

@@ -73,10 +73,11 @@ type Bar struct {
 	Caption    string     // if not "", screens show it in place of Label, which programs rely on
 	Used, Peak calc.Bytes // Used is the measured usage, or 0
 	Size       calc.Bytes // 0 if unknown
-	Note       string     // such as "full in 22 h"
-	Aside      bool       // it is shown for comparison, and does not decide the status
-	OfDisk     bool       // it is one of a bar per disk
-	Status     string     // set by [Draft.Brief], unless the question has set a worse one
+	Enlarged   Enlargement
+	Note       string // such as "full in 22 h"
+	Aside      bool   // it is shown for comparison, and does not decide the status
+	OfDisk     bool   // it is one of a bar per disk
+	Status     string // set by [Draft.Brief], unless the question has set a worse one
 }
 
 // Fix is a change that has been simulated.

@@ -98,14 +98,6 @@ func (t AtThreshold) Phrase(w Words) Phrase {
 	return Several{level, otherwise}.Phrase(w)
 }
 
-// Enlarged says that the figures are for the largest disk that autoscaling provides.
-type Enlarged struct{ From, To calc.Bytes }
-
-// Phrase returns the sentences.
-func (e Enlarged) Phrase(w Words) Phrase {
-	return w.Say("autoscaling enlarges each disk from %s up to %s, and the forecast is for that size", format.Disk(w.Units, e.From), format.Disk(w.Units, e.To))
-}
-
 // Several is sentences that follow each other. Each may be nil.
 type Several []Part
 

@@ -52,6 +52,8 @@ type Draft struct {
 	Unused  []string // keys that were specified, and that the question does not use
 	// UsesGrowth reports that the answer counts disk.growth.
 	UsesGrowth bool
+	// UsesAutoscaling reports that the answer counts disk.max.
+	UsesAutoscaling bool
 	// SteadyLevel is the simulated usage that stands for today's in a cluster that grows, if the answer has that figure.
 	SteadyLevel SteadyLevel
 	// ReachesCeiling reports that an entry leads with the date on which a running cluster reaches the ceiling of its service.

@@ -22,7 +22,7 @@ func (b Bar) Shown() string { return cmp.Or(b.Caption, b.Label) }
 // Share returns the percentage of a bar: that of its measured usage, or else that of its peak.
 func (b Bar) Share() string {
 	if b.Used > 0 {
-		return UsedShare(b.Used, b.Size)
+		return UsedShare(b.Used, b.SizeToday())
 	}
-	return format.Share(b.Peak, b.Size)
+	return format.Share(b.Peak, b.SizeAtPeak())
 }

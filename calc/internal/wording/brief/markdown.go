@@ -19,7 +19,7 @@ func (b *Brief) Markdown(m *layout.Markdown) {
 		shown := layout.FirstRows(b.Bars, mostBars)
 		t := layout.Table{Rows: [][]string{{b.BarsTitle, "", "", "", ""}}}
 		for _, bar := range shown {
-			filled, free := glyphs(bar)
+			filled, free := b.glyphs(bar)
 			share, size := b.cells(bar)
 			t.Rows = append(t.Rows, []string{bar.Shown(), strings.TrimSpace(filled + free), share, size, bar.Note})
 		}

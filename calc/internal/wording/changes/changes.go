@@ -198,6 +198,8 @@ func (b Brokers) Phrase(w brief.Words) brief.Phrase {
 	switch b.Key {
 	case "disk":
 		return w.Say("the disk per broker goes from %s to %s", size(b.Before), size(b.After))
+	case "disk.max":
+		return w.Say("the maximum disk size goes from %s to %s", size(b.Before), size(b.After))
 	case "disk.total":
 		return w.Say("the disks of all brokers go from %s to %s", size(b.Before), size(b.After))
 	case "disk.dir":

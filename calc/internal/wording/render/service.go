@@ -47,7 +47,35 @@ func (c *Service) Breach() bool {
 
 // BreaksOtherRule reports whether a rule is violated that is not about the usage of a disk.
 func (c *Service) BreaksOtherRule() bool {
-	return slices.ContainsFunc(c.Verdicts, func(v provider.Verdict) bool { return v.Breach() && !c.aboutDisk(v) && !c.aboutInstance(v) })
+	return slices.ContainsFunc(c.Verdicts, func(v provider.Verdict) bool {
+		return v.Breach() && !c.aboutDisk(v) && !c.aboutSteps(v) && !c.aboutInstance(v)
+	})
+}
+
+// aboutSteps reports whether a verdict is that autoscaling does not provide enough space.
+func (c *Service) aboutSteps(v provider.Verdict) bool {
+	rule, ok := c.Request.Service.RuleOf(v.Rule)
+	return ok && rule.Staircase != nil && v.Effect != provider.Refused
+}
+
+// DecidesOnUsage reports whether the deciding verdict is about the usage of a broker's disk, if it objects at all.
+func (c *Service) DecidesOnUsage() bool {
+	return c.Decides.Effect >= provider.Noted && c.Decides.Effect != provider.Unknown || c.aboutDisk(c.Decides) || c.aboutSteps(c.Decides)
+}
+
+// WithoutFullDisk returns the check of disks that are known to hold their data. The rules start every topic from empty, so they may see
+// autoscaling fall behind where it has long caught up. summary replaces their violations.
+func (c *Service) WithoutFullDisk(summary string) *Service {
+	without := *c
+	without.Verdicts = slices.DeleteFunc(slices.Clone(c.Verdicts), func(v provider.Verdict) bool { return v.Breach() && (c.aboutDisk(v) || c.aboutSteps(v)) })
+	if len(without.Verdicts) == len(c.Verdicts) {
+		return c
+	}
+	if !slices.ContainsFunc(without.Verdicts, func(v provider.Verdict) bool { return v.Breach() }) {
+		without.Verdicts = append(without.Verdicts, provider.Verdict{Service: c.Decides.Service, Plan: c.Decides.Plan, Effect: provider.Accepted, Sentence: summary})
+	}
+	without.Decides = provider.Decide(without.Verdicts)
+	return &without
 }
 
 // ObjectsToUsage reports whether the deciding verdict is that a broker's disk is too full.

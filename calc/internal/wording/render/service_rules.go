@@ -18,7 +18,7 @@ func (c *Service) AddVerdicts(d *brief.Draft, topic string) {
 	for _, v := range c.bySeverity() {
 		rule, ok := c.Request.Service.RuleOf(v.Rule)
 		switch {
-		case !ok || v.Effect >= provider.Noted || rule.Staircase != nil || c.aboutDisk(v):
+		case !ok || v.Effect >= provider.Noted || c.aboutSteps(v) || c.aboutDisk(v):
 		case topic != "" && v.Topic != "" && v.Topic != topic:
 		case d.ReachesCeiling && c.aboutInstance(v): // the date says more
 		case d.ReachesCeiling && v.Breach():

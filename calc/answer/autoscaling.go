@@ -1,0 +1,54 @@
+package answer
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file says what every answer makes of the options of storage autoscaling.
+
+// accountForAutoscaling says which maximum applies, or that a date assumes none. It marks the options as unused if the answer leaves them out.
+func accountForAutoscaling(d *brief.Draft, s *scenario.Scenario, q Question) {
+	service, _ := q.(Service)
+	if _, isScan := q.(Scan); isScan { // it forecasts the volumes as they are
+		return
+	}
+	a, w := s.AutoscalingOn(service.ID), d.Words()
+	if a.Rule == nil {
+		return
+	}
+	read := func(sentences ...brief.Part) { d.Readings = append(slices.Clip(d.Readings), sentences...) }
+	largest := a.Rule.Staircase.Most
+	switch disk := cluster.BrokersOf(s.Described(scenario.Plan{})).Disk(); {
+	case a.Keys == nil:
+		if d.HasDate() {
+			read(w.Say("the date assumes no autoscaling"), w.Say("if it is on, set %s", scenario.MaxDiskKey))
+		}
+	case a.Limit() > 0 && a.Limit() <= disk:
+		read(w.Say("autoscaling adds nothing, because its maximum of %s is not above the disk size", format.Disk(d.Units, a.Limit())))
+	case !d.UsesAutoscaling:
+		d.Unused = append(d.Unused, a.Keys...)
+	case a.Most == 0:
+		const why = "Only the target of autoscaling is specified. This is the largest disk that the service sells."
+		d.Assumed = slices.Insert(slices.Clone(d.Assumed), 0, calc.Assumption{Key: scenario.MaxDiskKey, Value: largest.Text(), Why: why})
+	case a.Most > largest:
+		read(w.Say("the service limits %s to %s", scenario.MaxDiskKey, format.Disk(format.Binary, largest)))
+	}
+}
+
+// withAutoscaledVerdict gives a [Partition] answer the screen of [Cluster] if the disks need autoscaling, which only that question follows.
+func (a *Answer) withAutoscaledVerdict(j *job) (*Answer, error) {
+	if a.judged == nil || !a.judged.NeedsMoreSpace() {
+		return a, nil
+	}
+	all, err := Ask(j.ctx, j.withAllTopics(), Cluster{})
+	if err != nil { // the answer names the options as unused
+		return a, j.ctx.Err()
+	}
+	return a.withVerdictOf(all), nil
+}

@@ -1,0 +1,109 @@
+package scenario
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// This file reads the storage autoscaling of a service, for the questions that judge the disks.
+
+// The options of autoscaling. Either turns it on.
+const (
+	MaxDiskKey = "disk.max"
+	TargetKey  = "auto.scaling.target"
+)
+
+// Autoscaling is what the input says about that.
+type Autoscaling struct {
+	Rule   *provider.Rule // nil unless the plan can enlarge its disks
+	Keys   []string       // the options that the user or the files set
+	Most   calc.Bytes     // as specified, or 0
+	Target int64
+}
+
+// AutoscalingOn returns the autoscaling of a service. With "", that is the scenario's.
+func (s *Scenario) AutoscalingOn(service string) (a Autoscaling) {
+	there := &Scenario{Input: s.Input}
+	if service != "" {
+		there.ServiceID = service
+	}
+	if there.Offer() == nil {
+		return a
+	}
+	r := there.requestFor(calc.Input{})
+	svc := Service{Offer: r.Service, Options: r.Given()}
+	if a.Rule = svc.AutoscalingRule(); a.Rule == nil {
+		return a
+	}
+	a.Target = a.Rule.Staircase.Target
+	if text := svc.Option(MaxDiskKey); text != "" {
+		a.Keys = append(a.Keys, MaxDiskKey)
+		a.Most, _ = calc.ParseBytes(text) // the request has validated both values
+	}
+	if text := svc.Option(TargetKey); text != "" {
+		a.Keys = append(a.Keys, TargetKey)
+		a.Target, _ = strconv.ParseInt(text, 10, 64)
+	}
+	return a
+}
+
+// Limit returns the maximum size that applies, or 0 if autoscaling is off, or if the service rejects its target.
+func (a Autoscaling) Limit() calc.Bytes {
+	if a.Keys == nil || a.Target < a.Rule.Staircase.From || a.Target > a.Rule.Staircase.To {
+		return 0
+	}
+	return usage.Staircase(*a.Rule.Staircase).Limit(a.Most)
+}
+
+// Policy returns the autoscaling of some brokers. ok is false unless each has one disk, and those are below the maximum.
+func (a Autoscaling) Policy(c usage.Cluster) (_ usage.Autoscaling, ok bool) {
+	size := c.Disk()
+	if size == 0 || size >= a.Limit() || c.DirCount() != len(c.Brokers) {
+		return usage.Autoscaling{}, false
+	}
+	return usage.Autoscaling{Steps: usage.Staircase(*a.Rule.Staircase), Target: a.Target, Bought: size, Start: size, Most: a.Limit()}, true
+}
+
+// Autoscales reports whether the service enlarges the scenario's disks.
+func (s *Scenario) Autoscales() bool {
+	a := s.AutoscalingOn("")
+	if a.Limit() == 0 {
+		return false
+	}
+	_, ok := a.Policy(s.managedDisks())
+	return ok
+}
+
+// managedDisks returns the brokers of the input, each with the one disk that it has at a managed service.
+func (s *Scenario) managedDisks() usage.Cluster {
+	d := s.mergeAll(false).Description
+	if s.Given("volumes") == nil {
+		cluster.JoinDirs(d)
+	}
+	return cluster.BrokersOf(d)
+}
+
+// Autoscale gives the cluster the disks that autoscaling provides, if that is on. isToday reports that its topics have been running.
+func (c *Cluster) Autoscale(isToday bool) {
+	s := c.source
+	if c.Description == nil || c.Service.Offer == nil || cluster.AutoscalingOf(c.Description) != nil {
+		return
+	}
+	a, ok := s.AutoscalingOn("").Policy(cluster.BrokersOf(c.Description))
+	if !ok {
+		return
+	}
+	if s.DiskUsed() == "" { // that is a part of the disk in the input
+		isTyped := func(t cluster.Topic) bool { return t.Present == nil && t.HasThroughput() }
+		a.IsSteady = s.StartsSteady(c.Description) || isToday && slices.ContainsFunc(c.Topics, isTyped)
+		if measured := cluster.MeasuredFullest(s.mergeAll(false).Description).Peak; measured > a.Bought { // the disks have grown since
+			a.Start = a.Holding(measured)
+		}
+	}
+	cluster.Autoscale(c.Description, a)
+}

@@ -1,0 +1,66 @@
+package diff
+
+import (
+	"cmp"
+
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file checks that autoscaling keeps up with a change.
+
+// policyOf returns the autoscaling of the first side whose disks a cluster has, or nil.
+func policyOf(c usage.Cluster, sides ...*side) *usage.Autoscaling {
+	for _, s := range sides {
+		if cluster.BrokersOf(s.Description).Disk() == c.Disk() {
+			return cluster.AutoscalingOf(s.Description)
+		}
+	}
+	return nil
+}
+
+// followAutoscaling gives the disks of both sides the sizes that they reach. old has the topics before the change, and today their fullest disk.
+func (r *Result) followAutoscaling(after *side, old *usage.Evaluation, today usage.Start) error {
+	d, policy := r.Disk, r.brokers.Autoscaling
+	if policy == nil && old.Autoscaling == nil {
+		return nil
+	}
+	normal, err := r.baseline.StartOn(old.Workload, old.Cluster, usage.NoFailure, old.Alive)
+	grownTo := cluster.GrownTo(old.Autoscaling, normal.Used)
+	if old.Autoscaling != nil {
+		d.Before.sizeAtPeak = cmp.Or(grownTo, old.Autoscaling.Bought)
+		if !old.Autoscaling.IsSteady && r.measured {
+			d.usedToday = normal.Used
+		}
+	}
+	if err != nil || policy == nil {
+		return err
+	}
+	a := cluster.Continuing(cluster.Paced(policy, after.Description), today, grownTo)
+	a.LacksRates = a.LacksRates || !r.simulated && !r.measured
+	growth := cluster.DiskGrowth(after.Growth, old.DirCount(), after.Description, r.brokers)
+	d.Scaled = new(a.Follow(r.transition.Highest, usage.GrowingDisks{DiskGrowth: growth}, r.transition.Span))
+	reached := a.Follow(r.transition.Highest, usage.GrowingDisks{}, r.transition.Span).Size // the growth has a bar of its own
+	d.After.sizeAtPeak, d.Fullest.sizeAtPeak = reached, reached
+	d.Exceeded = d.Exceeded || d.Scaled.Fails() && d.After.Peak > d.Before.Peak
+	return nil
+}
+
+// lags reports whether the steps of autoscaling may not keep up.
+func (d *Disk) lags() bool { return d.Scaled != nil && !d.Scaled.Holds() }
+
+// addAutoscaling adds what autoscaling does to a draft that has its bars.
+func (r *Result) addAutoscaling(d *brief.Draft) {
+	disk := r.Disk
+	if disk.Scaled == nil {
+		d.UsesAutoscaling = disk.Before.sizeAtPeak > 0 // the change turns it off
+		return
+	}
+	a := fit.Autoscaled{Today: disk.usedToday, Peak: disk.Fullest.Peak, FailsAnyway: disk.Fullest.Peak >= disk.Fullest.Size}
+	a.Lagging = brief.Lagging{Scaled: *disk.Scaled, Disk: brief.FullestBroker, Lost: r.transition.Highest.Failure, IsChanged: true}
+	a.LacksRates = a.LacksRates && r.mayAdd()
+	a.AddTo(d)
+	a.Mark(&d.Bars[1])
+}

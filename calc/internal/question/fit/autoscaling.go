@@ -1,0 +1,151 @@
+package fit
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file adds to an answer what autoscaling does to its disks.
+
+// Autoscaled is that for one side of a question.
+type Autoscaled struct {
+	brief.Lagging
+	// Today is what the fullest disk was measured to hold under this policy, or 0. Peak is the level of the answer.
+	Today, Peak calc.Bytes
+	// FailsAnyway reports that the disks are too small even at their maximum size.
+	FailsAnyway bool
+}
+
+// status returns the best status that the answer can have.
+func (a Autoscaled) status() string {
+	switch {
+	case a.Fails() || a.FailsAnyway:
+		return brief.Fails
+	case !a.Holds():
+		return brief.Tight
+	}
+	return brief.OK
+}
+
+// AddTo names the sizes of the disks, and leads with the date of steps that do not keep up.
+func (a Autoscaled) AddTo(d *brief.Draft) {
+	if d.UsesAutoscaling {
+		return
+	}
+	d.UsesAutoscaling = true
+	d.Readings = append(slices.Clip(d.Readings), brief.Enlarged(a.Scaled))
+	w := d.Words()
+	today, target := brief.Amount{Bytes: a.Today, Size: a.Start}, brief.Limit(a.Target*100)
+	isOverdue := a.Today > max(d.Limit, target).Of(a.Start) && a.Peak > d.Limit.Of(a.Start)
+	switch {
+	case !a.Holds():
+		found := a.Headline(w)
+		d.Add(brief.Entry{Rank: brief.Failure, Status: a.status(), Headline: found, Holds: found, Refutes: brief.ItsCause})
+	case isOverdue && !a.FailsAnyway:
+		found := brief.Finding{Fact: brief.Overdue{Today: today, Target: a.Target}}
+		found.Then = w.Say("check that the policy works, and that the disks still have %s", format.Disk(w.Units, a.Start))
+		d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Tight, Headline: found, Holds: found})
+	case a.Closest.Needs-a.Closest.Size/50 > max(d.Limit, target).Of(a.Closest.Size):
+		d.Add(brief.Entry{Rank: brief.Risk, Says: w.Say("before autoscaling catches up, a disk reaches %s", brief.Amount{Bytes: a.Closest.Needs, Size: a.Closest.Size})})
+	}
+	if a.LacksRates && a.Size > a.Start && !a.FailsAnyway {
+		g := gap.Gap{Missing: "the throughput", Next: gap.Set("", "topic.produce=RATE"), About: gap.Usage, OfRates: true}
+		found := brief.Finding{Fact: w.Say("the size limits fit only if autoscaling keeps up")}
+		d.Add(brief.Entry{Rank: brief.Risk, Holds: found, Despite: []brief.Open{{Gap: g, Tells: "to check that autoscaling keeps up"}}})
+	}
+}
+
+// Mark gives the bar of the deciding case the status and the date of steps that do not keep up.
+func (a Autoscaled) Mark(bar *brief.Bar) {
+	if !a.Holds() {
+		bar.Status, bar.Note = a.status(), a.Note()
+	}
+}
+
+// followAutoscaling returns [outlook.scaled].
+func (c *Cluster) followAutoscaling() *usage.Scaled {
+	policy := c.Cluster.Autoscaling
+	if policy == nil {
+		return nil
+	}
+	deciding, dir := c.Worst, cluster.FullestWith(c.result, c.Growth())
+	if deciding.Failure == usage.NoFailure && dir != nil {
+		deciding.Fullest = cluster.AsDisk(dir)
+		deciding.Series = c.fullestOfAll(dir.Size) // another disk may trigger the early steps
+	}
+	return new(cluster.Paced(policy, c.input.Description).Follow(deciding, c.Growth(), c.result.Span))
+}
+
+// IsAutoscaled reports whether autoscaling enlarges the disks, which are then judged at their maximum size.
+func (c *Cluster) IsAutoscaled() bool { return c.outlook.scaled != nil }
+
+// lags reports whether the steps of autoscaling may not keep up.
+func (c *Cluster) lags() bool { return c.IsAutoscaled() && !c.outlook.scaled.Holds() }
+
+// autoscaled returns what autoscaling does to the disks. It must be on.
+func (c *Cluster) autoscaled() Autoscaled {
+	o := &c.outlook
+	a := Autoscaled{Peak: c.level().Peak, FailsAnyway: c.Fails() || c.ReachesCeiling()}
+	a.Lagging = brief.Lagging{Scaled: *o.scaled, Disk: c.Fullest(), Lost: c.Worst.Failure, IsChanged: c.differsFromToday()}
+	if o.cause != byLag {
+		a.Otherwise = o.end
+	}
+	if today := c; !o.scaled.IsSteady {
+		if c.Baseline != nil {
+			from := c.fromToday()
+			today, a.IsUndated = c.Baseline, !from.hasDates() && !from.hasRoughDates() && c.growth == nil
+		}
+		if today.IsAutoscaled() && !today.outlook.scaled.IsSteady {
+			a.Today = slices.Max(today.outlook.today)
+		}
+	}
+	return a
+}
+
+// addAutoscaling is [Autoscaled.AddTo], if that is on.
+func (c *Cluster) addAutoscaling(d *brief.Draft) {
+	if c.IsAutoscaled() {
+		c.autoscaled().AddTo(d)
+	}
+}
+
+// WorstInTime is [Cluster.Worst] with the size that autoscaling provides in time.
+func (c *Cluster) WorstInTime() usage.Case { return c.inTime(c.Worst) }
+
+// inTime is [usage.Scaled.InTime] for a case of the answer.
+func (c *Cluster) inTime(worst usage.Case) usage.Case {
+	if !c.IsAutoscaled() {
+		return worst
+	}
+	return c.outlook.scaled.InTime(worst)
+}
+
+// markLag is [Autoscaled.Mark] for the bar of a disk, or of the deciding failure.
+func (c *Cluster) markLag(bar *brief.Bar, failure usage.Failure) {
+	if !c.lags() {
+		return
+	}
+	lag := c.outlook.scaled.Early()
+	if (lag.Kind == usage.AfterLoss) == (failure != usage.NoFailure) && bar.Peak >= lag.Size {
+		c.autoscaled().Mark(bar)
+	}
+}
+
+// drawAutoscaling gives a course the sizes that its levels are shares of, and the date of steps that do not keep up.
+func (c *Cluster) drawAutoscaling(course *usage.Course) {
+	today := cmp.Or(c.Baseline, c).sizes
+	course.Enlarged.Today, course.Enlarged.Unchanged, course.Enlarged.Changed = today.Today, today.AtPeak, c.sizes.AtPeak
+	course.OwnSize = course.OwnSize || c.IsAutoscaled()
+	if c.lags() {
+		a := c.autoscaled()
+		course.FullAt, course.FullLevel, course.Full = a.Early().At, a.Early().Size, textfmt.Capital(a.Note())
+	}
+}

@@ -1,0 +1,109 @@
+package fit
+
+import (
+	"sort"
+	"strconv"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file finds the hardware fix for disks with autoscaling.
+
+// HigherMaximum returns the setting that lets the disks grow to some size, and its value. ok is false if the service sells no such disk.
+func HigherMaximum(a usage.Autoscaling, needed calc.Bytes, units format.Units) (setting calc.Pair, most calc.Bytes, ok bool) {
+	// A maximum costs nothing until it is reached, so it has room for the swing that a comparison adds to today's level.
+	value := units.SettingUp(needed + needed/200)
+	most, _ = calc.ParseBytes(value) // 0 if it is too large to be a setting
+	if most > a.Steps.Most {
+		value, most = a.Steps.Most.Text(), a.Steps.Most
+	}
+	return calc.Pair{Key: scenario.MaxDiskKey, Value: value}, most, needed <= most
+}
+
+// moreRoom is [Disks.largerDisk] with autoscaling. It raises the maximum, which buys space only when that is needed. If the steps do not keep up,
+// it lowers the target for a failure, or else starts from larger disks.
+func (d Disks) moreRoom(e *usage.Evaluation, worst usage.Case) []brief.Fix {
+	course, err := e.Worst(usage.LogDir, d.Goals.OfDisks().Survive)
+	if err != nil {
+		return nil
+	}
+	today, growth := *e.Autoscaling, usage.GrowingDisks{DiskGrowth: d.growth.with(nil, e.Cluster)}
+	follow := func(a usage.Autoscaling) usage.Scaled { return a.WithMargin().Follow(course, growth, e.Span) }
+	a := today
+	var maximum calc.Pair
+	if needed := d.limit().Disk(worst.Peak); needed > a.Most {
+		var isSold bool
+		if maximum, a.Most, isSold = HigherMaximum(a, needed, d.Units); !isSold {
+			return nil
+		}
+	}
+	if lag := follow(a).Early(); lag.Kind == usage.AtOnce { // the copies leave the usual headroom
+		a.Start = min(d.limit().Disk(lag.Needs), a.Most)
+	}
+	if follow(a).Early().Kind == usage.AfterLoss {
+		a = withLowerTarget(a, follow)
+	}
+	a.Start = leastStart(a, follow)
+
+	var settings []calc.Pair
+	if a.Target != today.Target {
+		settings = append(settings, calc.Pair{Key: scenario.TargetKey, Value: strconv.FormatInt(a.Target, 10)})
+	}
+	if a.Start > today.Start {
+		value, size := d.DiskSetting(a.Start, d.Units)
+		settings, a.Bought, a.Start = append(settings, calc.Pair{Key: "disk", Value: value}), size, size
+	}
+	if maximum.Key != "" && a.Start < a.Most {
+		settings = append(settings, maximum)
+	}
+	a.Most = max(a.Most, a.Start)
+	if settings == nil || !d.canBuy(a.Bought) {
+		return nil
+	}
+	estimate := func() *usage.Evaluation {
+		return usage.Evaluate(e.Workload, usage.NewPlacement(e.WithAutoscaling(a), e.Topics))
+	}
+	after, ok := d.fits(d.with(estimate, written(settings)...))
+	if !ok {
+		return nil
+	}
+	return []brief.Fix{{Settings: written(settings), Effect: d.peaksAt(after)}}
+}
+
+// withLowerTarget returns the policy with the highest target, in steps of five points, that leaves room for a failure before each step. No target
+// helps today, so the disks may have to start larger. If there is no such target, the policy stays as it is.
+func withLowerTarget(a usage.Autoscaling, follow func(usage.Autoscaling) usage.Scaled) usage.Autoscaling {
+	const points = 5
+	lower := a
+	for lower.Target = (a.Target - 1) / points * points; lower.Target >= a.Steps.From; lower.Target -= points {
+		scaled := follow(lower)
+		if lag := scaled.Early(); lag.Kind == usage.AfterLoss && lag.At == 0 {
+			lower.Start = min(lag.Needs+lag.Needs/20, a.Most)
+			scaled = follow(lower)
+		}
+		if scaled.Holds() {
+			return lower
+		}
+		lower.Start = a.Start
+	}
+	return a
+}
+
+// leastStart returns the smallest disk from which the steps keep up, or else the maximum.
+func leastStart(a usage.Autoscaling, follow func(usage.Autoscaling) usage.Scaled) calc.Bytes {
+	const sizes = 200
+	from := a.Start
+	if follow(a).Holds() {
+		return from
+	}
+	size := func(i int) calc.Bytes { return a.Most - (a.Most-from)/sizes*calc.Bytes(sizes-i) }
+	return size(sort.Search(sizes, func(i int) bool {
+		larger := a
+		larger.Start = size(i)
+		return follow(larger).Holds()
+	}))
+}

@@ -1,0 +1,147 @@
+package brief
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// This file words what storage autoscaling does to the disks.
+
+// Enlarged names the size that the disks reach, and their maximum.
+type Enlarged usage.Scaled
+
+// Phrase returns the sentences.
+func (e Enlarged) Phrase(w Words) Phrase {
+	from, most := format.Disk(w.Units, e.Bought), format.Disk(w.Units, e.Most)
+	limit := w.Say("the usage limit applies to the maximum of %s", most)
+	switch {
+	case usage.Scaled(e).Fails():
+		return w.Say("autoscaling can enlarge each disk from %s to %s", from, most)
+	case e.Size == e.Most:
+		return w.Say("autoscaling enlarges each disk from %s to its maximum of %s", from, most)
+	case e.Size == e.Bought:
+		return Several{w.Say("the disks keep their size, because autoscaling starts at %d %%", e.Target), limit}.Phrase(w)
+	}
+	return Several{w.Say("autoscaling enlarges each disk from %s to %s", from, format.Disk(w.Units, e.Size)), limit}.Phrase(w)
+}
+
+// Lagging is a disk that fills up before autoscaling has enlarged it enough.
+type Lagging struct {
+	usage.Scaled
+	Disk      Part
+	Lost      usage.Failure
+	IsChanged bool
+	IsUndated bool // the times rest on an assumed retention
+	// Otherwise is when the disk outgrows its maximum if the steps keep up, or nil.
+	Otherwise *FullAt
+}
+
+// date returns when the disk is full with a lag.
+func (l Lagging) date(lag usage.Lag) FullAt {
+	if lag.Kind == usage.AtOnce {
+		return FullAt{Now: !l.IsChanged && lag.Needs <= lag.Size+lag.Size/100}
+	}
+	return FullAt{At: lag.At}
+}
+
+// Note returns the note of a bar.
+func (l Lagging) Note() string {
+	var w Words
+	switch lag := l.Early(); {
+	case lag.Kind == usage.AfterLoss || lag.Kind == usage.AtOnce && !l.date(lag).Now || l.IsUndated:
+		return "full before a step" //text:yes
+	case l.PauseDecides():
+		return w.Say("may be %s", l.date(lag)).String()
+	default:
+		return l.date(lag).Phrase(w).String()
+	}
+}
+
+// Headline returns the early date, and below it what the shortest pause would change.
+func (l Lagging) Headline(w Words) Finding {
+	f := Finding{Fact: l.fact(w, l.Early())}
+	steps := l.Steps
+	switch {
+	case l.PauseDecides():
+		f.Fact = w.Say("%s, if autoscaling pauses for %s between steps", f.Fact, inHours(usage.LongPause))
+		var otherwise Part = w.Say("autoscaling keeps up")
+		if l.Fails() {
+			otherwise = l.fact(w, l.Short)
+		} else if l.Otherwise != nil {
+			otherwise = FillsUp{Disk: l.Disk, FullAt: *l.Otherwise}
+		}
+		f.Then = w.Say("with the shortest pause of %s, %s", inHours(steps.CoolDown), otherwise)
+	case l.Short.Kind == usage.TooSlow:
+		f.Then = w.Say("autoscaling is too slow, because it adds only %d %% every %s or more", steps.Percent, inHours(steps.CoolDown))
+	case l.Short.Kind == usage.AfterLoss:
+		f.Then = w.Say("autoscaling starts only at %d %%, and copied replicas do not wait for it", l.Target)
+	case l.IsChanged:
+		f.Then = w.Say("copied replicas do not wait for autoscaling")
+	}
+	if l.IsChanged && l.Early().Kind == usage.TooSlow {
+		f.Fact = w.Say("%s, %s", WithChange{}, f.Fact)
+	}
+	return f
+}
+
+func (l Lagging) fact(w Words, lag usage.Lag) Part {
+	needs := Amount{Bytes: lag.Needs, Size: lag.Size}
+	switch {
+	case lag.Kind == usage.AfterLoss:
+		return w.Say("after %s, %s needs %s before autoscaling enlarges it", Lost(l.Lost), l.Disk, needs)
+	case lag.Kind == usage.AtOnce && !l.date(lag).Now:
+		return w.Say("%s needs %s before autoscaling can enlarge it", l.Disk, needs)
+	case l.IsUndated && lag.Kind == usage.TooSlow:
+		return w.Say("%s fills up", l.Disk)
+	}
+	return FillsUp{Disk: l.Disk, FullAt: l.date(lag)}
+}
+
+// inHours formats a pause as the service's documentation does.
+func inHours(pause calc.Millis) Part { return Words{}.Say("%d h", int64(pause/calc.Hour)) }
+
+// Overdue is a measured usage that autoscaling should have lowered.
+type Overdue struct {
+	Today  Amount
+	Target int64
+}
+
+// Phrase returns the sentence.
+func (o Overdue) Phrase(w Words) Phrase {
+	return w.Say("the fullest disk is at %s today, although autoscaling should act at %d %%", format.Share(o.Today.Bytes, o.Today.Size), o.Target)
+}
+
+// HasDate reports whether the draft warns of a time at which the disks pass their limit or fill up.
+func (d *Draft) HasDate() bool {
+	isDated := func(e Entry) bool {
+		f := e.Headline.Fact
+		return is[FillsUp](f) || is[ObservedGrowth](f) || is[Outgrown](f) || is[AboveLimit](f) || is[MayFillUp](f) || is[TodaysDisksFill](e.Clause)
+	}
+	isChanged := d.Change != nil && (d.Change.HasDeadline || d.Change.AboveFrom > 0)
+	return d.ReachesCeiling || isChanged || slices.ContainsFunc(d.entries, isDated) || d.Words().Sentences(d.CauseLines...) != ""
+}
+
+// Enlargement has the sizes of a bar's disk, if autoscaling changes them. [Bar.Size] is then the maximum.
+type Enlargement struct{ Today, AtPeak calc.Bytes }
+
+// SizeToday returns the size that Used is a share of.
+func (b Bar) SizeToday() calc.Bytes { return cmp.Or(b.Enlarged.Today, b.Size) }
+
+// SizeAtPeak returns the size that Peak is a share of.
+func (b Bar) SizeAtPeak() calc.Bytes { return cmp.Or(b.Enlarged.AtPeak, b.Size) }
+
+// scale returns the bytes that the whole width of a bar stands for. With autoscaling, all bars have the same scale.
+func (b *Brief) scale(bar Bar) calc.Bytes {
+	if bar.Size == 0 || !slices.ContainsFunc(b.Bars, func(other Bar) bool { return other.Enlarged != Enlargement{} }) {
+		return bar.Size
+	}
+	var widest calc.Bytes
+	for _, other := range b.Bars {
+		widest = max(widest, other.SizeAtPeak(), other.SizeToday())
+	}
+	return widest
+}
