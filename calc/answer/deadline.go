@@ -39,7 +39,7 @@ func (c change) addDeadline(a *Answer, q Size) {
 		if compared, _, err := c.compare(c.after, Cluster{Seeds: q.Seeds, AnswerOnly: true}); err != nil {
 			return d
 		} else if compared.disks.ChangesNothing() {
-			compared.disks.Baseline.AddOwnDeadline(&d)
+			compared.disks.Baseline.AtWorst().AddOwnDeadline(&d)
 		} else {
 			d.AddDeadline(compared.disks.Deadline().Before(nil))
 		}

@@ -72,6 +72,8 @@ func (j *job) askWithRange(q Question) (*Answer, error) {
 	if isUpper && upper.Status == Fails && (isCompare || isCluster && j.in.IsCompared()) {
 		a.addUpperEnd(upper)
 		isUpper = false
+	} else if isUpper && isCluster && j.in.IsBaseline { // both sides of a comparison are at the mean
+		a.disks.AtUpperEnd, isUpper = upper.disks, false
 	} else if isUpper {
 		a = upper
 		a.Assumed = append(a.Assumed, calc.Assumption{Key: "topic.produce", Why: upperEnd})
@@ -113,7 +115,7 @@ func (a *Answer) addUpperEnd(upper *Answer) {
 	draft := a.draft
 	a.draft = func() brief.Draft {
 		if a.disks != nil {
-			upper.disks.Baseline = a.disks.Baseline
+			upper.disks.Baseline = a.disks.Baseline.AtWorst()
 		}
 		d, high := draft(), upper.draft()
 		fills, isTimed := high.Answer().Headline.Fact.(brief.FillsUp)

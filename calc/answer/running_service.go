@@ -116,5 +116,5 @@ func (j *job) mayReachThreshold(q Compare) bool {
 		return false
 	}
 	all, err := compareClusters(j.ctx, j.Scenario, q.With, Cluster{AnswerOnly: true})
-	return err == nil && (all.disks.ReachesCeiling() || all.disks.Baseline.ReachesCeiling())
+	return err == nil && (all.disks.ReachesCeiling() || all.disks.Baseline.AtWorst().ReachesCeiling())
 }

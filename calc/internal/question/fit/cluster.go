@@ -29,6 +29,8 @@ type Cluster struct {
 
 	// Baseline is the running cluster that this one is a change of, or nil. Fixes measure their losses against it.
 	Baseline *Cluster
+	// AtUpperEnd is nil unless this is a baseline whose disks fill up only at the upper end of its measured traffic.
+	AtUpperEnd *Cluster
 	// ListsDisks gives a comparison [brief.Draft.DiskBars].
 	ListsDisks bool
 

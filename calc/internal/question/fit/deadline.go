@@ -14,10 +14,25 @@ import (
 
 // Deadline returns when the first disk of the [Cluster.Baseline] is full, or nil unless that is within the horizon.
 func (c *Cluster) Deadline() *brief.Deadline {
-	before := c.Baseline
-	if before == nil || c.ChangesNothing() {
+	if c.Baseline == nil || c.ChangesNothing() {
 		return nil
 	}
+	deadline := c.deadlineOf(c.Baseline.AtWorst())
+	if deadline != nil {
+		deadline.IsUpperEnd = c.Baseline.AtUpperEnd != nil
+	}
+	return deadline
+}
+
+// AtWorst returns [Cluster.AtUpperEnd] if there is one, and otherwise the cluster, which may be nil.
+func (c *Cluster) AtWorst() *Cluster {
+	if c == nil || c.AtUpperEnd == nil {
+		return c
+	}
+	return c.AtUpperEnd
+}
+
+func (c *Cluster) deadlineOf(before *Cluster) *brief.Deadline {
 	from := c.fromToday()
 	if own := before.outlook; own.cause == byLag && own.end != nil {
 		return &brief.Deadline{FullAt: *own.end, IsObserved: before.growth != nil}

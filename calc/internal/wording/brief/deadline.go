@@ -12,12 +12,15 @@ import (
 type Deadline struct {
 	FullAt
 	IsObserved bool // disk.growth decides it
+	IsUpperEnd bool // it holds only at the upper end of the measured throughput, so no bar shows it
 }
 
 // Phrase returns the sentence.
 func (d Deadline) Phrase(w Words) Phrase {
 	full := d.on(w, w.Say("a disk"))
 	switch {
+	case d.IsUpperEnd:
+		return w.Say("without the change and at the upper end of the measured throughput, %s", full)
 	case !d.IsObserved:
 		return w.Say("without the change, %s", full)
 	case d.Ceiling.Proviso != usage.Always:
