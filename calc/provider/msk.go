@@ -109,7 +109,7 @@ var amazonMSK = Service{
 		{ID: "growth", Says: "Storage autoscaling adds 10 % or 10 GiB, whichever is larger, up to 16 TiB. It pauses for 6 to over 24 hours after each step. Usage is checked every minute. The target must be between 10 and 80 %, and 50 to 60 % is recommended.",
 			Plans: []string{"provisioned"}, Effect: Outgrown,
 			Staircase: &Staircase{Least: 10 * calc.GiB, Percent: 10, CoolDown: 6 * calc.Hour, Look: calc.Minute, From: 10, To: 80, Target: 60, Most: 16 * calc.TiB}, Source: mskExpand,
-			Pass: "disk=1000GiB auto.scaling.target=60 produce=1MiB/s partitions=4 retention.ms=7d", Break: "disk=1000GiB auto.scaling.target=60 produce=10MiB/s partitions=4 retention.ms=7d"},
+			Pass: "disk=1000GiB auto.scaling.target=60 produce=256KiB/s partitions=4 retention.ms=30d", Break: "disk=1000GiB auto.scaling.target=60 produce=10MiB/s partitions=4 retention.ms=7d"},
 		{ID: "disk.use", Says: "AWS recommends alerts at 60 % and 80 % disk usage, and an alarm on KafkaDataLogsDiskUsed at 85 %.", Plans: []string{"provisioned"},
 			Ladder: &Ladder{Whose: "broker", Rungs: []Rung{
 				{Percent: 60, Effect: Noted, Action: "AWS recommends a first alert"},

@@ -187,6 +187,12 @@ func (j *job) fixInWords(setting, value string) (label, figure string) {
 	case key == "disk":
 		figure = withSpacedUnit(j.eachDisk(value))
 		label = fmt.Sprintf("Disks of %s", figure)
+	case key == "disk.max":
+		figure = withSpacedUnit(value)
+		label = fmt.Sprintf("Autoscaling up to %s", figure)
+	case key == "auto.scaling.target":
+		figure = value + "\u00a0%"
+		label = fmt.Sprintf("Autoscaling at %s", figure)
 	case key == "brokers":
 		label, figure = fmt.Sprintf("%s brokers", value), value
 	case key == "retention.ms" && err == nil && time > 0:

@@ -27,14 +27,14 @@ func Continuing(a usage.Autoscaling, today usage.Start, grownTo calc.Bytes) usag
 }
 
 // GrownTo returns the size to which autoscaling has enlarged today's disks, or 0 if they have that of the input. a may be nil. Without
-// a measurement, used is the simulated steady state.
-func GrownTo(a *usage.Autoscaling, used calc.Bytes) calc.Bytes {
+// a measurement, today is the simulated steady state, which the cluster has reached only if it fits.
+func GrownTo(a *usage.Autoscaling, today usage.Start) calc.Bytes {
 	if a == nil {
 		return 0
 	}
 	size := a.Start
-	if a.IsSteady {
-		size = a.Holding(used)
+	if a.IsSteady && !today.IsFull() {
+		size = a.Holding(today.Used)
 	}
 	if size == a.Bought {
 		return 0

@@ -154,7 +154,7 @@ func (b *Baseline) place(r *runner, survive usage.Failure) (err error) {
 	if survive != usage.NoFailure {
 		normal, err = b.StartOn(sizes, r.cluster, usage.NoFailure, alive)
 	}
-	b.grownTo = GrownTo(r.cluster.Autoscaling, normal.Used)
+	b.grownTo = GrownTo(r.cluster.Autoscaling, normal)
 	for _, past := range b.topics {
 		if normal.IsFull() && past.Present == nil {
 			past.stored = nil

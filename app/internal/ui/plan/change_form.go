@@ -33,7 +33,26 @@ func (v *View) kindSwitch(id string) any {
 
 func (v *View) changeCluster() ui.Node {
 	title := cmp.Or(ui.If(v.example.Get(view.TodayField("disk")) != "", "Example cluster"), "Cluster")
-	return ui.El("section.sides#cluster", drawHead(ui.El("h2", title), 1), drawPairs(v.clusterPairs()), drawEntries(v.runsOn()[:1]))
+	return ui.El("section.sides#cluster", drawHead(ui.El("h2", title), 1), drawPairs(v.clusterPairs()), drawEntries(v.runsOn()[:1]),
+		ui.When(v.autoscales(), drawPairs(v.maximumPairs())))
+}
+
+// maxDiskKey is the option that turns a service's autoscaling on.
+const maxDiskKey, maxDiskLabel = "disk.max", "Maximum disk size"
+
+// autoscales reports whether the selected service can enlarge its disks.
+func (v *View) autoscales() bool {
+	return slices.ContainsFunc(v.service.Options, func(o view.Field) bool { return o.Key == maxDiskKey })
+}
+
+// maximumPairs returns the line below "Runs on", or nil unless the service autoscales.
+func (v *View) maximumPairs() []pair {
+	if !v.autoscales() {
+		return nil
+	}
+	maximum := v.pair(view.ClusterRow, maxDiskKey, maxDiskLabel, notSet)
+	maximum.Hint = "if autoscaling is on"
+	return []pair{maximum}
 }
 
 // runsOn returns the field for the service of both sides, and then that for its plan if it has several.
@@ -130,7 +149,7 @@ func (v *View) foldedPairs() []pair {
 	}
 	pairs = slices.DeleteFunc(pairs, func(p pair) bool { return !v.hasBrokers() && !v.isInUse(p.Key) })
 	pairs = append(pairs, setting("segment.bytes", "Segment size"), setting("segment.ms", "Segment roll time"))
-	above := slices.Concat(firstScreenKeys, keysOf(v.clusterPairs()))
+	above := slices.Concat(firstScreenKeys, keysOf(v.clusterPairs()), keysOf(v.maximumPairs()))
 	for _, o := range v.service.Options {
 		if o.Key != "volumes" && o.Key != link.Plan && !slices.Contains(above, o.Key) {
 			p := v.pair(view.ClusterRow, o.Key, o.Label, o.Placeholder)
@@ -234,7 +253,7 @@ func (v *View) goToColumn(name string) {
 		t.expanded[row] = t.expanded[row] || !slices.Contains(slices.Concat(lineKeys, countKeys), key)
 	case key == replicas:
 		t.opened[row] = true
-	case !slices.Contains(firstScreenKeys, key):
+	case !slices.Contains(slices.Concat(firstScreenKeys, keysOf(v.maximumPairs())), key):
 		v.page.SetOpen(ui.OtherSettingsID, true)
 	}
 	if isSettingField(key) && !view.IsGoal(key) && !slices.Contains(t.otherKeys[row], key) {

@@ -54,6 +54,11 @@ func (v *View) scope() view.StorageScope {
 func (v *View) clusterFields() []field {
 	services := append(view.ServiceChoices(v.page.Text(link.Service), nil), view.Choice{Value: view.AllServices, Label: "Compare all services"})
 	fields := v.serviceFields(services)
+	if v.autoscales() {
+		maximum := v.option(maxDiskKey, maxDiskLabel, notSet)
+		maximum.Hint, maximum.Wide = "if autoscaling is on", true
+		fields = slices.Insert(fields, 1, maximum)
+	}
 	for _, o := range v.service.Options {
 		if o.Key == view.BrokerSize {
 			f := v.option(o.Key, o.Label, "") // the assumed size depends on the load, so every size can be chosen
@@ -138,7 +143,7 @@ func (v *View) maxUsage() field {
 // otherFields returns the fields of the fold "All other settings".
 func (v *View) otherFields() (fields []field) {
 	for _, o := range v.service.Options {
-		if slices.Contains([]string{"volumes", "storage", "brokers", "disk", link.Plan, view.BrokerSize}, o.Key) {
+		if slices.Contains([]string{"volumes", "storage", "brokers", "disk", link.Plan, view.BrokerSize, maxDiskKey}, o.Key) {
 			continue
 		}
 		f := v.option(o.Key, o.Label, o.Placeholder)

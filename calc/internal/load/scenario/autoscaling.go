@@ -2,7 +2,6 @@ package scenario
 
 import (
 	"slices"
-	"strconv"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -47,7 +46,8 @@ func (s *Scenario) AutoscalingOn(service string) (a Autoscaling) {
 	}
 	if text := svc.Option(TargetKey); text != "" {
 		a.Keys = append(a.Keys, TargetKey)
-		a.Target, _ = strconv.ParseInt(text, 10, 64)
+		share, _ := parseUsage(calc.Pair{}, text)
+		a.Target = share * 100 / Whole
 	}
 	return a
 }

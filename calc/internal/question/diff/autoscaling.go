@@ -28,7 +28,7 @@ func (r *Result) followAutoscaling(after *side, old *usage.Evaluation, today usa
 		return nil
 	}
 	normal, err := r.baseline.StartOn(old.Workload, old.Cluster, usage.NoFailure, old.Alive)
-	grownTo := cluster.GrownTo(old.Autoscaling, normal.Used)
+	grownTo := cluster.GrownTo(old.Autoscaling, normal)
 	if old.Autoscaling != nil {
 		d.Before.sizeAtPeak = cmp.Or(grownTo, old.Autoscaling.Bought)
 		if !old.Autoscaling.IsSteady && r.measured {

@@ -1,6 +1,7 @@
 package solver
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -36,7 +37,7 @@ func (s *solver) checkSteps(a *attempt) {
 	limiting := usage.Case{Fullest: a.limiting.Fullest, Failure: failures[a.limiting.kind]}
 	scaled := policyOf(a).WithMargin().Follow(limiting, usage.GrowingDisks{DiskGrowth: s.diskGrowth(a)}, a.workload.Span)
 	if !scaled.Holds() {
-		a.fits, a.lag = false, &scaled
+		a.fits, a.lag, s.lagged = false, &scaled, true
 	}
 }
 
@@ -75,8 +76,8 @@ func MaximumOf(r *Solution) calc.Bytes {
 	return r.diskCases[0].scaled.Most
 }
 
-// addAutoscaling names the size that the disks of a solution reach.
-func (s *solver) addAutoscaling(d *brief.Draft, r *Solution, a *attempt) {
+// addAutoscaling names the size that the disks reach, with the solved value or else with the given size limits.
+func (s *solver) addAutoscaling(d *brief.Draft, r *Solution, a *attempt, isSolved bool) {
 	c := r.deciding()
 	if c.scaled == nil {
 		return
@@ -86,11 +87,21 @@ func (s *solver) addAutoscaling(d *brief.Draft, r *Solution, a *attempt) {
 		return
 	}
 	scaled := fit.Autoscaled{Lagging: brief.Lagging{Scaled: *c.scaled, Disk: brief.FullestBroker, Lost: failures[c.Kind]}, Peak: c.level()}
-	scaled.LacksRates = false // a solved size limit fits whatever the throughput is
+	if isSolved && scaled.LacksRates && scaled.Size > scaled.Start { // the status of a solved value does not depend on the throughput
+		scaled.LacksRates = false
+		d.Say(brief.Risk, "The answer holds only if autoscaling keeps up. Set topic.produce to check that.")
+	}
 	if !s.scenario.IsCompared() || s.scenario.BeforeChange().Autoscales() {
 		scaled.Today = s.scenario.UsedBytes()
 	}
 	scaled.AddTo(d)
+	switch {
+	case !isSolved || !s.lagged:
+	case s.survive == Normal:
+		d.Say(brief.Risk, "The pace of autoscaling limits this answer, and not its maximum. The answer holds with pauses of 24 hours between steps.")
+	default:
+		d.Say(brief.Risk, fmt.Sprintf("The data must also fit before each step of autoscaling. A lower %s leaves more room for that.", scenario.TargetKey))
+	}
 }
 
 // explainLag says why the closest attempt does not fit, although it would at the maximum size.

@@ -51,12 +51,12 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	}
 	if r.limits != nil { // the verdict is on the given size limits, not on the solved value
 		s.addLimits(&d, r)
-		d.UsesAutoscaling = a.placement.Autoscaling != nil
+		s.addAutoscaling(&d, r.limits.sketch, r.limits.attempt, false)
 		return d
 	}
 	d.Sum = s.leadingSum(r, a)
 	s.addFromToday(&d, leading)
-	s.addAutoscaling(&d, r, a)
+	s.addAutoscaling(&d, r, a, true)
 	s.addBrokersAfterUploads(&d, leading)
 	if s.target == Brokers { // a broker count can be mistaken for a full sizing, which also covers the network and the CPU
 		d.Footnote = s.luckNote(a)

@@ -67,6 +67,7 @@ type solver struct {
 
 	atTraffic *atTraffic // nil unless the solver describes the largest size limit at the known traffic
 
+	lagged      bool // autoscaling has ruled out an attempt that fits at the maximum size
 	onlySettled bool // today's records have left the disks
 }
 
