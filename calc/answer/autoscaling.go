@@ -3,7 +3,6 @@ package answer
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -34,8 +33,7 @@ func accountForAutoscaling(d *brief.Draft, s *scenario.Scenario, q Question) {
 	case !d.UsesAutoscaling:
 		d.Unused = append(d.Unused, a.Keys...)
 	case a.Most == 0:
-		const why = "Only the target of autoscaling is specified. This is the largest disk that the service sells."
-		d.Assumed = slices.Insert(slices.Clone(d.Assumed), 0, calc.Assumption{Key: scenario.MaxDiskKey, Value: largest.Text(), Why: why})
+		d.Assumed = cluster.MergeAssumptions(a.Assumed(), d.Assumed) // a first screen has room for only the first few
 	case a.Most > largest:
 		read(w.Say("the service limits %s to %s", scenario.MaxDiskKey, format.Disk(format.Binary, largest)))
 	}

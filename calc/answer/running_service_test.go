@@ -143,9 +143,7 @@ func TestARunningClusterHasOneDeadline(t *testing.T) {
 			fixed, err := answer.CompareClusters(context.Background(), today, today.With(nil, pairs(fixes[0])...))
 			require.NoError(t, err)
 			b := fixed.Brief()
-			if c.service != "hdinsight" { // its disks cannot be resized
-				assert.NotEqual(t, "fails", b.Status, "%s: %s", fixes[0], b.Headline)
-			}
+			assert.NotEqual(t, "fails", b.Status, "%s: %s", fixes[0], b.Headline)
 			require.NotEmpty(t, b.Findings)
 			assertDate(t, days, b.Findings[0])
 		})
@@ -196,10 +194,11 @@ func TestAutoscalingCountsOnlyWhileItKeepsUp(t *testing.T) {
 	t.Parallel()
 	const cluster = "brokers=3 disk=1000GB disk.used=50% disk.max=8TB "
 	assertDate(t, 75, checkAt(t, "msk", cluster+"disk.growth=100GB/day").Brief().Headline)
-	assert.Contains(t, checkAt(t, "msk", cluster+"disk.growth=2TB/day").Brief().Headline, "is full after 6 hours")
+	// The first step adds 100 GB after 72 minutes, and the second would come 6 hours later.
+	assert.Contains(t, checkAt(t, "msk", cluster+"disk.growth=2TB/day").Brief().Headline, "is full after 7 hours 12 minutes")
 	slow := checkAt(t, "msk", cluster+"disk.growth=5GB/day").Brief()
 	assert.Equal(t, "ok", slow.Status)
-	assert.Contains(t, slow.Reading, "up to 8 TB")
+	assert.Contains(t, slow.Reading, "maximum of 8 TB")
 }
 
 func TestAGrowthBesideAThroughputStartsFromTheSteadyState(t *testing.T) {

@@ -60,6 +60,15 @@ func (a Autoscaling) Limit() calc.Bytes {
 	return usage.Staircase(*a.Rule.Staircase).Limit(a.Most)
 }
 
+// Assumed returns the maximum if only the target is specified, and otherwise nil.
+func (a Autoscaling) Assumed() []calc.Assumption {
+	if a.Limit() == 0 || a.Most > 0 {
+		return nil
+	}
+	const why = "Only the target of autoscaling is specified. This is the largest disk that the service sells."
+	return []calc.Assumption{{Key: MaxDiskKey, Value: a.Limit().Text(), Why: why}}
+}
+
 // Policy returns the autoscaling of some brokers. ok is false unless each has one disk, and those are below the maximum.
 func (a Autoscaling) Policy(c usage.Cluster) (_ usage.Autoscaling, ok bool) {
 	size := c.Disk()
@@ -94,10 +103,12 @@ func (c *Cluster) Autoscale(isToday bool) {
 	if c.Description == nil || c.Service.Offer == nil || cluster.AutoscalingOf(c.Description) != nil {
 		return
 	}
-	a, ok := s.AutoscalingOn("").Policy(cluster.BrokersOf(c.Description))
+	stated := s.AutoscalingOn("")
+	a, ok := stated.Policy(cluster.BrokersOf(c.Description))
 	if !ok {
 		return
 	}
+	c.Assumed = slices.Concat(stated.Assumed(), c.Assumed)
 	if s.DiskUsed() == "" { // that is a part of the disk in the input
 		isTyped := func(t cluster.Topic) bool { return t.Present == nil && t.HasThroughput() }
 		a.IsSteady = s.StartsSteady(c.Description) || isToday && slices.ContainsFunc(c.Topics, isTyped)

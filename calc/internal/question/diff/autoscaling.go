@@ -60,7 +60,7 @@ func (r *Result) addAutoscaling(d *brief.Draft) {
 	}
 	a := fit.Autoscaled{Today: disk.usedToday, Peak: disk.Fullest.Peak, FailsAnyway: disk.Fullest.Peak >= disk.Fullest.Size}
 	a.Lagging = brief.Lagging{Scaled: *disk.Scaled, Disk: brief.FullestBroker, Lost: r.transition.Highest.Failure, IsChanged: true}
-	a.LacksRates = a.LacksRates && r.mayAdd()
+	a.LacksRates, a.IsPartial = a.LacksRates && r.mayAdd(), len(disk.uncounted) > 0
 	a.AddTo(d)
 	a.Mark(&d.Bars[1])
 }

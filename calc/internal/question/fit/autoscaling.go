@@ -22,6 +22,8 @@ type Autoscaled struct {
 	Today, Peak calc.Bytes
 	// FailsAnyway reports that the disks are too small even at their maximum size.
 	FailsAnyway bool
+	// IsPartial reports that topics of unknown size are left out.
+	IsPartial bool
 }
 
 // status returns the best status that the answer can have.
@@ -41,7 +43,7 @@ func (a Autoscaled) AddTo(d *brief.Draft) {
 		return
 	}
 	d.UsesAutoscaling = true
-	d.Readings = append(slices.Clip(d.Readings), brief.Enlarged(a.Scaled))
+	d.Readings = append(slices.Clip(d.Readings), brief.Enlarged{Scaled: a.Scaled, IsPartial: a.IsPartial})
 	w := d.Words()
 	today, target := brief.Amount{Bytes: a.Today, Size: a.Start}, brief.Limit(a.Target*100)
 	isOverdue := a.Today > max(d.Limit, target).Of(a.Start) && a.Peak > d.Limit.Of(a.Start)
@@ -94,6 +96,7 @@ func (c *Cluster) lags() bool { return c.IsAutoscaled() && !c.outlook.scaled.Hol
 func (c *Cluster) autoscaled() Autoscaled {
 	o := &c.outlook
 	a := Autoscaled{Peak: c.level().Peak, FailsAnyway: c.Fails() || c.ReachesCeiling()}
+	a.IsPartial = cluster.UnknownRatesOf(c.input.Description).Open != nil
 	a.Lagging = brief.Lagging{Scaled: *o.scaled, Disk: c.Fullest(), Lost: c.Worst.Failure, IsChanged: c.differsFromToday()}
 	if o.cause != byLag {
 		a.Otherwise = o.end

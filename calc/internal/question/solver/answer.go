@@ -67,6 +67,9 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	s.addComparison(r, a)
 	s.addAssumptions(r, a)
 	r.Assumed = cluster.MergeAssumptions(s.scenario.Assumed, r.Assumed)
+	if s.template.Autoscaling != nil {
+		r.Assumed = cluster.MergeAssumptions(s.scenario.AutoscalingOn("").Assumed(), r.Assumed)
+	}
 	r.Description = string(s.describe(a).AppendJSON(nil))
 	r.Chart = chartOf(a)
 	if a.fits {

@@ -12,14 +12,17 @@ import (
 // This file words what storage autoscaling does to the disks.
 
 // Enlarged names the size that the disks reach, and their maximum.
-type Enlarged usage.Scaled
+type Enlarged struct {
+	usage.Scaled
+	IsPartial bool // some topics are left out, so the size is not known
+}
 
 // Phrase returns the sentences.
 func (e Enlarged) Phrase(w Words) Phrase {
 	from, most := format.Disk(w.Units, e.Bought), format.Disk(w.Units, e.Most)
 	limit := w.Say("the usage limit applies to the maximum of %s", most)
 	switch {
-	case usage.Scaled(e).Fails():
+	case e.Fails() || e.IsPartial && e.Size < e.Most:
 		return w.Say("autoscaling can enlarge each disk from %s to %s", from, most)
 	case e.Size == e.Most:
 		return w.Say("autoscaling enlarges each disk from %s to its maximum of %s", from, most)
