@@ -71,6 +71,7 @@ func (j *job) addMoves(v *view.Plan, p *planned) {
 	if moves.Summary != "" {
 		v.Placement = withStrongFigures(moves.Summary)
 	}
+	v.NeedsRacks = moves.NeedsRacks
 	showsRacks := view.HasSnapshot(j.Files) || j.valuesOf(view.ClusterRow).Get(link.Racks) != ""
 	if moves.NeedsRacks || moves.Missing != nil && !showsRacks {
 		v.Placement = slices.Concat(v.Placement, view.Plain(" This assumes that the brokers have no racks."))

@@ -127,6 +127,8 @@ type Plan struct {
 
 	// Removed are the brokers that a change empties, and Remaining those that it could empty instead.
 	Removed, Remaining []int32 `json:",omitempty"`
+	// NeedsRacks reports that the moves of the change lack nothing but the brokers' racks.
+	NeedsRacks bool `json:",omitempty"`
 
 	Target     string                 // what was solved for; "" if the question is whether it fits
 	Solved     Pairs                  // the solution, as fields of the form with their texts

@@ -42,6 +42,7 @@ func TestTheSecondOfFiveBrokersIsRetired(t *testing.T) {
 	p.waitFor(field("today.brokers"))
 	p.typeAll("brokers=4")
 	p.waitText(".plan", "removes broker 5")
+	p.waitFor("#plan-has-racks")
 	p.choose(choice, "Broker 2")
 	p.waitText(".plan", "removes broker 2")
 	p.assertAccessible(axe, "dark", 390)
@@ -55,8 +56,15 @@ func TestTheSecondOfFiveBrokersIsRetired(t *testing.T) {
 	p.waitText(".plan", "removes broker 2")
 	p.waitValue(choice, "2")
 
+	p.waitText("#sentence", "if the brokers have no racks")
+	p.waitFor("#plan-has-racks")
+	p.click(`#plan-has-racks [data-value="1"]`)
+	p.waitFor(`#plan-has-racks [data-value="1"][aria-pressed=true]`)
+	p.waitIdle()
+	assert.NotContains(t, p.text("#sentence"), "if the brokers have no racks")
+
 	p.click(".acts [data-act=export-open]")
-	p.click(noRacks)
+	p.waitFor(`#balancing a[href="docs/balance.html#remove-a-broker"]`)
 	p.waitText("#balancing .way-out", "no replica is left on broker 2")
 	assert.Regexp(t, `^To copy400.GB.*replicasTime of the moveabout 1.hour`, p.text("#balancing .figures"))
 

@@ -103,7 +103,17 @@ func (b *balancing) step(p *ui.Page, index int, step view.BalancingStep) ui.Node
 	if step.File != "" {
 		code = b.file(index, step.File, commands)
 	}
-	return ui.El("li", ui.El("b", step.Text), code, ui.Text("p.cap", step.Note))
+	return ui.El("li", ui.El("b", step.Text), code, stepNote(step.Note))
+}
+
+// stepNote draws the note of a step. An address of the manual at its end becomes a link to this site's copy.
+func stepNote(note string) any {
+	const manual = "https://partsize.github.io/partsize/" //text:no
+	text, page, hasLink := strings.Cut(note, manual)
+	if !hasLink || strings.Contains(page, " ") {
+		return ui.Text("p.cap", note)
+	}
+	return ui.El("p.cap", text, ui.Anchor(page, page))
 }
 
 func (b *balancing) file(index int, name string, commands []string) []any {

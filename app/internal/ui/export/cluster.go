@@ -31,7 +31,7 @@ func collectSteps(p *ui.Page, out *view.Balancing) []any {
 	collect := scan("Scan the cluster.")
 	if !view.HasToday(p.Plan) {
 		collect = scan("Scan the new, empty cluster.")
-	} else if isListed(p.Plan) && !out.NeedsRacks && (!asksRacks || p.Text(link.Racks) == noRacks) {
+	} else if isListed(p.Plan) && !out.NeedsRacks && (!asksRacks || p.Text(link.Racks) == ui.NoRacks) {
 		collect = []any{ui.El("b", "List the replicas."), " ", "Replace HOST, and run this. It changes nothing.",
 			p.Commands("the commands that list the replicas", replicaCommands...)}
 	}
@@ -48,17 +48,12 @@ func isListed(plan *view.Document) bool {
 	return view.HasToday(plan) && len(plan.Files) > 0 && !view.HasSnapshot(plan.Files)
 }
 
-const noRacks = "1"
-
-// racksStep asks what decides whether Kafka's tools are enough. Moves that ignore racks can put all replicas into one, so "No" is never assumed.
+// racksStep asks what decides whether Kafka's tools are enough.
 func racksStep(p *ui.Page, out *view.Balancing) ui.Node {
-	const question = "Do the brokers have racks?"
 	racks := p.Text(link.Racks)
-	choices := []view.Choice{{Value: ui.If(racks != noRacks, racks), Label: "Yes, or not sure"}, {Value: noRacks, Label: "No"}}
 	assumesNone := out.Figures != nil && racks == ""
-	return ui.El("li", ui.Attrs{"data-focus-after", dialogID},
-		ui.El("div.ask-racks", ui.El("b", question), ui.Switch("#has-racks", question, view.ActSet, link.Racks, choices, racks)),
-		ui.When(racks != noRacks, ui.El("p.cap", "A scan reads them.", " ", ui.If(assumesNone, "The figures above assume no racks, and may change."))))
+	return ui.El("li", ui.Attrs{"data-focus-after", dialogID}, p.AskRacks("has-racks"),
+		ui.When(racks != ui.NoRacks, ui.El("p.cap", "A scan reads them.", " ", ui.If(assumesNone, "The figures above assume no racks, and may change."))))
 }
 
 // increase returns by how much a change raises a count. It is 0 unless both sides have a number.

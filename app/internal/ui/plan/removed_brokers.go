@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
 )
 
 // removedBrokers draws a choice for each broker that a change removes, or nil.
@@ -35,4 +36,14 @@ func listOfIDs(ids []int32) string {
 		texts = append(texts, ui.Int(int(id)))
 	}
 	return strings.Join(texts, ",")
+}
+
+// racksQuestion asks for the racks that the headline of a removal assumes, or is nil. After a "No", it stays, so that it can be changed.
+func (v *View) racksQuestion() any {
+	p, a := v.page, v.answer
+	hasNone := p.Text(link.Racks) == ui.NoRacks && !view.HasSnapshot(p.Plan.Files)
+	if a.Removed == nil || !a.NeedsRacks && !hasNone || !p.HasForm() || p.IsLocked(link.Racks) {
+		return nil
+	}
+	return p.AskRacks("plan-has-racks", ui.When(!hasNone, ui.El("span.cap", "A scan reads them.")))
 }
