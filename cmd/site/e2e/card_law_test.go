@@ -29,6 +29,9 @@ const (
 var cardBlocks = []string{
 	releasedRunbook,
 	releasedServiceRunbook,
+	"size --service amazon-msk brokers=6 disk=1TB *disk.max=6TB *disk.used=60% *disk.growth=15GB/day",
+	"compare --service amazon-msk brokers=6 disk=1TB *disk.max=6TB disk.used=55% retention=1d --with *retention=7d",
+	"size --service amazon-msk --for brokers disk=1TB *disk.max=6TB throughput=5MB/s *retention=30d partitions=36",
 	"cluster *brokers=9 disk=3TB *disk.used=70% *disk.growth=12GB/day",
 	"size brokers=6 +disk=4TB disk.used=1.2TB *disk.growth=15GB/day",
 	"cluster brokers=6 *disk=4TB *disk.used=50% +retention=3d replicas=3",
@@ -55,7 +58,7 @@ var typedValues = map[string]struct {
 	low, high   int
 	unit, wrong string
 }{
-	"brokers": {10, 18, "", ""}, "partitions": {3, 11, "", "many"}, "disk": {5, 9, "TB", "3T"}, "storage": {4, 4, "TB", "3T"}, "topic.size": {6, 9, "TB", "5TB/day"},
+	"brokers": {10, 18, "", ""}, "partitions": {3, 11, "", "many"}, "disk": {5, 9, "TB", "3T"}, "disk.max": {3, 5, "TB", ""}, "storage": {4, 4, "TB", "3T"}, "topic.size": {6, 9, "TB", "5TB/day"},
 	"disk.used": {72, 90, "%", "120%"}, "disk.growth": {2, 11, "GB/day", "0.4%/day"},
 	"retention": {8, 12, "d", "soon"}, "retention.bytes": {10, 40, "GB", "20G"}, "throughput": {6, 9, "MB/s", "fast"}, "produce": {2, 4, "MB/s", "-1MB/s"},
 }

@@ -5,6 +5,7 @@
 //
 //   - The verdict is in fit.go. topic.go, cluster.go and service*.go apply it to one topic, a cluster and a managed service.
 //   - outlook.go calculates when and why the disks of a cluster reach their end. The other files only read that.
+//     autoscaling.go adds the sizes that the disks reach, and autoscaling_fixes.go the fixes that go with them.
 //   - Fixes are searched for in search.go, fixes.go and cluster_fixes.go, verified in again.go, and ordered in fix_order.go.
 //   - A comparison starts in compare.go or compare_cluster.go. transition.go and course.go follow its disks, and change_cause.go,
 //     raised.go and change_fixes.go find what overfills them. change_list.go lists what changes.

@@ -20,6 +20,7 @@
 //   - A running cluster: from_today.go and stored_data.go account for today's data, and removal.go for fewer brokers. loss.go says
 //     whether a solution deletes records.
 //   - Services: service*.go turns an attempt into an order. reservation.go and reserved_limits.go size storage that is reserved.
+//     autoscaling.go solves for the maximum size, with steps that keep up.
 //   - Fixes: misfit.go says why nothing fits, and fixes.go tests each proposal. shorter_retention.go, more_partitions.go and
 //     alternatives.go find them.
 //   - Explanation: breakdown*.go and factors.go write the sum. cases.go and doubled.go add failures and more traffic, cost.go the price,
