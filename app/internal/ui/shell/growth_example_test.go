@@ -38,6 +38,14 @@ func TestTheAnswerNamesTheFiguresThatAreStillTheExamples(t *testing.T) {
 	assert.Equal(t, "4TB", visit(t, store.GrowthExample.Link()).fill("today:disk=4").click("Enter my cluster").shows("today:disk"))
 }
 
+func TestALostBrokerTodayHasTheDisksBeforeAutoscaling(t *testing.T) {
+	t.Parallel()
+	v := visit(t, store.GrowthExample.Link()).fill("today:brokers=9").fill("service=amazon-msk")
+	without := v.text("case-broker")
+	assert.Equal(t, without, v.fill("today:disk.max=16TB").text("case-broker"))
+	assert.Contains(t, v.text("sentence"), "maximum of 16")
+}
+
 func TestALostBrokerHasTheLevelOfToday(t *testing.T) {
 	t.Parallel()
 	// Seven brokers share the data of eight: 2.1 TB today, and 6.48 TB after a year.

@@ -69,6 +69,9 @@ func CourseOf(c *Change) *Course               { return c.course }
 // HasRoughDates reports whether a longer retention than the assumed one would delay the dates of the chart.
 func (c *Change) HasRoughDates() bool { return c.course.IsRough }
 
+// SizeBeforeAutoscaling returns the size of today's disks if autoscaling enlarges them, and otherwise 0.
+func (c *Change) SizeBeforeAutoscaling() units.Bytes { return c.course.Enlarged.Today }
+
 // Horizon returns the simulated time.
 func (t *Transition) Horizon() units.Millis { return t.evaluation.Horizon }
 
