@@ -272,3 +272,43 @@ func TestASolvedDiskLeavesOutTheMaximum(t *testing.T) {
 	assert.Equal(t, q.on(t, "").Plan().Solved, a.Plan().Solved)
 	assert.Contains(t, a.Brief().Unused, "disk.max")
 }
+
+func TestAFixKeepsAsMuchRetentionAsASolvedValue(t *testing.T) {
+	t.Parallel()
+	const cluster = "brokers=3 disk=1000GiB disk.max=4TiB throughput=5MiB/s partitions=12 replicas=3 "
+	retentionOf := func(value string) float64 {
+		t.Helper()
+		retention, err := calc.ParseMillis(value)
+		require.NoError(t, err)
+		return float64(retention)
+	}
+	solved := asked{question: answer.Size{For: sizing.Retention, AnswerOnly: true}}.on(t, cluster).Plan().Solved
+	fixes := shownFixes(asked{question: answer.Cluster{}, settings: "retention=7d"}.on(t, cluster))
+	i := slices.IndexFunc(fixes, func(f string) bool { return strings.HasPrefix(f, "retention.ms=") })
+	require.GreaterOrEqual(t, i, 0, fixes)
+	assert.InEpsilon(t, retentionOf(solved[0].Value), retentionOf(pairs(fixes[i])[0].Value), 0.04)
+}
+
+func TestAnAnswerThatFitsNamesACloseCall(t *testing.T) {
+	t.Parallel()
+	q := asked{question: answer.Cluster{}, settings: "brokers=3 disk.max=4TiB throughput=5MiB/s partitions=12 replicas=3 retention=7d"}
+	assert.Contains(t, sentencesOfBrief(q.on(t, "disk=2000GiB ").Brief()), "before the next step")
+	assert.NotContains(t, sentencesOfBrief(q.on(t, "disk=3800GiB ").Brief()), "before the next step")
+}
+
+func TestBothBarsOfAChangeHaveTheDateOfALongPause(t *testing.T) {
+	t.Parallel()
+	q := asked{settings: "brokers=3 disk.used=550GiB disk.growth=480GiB/day disk.max=16TiB horizon=7d ", with: "disk=1100GiB"}
+	for _, bar := range q.on(t, "disk=1000GiB ").Brief().Bars[1:] {
+		assert.Contains(t, bar.Note, "may be full after", bar.Label)
+	}
+}
+
+func TestAnUnknownThroughputIsNoAlarmBelowTheMaximum(t *testing.T) {
+	t.Parallel()
+	const topic = "brokers=3 disk=1000GiB partitions=12 replicas=3 retention.bytes=100GiB "
+	assert.True(t, isBreach(t, checkAt(t, "msk", topic)))
+	assert.True(t, isBreach(t, checkAt(t, "msk", topic+"disk.max=1100GiB")))
+	assert.False(t, isBreach(t, checkAt(t, "msk", topic+"disk.max=4TiB")))
+	assert.NotEqual(t, "ok", checkAt(t, "msk", topic+"disk.max=4TiB").Brief().Status, "the pace is not known")
+}

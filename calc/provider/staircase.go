@@ -152,12 +152,18 @@ func (r *Request) throughputVaries() bool {
 		slices.ContainsFunc(r.Topics, func(t Topic) bool { return t.Traffic.Busiest > t.Traffic.Mean+t.Traffic.Mean/10 })
 }
 
-// grown returns the final size of an autoscaled disk, or false without autoscaling.
+// grown returns the final size of an autoscaled disk, or false without autoscaling. If the steps lack input, that is their maximum, and
+// their own rule asks for the input.
 func (r *Request) grown() (calc.Bytes, bool) {
 	for i := range r.service().Rules {
 		if rule := &r.service().Rules[i]; rule.Staircase != nil && rule.holdsFor(r.Plan().ID) {
-			if c, _, ok := r.chase(rule); ok {
+			c, why, ok := r.chase(rule)
+			if ok {
 				return c.Disk, true
+			}
+			if disk, known := r.diskSize(); known && why != nil && why.Effect == Unknown {
+				limit, _ := r.option("disk.max")
+				return max(disk, usage.Staircase(*rule.Staircase).Limit(calc.Bytes(limit))), true
 			}
 		}
 	}

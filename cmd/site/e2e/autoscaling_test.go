@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -13,14 +14,17 @@ func TestAutoscalingFromTheStartPageToTheBrokers(t *testing.T) {
 	const today = "--service amazon-msk brokers=6 disk=4TB disk.used=2.6TB disk.growth=15GB/day"
 	const scaled = today + " disk.max=16TB"
 	p := typeDashboard(t)
-	p.run(recordExports)
-	saysAsCLI := func(name, arguments string) string {
+	says := func(name, text string) {
 		t.Helper()
-		headline := strings.Join(strings.Fields(askCLI(t, repo, arguments).Headline), " ")
-		p.waitText("#sentence .title", headline)
+		p.waitText("#sentence .title", text)
 		if os.Getenv("PARTSIZE_SHOTS") != "" {
 			p.saveScreenshots("autoscaling " + name)
 		}
+	}
+	saysAsCLI := func(name, arguments string) string {
+		t.Helper()
+		headline := strings.Join(strings.Fields(askCLI(t, repo, arguments).Headline), " ")
+		says(name, headline)
 		return headline
 	}
 	assertCard := func(figure string) {
@@ -39,7 +43,8 @@ func TestAutoscalingFromTheStartPageToTheBrokers(t *testing.T) {
 	assert.True(t, p.is(`$("#f-today-disk-max").checkVisibility()`), "the maximum is in no fold")
 
 	p.typeAll("today.disk.max=16TB")
-	assert.Contains(t, saysAsCLI("fits", "size "+scaled), "fits")
+	fullest := askCLI(t, repo, "size "+scaled).Bars[0]
+	says("fits", fmt.Sprintf("fits at %.0f %%", 100*fullest.Used/fullest.Size)) // the page has the short form of that headline
 	p.waitText(curve, "16 TB")
 
 	p.typeAll("today.retention.ms=7 retention.ms=21")

@@ -78,7 +78,7 @@ type Scaled struct {
 	Size        units.Bytes // that the disks reach with the shortest pause
 	// Short and Long are how a disk fills up below its maximum size with the shortest pause, and with a [LongPause].
 	Short, Long Lag
-	// Closest is where the disk comes closest to its size before a step, with the shortest pause and without a failure. Its Kind is [KeepsUp].
+	// Closest is where the disk comes closest to its size before a step, with a [LongPause] and without a failure. Its Kind is [KeepsUp].
 	Closest Lag
 }
 
@@ -157,11 +157,11 @@ func (a Autoscaling) Follow(c Case, g GrowingDisks, span units.Millis) Scaled {
 		own.addMargin()
 		lost.addMargin()
 	}
-	var climbed Climbed
-	climbed, s.Short = a.climb(a.Steps, start, own, lost)
-	_, s.Long = a.climb(a.Steps.Slow(), start, own, lost)
-	s.Size = a.sold(climbed.Size)
-	for _, step := range climbed.Steps {
+	var fast, slow Climbed
+	fast, s.Short = a.climb(a.Steps, start, own, lost)
+	slow, s.Long = a.climb(a.Steps.Slow(), start, own, lost)
+	s.Size = a.sold(fast.Size)
+	for _, step := range slow.Steps {
 		if used, _ := own.at(step.At); intmath.MulDiv(int64(used), int64(s.Closest.Size), int64(step.From)) >= int64(s.Closest.Needs) {
 			s.Closest = Lag{At: step.At, Needs: used, Size: step.From}
 		}

@@ -3,6 +3,7 @@ package diff
 import (
 	"cmp"
 
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
@@ -51,16 +52,35 @@ func (r *Result) followAutoscaling(after *side, old *usage.Evaluation, today usa
 // lags reports whether the steps of autoscaling may not keep up.
 func (d *Disk) lags() bool { return d.Scaled != nil && !d.Scaled.Holds() }
 
-// addAutoscaling adds what autoscaling does to a draft that has its bars.
-func (r *Result) addAutoscaling(d *brief.Draft) {
+// autoscaled returns what autoscaling does to the changed disks. ok is false if they have none.
+func (r *Result) autoscaled() (a fit.Autoscaled, ok bool) {
 	disk := r.Disk
-	if disk.Scaled == nil {
-		d.UsesAutoscaling = disk.Before.sizeAtPeak > 0 // the change turns it off
-		return
+	if disk == nil || disk.Scaled == nil {
+		return a, false
 	}
-	a := fit.Autoscaled{Today: disk.usedToday, Peak: disk.Fullest.Peak, FailsAnyway: disk.Fullest.Peak >= disk.Fullest.Size}
+	a = fit.Autoscaled{Today: disk.usedToday, Peak: disk.Fullest.Peak, FailsAnyway: disk.Fullest.Peak >= disk.Fullest.Size}
 	a.Lagging = brief.Lagging{Scaled: *disk.Scaled, Disk: brief.FullestBroker, Lost: r.transition.Highest.Failure, IsChanged: true}
 	a.LacksRates, a.IsPartial = a.LacksRates && r.mayAdd(), len(disk.uncounted) > 0
+	return a, true
+}
+
+// addAutoscaling adds that to a draft that has its bars.
+func (r *Result) addAutoscaling(d *brief.Draft) {
+	a, ok := r.autoscaled()
+	if !ok {
+		d.UsesAutoscaling = r.Disk.Before.sizeAtPeak > 0 // the change turns it off
+		return
+	}
 	a.AddTo(d)
 	a.Mark(&d.Bars[1])
+}
+
+// autoscalingInComment returns the alarm for the first line of a comment, which may be nil, and the sentences below it.
+func (r *Result) autoscalingInComment(limit brief.Limit) (alarm brief.Part, below []string) {
+	a, ok := r.autoscaled()
+	if !ok {
+		return nil, nil
+	}
+	found, _ := a.Alarm(r.words(), limit)
+	return found.Fact, []string{format.SpellOut(r.words().Sentences(found.Then, a.Sizes()))}
 }

@@ -38,9 +38,10 @@ func (r *Result) Markdown(top *brief.Brief) []byte {
 		verdict = brief.UnknownWithout(first)
 	}
 	found := r.finding(code, r.totalParts())
-	headline := slices.Concat([]brief.Part{verdict}, r.alerts(code), []brief.Part{found.Fact}, found.Also)
+	lag, sizes := r.autoscalingInComment(top.Limit)
+	headline := slices.Concat([]brief.Part{verdict}, r.alerts(code), []brief.Part{lag, found.Fact}, found.Also)
 	fmt.Fprintf(&m, "**%s**\n", format.SpellOut(r.words().Sentences(headline...)))
-	alerts := r.findings(code, headline...)
+	alerts := append(sizes, r.findings(code, headline...)...)
 	for _, fault := range r.faults() {
 		alerts = append(alerts, escape.Markdown(r.words().Sentences(fault.Says)))
 	}

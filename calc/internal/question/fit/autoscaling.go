@@ -37,26 +37,39 @@ func (a Autoscaled) status() string {
 	return brief.OK
 }
 
+// Alarm returns the finding that makes an answer worse than one for disks of the maximum size, if there is one.
+func (a Autoscaled) Alarm(w brief.Words, limit brief.Limit) (found brief.Finding, ok bool) {
+	switch {
+	case !a.Holds():
+		return a.Headline(w), true
+	case a.Today > max(limit, brief.Limit(a.Target*100)).Of(a.Start) && a.Peak > limit.Of(a.Start) && !a.FailsAnyway:
+		found.Fact = brief.Overdue{Today: brief.Amount{Bytes: a.Today, Size: a.Start}, Target: a.Target}
+		found.Then = w.Say("check that the policy works, and that the disks still have %s", format.Disk(w.Units, a.Start))
+		return found, true
+	}
+	return found, false
+}
+
+// Sizes names the size that the disks reach, and their maximum.
+func (a Autoscaled) Sizes() brief.Part {
+	return brief.Enlarged{Scaled: a.Scaled, IsPartial: a.IsPartial}
+}
+
 // AddTo names the sizes of the disks, and leads with the date of steps that do not keep up.
 func (a Autoscaled) AddTo(d *brief.Draft) {
 	if d.UsesAutoscaling {
 		return
 	}
 	d.UsesAutoscaling = true
-	d.Readings = append(slices.Clip(d.Readings), brief.Enlarged{Scaled: a.Scaled, IsPartial: a.IsPartial})
+	d.Readings = append(slices.Clip(d.Readings), a.Sizes())
 	w := d.Words()
-	today, target := brief.Amount{Bytes: a.Today, Size: a.Start}, brief.Limit(a.Target*100)
-	isOverdue := a.Today > max(d.Limit, target).Of(a.Start) && a.Peak > d.Limit.Of(a.Start)
-	switch {
+	switch found, isAlarm := a.Alarm(w, d.Limit); {
 	case !a.Holds():
-		found := a.Headline(w)
 		d.Add(brief.Entry{Rank: brief.Failure, Status: a.status(), Headline: found, Holds: found, Refutes: brief.ItsCause})
-	case isOverdue && !a.FailsAnyway:
-		found := brief.Finding{Fact: brief.Overdue{Today: today, Target: a.Target}}
-		found.Then = w.Say("check that the policy works, and that the disks still have %s", format.Disk(w.Units, a.Start))
+	case isAlarm:
 		d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Tight, Headline: found, Holds: found})
-	case a.Closest.Needs-a.Closest.Size/50 > max(d.Limit, target).Of(a.Closest.Size):
-		d.Add(brief.Entry{Rank: brief.Risk, Says: w.Say("before autoscaling catches up, a disk reaches %s", brief.Amount{Bytes: a.Closest.Needs, Size: a.Closest.Size})})
+	case a.Closest.Needs-a.Closest.Size/50 > max(d.Limit, brief.Limit(a.Target*100)).Of(a.Closest.Size):
+		d.Add(brief.Entry{Rank: brief.Risk, Says: brief.CloseCall(a.Closest)})
 	}
 	if a.LacksRates && a.Size > a.Start && !a.FailsAnyway {
 		g := gap.Gap{Missing: "the throughput", Next: gap.Set("", "topic.produce=RATE"), About: gap.Usage, OfRates: true}
@@ -122,6 +135,16 @@ func (c *Cluster) addAutoscaling(d *brief.Draft) {
 
 // WorstInTime is [Cluster.Worst] with the size that autoscaling provides in time.
 func (c *Cluster) WorstInTime() usage.Case { return c.inTime(c.Worst) }
+
+// withRoomInTime returns a case of the answer for the estimate of a fix. A rise that outruns the steps may end just below the size
+// at which it would fill the disk, because the usage limit applies only to the maximum.
+func (c *Cluster) withRoomInTime(worst usage.Case) usage.Case {
+	worst = c.inTime(worst)
+	if c.lags() && c.outlook.scaled.Early().Kind == usage.TooSlow {
+		worst.Size = min(c.limit().Disk(worst.Size-worst.Size/100), c.outlook.scaled.Most)
+	}
+	return worst
+}
 
 // inTime is [usage.Scaled.InTime] for a case of the answer.
 func (c *Cluster) inTime(worst usage.Case) usage.Case {

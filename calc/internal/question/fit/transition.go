@@ -37,6 +37,8 @@ type Sides struct {
 	Grown calc.Millis
 	// Deadline is when a disk is full without the change. It may be nil.
 	Deadline *brief.Deadline
+
+	beforeLags, afterLags bool // the note of that bar is the date of autoscaling that falls behind
 }
 
 // Topics returns what the change does to each topic.
@@ -245,8 +247,10 @@ func (f FromToday) bars(sides Sides) []brief.Bar {
 	before.Aside = true
 	if sides.Grown > 0 {
 		within := fmt.Sprintf("within %s", format.Horizon(sides.Grown))
-		before.Note = within
-		if after.Status != brief.Fails { // otherwise it has its date
+		if !sides.beforeLags {
+			before.Note = within
+		}
+		if after.Status != brief.Fails && !sides.afterLags { // otherwise it has its date
 			after.Note = within
 		}
 	}

@@ -107,6 +107,14 @@ func (l Lagging) fact(w Words, lag usage.Lag) Part {
 // inHours formats a pause as the service's documentation does.
 func inHours(pause calc.Millis) Part { return Words{}.Say("%d h", int64(pause/calc.Hour)) }
 
+// CloseCall is the highest share of a disk before a step.
+type CloseCall usage.Lag
+
+// Phrase returns the sentence.
+func (c CloseCall) Phrase(w Words) Phrase {
+	return w.Say("if autoscaling pauses for %s, a disk reaches %s before the next step", inHours(usage.LongPause), Amount{Bytes: c.Needs, Size: c.Size})
+}
+
 // Overdue is a measured usage that autoscaling should have lowered.
 type Overdue struct {
 	Today  Amount
