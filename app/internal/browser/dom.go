@@ -133,6 +133,25 @@ func ScrollTo(id string) {
 	})
 }
 
+// AnchorFocusedField returns a function that scrolls the focused field back to where it is now, unless it is out of view.
+// Not every browser does that itself, and none at the top of a page.
+func AnchorFocusedField() (restore func()) {
+	if !app.IsClient {
+		return func() {}
+	}
+	field := document().Get("activeElement")
+	top := func() float64 { return field.Call("getBoundingClientRect").Get("top").Float() }
+	if !field.Truthy() || !field.Call("matches", "input, select").Bool() {
+		return func() {}
+	}
+	before := top()
+	return func() {
+		if HasFocus(field) && 0 <= before && before < app.Window().Get("innerHeight").Float() {
+			app.Window().Call("scrollBy", 0, top()-before)
+		}
+	}
+}
+
 // ScrollToTop scrolls to the top of the page.
 func ScrollToTop() { app.Window().Call("scrollTo", 0, 0) }
 

@@ -60,7 +60,7 @@ func (j *job) addMoves(v *view.Plan, p *planned) {
 	if len(j.Plan.Cluster.Only("brokers", view.RemoveBrokerKey)) > 0 {
 		addRemovedBrokers(v, p)
 	}
-	if view.IsBalanced(*j.Plan) {
+	if view.IsBalanced(*j.Plan) && hasOnlySizes(v, p) {
 		leadWithDrop(v, p)
 	}
 	if j.defersFixes() {
@@ -103,11 +103,15 @@ func addRemovedBrokers(v *view.Plan, p *planned) {
 	}
 }
 
-// leadWithDrop makes the effect of the moves the headline, if the files have nothing but today's sizes.
-func leadWithDrop(v *view.Plan, p *planned) {
+// hasOnlySizes reports whether the files have nothing but today's sizes, and those fit.
+func hasOnlySizes(v *view.Plan, p *planned) bool {
 	hasRate := func(t answer.PlanTopic) bool { return t.Rate > 0 }
-	normal := p.plan.Cases[0]
-	if len(v.Placements) != 2 || v.Status != "unknown" || levels[normal.Status] != view.OK || slices.ContainsFunc(p.plan.Topics, hasRate) {
+	return v.Status == "unknown" && levels[p.plan.Cases[0].Status] == view.OK && !slices.ContainsFunc(p.plan.Topics, hasRate)
+}
+
+// leadWithDrop makes the effect of the moves the headline.
+func leadWithDrop(v *view.Plan, p *planned) {
+	if len(v.Placements) != 2 {
 		return
 	}
 	// The replicas of a broker that is down can raise the usage, and a loss of records must stay in the headline.

@@ -35,6 +35,12 @@ func (j *job) addPlacements(v *view.Plan, p *planned) {
 	isRunning := len(j.Files) > 0 && showsReplicas(p.scenario.Inventory())
 	unset := view.Document{Question: j.Plan.Question, Cluster: j.Plan.Cluster.Without(view.PlacementKey), Today: j.Plan.Today}
 	hasChoice := !view.IsBalanced(unset)
+	if j.defersFixes() && isRunning && isBalanced && p.target == "" && hasOnlySizes(v, p) { // the headline may compare the placements
+		ctx, _ := j.context()
+		if whole, _ := j.ask(ctx, p.scenario, answer.Cluster{}); whole != nil && whole.Plan() != nil {
+			p.plan.Placements = whole.Plan().Placements
+		}
+	}
 	for _, placement := range p.plan.Placements {
 		if isRunning && !isBalanced && placement.Selected && placement.Setting == view.Balanced { // log.dirs omits a path of the files
 			isBalanced, hasChoice = true, false

@@ -344,15 +344,14 @@ func TestLogHasTheValuesOfItsRowAndNoDisk(t *testing.T) {
 	assert.ElementsMatch(t, link.Decode(want), p.logOf(1).Pairs())
 }
 
-func TestLargePlanDoesNotWaitForMoreBrokers(t *testing.T) {
+func TestTheVerdictDoesNotWaitForFixes(t *testing.T) {
 	t.Parallel()
-	var rows []string
-	for i := range 9 {
-		rows = append(rows, fmt.Sprintf("t%d,12,3,1MB/s,,", i))
-	}
-	p := open(t, "view=cluster&c-source=scenario&topic.produce=1MB/s&partitions=12&brokers=4&disk=4TB&more.topics="+strings.Join(rows, ";"))
-	first, whole := *p.plan(), *get(p, view.PlanFixesPanel)
-	assert.True(t, first.LacksFixes)
+	p := open(t, "view=cluster&c-source=scenario&topic.produce=5MB/s&partitions=12&brokers=4&disk=4TB&more.topics=other,12,3,8MB/s,,")
+	first := store.Use(p.Store, view.PlanPanel, p.PlanRequest()).Data
+	assert.True(t, p.ShownPlan().Stale, "an export waits")
+	whole := get(p, view.PlanFixesPanel)
+	assert.Equal(t, store.Result[view.Plan]{Data: whole}, p.ShownPlan())
+	assert.Empty(t, first.Fixes)
 	assert.Contains(t, whole.Fixes[1].Label, "brokers")
 	assert.Equal(t, []bool{true, false}, []bool{first.Cases[1].Pending, whole.Cases[1].Pending})
 	assert.Equal(t, []any{whole.Headline, whole.Cases[0], whole.Breakdown}, []any{first.Headline, first.Cases[0], first.Breakdown})

@@ -99,6 +99,13 @@ func IsAsking[T any](s *Store, panel view.Panel[T]) bool {
 	return e != nil && e.sent
 }
 
+// Cancel abandons a panel's request before the next render would. [Use] sends it again.
+func Cancel[T any](s *Store, panel view.Panel[T]) {
+	if e := s.entries[(&view.Request{Panel: panel.Name}).Key()]; e != nil {
+		s.cancel(e)
+	}
+}
+
 func want[T any](s *Store, panel view.Panel[T], r view.Request) *entry {
 	r.Panel, r.Background, r.Batched, r.Quiet = panel.Name, panel.Background, panel.Batched, panel.Quiet
 	return s.entryFor(&r, func() any { return new(T) })

@@ -25,10 +25,22 @@ func (s *Store) PlanRequest() view.Request {
 	return r
 }
 
+// ShownPlan returns the answer that the current render has used, or an empty one. It is stale until it is whole.
+func (s *Store) ShownPlan() Result[view.Plan] {
+	shown := Shown(s, view.PlanPanel)
+	if shown.Data == nil {
+		shown.Data = &view.Plan{}
+	}
+	if whole := Shown(s, view.PlanFixesPanel); whole.Data != nil && !whole.Stale {
+		return whole
+	}
+	shown.Stale = shown.Stale || shown.Data.LacksFixes
+	return shown
+}
+
 // ShowsBalanced reports whether the answer on screen is for balanced replicas.
 func (s *Store) ShowsBalanced() bool {
-	shown := Shown(s, view.PlanPanel).Data
-	return view.IsBalanced(*s.Plan) || shown != nil && shown.LeadsBalanced
+	return view.IsBalanced(*s.Plan) || s.ShownPlan().Data.LeadsBalanced
 }
 
 // NewPlan returns the plan that the tab starts with. All of its values are on the first screen.

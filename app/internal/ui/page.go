@@ -28,6 +28,7 @@ type View interface {
 type Layout struct {
 	Result    *view.Result // nil until there is one
 	Leading   *view.Result // what the headline shows, if that can differ from Result
+	Outdated  bool         // Result is for earlier input
 	Top, Rest []any
 	Form      Node
 }
@@ -167,11 +168,12 @@ func (p *Page) Rendered() {
 const answerTimer = "answer"
 
 // RenderWithAnswer postpones the render for the current [ActInput] event until a response arrives, unless that takes long.
-func (p *Page) RenderWithAnswer() {
+// It then calls overdue before the render.
+func (p *Page) RenderWithAnswer(overdue func()) {
 	const longestWait = 250 * time.Millisecond
 	p.postponed = true
 	if !p.Waiting(answerTimer) {
-		p.Debounce(answerTimer, longestWait, func() {})
+		p.Debounce(answerTimer, longestWait, overdue)
 	}
 }
 

@@ -17,11 +17,11 @@ const (
 
 // trackWorkers lists the page's workers in window.workers. While window.paused is true, each worker
 // reports progress and withholds its responses until resumeWorkers(). That makes "the engine is
-// still working" a state that does not depend on the machine's speed.
+// still working" a state that does not depend on the machine's speed. A request for the panel window.pausesAt starts such a pause.
 const trackWorkers = `
 	window.workers = [];
 	window.resumeWorkers = () => {
-		window.paused = false;
+		window.paused = window.pausesAt = false;
 		for (const worker of workers) worker.release();
 	};
 	window.Worker = class extends Worker {
@@ -33,6 +33,7 @@ const trackWorkers = `
 		postMessage(...args) {
 			const {Seq, Request} = typeof args[0] === "string" ? JSON.parse(args[0]) : {};
 			if (!Request) this.canceled = Seq;
+			else if (Request.Panel === window.pausesAt) window.paused = true;
 			for (const deliver of this.withheld.splice(0)) setTimeout(deliver, 0, true);
 			super.postMessage(...args);
 		}

@@ -67,8 +67,11 @@ func (c *Card) Render(p *ui.Page) any {
 	}
 	problems := p.LinkProblems
 	if result.Data != nil {
-		if problems = slices.Concat(problems, result.Data.Problems); len(problems) == 0 {
+		if len(problems)+len(result.Data.Problems) == 0 {
 			c.shown = result.Data
+		}
+		if !result.Stale { // earlier problems are about text that is gone
+			problems = slices.Concat(problems, result.Data.Problems)
 		}
 	}
 	notices := p.Status()
@@ -85,7 +88,7 @@ func (c *Card) Render(p *ui.Page) any {
 		fields = c.renderChosen(p, r, !result.Stale && len(problems) == 0, !result.Stale && len(problems) > 0)
 	}
 	return ui.El("div.live-card", ui.Attrs{"class", ui.If(result.Stale || len(problems) > 0, "outdated")}, Picture("card-picture", c.shown),
-		ui.El("div#card-notices", ui.Attrs{"role", "status"}, ui.Each(notices, ui.Notice), ui.When(len(notices) == 0, ui.El("span.vh", c.shown.Text))),
+		ui.El("div#card-notices", ui.Attrs{"role", "status"}, ui.Each(notices, ui.Notice), ui.When(len(notices) == 0 && !result.Stale, ui.El("span.vh", c.shown.Text))),
 		fields)
 }
 

@@ -39,9 +39,8 @@ func (m *Menu) balances(p *ui.Page) bool {
 
 // placesReplicas reports whether the answer on screen holds only after some moves, or with assigned brokers.
 func placesReplicas(p *ui.Page) bool {
-	shown := cmp.Or(store.Shown(p.Store, view.PlanPanel).Data, &view.Plan{})
 	exportsMoves := func(a view.Action) bool { return a.Act == view.ActExport && a.Value == view.ExportMoves }
-	return p.ShowsBalanced() || slices.ContainsFunc(shown.Actions, exportsMoves)
+	return p.ShowsBalanced() || slices.ContainsFunc(p.ShownPlan().Data.Actions, exportsMoves)
 }
 
 func (m *Menu) balancingDialog(p *ui.Page) (title string, content any) {
@@ -144,8 +143,7 @@ func commandsOf(script string) []string {
 // alternatives draws what somebody without a cluster, or without kafka-topics.sh, can do.
 func alternatives(p *ui.Page) ui.Node {
 	var instead any
-	plan := cmp.Or(store.Shown(p.Store, view.PlanFixesPanel).Data, store.Shown(p.Store, view.PlanPanel).Data, &view.Plan{})
-	if more := plan.MorePartitions; more != nil {
+	if more := p.ShownPlan().Data.MorePartitions; more != nil {
 		instead = ui.El("p", "Strimzi and Terraform cannot assign replicas.", " ",
 			ui.Button(".bare", view.Action{Label: "Add partitions instead.", Act: actInstead, Value: more.Action.Value}), " ", more.Outcome)
 	}

@@ -178,8 +178,9 @@ func (c *content) addTiered(p *ui.Page, options view.Pairs) {
 }
 
 func (c *content) addPlan(p *ui.Page) {
-	plan := shown(c, p, view.PlanPanel)
-	c.request = p.PlanRequest()
+	answer := p.ShownPlan()
+	plan := answer.Data
+	c.request, c.stale = p.PlanRequest(), c.stale || answer.Stale
 	if plan.Incomplete || c.result == nil && !p.Busy() {
 		c.blocked = "Complete the input first. There is no answer to export."
 	}

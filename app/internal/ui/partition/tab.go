@@ -70,7 +70,7 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 		Form: p.TrialForm(results(p, log), apply(p, log)),
 	}
 	if answer.Data != nil && log.Data != nil {
-		layout.Result = result
+		layout.Result, layout.Outdated = result, outdated
 		layout.Leading = &view.Result{Brief: *shown}
 		layout.Rest = []any{
 			ui.El("div.answer", ui.Attrs{"class", ui.If(outdated, "old")}, p.Advice("findings", &rest, stale)),

@@ -29,7 +29,7 @@ func (v *View) form() ui.Node {
 		embedded = []any{v.questions(), ui.El("p.origins", ui.Button(".bare.cap", reset))}
 	}
 	// The form is never submitted. This action keeps Chromium's slow autofill from scanning it.
-	return ui.El("form.plan-inputs#settings", ui.Attrs{"action", "search", "aria-label", "Topics and cluster"},
+	return ui.El("form.plan-inputs#settings", ui.Attrs{"action", "search"}, v.dimmed("Topics and cluster"),
 		v.documentBar(), v.kindSwitch("kind"), steps, first, second, embedded, others)
 }
 

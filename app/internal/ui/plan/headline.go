@@ -34,8 +34,8 @@ func (v *View) headlineSection() ui.Node {
 		ui.El("div.headline#sentence", ui.Attrs{"data-verdict", a.Status},
 			ui.El("p.title", ui.Attrs{"class", ui.If(isLarge, "solution")}, ui.When(!isSolution || a.Level != view.OK, ui.Icon(a.Level)), example, headline),
 			ui.El("p.summary", v.summary())),
-		missing, v.racksQuestion(), p.NoticeList(slices.Concat(v.problemNotices(), v.stepNotices(), v.changeNotices(), a.Notices)...),
-		ui.El("div.acts", v.removedBrokers(), v.placementSwitch(), v.useButton(), ui.Buttons("", actions), v.leadingFixes(), ui.El("span.aside", v.pinButton())), v.pinned())
+		missing, v.racksQuestion(), p.NoticeList(slices.Concat(v.problemNotices(), v.stepNotices(), v.changeNotices(), v.answerNotices())...),
+		ui.El("div.acts", v.removedBrokers(), v.placementSwitch(), v.useButton(), ui.Buttons("", actions), v.leadingFixes(), ui.El("span.aside", v.pinButton())), v.pinned(), v.printedCaveat())
 }
 
 // joinFigures makes one word of a figure with two units, such as 3 days 12 hours, so that all of it is enlarged.

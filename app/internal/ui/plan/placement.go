@@ -48,7 +48,7 @@ func (v *View) keptPlacement(question string) view.Pairs {
 	return view.Pairs{{Key: view.PlacementKey, Value: view.KafkaPlaces}}
 }
 
-// placementSwitch draws the answer for each placement. It stays while a large plan waits for them, so that it keeps the focus.
+// placementSwitch draws the answer for each placement. It stays while the plan waits for them, so that it keeps the focus.
 func (v *View) placementSwitch() any {
 	isPending := v.answer.LacksFixes && v.answer.Placements == nil
 	if !isPending {

@@ -35,6 +35,7 @@ type View struct {
 	outdated bool       // answer is not for the current input
 	answered bool       // some version of this plan has had an answer
 	rowsOf   int        // the rowsVersion of answer
+	wait     waiting
 	problems []view.Problem
 	atField  map[string]bool // the fields that show their problem
 
@@ -52,17 +53,11 @@ type View struct {
 // Render implements [ui.View].
 func (v *View) Render(p *ui.Page) ui.Layout {
 	v.follow(p)
-	request := p.PlanRequest()
-	response := store.Use(p.Store, view.PlanPanel, request)
-	if !response.Stale && response.Data.LacksFixes {
-		if whole := store.Use(p.Store, view.PlanFixesPanel, request); !whole.Stale {
-			response = whole
-		}
+	response, wasUnfinished := v.response(), v.answer.LacksFixes
+	v.problems = slices.Concat(v.draft.problems, v.missing)
+	if !response.Stale { // earlier problems may be about text that is gone
+		v.problems = append(v.problems, response.Data.Problems...)
 	}
-	if !response.Stale {
-		v.table.reported = response.Data.Problems
-	}
-	v.problems = slices.Concat(v.draft.problems, v.missing, v.table.reported)
 	v.example = p.ExampleFields()
 	if v.change != nil {
 		v.problems = v.atColumns(v.problems)
@@ -75,6 +70,9 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 		v.answer, v.rowsOf = &view.Plan{}, v.rowsVersion
 	}
 	v.showsUnbalanced = v.showsUnbalanced && v.answer.Unbalanced != nil
+	if wasUnfinished || v.answer.LacksFixes { // the form may be below the parts that arrive late
+		p.AfterRender(browser.AnchorFocusedField())
+	}
 
 	clear(v.atField)
 	form := v.form() // the headline has the problems that no field shows
@@ -86,7 +84,7 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	}
 	layout := ui.Layout{Top: []any{questions, v.headlineSection(), v.picture(), v.fixes()}, Form: form, Rest: []any{breakdown, v.folds()}}
 	if v.problems == nil && v.answer.Headline != nil {
-		layout.Result = &v.answer.Result
+		layout.Result, layout.Outdated = &v.answer.Result, v.outdated
 	}
 	return layout
 }
@@ -186,7 +184,7 @@ func (v *View) checkUnits(row int, settings view.Pairs) {
 
 // dimmed returns the attributes of a part of the answer.
 func (v *View) dimmed(label string) ui.Attrs {
-	return ui.Attrs{"class", ui.If(v.outdated, "old"), "aria-label", label}
+	return ui.Attrs{"class", ui.If(v.outdated, "old"+ui.If(v.wait.isOverdue, " overdue")), "aria-label", label}
 }
 
 const actCase, actToFixes = "case", "to-fixes"
@@ -233,8 +231,7 @@ func (v *View) enter(e ui.Event) {
 	// The browser has drawn typed text. A cleared field needs its default, and a choice may enable other fields.
 	isTyped := e.Value != "" && browser.Attribute(e.DOM.Get("target"), "type") == "text"
 	if isTyped && !changesQuestion && store.Use(p.Store, view.PlanPanel, p.PlanRequest()).Stale {
-		v.outdated = true
-		p.RenderWithAnswer()
+		v.awaitAnswer()
 	}
 }
 

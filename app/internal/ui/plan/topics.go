@@ -25,7 +25,6 @@ type tableState struct {
 	expanded   map[int]bool     // opened rows of a change that also show their empty fields
 	otherKeys  map[int][]string // see [View.otherPairs]
 	typedLoad  int              // the row whose throughput or messages were typed last, or -1
-	reported   []view.Problem   // by the last response
 
 	// order has the rows from the largest, as the first answer ranked them. Rows must not move while the user types.
 	order           []int

@@ -148,7 +148,7 @@ func (v *View) answer(s *state) ui.Layout {
 	lead := s.Brief
 	lead.Question = s.Summary
 	picture, topics := v.picture(s), v.topics(s) // the notices leave out what their fields say
-	return ui.Layout{Result: &s.Result, Top: []any{
+	return ui.Layout{Result: &s.Result, Outdated: s.stale, Top: []any{
 		example,
 		ui.El("section.answer", ui.Attrs{"class", ui.If(s.stale, "old"), "aria-label", "Result"}, ui.Headline("#sentence", &lead), s.askForDisk(), s.largeCauses(), s.wayOut(), s.planLink()),
 		s.effect(), ui.El("div.answer", ui.Attrs{"class", ui.If(s.stale || s.remedy.Stale && s.mayHaveRemedy(), "old")}, v.notices(s), s.advice()),

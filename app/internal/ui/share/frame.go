@@ -1,7 +1,6 @@
 package share
 
 import (
-	"cmp"
 	"fmt"
 	"html"
 
@@ -38,7 +37,8 @@ func Frame(p *ui.Page, site, theme string) (url, element string) {
 		if len(view.Tried(state.Options)) > 0 {
 			height += tryHeight
 		}
-	} else if plan := cmp.Or(store.Shown(p.Store, view.PlanFixesPanel).Data, store.Shown(p.Store, view.PlanPanel).Data); plan != nil {
+	} else {
+		plan := p.ShownPlan().Data
 		height += fixHeight * len(plan.Fixes)
 		if plan.Course != nil {
 			height += changeHeight

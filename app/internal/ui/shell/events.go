@@ -153,6 +153,7 @@ func (sh *Shell) handle(e ui.Event) {
 		field := e.DOM.Get("target").Call("closest", ".field")
 		sh.AfterRender(func() { browser.ShowPopover("help", field) })
 	case view.ActStop:
+		sh.printing = false
 		sh.Stop()
 	case view.ActResume:
 		sh.Resume()
@@ -167,7 +168,7 @@ func (sh *Shell) handle(e ui.Event) {
 	case actTheme:
 		browser.SetTheme(e.Value)
 	case actPrint:
-		sh.AfterRender(browser.Print)
+		sh.printing = true
 	case actUpdate:
 		browser.Update()
 	case actSkip:

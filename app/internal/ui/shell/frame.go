@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
@@ -64,11 +65,12 @@ func updateNotice() any {
 }
 
 // pinned keeps the headline in view on a phone. It repeats the result, so screen readers skip it.
-func pinned(result *view.Result) any {
+func pinned(layout ui.Layout) any {
+	result := cmp.Or(layout.Leading, layout.Result)
 	if result == nil {
 		return nil
 	}
-	return ui.El("p.pinned", ui.Attrs{"aria-hidden", "true"}, ui.El("span", result.Headline))
+	return ui.El("p.pinned", ui.Attrs{"aria-hidden", "true", "class", ui.If(layout.Outdated, "old")}, ui.El("span", result.Headline))
 }
 
 func footer(kafkaVersion string) ui.Node {

@@ -3,7 +3,6 @@
 package shell
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -76,6 +75,7 @@ type Shell struct {
 	spoken   string // the view that the status for screen readers is about
 	help     string // the key whose help is shown
 	fallback string // the element to focus if the focused one disappears
+	printing bool   // Print was pressed, and waits for the whole answer
 	stop     []func()
 }
 
@@ -287,7 +287,7 @@ func (sh *Shell) Render() ui.Node {
 		return sh.root("div.frame", app.Raw(view.Patterns), main, sh.helpPopover(), embed.OpenLink(p))
 	}
 	return sh.root("div.app",
-		skipLink("Skip to the result"), sh.header(), sh.menu.Render(p, tab.Heading, layout.Result), updateNotice(), app.Raw(view.Patterns), ui.When(sh.IsValid() && !sh.HasInvalidTry(), pinned(cmp.Or(layout.Leading, layout.Result))), main,
+		skipLink("Skip to the result"), sh.header(), sh.menu.Render(p, tab.Heading, layout.Result), updateNotice(), app.Raw(view.Patterns), ui.When(sh.IsValid() && !sh.HasInvalidTry(), pinned(layout)), main,
 		ui.Memo(sh.KafkaVersion(), footer), sh.helpPopover(), sh.paste.Render(), sh.share.Render(p, tab.Heading, layout.Result),
 		ui.When(sh.ShowsPlan(), plan.RenderDiscardDialog(p)))
 }
@@ -308,7 +308,7 @@ func (sh *Shell) Rendered() {
 		ui.Say("")
 	}
 	if sh.revision != sh.Revision {
-		sh.revision = sh.Revision
+		sh.revision, sh.printing = sh.Revision, false
 		sh.Announce("#notices .bad > span, main [id$=-err]", "#sentence > p") //text:no
 	}
 	if sh.fallback != "" && browser.FocusLost() {
@@ -338,6 +338,10 @@ func (sh *Shell) reportBusy() {
 	busy := sh.Busy() || sh.IsRenderDue() || sh.Edited || sh.paste.Loading() || sh.Waiting(ui.CursorTimer)
 	if !busy {
 		sh.fallback = ""
+	}
+	if sh.printing && !busy {
+		sh.printing = false
+		browser.Print()
 	}
 	browser.SetBusy(busy)
 }

@@ -123,7 +123,7 @@ func metadataSection(p *ui.Page, withBrief bool) ui.Node {
 	m := check.Data
 	var verdict, premise, body any = nil, nil, ui.Working()
 	switch {
-	case m == nil:
+	case m == nil || check.Stale && len(m.Problems) > 0:
 	case len(m.Problems) > 0:
 		body = ui.El("div.notice.bad#meta-problems", ui.El("div", ui.El("p", "The metadata cannot be checked:"),
 			ui.El("ul.lines", ui.Each(m.Problems[:min(len(m.Problems), 30)], func(p view.Problem) ui.Node { return ui.El("li", p.Text) }))))
@@ -132,7 +132,7 @@ func metadataSection(p *ui.Page, withBrief bool) ui.Node {
 		verdict = ui.When(withBrief, []any{ui.Headline("#meta-verdict", &m.Brief), p.Advice("meta-findings", &m.Brief, check.Stale)})
 		premise = ui.When(m.Premise != "", ui.El("p.small#meta-premise", ui.El("b", m.Premise)))
 	}
-	attributes := ui.Attrs{"tabindex", "-1"}
+	attributes := ui.Attrs{"tabindex", "-1", "class", ui.If(m != nil && check.Stale, "old")}
 	if m != nil && !check.Stale {
 		attributes = append(attributes, "data-verdict", m.Brief.Status)
 	}
