@@ -7,7 +7,7 @@ import "github.com/partsize/partsize/calc/internal/base/intmath"
 // As long as the active segment never expires, the rolls do not depend on retention. So the [writes] are listed first, many equal
 // segments at once. The usage at a time is then what has been written, minus what has been removed.
 //
-// The timeline gets the peaks, the maximums of files and memory maps, and Allocated and Apparent of the envelope. They are exact,
+// The timeline gets the peaks, the maximums of files and memory maps, and Allocated, Apparent and Remote of the envelope. They are exact,
 // except that the time index of a segment may be off by an entry or two.
 type outline struct {
 	writes
@@ -22,6 +22,8 @@ type outline struct {
 
 	deleted, removed segmentTotals
 	removals         deque[removal]
+
+	remote *remoteOutline // nil without remote storage
 }
 
 // removal is when the files of some deleted segments are removed, with all segments that are deleted up to those.
@@ -37,11 +39,18 @@ type outlinedSteps interface{ AllowOutline() }
 func (s *Simulation) canOutline() bool {
 	const smallestSegment = 1000 * blockSize // one block of its time index is within 0.1 %
 	p, c := &s.plan, &s.plan.Log
-	first, appends := s.ahead.Do.(Append)
-	onlyDeletes := c.Delete && !c.Compact && !c.RemoteStorage && p.Cleaner == nil && p.Remote == nil
+	onlyDeletes := c.Delete && !c.Compact && p.Cleaner == nil
 	plainFiles := !c.Preallocate && c.SegmentJitterMs == 0 && c.SegmentBytes >= smallestSegment && c.FileDeleteDelayMs > 0
-	keepsActive := c.RetentionBytes != 0
-	if !appends || !onlyDeletes || !plainFiles || !keepsActive {
+	_, sizeLimit := c.localRetention()
+	keepsActive := sizeLimit != 0
+	if !onlyDeletes || !plainFiles || !keepsActive {
+		return false
+	}
+	if c.RemoteStorage || p.Remote != nil {
+		return s.uploadsPlainly()
+	}
+	first, appends := s.ahead.Do.(Append)
+	if !appends {
 		return false
 	}
 	// A single uniform run is fast-forwarded, but not while older segments are deleted.
@@ -57,6 +66,9 @@ func (r *runner) outline() bool {
 	if !o.listExisting() {
 		return false
 	}
+	if r.sim.remote != nil {
+		o.startRemote()
+	}
 	for !r.hasEnded() {
 		end := min(t.envelope[len(t.envelope)-1].To, t.plan.Until+1)
 		for !o.covers(end) && !r.cancelled {
@@ -67,6 +79,9 @@ func (r *runner) outline() bool {
 		}
 		o.retainBefore(end)
 		o.observeBefore(end)
+		if o.remote != nil && o.remote.fellBehind {
+			return false
+		}
 		if end > t.plan.Until {
 			break
 		}
@@ -81,6 +96,11 @@ func (r *runner) outline() bool {
 // forgetDeleted drops the stretches that are not needed any more, so that memory does not grow with the horizon.
 func (o *outline) forgetDeleted() {
 	n := min(o.writing, o.expiring)
+	if r := o.remote; r != nil {
+		n = min(n, r.unneededStretches())
+		r.uploads.stretch -= n
+		r.deletions.stretch -= n
+	}
 	o.stretches.popFront(n)
 	o.writing -= n
 	o.expiring -= n
@@ -104,6 +124,10 @@ func (o *outline) retainBefore(end Millis) {
 				due = o.due()
 			}
 			o.deleted = o.stretches.at(o.expiring).totalsBefore(o.oldest)
+			if r := o.remote; r != nil {
+				o.followRemote(check)
+				r.fellBehind = r.fellBehind || o.deleted.count > r.uploads.done.count
+			}
 			o.removals.push(removal{intmath.Add(check, l.config.FileDeleteDelayMs), o.deleted})
 			o.r.poll(check, 1)
 			check = o.checkFrom(due)
@@ -126,25 +150,19 @@ func (o *outline) checkFrom(t Millis) Millis {
 // due returns the time from which a check deletes the oldest segment, by the rules of [log.retainTime] and [log.retainSize].
 // It may return a later time if the writes do not cover that one yet.
 func (o *outline) due() Millis {
-	s := o.stretches.at(o.expiring)
-	for s.each.count == 0 || o.oldest == s.segments {
-		if o.expiring+1 == o.stretches.len() {
-			return Never // the segment has not rolled yet
-		}
-		o.expiring++
-		o.oldest = 0
-		s = o.stretches.at(o.expiring)
+	s := o.closedStretch(&o.expiring, &o.oldest)
+	if s == nil {
+		return Never
 	}
 	l, due := o.sim.log, Never
-	calls := (o.oldest + 1) * s.calls
-	if l.config.RetentionMs >= 0 {
-		newest := max(s.newest, s.stamps.at(s.first+calls-1))
-		due = intmath.Add(newest-l.epoch+1, l.config.RetentionMs)
+	ms, bytes := l.config.localRetention()
+	if ms >= 0 {
+		due = intmath.Add(s.newestOf(o.oldest)-l.epoch+1, ms)
 	}
-	if l.config.RetentionBytes < 0 {
+	if bytes < 0 {
 		return due
 	}
-	needed := intmath.Add(s.written(calls), l.config.RetentionBytes) // the later segments alone reach the limit
+	needed := intmath.Add(s.written((o.oldest+1)*s.calls), bytes) // the later segments alone reach the limit
 	for ; o.limiting < o.stretches.len(); o.limiting++ {
 		if w := o.stretches.at(o.limiting); w.written(w.segments*w.calls) >= needed {
 			call := w.first + int64((needed-w.written(0)-1)/w.callBytes)
@@ -152,6 +170,28 @@ func (o *outline) due() Millis {
 		}
 	}
 	return due
+}
+
+// closedStretch moves a position on to the stretch that ends its segment, and returns that. It returns nil if the segment has not rolled yet.
+func (o *outline) closedStretch(index *int, segment *int64) *stretch {
+	s := o.stretches.at(*index)
+	for s.each.count == 0 || *segment == s.segments {
+		if *index+1 == o.stretches.len() {
+			return nil
+		}
+		*index++
+		*segment = 0
+		s = o.stretches.at(*index)
+	}
+	return s
+}
+
+// logStart returns the log start offset.
+func (o *outline) logStart() Offset {
+	if o.remote != nil {
+		return o.remote.deletions.done.records
+	}
+	return o.deleted.records
 }
 
 // writtenBefore returns the stretch with the last call before a time, and its calls until then. The time must not decrease.
@@ -179,6 +219,9 @@ func (o *outline) remove() {
 
 // observeBefore records the usage just before a time. It counts the files as [log.use] does.
 func (o *outline) observeBefore(t Millis) {
+	if o.remote != nil {
+		o.followRemote(t)
+	}
 	s, calls := o.writtenBefore(t)
 	if calls == 0 {
 		return
@@ -192,7 +235,7 @@ func (o *outline) observeBefore(t Millis) {
 	capacity := l.config.SegmentIndexBytes
 	indexLengths := capacity/OffsetIndexEntry*OffsetIndexEntry + capacity/TimeIndexEntry*TimeIndexEntry
 	indexBlocks := blocks(OffsetIndexEntry*Bytes(active.entries)) + blocks(TimeIndexEntry*Bytes(active.times))
-	smallFiles := epochFileText + digits(o.deleted.records) + metadataFile
+	smallFiles := epochFileText + digits(o.logStart()) + metadataFile
 
 	u.Log = closed.log - o.deleted.log + active.size
 	u.Indexes = closed.index - o.deleted.index + indexLengths

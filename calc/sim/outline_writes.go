@@ -57,6 +57,11 @@ func (s *stretch) written(calls int64) Bytes {
 	return s.earlier.log + s.start.size + s.callBytes*Bytes(calls)
 }
 
+// newestOf returns the largest timestamp of segment n of the stretch.
+func (s *stretch) newestOf(n int64) Millis {
+	return max(s.newest, s.stamps.at(s.first+(n+1)*s.calls-1))
+}
+
 // callsBefore returns how many calls of the stretch precede a time after its beginning.
 func (s *stretch) callsBefore(t Millis) int64 {
 	return min(intmath.FirstAt(int64(t-s.arrivals.from), s.arrivals.num, s.arrivals.den)-s.first, s.segments*s.calls)
@@ -155,8 +160,8 @@ func (w *writes) nothingExpiresUntil(t Millis) bool {
 func (w *writes) safeAge() Millis {
 	l := w.sim.log
 	age := l.broker.ProducerExpiration / Millis(max(l.producers.count(), w.run.Producers, 1))
-	if l.config.RetentionMs >= 0 {
-		age = min(age, l.config.RetentionMs)
+	if ms, _ := l.config.localRetention(); ms >= 0 {
+		age = min(age, ms)
 	}
 	return age
 }
