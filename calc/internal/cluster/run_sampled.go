@@ -21,7 +21,7 @@ const (
 	// that it reaches, so it gets that whole margin.
 	sampleTolerance = 300
 	// The peak of a compacted log depends on the hour in which a cleaning starts, and on what retention has just deleted. A sample
-	// meets the worst moment only if the log writes its own size fewestTurnovers times a day.
+	// meets the worst moment only if the log writes its own size fewestTurnovers times a day, or if its cleaned data is small.
 	fewestTurnovers = 200
 )
 
@@ -111,7 +111,8 @@ func (r *runner) simulateSampled(c *class, logs *surveyor) bool {
 // known is false if the margin is too large.
 func sampleMargin(first, s calc.Scenario, peak calc.Usage) (margin calc.Bytes, known bool) {
 	if s.Log().Compact {
-		return peak.Allocated / sampleTolerance, s.MostBytes(calc.Day)/fewestTurnovers >= peak.Allocated
+		hasFewKeys := peak.Clean <= s.Log().SegmentBytes/8 // every roll starts a cleaning, and retention can free only little
+		return peak.Allocated / sampleTolerance, hasFewKeys || s.MostBytes(calc.Day)/fewestTurnovers >= peak.Allocated
 	}
 	worst := calc.BoundOf(s)
 	margin = shortfall(worst.OnDisk, peak)

@@ -82,6 +82,18 @@ func TestTheEndsOfAGrowingLogHaveItsPeak(t *testing.T) {
 	})
 }
 
+func TestTheEndsOfALogWithFewKeysHaveItsPeak(t *testing.T) {
+	t.Parallel()
+	testseed.CheckFew(t, 3, func(t *rapid.T) {
+		one := func(values ...string) string { return rapid.SampledFrom(values).Draw(t, "setting") }
+		kind := fmt.Sprintf(`"cleanup.policy":%q,"record.keys":%q,"retention.ms":%q,"produce.daily":%q`,
+			one("compact", "compact,delete"), one("1000", "10000", "25000"), one("1d", "7d"), one("100,100", "50,100,150,100", "20,20,140,180,160,80"))
+		r, sampled := sampledClass(t, rapid.IntRange(200, 600).Draw(t, "kB/s"), rapid.IntRange(1, 15).Draw(t, "growth"), kind)
+		require.True(t, sampled, kind)
+		assertNearFullSeries(t, r)
+	})
+}
+
 // The samples of these logs are 0.28 % below, and 0.25 and 0.18 % above their peaks.
 func TestARarelyCleanedLogWithAPatternIsNotSampled(t *testing.T) {
 	t.Parallel()
