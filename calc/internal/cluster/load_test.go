@@ -166,6 +166,20 @@ func TestCompactedTopic(t *testing.T) {
 	assert.Empty(t, r.Growing)
 }
 
+// At 12,376 B/s, topic a rises by one segment in the last quarter of its simulation, and then stays there.
+func TestOneLateStepOfACompactedLogIsNoGrowth(t *testing.T) {
+	t.Parallel()
+	growing := func(rate int, retention, keys string) []string {
+		r, _ := load(t, "brokers=12 replication.factor=3", fmt.Sprintf("topic,topic.produce,partitions,retention.ms,cleanup.policy,record.keys\n"+
+			"a,%dB/s,48,%s,\"compact,delete\",%s\nb,84kB/s,6,365d,,\n", rate, retention, keys))
+		return r.Growing
+	}
+	for rate := 12_370; rate <= 12_380; rate++ {
+		assert.Empty(t, growing(rate, "7d", "1000000"), rate)
+	}
+	assert.Equal(t, []string{"a"}, growing(12_376, "-1", ""), "nothing limits its keys")
+}
+
 // Nothing that only changes where replicas are may raise the cluster's peak.
 func TestMovedReplicasCountOnce(t *testing.T) {
 	t.Parallel()
