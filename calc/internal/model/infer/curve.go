@@ -49,7 +49,9 @@ const (
 	lastPoint         = 56 * pointsPerDoubling // about 0.8 TB/s
 	// mostSegments limits the cost of a simulation. More segments are simulated as fewer and larger ones.
 	mostSegments = 1000
-	block        = 4096 // of the file system
+	// mostChecks does the same for a retention of seconds on a slow log, whose active segment may expire at any check.
+	mostChecks = 50_000
+	block      = 4096 // of the file system
 )
 
 func rateAt(point int) measured.PerDay {
@@ -106,6 +108,10 @@ func (c *curve) simulate(rate measured.PerDay) band {
 	in := c.input
 	set(&in, "produce", (rate / measured.PerDay(scale)).Rate().Text())
 	s, settled, ok := steady(in)
+	if spaced := min(c.check, s.Horizon()/mostChecks); ok && spaced > max(c.retention, s.Broker().RetentionCheckInterval) {
+		set(&in, "log.retention.check.interval.ms", spaced.Text())
+		s, settled, ok = steady(in)
+	}
 	if !ok {
 		return band{}
 	}

@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 )
@@ -76,7 +77,20 @@ func TestTheTrueThroughputIsWithinTheRange(t *testing.T) {
 	})
 }
 
-// The same holds for a log that is still filling up, with the age of its oldest record.
+// A slow log with a retention of seconds is explained with fewer retention checks than others.
+func TestThePeakOfAPurgedLogHasItsThroughputWithinTheRange(t *testing.T) {
+	testseed.CheckFew(t, 2, func(t *rapid.T) {
+		settings := "retention.ms=" + rapid.SampledFrom([]string{"1s", "0", "10s"}).Draw(t, "retention")
+		rate := perSecond(calc.Bytes(rapid.Int64Range(10, 99).Draw(t, "digits") << rapid.IntRange(4, 14).Draw(t, "scale")))
+		s, err := calc.NewScenario(input(t, settings+" produce="+rate.Rate().Text()))
+		require.NoError(t, err)
+		peak := calc.Run(s).Timeline.Peak().Allocated.Bytes
+		got := explain(t, settings, peak, 0)
+		assert.True(t, got.Low <= rate && rate <= got.High, "%d is not within %d to %d for size %d", rate, got.Low, got.High, peak)
+	})
+}
+
+// The range also holds for a log that is still filling up, with the age of its oldest record.
 func TestTheTrueThroughputIsWithinTheRangeOfAnAge(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		settings, rate := workload(t)
