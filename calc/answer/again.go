@@ -64,6 +64,13 @@ func (s *Scenario) forRetry() *Scenario {
 	return &Scenario{&in, s.link, s.progress}
 }
 
+// forProbe returns a copy of the scenario for a probe of a search. It loads nothing.
+func (s *Scenario) forProbe() *Scenario {
+	in := *s.in
+	in.IsProbe = true
+	return &Scenario{&in, s.link, s.progress}
+}
+
 // afterChange returns the question about the new side of a [Compare]. It returns any other question as it is.
 func (j *job) afterChange(q Question) (*job, Question) {
 	if compare, ok := q.(Compare); ok {

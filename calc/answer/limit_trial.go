@@ -47,7 +47,7 @@ func (c comparer) ask(settings []calc.Pair) (*Answer, error) {
 	case Partition:
 	default:
 		today, changed, all := c.clusters(settings)
-		return compareClusters(c.ctx, today, changed, all)
+		return compareClusters(c.ctx, today, changed.forProbe(), all)
 	}
 	return Ask(c.ctx, c.forRetry(), Compare{changed.With(nil, changed.forMainTopic(settings)...).forRetry()})
 }

@@ -97,17 +97,26 @@ func newRunner(d *Description, progress func(done, all int) bool) *runner {
 // Run simulates a cluster. progress may be nil; if it returns false, Run stops with [ErrStopped].
 // Any other error joins one [*Problem] per mistake in the description.
 func Run(d *Description, progress func(done, all int) bool) (*Result, error) {
+	r, result, err := runUnadvised(d, progress)
+	if err != nil {
+		return result, err
+	}
+	return r.advise(result)
+}
+
+// runUnadvised is [Run] without [runner.advise], which is wasted on a result that another placement replaces.
+func runUnadvised(d *Description, progress func(done, all int) bool) (*runner, *Result, error) {
 	r := newRunner(d, progress)
 	result, err := r.run()
 	if err != nil {
-		return result, err
+		return r, result, err
 	}
 	if later := r.laterHorizon(result); later > 0 {
 		r = newRunner(d, progress)
 		r.extendedTo = later
-		return r.run()
+		result, err = r.run()
 	}
-	return result, nil
+	return r, result, err
 }
 
 func (r *runner) run() (*Result, error) {
@@ -143,10 +152,17 @@ func (r *runner) answer() (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	result.suggestMoves()
-	r.compare(result)
 	r.returns(result)
 	result.Assumed, result.Warnings, result.Growing = r.assumptions(), r.warnings(), r.growing()
+	return result, r.err()
+}
+
+// advise adds the suggested moves and the other policies to a result.
+func (r *runner) advise(result *Result) (*Result, error) {
+	if !r.d.onlyFullest {
+		result.suggestMoves()
+	}
+	r.compare(result)
 	return result, r.err()
 }
 

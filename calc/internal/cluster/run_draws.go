@@ -88,7 +88,7 @@ func (r *Result) draw(seeds, chosen []int64, progress func(done, all int) bool) 
 // RunWorst simulates a cluster, and returns the result for the worst of n placements. With 0, the result holds for 95 of 100, and
 // with a negative number it is for the first. If the description selects one placement, the result is for that one.
 func RunWorst(d *Description, n int, progress func(done, all int) bool) (*Result, error) {
-	r, err := Run(d, progress)
+	first, r, err := runUnadvised(d, progress)
 	if err != nil {
 		return nil, err
 	}
@@ -114,17 +114,22 @@ func RunWorst(d *Description, n int, progress func(done, all int) bool) (*Result
 		seeds = slices.DeleteFunc(seeds, func(seed int64) bool { return !slices.Contains(chosen, seed) })
 	}
 	seed, err := r.draw(seeds, chosen, progress)
-	if err != nil || seed == r.Seed || d.selectsPlacement() {
+	if err != nil {
 		return r, err
 	}
-	worst, err := r.layout.again(seed).answer()
-	if err == nil {
-		worst.Draws = r.Draws
+	if seed == r.Seed || d.selectsPlacement() {
+		return first.advise(r)
 	}
-	return worst, err
+	again := r.layout.again(seed)
+	worst, err := again.answer()
+	if err != nil {
+		return worst, err
+	}
+	worst.Draws = r.Draws
+	return again.advise(worst)
 }
 
-// OnlyFullest leaves the other placements and policies out of the result of a description. If all throughputs are known, its minimum
+// OnlyFullest leaves the suggested moves, the other placements and the other policies out of the result of a description. If all throughputs are known, its minimum
 // sizes are left out too.
 func OnlyFullest(d *Description) { d.onlyFullest = true }
 

@@ -94,6 +94,9 @@ func (q *retentionSearch) bracket() (*attempt, error) {
 		case q.over != nil && a.retention > q.over.retention:
 			// This only keeps the two ends in order. [retentionSearch.nextProbe] stays below q.over, so no probe is expected here.
 			q.fits, q.over = a, nil
+		case q.over == nil && q.fits != nil && a.needs == q.fits.needs && a.retention < q.most && q.onlyCompacted(a):
+			q.fits, next = a, q.most // compaction removes the records before retention does, so the times between are skipped
+			continue
 		default:
 			q.fits = a
 		}
@@ -113,6 +116,11 @@ func (q *retentionSearch) bracket() (*attempt, error) {
 		}
 		next = q.nextProbe()
 	}
+}
+
+// onlyCompacted reports whether all varied topics of an attempt are compacted.
+func (s *solver) onlyCompacted(a *attempt) bool {
+	return !slices.ContainsFunc(s.varied, func(i int) bool { return !cluster.LogOf(a.topics, &a.topics.Topics[i]).Compact })
 }
 
 // beyond returns the attempt with 2 % more retention than the best so far if that fits too, or nil.
