@@ -14,7 +14,7 @@ const (
 		"&produce.growth=5%25&horizon=730d&disk=100TB"
 	compactedPlan = fitsLink + "&topic.produce=10MB/s&cleanup.policy=compact&record.keys=4000000&partitions=24&brokers=3&disk=2TB"
 	tieredPlan    = fitsLink + "&topic.produce=15.1MB/s&partitions=12&retention.ms=90d&remote.storage.enable=true&local.retention.ms=6h" +
-		"&skew=zipf:0.5&segment.bytes=256MiB&produce.growth=4%25&horizon=365d&brokers=3&disk=2TB"
+		"&skew=zipf:0.5&segment.bytes=256MiB&produce.growth=4%25&horizon=365d&brokers=3&disk=1000GB"
 
 	// judgements lists the errors and the coloured icons on screen.
 	judgements = `$$("main :is(.err, [aria-invalid=true], .notice.bad, #notices [data-act=go], .ic)")
@@ -86,28 +86,28 @@ func TestTheVerdictComesBeforeItsFixes(t *testing.T) {
 	}
 }
 
-// BenchmarkVerdict reports the time from the last key of a disk size to its verdict, and to the whole answer.
+// BenchmarkVerdict reports the time from the last key to the verdict, and the workers' CPU time until then and until the whole answer.
 func BenchmarkVerdict(b *testing.B) {
 	for _, c := range []struct{ name, link, field, begun, text string }{
 		{"growth", growingPlan, "disk", "12 T", "12 TB"},
-		{"tiered", tieredPlan, "disk", "1000 G", "1000 GB"},
-		{"tiered-throughput", tieredPlan, "topic.produce", "16 M", "16 MB/s"},
+		{"tiered", tieredPlan, "topic.produce", "16 M", "16 MB/s"}, // another disk size would reuse its logs
 	} {
 		b.Run(c.name, func(b *testing.B) {
 			reportMedians(b, 1, func(s *site, p *tab) map[string]float64 {
 				p.load(s.url + c.link)
 				p.fill(c.field, c.begun)
 				p.waitFor(".answer.old")
-				times := evalBody[[]float64](p, changeAndWait+`
-					const start = performance.now();
+				worked := func() float64 { return float64(workerTime(p).Milliseconds()) }
+				before := worked()
+				wall := evalBody[float64](p, `const start = performance.now();
 					const verdict = new Promise((done) => new MutationObserver(() => {
 						if ($(".answer:not(.old)")) done(performance.now() - start);
 					}).observe($(".answer"), {attributes: true}));
 					setValue(document.activeElement, `+quote(c.text)+`);
-					const first = await verdict;
-					await whenIdle();
-					return [first, performance.now() - start]`)
-				return map[string]float64{"verdict-ms": times[0], "whole-ms": times[1]}
+					return verdict`)
+				untilVerdict := worked() - before
+				p.waitIdle()
+				return map[string]float64{"verdict-ms": wall, "verdict-cpu-ms": untilVerdict, "whole-cpu-ms": worked() - before}
 			})
 		})
 	}
