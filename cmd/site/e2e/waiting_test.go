@@ -18,7 +18,7 @@ const (
 
 	// judgements lists the errors and the coloured icons on screen.
 	judgements = `$$("main :is(.err, [aria-invalid=true], .notice.bad, #notices [data-act=go], .ic)")
-		.filter((e) => e.checkVisibility() && (!e.matches(".ic") || getComputedStyle(e).filter === "none")).map((e) => e.parentElement.textContent)`
+		.filter((e) => e.checkVisibility() && (!e.matches(".ic") || getComputedStyle(e).filter !== "grayscale(1)")).map((e) => e.parentElement.textContent)`
 )
 
 func TestAHalfTypedValueIsNotJudged(t *testing.T) {
@@ -52,7 +52,7 @@ func TestACardDropsItsErrorAtTheNextKey(t *testing.T) {
 	p.waitFor("#card-notices .bad")
 	p.run(`window.paused = true`)
 	p.press("B")
-	p.until(`$("#card-notices [data-act=stop]") && !$("#card-notices .bad, [aria-invalid=true]") && getComputedStyle($("#card-picture")).filter !== "none"`)
+	p.until(`$("#card-notices [data-act=stop]") && !$("#card-notices .bad, [aria-invalid=true]") && getComputedStyle($("#card-picture")).filter === "grayscale(1)"`)
 	p.run(`resumeWorkers()`)
 	p.waitGone(".live-card.outdated")
 }
