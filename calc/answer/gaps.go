@@ -96,6 +96,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 		d.Unused = append(d.Unused, s.Given("oldest.record")...)
 	}
 	addCompressed(d, j, q, o.Description)
+	addAverageRate(d, j, o.Description)
 	addDividedDisk(d, j, q, o.Description)
 	addSharedRate(d, j)
 	if existing := cluster.InUsedSpace(o.Description); existing != nil && !s.IsCompared() {

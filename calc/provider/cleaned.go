@@ -138,7 +138,7 @@ func (r *Request) cleaned(rule *Rule) *Verdict {
 	}
 	v.explain(r.internalShare(rule.Ladder, d.Peak.Bytes))
 	// The fixes need further simulations, so they are calculated only on demand.
-	v.propose = func() []Fix { return r.cleanedFixes(d) }
+	v.propose = func() []Fix { return r.cleanedFixes(d, rule.Ladder, v.Effect) }
 	return v
 }
 
@@ -181,8 +181,9 @@ func (r *Request) keptLonger(rule *Rule, t *Topic) *Verdict {
 		fmt.Sprintf("Only full segments are deleted, and a segment fills in %s.", format.Duration(fill)))
 }
 
-// cleanedFixes proposes a disk size and a retention time at which no threshold is reached.
-func (r *Request) cleanedFixes(d *Disk) []Fix {
+// cleanedFixes proposes a disk size at which no threshold is reached, and the longest retention time that avoids an effect. Against an early
+// deletion, that time may stay above the recommended usage, because a shorter one would delete more than the service does.
+func (r *Request) cleanedFixes(d *Disk, l *Ladder, effect Effect) []Fix {
 	var all []Fix
 
 	// The disk must hold what the topics use if no threshold interferes, so simulate them on a huge one.
@@ -200,7 +201,11 @@ func (r *Request) cleanedFixes(d *Disk) []Fix {
 		return all // it is not clear whose retention to shorten
 	}
 
-	// Find the longest retention, in whole hours, that stays below the first threshold.
+	target := &l.Rungs[0]
+	if effect.Breach() {
+		target = &l.Rungs[slices.IndexFunc(l.Rungs, func(g Rung) bool { return g.Effect.Breach() })]
+	}
+	// Find the longest retention, in whole hours, that stays below that threshold.
 	const leastHours = 24 // the service rejects a shorter retention
 	now, _ := r.number(&r.Topics[0], "retention.ms")
 	if now < 0 {
@@ -212,7 +217,8 @@ func (r *Request) cleanedFixes(d *Disk) []Fix {
 		c.Topics[0].memo = nil // the cache of parsed settings has the old retention.ms
 		_ = c.Topics[0].Config.Set("retention.ms", (calc.Millis(h) * calc.Hour).Text())
 		p, err := PlayDisk(c, d.Until)
-		return err == nil && !d.Lines[0].reachedBy(p)
+		deletesEarly := func(k Kept) bool { return k.Forced > 0 }
+		return err == nil && !target.reached(p.Peak.Bytes, p.Size) && !slices.ContainsFunc(p.Kept, deletesEarly)
 	})
 	if ok && hours < now/int64(calc.Hour) { // only a shorter retention is a fix
 		shorter := set("retention.ms", fmt.Sprintf("%dh", hours))
@@ -228,5 +234,3 @@ func (r *Request) cleanedFixes(d *Disk) []Fix {
 	}
 	return all
 }
-
-func (l *Line) reachedBy(d *Disk) bool { return d.Peak.Bytes >= l.Bytes }

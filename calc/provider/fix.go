@@ -247,6 +247,9 @@ func (t *trial) remains(v Verdict) bool {
 	if t.finding.partial && v.Effect == Unknown {
 		return false // the known throughput is within the limit now
 	}
+	if t.finding.Breach() && t.request.service().Cleans && v.Effect == Advised {
+		return false // reaching the recommended usage may take more records than the service deletes
+	}
 	return v.sameFinding(t.finding) && (v.Effect != Noted || t.finding.Effect == Noted)
 }
 

@@ -153,7 +153,11 @@ func differences(old, after *outcome.Outcome) (effects []string) {
 		effects = append(effects, "The peak changes from "+from+" to "+to+perPartition(old.Simulated)+".")
 	}
 	if from, to := old.Ages.Readable, after.Ages.Readable; after.Counts.Deletions > 0 && !to.Empty() && (from.Empty() || max(to.High-from.High, from.High-to.High) > from.High/20) {
-		effects = append(effects, "Records stay for up to "+explain.Age(max(to.High, effect.Life(after.Simulated)))+".")
+		stay := "Records stay for up to %s."
+		if after.Log.Compact && after.AgeStillRises() {
+			stay = "Records stay for at least %s, within the horizon."
+		}
+		effects = append(effects, fmt.Sprintf(stay, explain.Age(max(to.High, effect.Life(after.Simulated)))))
 	}
 	_, before, _ := old.Cleaner()
 	// An age below delete.retention.ms holds only for keys that are written again.

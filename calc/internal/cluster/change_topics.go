@@ -65,6 +65,11 @@ func (d *Description) assumesRetention(t *Topic) bool {
 // Input returns the settings of the topic after the change.
 func (c TopicChange) Input() calc.Input { return c.d.TopicInput(c.Topic) }
 
+// Scenario returns one partition of the topic after the change.
+func (c TopicChange) Scenario() (calc.Scenario, error) {
+	return calc.NewScenario(InputOf(c.d, c.Topic))
+}
+
 // ChangesThroughput reports whether the producers of an existing topic write more or less. Another compression alone does not count.
 func (c TopicChange) ChangesThroughput() bool {
 	if c.factor.Num != c.factor.Den {

@@ -38,7 +38,7 @@ func (r Tables) LogDirs(indexes []int) output.Table {
 	for _, i := range indexes {
 		d := &r.Dirs[i]
 		_, peak := d.Peak()
-		row := []string{dirLabel(d), r.atLeast(r.Units.Size(peak), gaps.Open), "?", r.atLeast(r.Units.Rate(d.Rate()), slices.Concat(gaps.Open, gaps.Limited))}
+		row := []string{dirLabel(d), r.atLeast(r.Units.Size(peak), gaps.Open), "?", r.rate(d.Rate(), slices.Concat(gaps.Open, gaps.Limited))}
 		if d.Size > 0 {
 			row[sizeColumn] = r.Units.Size(d.Size)
 		}
@@ -48,6 +48,14 @@ func (r Tables) LogDirs(indexes []int) output.Table {
 		t.Add(row...)
 	}
 	return t
+}
+
+// rate formats a throughput that leaves out some topics. It is unknown if only an assumed retention time explains disk.used.
+func (r Tables) rate(rate calc.ByteRate, without []*Topic) string {
+	if used := DiskUsageOf(r.layout.d); used != nil && used.size.DefaultRetention && !used.size.Specified {
+		return "?"
+	}
+	return r.atLeast(r.Units.Rate(rate), without)
 }
 
 // Largest names the largest topics of a log directory at its peak.
@@ -92,7 +100,7 @@ func (r Tables) placementCells(c Choice) []string {
 	if c.Fulls > 1 {
 		full = fmt.Sprintf("%d from %s", c.Fulls, full)
 	}
-	return []string{r.Units.Size(calc.Bytes(c.Bytes.Largest)), format.Factor(c.Bytes.Permille()), r.Units.Rate(calc.ByteRate(c.Rate.Largest)), format.Factor(c.Rate.Permille()), full}
+	return []string{r.Units.Size(calc.Bytes(c.Bytes.Largest)), format.Factor(c.Bytes.Permille()), r.rate(calc.ByteRate(c.Rate.Largest), nil), format.Factor(c.Rate.Permille()), full}
 }
 
 // Strategies compares the ways to choose a log directory.
@@ -102,7 +110,7 @@ func (r Tables) Strategies() output.Table {
 		t.Rows = append(t.Rows, append([]string{c.Policy.String()}, r.placementCells(c)...))
 		if c.Policy == r.Policy {
 			t.Note = fmt.Sprintf("The average online log directory has %s and %s. Kafka uses fewest-logs. The others need each partition's future size or load.",
-				r.Units.Size(calc.Bytes(c.Bytes.Even)), r.Units.Rate(calc.ByteRate(c.Rate.Even)))
+				r.Units.Size(calc.Bytes(c.Bytes.Even)), r.rate(calc.ByteRate(c.Rate.Even), nil))
 		}
 	}
 	return t

@@ -31,6 +31,24 @@ func WriteDetails(l output.Writer, r *Result) {
 	writeTables(l, r)
 }
 
+// DetailsInWords names the tables that [WriteDetails] has for a result.
+func DetailsInWords(r *Result) string {
+	switch hasMoves := len(r.Moves)+len(r.Copies) > 0; {
+	case hasMoves && r.forecastsFiles():
+		return "thresholds, replica moves, open files"
+	case hasMoves:
+		return "thresholds, replica moves"
+	case r.forecastsFiles():
+		return "thresholds, open files"
+	}
+	return "each disk's contents"
+}
+
+// forecastsFiles reports whether the partitions and the throughputs are known, on which the files and the placements depend.
+func (r *Result) forecastsFiles() bool {
+	return !HasDivisible(r.layout.d) && !r.layout.unknownRates.Any()
+}
+
 func writeTables(l output.Writer, r *Result) {
 	topics, replicas := 0, 0
 	for _, t := range r.layout.topics {
@@ -47,7 +65,7 @@ func writeTables(l output.Writer, r *Result) {
 	dirs := shared.LogDirs(order[:min(len(order), maxRows)])
 	dirs.More = seeJSON(len(order) - maxRows)
 	tables := []output.Table{dirs, r.contentTable(), InferredTable(r.layout.d, UnitsOf(r))}
-	if isCounted && !r.layout.unknownRates.Any() { // they are forecasts
+	if r.forecastsFiles() {
 		if tables = append(tables, shared.BrokerLimits(slices.Clone(r.Brokers))); len(r.Dirs) > len(r.Brokers) { // otherwise there is no choice
 			tables = append(tables, shared.Strategies())
 		}

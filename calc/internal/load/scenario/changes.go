@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	quoting "github.com/partsize/partsize/calc/internal/markup/quote"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/provider"
 )
 
 // This file reads what only a change can say: a multiple of today's throughput, and a topic that the baseline lacks.
@@ -48,6 +49,7 @@ func (in *Input) readChanges(baseline *Scenario, settings []calc.Pair, factors m
 		}
 	}
 	in.factors = all
+	named = append(named, baseline.reserving(settings)...)
 	if named == nil {
 		return
 	}
@@ -59,6 +61,22 @@ func (in *Input) readChanges(baseline *Scenario, settings []calc.Pair, factors m
 			in.added = append(slices.Clip(in.added), name)
 		}
 	}
+}
+
+// reserving returns the topics that get a size limit and a partition count, if the scenario's service needs no more to reserve their storage.
+func (s *Scenario) reserving(settings []calc.Pair) (topics []string) {
+	for _, p := range settings {
+		if name, isLimit := strings.CutSuffix(p.Key, ":retention.bytes"); isLimit && names.HasKey(settings, name+":partitions") {
+			topics = append(topics, name)
+		}
+	}
+	if topics == nil || s.Offer() == nil {
+		return nil
+	}
+	if request := s.requestFor(calc.Input{}); request.Limits().Scope != provider.ReservedStorage {
+		return nil
+	}
+	return topics
 }
 
 // rejectIncrements reports the changes such as retention=+2d. They would set two days, and so delete records.

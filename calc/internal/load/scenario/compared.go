@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -218,7 +219,8 @@ func (s *Scenario) WithOpenThroughput(baseline *Scenario, topic string) *Scenari
 		topic = s.onlyNewTopic(baseline)
 	}
 	isNamed := slices.ContainsFunc(s.changes, func(p calc.Pair) bool { return strings.HasPrefix(p.Key, topic+":") })
-	if !isNamed || baseline.HasTopic(topic) || slices.Contains(s.AddedTopics(), topic) {
+	hasLoad := slices.ContainsFunc(s.changes, func(p calc.Pair) bool { return strings.HasPrefix(p.Key, topic+":") && notation.IsLoad(p) })
+	if !isNamed || baseline.HasTopic(topic) || hasLoad || slices.Contains(s.newRows, topic) {
 		return s
 	}
 	start := calc.Pair{Key: topic + ":topic.produce", Value: "1MB/s"}

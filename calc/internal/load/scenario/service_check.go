@@ -133,7 +133,7 @@ var mergedForService = []string{"partitions", "replication.factor", "seed", "hor
 // namedTopics returns the topics that the input names without a file.
 func (s *Scenario) namedTopics() map[string]bool {
 	named := map[string]bool{}
-	for _, name := range s.Topics {
+	for _, name := range slices.Concat(s.Topics, s.added) {
 		named[name] = true
 	}
 	return named

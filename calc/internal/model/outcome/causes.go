@@ -77,6 +77,18 @@ func (o *Outcome) Overstay() *Overstay {
 	return o.overstay(c.RetentionMs, o.Ages.Readable.High, CheckKey, interval)
 }
 
+// AgeStillRises reports whether a longer simulation may find an older record: the age is highest at the end of this one, or in the
+// last of the first few merged segments, which differ in length.
+func (o *Outcome) AgeStillRises() bool {
+	const fewSegments = 3
+	if o.Ages.Readable.Empty() {
+		return false
+	}
+	until, merging := o.Simulated.Timeline.Until(), o.Ages.Readable.High-o.Log.RetentionMs
+	isUnconfirmed := o.Log.Compact && until-o.Ages.MostAt < merging && (until-o.Log.RetentionMs)/fewSegments < merging
+	return o.Ages.MostAt >= until || isUnconfirmed
+}
+
 // LocalOverstay returns how the local segments of a tiered log outlive local.retention.ms, or nil if they do not.
 func (o *Outcome) LocalOverstay() *Overstay {
 	s, local := o.Simulated.Scenario, LocalRetention(o.Log)

@@ -102,7 +102,7 @@ func (c *Cluster) Draft() brief.Draft {
 	if c.Baseline != nil && !cluster.DefaultRetentionDecides(c.input.Description) {
 		d.Assumed = slices.DeleteFunc(d.Assumed, func(a calc.Assumption) bool { return a.Key == "retention.ms" })
 	}
-	d.Next = []brief.Step{{Type: "--details", For: "thresholds, replica moves, open files"}}
+	d.Next = []brief.Step{{Type: "--details", For: cluster.DetailsInWords(r)}}
 	if created := cluster.CreatedOnly(c.input.Description); created != nil {
 		d.Question = Topics(c.Units, c.TypedTopics(), Inputs(created)...) + Brokers(c.Cluster, c.Units)
 	} else if cluster.MovesReplicas(c.input.Description) {

@@ -68,7 +68,9 @@ func Compare(before, after *Topic) brief.Draft {
 		cost.WithoutRemote = cost.WithoutRemote || old.WithoutRemote
 		d.Price = cost
 	}
-	after.fromToday(before).AddTo(&d, compareBars(&d, before, after))
+	from := after.fromToday(before)
+	from.AddTo(&d, compareBars(&d, before, after))
+	from.addData(&d, before.Cluster, after.Cluster)
 	if after.Cluster.Disk() > 0 && before.Why().TooOld() && !after.Why().TooOld() {
 		d.Gaps = append(d.Gaps, UnexplainedGap(before.input.Name))
 	}

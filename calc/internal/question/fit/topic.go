@@ -131,7 +131,7 @@ func (t *Topic) draft(before *Topic, whole bool) brief.Draft {
 	given := why.Given{Topic: t.Why()}
 	given.Topic.Verdict = t.judge(&d, given.Topic)
 	if before != nil {
-		given.Before = before.Why()
+		given.Before, given.Freed = before.Why(), t.fromToday(before).freed()
 		given.Topic.Verdict = t.fromToday(before).Qualify(given.Topic.Verdict)
 		if before.input.Age == t.input.Age && t.input.Measured == nil && !given.Before.TooOld() {
 			given.Topic.Age = 0 // it was measured with the settings of the baseline, which explain it
@@ -334,7 +334,7 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 	if t.baseline != nil && t.Worst.Size > 0 && toFix != nil && !t.isFaultOfChange(toFix) {
 		toFix = nil
 	}
-	if outcome.KeysAssumed(t.answer) { // no simulation can verify a fix
+	if outcome.KeysAssumed(t.answer) && (toFix == nil || !toFix.IsAboutAge() || tooFull) { // no simulation can verify a fix of the size
 		toFix = nil
 	}
 	if toFix == answer.Finding {

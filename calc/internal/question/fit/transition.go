@@ -180,16 +180,28 @@ func (f FromToday) addWay(d *brief.Draft) {
 		says := fmt.Sprintf("The disks hold %s each beyond what the throughput explains. They fill up unless that expires.", d.Units.Size(f.Delta.Surplus))
 		d.Gaps = append(d.Gaps, gap.Gap{Missing: "today's exact throughput", Next: gap.Set("", "topic.produce=RATE"), About: gap.Usage, Says: says})
 	}
+	highest := brief.Amount{Bytes: way.Highest.Peak, Size: way.Highest.Size}
+	if f.firstClimbs(d.Limit) {
+		d.Add(brief.Entry{Rank: brief.Failure, Clause: brief.FirstClimbs(highest)})
+	}
 	if f.WaitingIsEnough() && way.AboveUntil > 0 {
 		above := brief.AboveFor{Limit: d.Limit}
 		if !way.IsJudged && way.Highest.Size != way.Today.Size {
-			above.Highest = brief.Amount{Bytes: way.Highest.Peak, Size: way.Highest.Size}
+			above.Highest = highest
 		}
 		if f.hasDates() {
 			above.Time = way.AboveUntil - way.AboveFrom
 		}
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: above})
 	}
+}
+
+// firstClimbs reports whether a disk that is above the limit today gets over two points fuller, although the answer has the level to which it
+// then falls.
+func (f FromToday) firstClimbs(limit brief.Limit) bool {
+	way, today := f.Way, f.Way.Today
+	isAboveLimit := limit.Status(today.Used, today.Size) != brief.OK
+	return isAboveLimit && !way.IsJudged && way.Overshoots() && way.Highest.Size == today.Size && way.Highest.Peak > today.Used+today.Size/50
 }
 
 // addOldRecords names today's data as the cause of a peak that the figures of one partition leave out. A comparison has [FromToday.addWay].

@@ -294,6 +294,8 @@ func (t *Topic) overstays() *Finding {
 	fact := explain.Outlives{Age: o.Age, Retention: o.Retention, Delay: explain.Delay(o.Causes[0]), Compacted: t.Log.Compact}
 	if bound, isBound := effect.BoundedLife(t.Simulated); isBound {
 		fact.Age = bound
+	} else {
+		fact.StillRises = t.AgeStillRises()
 	}
 	if _, stats, cleaned := t.Cleaner(); cleaned && fact.Delay.Kind == outcome.WholeSegments {
 		// A cleaning removes the older records of a segment, so the delay is only a part of the time for which it is active.
@@ -305,7 +307,11 @@ func (t *Topic) overstays() *Finding {
 		fact.Delay.Time = ahead // a size limit has ended the delay, which [Topic.futureTimestamps] says
 		return warning(fact).about(lateDeletion).withoutNote()
 	}
-	return warning(fact).about(lateDeletion).leadsIf(asked, Age)
+	f := warning(fact).about(lateDeletion).leadsIf(asked, Age)
+	if fact.StillRises {
+		f.Note = brief.Several{fact, explain.AgeStillRises}
+	}
+	return f
 }
 
 // outlivesLocally finds records that stay on the brokers much longer than local.retention.ms. It leads if that explains the age of the

@@ -18,7 +18,7 @@ func change(g Given) *Finding {
 	case before == nil || before.hasRate() != after.hasRate():
 		return nil
 	case after.hasRate():
-		return simulatedChange(before, after)
+		return simulatedChange(before, after, g.Freed)
 	}
 	if fact := boundChange(before, after); fact != nil && !after.hasDisk() {
 		return headlineOnly(Size, fact).about(sizeLimit)
@@ -43,12 +43,14 @@ func DiskChange(before, after Disks) explain.SizeChange {
 // differ reports whether two figures differ by more than one part in some.
 func differ[T ~int64](a, b T, parts T) bool { return max(a, b)-min(a, b) > max(a, b)/parts }
 
-func simulatedChange(before, after *Topic) *Finding {
+func simulatedChange(before, after *Topic, freed brief.FreesNow) *Finding {
 	old, now := before.simulatedPeak(), after.simulatedPeak()
 	growing := old.Growth != explain.Settled || now.Growth != explain.Settled
 	switch {
 	case after.Worst.Size > 0:
 		return after.verdict()
+	case freed.Bytes > 0:
+		return freesSpace(old, now, freed)
 	case old.Growth == explain.Endless && now.Growth == explain.Settled && !before.AssumesKeys():
 		return after.ifKeysUnique(headlineOnly(Size, explain.StopsGrowing{Peak: now}))
 	case growing && (old.Until != now.Until || old.Growth == explain.Settled):
@@ -64,6 +66,8 @@ func simulatedChange(before, after *Topic) *Finding {
 	case before.replicas() == 1 && after.replicas() == 1:
 		size.Figure = explain.PartitionPeak
 	}
+	// Both sizes are peaks, so their difference is not what a measured topic gains or loses.
+	size.AsPeaks = freed.Today > 0 && size.Figure == explain.TopicPeak && (size.To < size.From || isYoung(old, freed))
 	a := headlineOnly(Size, size)
 	if growing {
 		a.Headline.Only = []brief.Part{explain.AfterTime(now.Until)}
@@ -78,6 +82,24 @@ func simulatedChange(before, after *Topic) *Finding {
 		}
 	}
 	return after.ifKeysUnique(a)
+}
+
+// freesSpace answers with what a change deletes of a measured size. The peaks of a topic that is still filling up follow.
+func freesSpace(old, now explain.Peak, freed brief.FreesNow) *Finding {
+	a := headlineOnly(Size, freed)
+	switch {
+	case now.Growth != explain.Settled:
+	case old.Growth == explain.Endless:
+		a.Headline.Then = explain.StopsGrowing{Peak: now}
+	case old.Growth == explain.Settled && isYoung(old, freed):
+		a.Headline.Then = explain.SizeChange{Figure: explain.TopicPeak, From: old.Topic, To: now.Topic, AsPeaks: true}
+	}
+	return a
+}
+
+// isYoung reports whether a topic would peak far above its measured size.
+func isYoung(old explain.Peak, measured brief.FreesNow) bool {
+	return old.Topic-old.Topic/4 > measured.Today
 }
 
 // Bounds returns the figures that need no throughput.

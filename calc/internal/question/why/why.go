@@ -22,7 +22,8 @@ import (
 
 // Given is what somebody has. A question sets the parts that it knows.
 type Given struct {
-	Before  *Topic // the baseline, if Topic is a change of it
+	Before  *Topic         // the baseline, if Topic is a change of it
+	Freed   brief.FreesNow // by that change; empty without a measured size
 	Topic   *Topic
 	Cluster *Cluster
 	Listing *Listing
@@ -121,6 +122,9 @@ func (a *Answer) Repeats(f *Finding) bool { return f.matter != ownMatter && f.ma
 
 // CountsFiles reports whether a finding is about the number of files at the end of the simulation.
 func (f *Finding) CountsFiles() bool { return f.matter == openFiles }
+
+// IsAboutAge reports whether a finding is that records outlive their retention time.
+func (f *Finding) IsAboutAge() bool { return f.matter == lateDeletion }
 
 // IsAboveLimit reports whether a finding says by how much the peak exceeds the size limit.
 func (f *Finding) IsAboveLimit() bool {

@@ -29,6 +29,8 @@ type Change struct {
 	IsEmpty bool
 	// HasDeadline reports that the disks fill up without the change too, so a date must say that it includes the change.
 	HasDeadline bool
+	// CutShort is a new retention time that a size limit ends. Frees and Copies are the data that is deleted and moved. Each may be nil.
+	CutShort, Frees, Copies Part
 }
 
 // sayAsChange rewords a verdict on the disks. It leaves any other finding as it is.

@@ -25,7 +25,8 @@ type headline struct {
 	// condition ends the finding, and is never left out.
 	condition Part
 
-	below []Part // what was left out, and is shown before the causes
+	below   []Part // what was left out, and is shown before the causes
+	besides []Part // figures that end the causes
 }
 
 // writeHeadline sets the headline and the cause, once the status and the deciding gaps are known.
@@ -33,7 +34,8 @@ func (b *Brief) writeHeadline(causes []Part) {
 	h := headline{Words: b.Words(), whatIf: b.whatIf(), finding: b.Leading(), cost: b.Price}
 	for _, e := range b.entries {
 		h.alerts = append(h.alerts, e.Alerts...)
-		isRepeated := is[NeedsReassignment](e.Clause) && slices.ContainsFunc(h.clauses, is[NeedsReassignment])
+		isRepeated := is[NeedsReassignment](e.Clause) && slices.ContainsFunc(h.clauses, is[NeedsReassignment]) ||
+			slices.ContainsFunc(h.clauses, func(p Part) bool { return h.Join("", p) == h.Join("", e.Clause) })
 		if e.Clause != nil && !isRepeated {
 			h.clauses = append(h.clauses, e.Clause)
 		}
@@ -44,6 +46,7 @@ func (b *Brief) writeHeadline(causes []Part) {
 	}
 	h.finding.When = b.When
 	if b.Change != nil {
+		h.addData(b)
 		h.sayAsChange(*b.Change)
 	}
 	if standsAlone(h.finding.Fact) {
@@ -92,6 +95,7 @@ func (b *Brief) writeHeadline(causes []Part) {
 	if slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Rank == Loss && e.Alerts != nil && e.Causes != nil }) {
 		sentences, ofLoss = slices.Concat(causes, h.below, caveats), len(causes) // the cause continues the alert
 	}
+	sentences = append(sentences, h.besides...)
 	caveat = cmp.Or(b.Answer().Caveat, caveat)
 	if _, isPartial := caveat.(Partial); !isPartial || len(caveats) == 0 { // the sentence of a gap says that already
 		sentences = append(sentences, caveat)
@@ -99,7 +103,7 @@ func (b *Brief) writeHeadline(causes []Part) {
 	b.causes = append(sentences, h.costLeftOut(b.Price))
 	b.then = h.finding.Then
 	b.Cause = format.SpellOut(b.Words().Sentences(slices.Insert(slices.Clone(b.causes), ofLoss, b.nextLines()...)...))
-	if isAlone := len(causes) == 1 && len(h.below)+len(caveats) == 0 && caveat == nil && b.Price == nil; isAlone {
+	if isAlone := len(causes) == 1 && len(h.below)+len(h.besides)+len(caveats) == 0 && caveat == nil && b.Price == nil; isAlone {
 		largest, _ := causes[0].(LargestTopic)
 		b.causeIsInSum = largest.OnEveryDisk
 	}

@@ -80,6 +80,14 @@ func (a AboveFor) Phrase(w Words) Phrase {
 	return w.Say("%s for about %s", stays, format.About(a.Time))
 }
 
+// FirstClimbs is the highest level of a disk whose usage then falls.
+type FirstClimbs Amount
+
+// Phrase returns words such as "a disk first climbs to 86 %".
+func (c FirstClimbs) Phrase(w Words) Phrase {
+	return w.Say("a disk first climbs to %s", format.Share(c.Bytes, c.Size))
+}
+
 // IfStartsEmpty is the condition of a comparison that lacks today's data of some topics. Topics is "" if the cluster has no others.
 type IfStartsEmpty struct {
 	Topics  string

@@ -125,6 +125,20 @@ func (s StayEffect) Phrase(w brief.Words) brief.Phrase {
 	return w.Say("records stay for up to %s", about(calc.Millis(s)))
 }
 
+// CompactedStay is the highest age of a record in a compacted log after a fix, if every key is unique.
+type CompactedStay struct {
+	Age        calc.Millis
+	StillRises bool // as in [Outlives]
+}
+
+// Phrase returns words such as "records stay for up to 30 d if no key repeats".
+func (s CompactedStay) Phrase(w brief.Words) brief.Phrase {
+	if s.StillRises {
+		return w.Say("records stay for at least %s if no key repeats", about(s.Age))
+	}
+	return w.Say("%s if no key repeats", StayEffect(s.Age))
+}
+
 // Delay is the largest part of the time by which a record outlives its retention time.
 type Delay outcome.Cause
 
@@ -257,11 +271,18 @@ type Outlives struct {
 	Delay            Delay
 	Local, Compacted bool // Local is for the brokers' copy of a tiered topic
 	ByService        bool // the delay is the cleanup of a managed service, and no setting
+	StillRises       bool // Age is only that at the end of the simulation
 }
+
+// AgeStillRises follows an age that is only a lower bound.
+const AgeStillRises brief.Text = "The age may keep rising after the simulated time. Set a longer horizon to find its maximum."
 
 // Phrase returns words such as "records stay for up to 7 d 1 h, not 1 h: a segment stays active for up to 7 d (segment.ms)".
 func (o Outlives) Phrase(w brief.Words) brief.Phrase {
 	stay := w.Say("records stay for up to %s, not %s", about(o.Age), o.Retention)
+	if o.StillRises {
+		stay = w.Say("records stay for at least %s, not %s", about(o.Age), o.Retention)
+	}
 	if o.Local {
 		stay = w.Say("brokers keep records for up to %s, not the %s of local.retention.ms", about(o.Age), o.Retention)
 	}
@@ -276,10 +297,14 @@ func (o Outlives) Phrase(w brief.Words) brief.Phrase {
 
 // Explain names the rule.
 func (o Outlives) Explain(w brief.Words) Explanation {
-	if o.ByService { // the service has its own line
-		return Explanation{}
+	var e Explanation
+	if o.StillRises {
+		e.Causes = []brief.Part{AgeStillRises}
 	}
-	return Explanation{Causes: o.Delay.explain(w)}
+	if !o.ByService { // the service has its own line
+		e.Causes = append(e.Causes, o.Delay.explain(w)...)
+	}
+	return e
 }
 
 // Describe implements [Fault].

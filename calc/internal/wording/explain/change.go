@@ -32,13 +32,15 @@ type SizeChange struct {
 	Figure   Figure
 	From, To calc.Bytes
 	Lost     usage.Failure // the case that To is for
+	// AsPeaks is for a measured topic, whose size today is neither of the two.
+	AsPeaks bool
 
 	short bool
 }
 
 // Abridged leaves out both sizes, which the table has.
 func (c SizeChange) Abridged() brief.Part {
-	if c.short {
+	if c.short || c.AsPeaks {
 		return nil
 	}
 	c.short = true
@@ -70,6 +72,8 @@ func (c SizeChange) Phrase(w brief.Words) brief.Phrase {
 	switch {
 	case w.Units.Size(c.From) == w.Units.Size(c.To):
 		return w.Say(messages.same, c.To)
+	case c.AsPeaks:
+		return w.Say("the topic will peak at %s instead of %s", c.To, c.From)
 	case c.From == 0:
 		return difference
 	case !c.short:

@@ -402,7 +402,7 @@ func (c *Service) fix(f provider.Fix) brief.Fix {
 	if len(f.Unset) > 0 {
 		fix.Unset = f.Unset
 		fix.Effect = fmt.Sprintf("remove %s", textfmt.And(f.Unset))
-	} else if c.Usage != nil && (c.aboutDisk(c.Decides) || f.Key == "disk") && changed.Apply(f) == nil {
+	} else if c.Usage != nil && (c.aboutDisk(c.Decides) || c.aboutInstance(c.Decides) || f.Key == "disk") && changed.Apply(f) == nil {
 		if u, ok := changed.DiskUsage(); ok && u.Size > 0 {
 			fix.Effect = fmt.Sprintf("peaks at %s", format.Share(u.Used, u.Size))
 			switch w := (brief.Words{Units: c.Units()}); {
@@ -411,9 +411,14 @@ func (c *Service) fix(f provider.Fix) brief.Fix {
 				fix.OfExisting = brief.ExistingTopicsStay
 			case f.Key == "placement":
 				fix.Effect += " " + brief.AfterBalancing{}.Phrase(w).String()
+			case c.aboutInstance(c.Decides) && u.Used >= recommended(&changed).Of(u.Size):
+				fix.Effect = fmt.Sprintf("%s, above the recommended %s", fix.Effect, recommended(&changed))
 			}
 			return fix.OnlyUntil(u.GrowsAfter)
 		}
 	}
 	return fix
 }
+
+// recommended returns the disk usage that the service of a request advises to stay below.
+func recommended(r *provider.Request) brief.Limit { return brief.Limit(100 * r.Limits().UsagePercent) }

@@ -27,11 +27,36 @@ func (c *Service) AddVerdicts(d *brief.Draft, topic string) {
 			leads = false
 			c.addLeading(d, v)
 		case rule.Fixed != nil && v.Effect == provider.Advised: // the service applies this change in its own way, so Kafka's findings may not hold
-			d.Add(brief.Entry{Rank: brief.Cause, Says: brief.OfTopic{Name: c.Request.Service.Name, Fact: statementOf(v)}, Refutes: brief.ItsFindings})
+			d.Add(c.advice(v, brief.Entry{Rank: brief.Cause, Says: brief.OfTopic{Name: c.Request.Service.Name, Fact: statementOf(v)}, Refutes: brief.ItsFindings}))
 		default:
-			d.Add(brief.Entry{Rank: brief.Warning, Says: brief.OfTopic{Name: v.Effect.Label(), Fact: statementOf(v)}})
+			d.Add(c.advice(v, brief.Entry{Rank: brief.Warning, Says: brief.OfTopic{Name: v.Effect.Label(), Fact: statementOf(v)}}))
 		}
 	}
+}
+
+// advice returns the entry for a verdict that does not lead. In a comparison, it has the status of the check, and the headline names it.
+func (c *Service) advice(v provider.Verdict, e brief.Entry) brief.Entry {
+	if c.Request.Before == nil {
+		return e
+	}
+	e.Status = brief.Tight
+	if !v.Breach() { // otherwise a worse verdict leads
+		e.Clause = objection{service: c.Request.Service.Name, ignores: v.Effect == provider.Ignored}
+	}
+	return e
+}
+
+// objection continues the headline of a change that a service accepts with a warning. A finding has the rule.
+type objection struct {
+	service string
+	ignores bool
+}
+
+func (o objection) Phrase(w brief.Words) brief.Phrase {
+	if o.ignores {
+		return w.Say("%s ignores a setting", o.service)
+	}
+	return w.Say("%s advises against the result", o.service)
 }
 
 // addLeading adds a verdict with the headline and the fixes that it has in the check.

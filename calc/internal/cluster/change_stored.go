@@ -1,0 +1,98 @@
+package cluster
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// This file estimates how much of today's data a change deletes at once, and how much it copies.
+
+// oneCopy returns what one replica of each partition stores today, and what the next retention check leaves of that. isKnown is false
+// if the topic may keep records that have expired.
+func (c TopicChange) oneCopy() (today, kept calc.Bytes, isKnown bool) {
+	if c.Was == nil {
+		return 0, 0, true
+	}
+	past, log := c.d.change.baseline.of(c.Topic), c.Log
+	if HasSetting(c.d, c.Topic, "timestamp.shift") {
+		log.RetentionMs = -1 // only a size limit surely deletes such records
+	}
+	overhead := usage.OverheadOf(c.Input().Given)
+	for _, s := range past.stored {
+		today = intmath.Add(today, overhead.On(s.Bytes))
+		if c.Deletes() {
+			s = s.Kept(log)
+		}
+		kept = intmath.Add(kept, overhead.On(s.Bytes))
+	}
+	count := int64(max(c.Count, 1))
+	return bytesTimes(today, count), bytesTimes(kept, count), past.size == nil || !isUnexplained(past.size)
+}
+
+func bytesTimes(b calc.Bytes, n int64) calc.Bytes { return calc.Bytes(intmath.Mul(int64(b), n)) }
+
+// Freed returns what all replicas of a measured topic store today, and how much of that the next retention check deletes. That is 0 if it
+// would rest on an assumed retention time.
+func (c TopicChange) Freed() (today, freed calc.Bytes) {
+	if c.Was == nil || c.Was.Present == nil {
+		return 0, 0
+	}
+	stored, kept, isKnown := c.oneCopy()
+	replicas := int64(c.Was.Replication)
+	if !isKnown || c.RetentionAssumed && !HasSetting(c.d, c.Topic, "oldest.record") {
+		kept = stored
+	}
+	return bytesTimes(stored, replicas), bytesTimes(stored-kept, replicas)
+}
+
+// Copied estimates the bytes that a reassignment copies, if the data is spread evenly on both sides. It is 0 if a file shows where the
+// replicas are, if the size of a topic is unknown, or if the number of racks changes.
+func (d *Delta) Copied(before, after usage.Cluster) (copied calc.Bytes) {
+	isLocated := func(t TopicChange) bool { return t.Was != nil && t.Was.Assignment != nil }
+	if d.Unknown != nil || len(before.Racks()) != len(after.Racks()) || slices.ContainsFunc(d.Topics(), isLocated) {
+		return 0
+	}
+	byReplication := map[[2]int]calc.Bytes{}
+	for _, t := range d.Topics() {
+		if t.Was != nil {
+			_, kept, _ := t.oneCopy()
+			factors := [2]int{t.Was.Replication, t.Replication}
+			byReplication[factors] = intmath.Add(byReplication[factors], kept)
+		}
+	}
+	for factors, size := range byReplication {
+		old := spreadEvenly(before, size, factors[0])
+		for place, bytes := range spreadEvenly(after, size, factors[1]) {
+			copied = intmath.Add(copied, max(bytes-old[place], 0))
+		}
+	}
+	return copied
+}
+
+// dirNumber is a log directory by its position on a broker, because a change of their number may rename them.
+type dirNumber struct {
+	broker int32
+	index  int
+}
+
+// spreadEvenly returns what each log directory stores of the replicas of some data.
+func spreadEvenly(c usage.Cluster, oneCopy calc.Bytes, replication int) map[dirNumber]calc.Bytes {
+	stored, racks := map[dirNumber]calc.Bytes{}, c.Racks()
+	all := bytesTimes(oneCopy, int64(replication))
+	for _, rack := range racks {
+		sharers := len(c.Brokers)
+		if replication%len(racks) == 0 { // each rack then has the same number of copies, however many brokers it has
+			sharers = len(racks) * len(rack)
+		}
+		for _, i := range rack {
+			broker := c.Brokers[i]
+			for k := range broker.Dirs {
+				stored[dirNumber{broker.ID, k}] = all / calc.Bytes(sharers*len(broker.Dirs))
+			}
+		}
+	}
+	return stored
+}

@@ -1,0 +1,81 @@
+package fit
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/question/why"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file says what a change does to the data itself: how much it frees and copies, and how long the records then stay.
+
+// freed returns the measured data of the topics, and how much of it the change deletes at once.
+func (f FromToday) freed() (all brief.FreesNow) {
+	for _, t := range f.Topics() {
+		if t.IsTouched {
+			today, freed := t.Freed()
+			all.Today, all.Bytes = intmath.Add(all.Today, today), intmath.Add(all.Bytes, freed)
+		}
+	}
+	return all
+}
+
+// addData adds those facts to the draft of a comparison. before and after are the brokers of its sides.
+func (f FromToday) addData(d *brief.Draft, before, after usage.Cluster) {
+	if f.Delta == nil {
+		return
+	}
+	d.Change.CutShort = f.cutRetention()
+	if freed := f.freed(); freed.Bytes > 0 {
+		d.Change.Frees = brief.FreesInTotal(freed.Bytes)
+	}
+	if !f.Reassigns && !after.Balanced {
+		return
+	}
+	if copied := f.Delta.Copied(before, after); copied > 0 {
+		d.Change.Copies = brief.Copies(copied)
+	}
+}
+
+// cutRetention says how long records stay if a size limit ends a retention time that the change sets. Otherwise it returns nil. Of several
+// topics, it names the one that misses most.
+func (f FromToday) cutRetention() (fact brief.Part) {
+	var most calc.Millis
+	for _, t := range f.Topics() {
+		if t.Was != nil && t.Log.RetentionMs == t.Old.RetentionMs || t.Log.RetentionBytes < 0 || t.Log.Compact || !t.HasThroughput() {
+			continue
+		}
+		s, err := t.Scenario()
+		if err != nil { // the question reports it
+			continue
+		}
+		if cut := why.CutShort(s); cut != nil && cut.Wanted-cut.Kept > most {
+			kept := brief.InTopic{Fact: brief.KeptOnly{Kept: cut.Kept, Wanted: cut.Wanted}}
+			if f.SeveralTopics && !cluster.IsDiskUsage(t.Topic) {
+				kept.Name = textfmt.Shown(t.Name)
+			}
+			fact, most = kept, cut.Wanted-cut.Kept
+		}
+	}
+	return fact
+}
+
+// smallestRack explains the level of a change that leaves one rack with fewer brokers than another. Otherwise it returns nil.
+func (f FromToday) smallestRack(after usage.Cluster) brief.Part {
+	racks := after.Racks()
+	skipsARack := func(t cluster.TopicChange) bool { return t.Replication != len(racks) }
+	if len(racks) < 2 || len(f.Topics()) == 0 || slices.ContainsFunc(f.Topics(), skipsARack) {
+		return nil
+	}
+	bySize := func(a, b []int32) int { return len(a) - len(b) }
+	rack := brief.SmallestRack{Brokers: len(slices.MinFunc(racks, bySize)), Largest: len(slices.MaxFunc(racks, bySize))}
+	if rack.Brokers == rack.Largest {
+		return nil
+	}
+	return rack
+}
