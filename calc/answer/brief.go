@@ -31,6 +31,9 @@ type Brief struct {
 	// Transition is nil except for a comparison with disks or brokers.
 	Transition *Transition `json:"transition,omitempty"`
 
+	// Rows is nil unless a side of a comparison never stops rising. A screen then shows it in place of Bars. Each Peak leaves out that rise,
+	// and is 0 if it is unknown.
+	Rows []Bar `json:"-"`
 	// IfSteady reports that Headline holds only if today's usage is steady. The setting today=steady-state confirms that.
 	IfSteady bool `json:"-"`
 	// Undated reports that the times of Transition rest on an assumed retention, so that nothing should show them.
@@ -221,6 +224,12 @@ func (a *Answer) Brief() Brief {
 	}
 	for _, bar := range b.BarsForPrograms() {
 		out.Bars = append(out.Bars, Bar{bar.Label, bar.Used, bar.Peak, bar.SizeAtPeak(), bar.Note, bar.Aside, bar.Status, bar.Caption})
+	}
+	for _, row := range b.Rows {
+		if row.IsRow {
+			row.Used, row.Peak, row.Enlarged.AtPeak = 0, row.Used, row.SizeToday()
+		}
+		out.Rows = append(out.Rows, Bar{row.Label, row.Used, row.Peak, row.SizeAtPeak(), row.Note, row.Aside, row.Status, row.Caption})
 	}
 	for _, fix := range b.Fixes {
 		out.Fixes = append(out.Fixes, Fix{

@@ -86,3 +86,13 @@ func TestANewTopicCountsInTheReservationWithoutAThroughput(t *testing.T) {
 		assert.Equal(t, want.reserved, barOf(t, b, "Reserved").Percent(), changes)
 	}
 }
+
+func TestGuardsAFixOnApsaraMQDeletesOnlyBelowTodaysRetention(t *testing.T) {
+	t.Parallel()
+	for today, deletes := range map[string]bool{"retention=48h": false, "retention=100h": true} {
+		b := compareOn(t, "apsaramq", "throughput=3MB/s partitions=24 replicas=3 disk=2500GB "+today, "retention=120h").Brief()
+		require.Len(t, b.Fixes, 2, b.Headline)
+		assert.Equal(t, []string{"retention.ms=63h"}, b.Fixes[1].Settings)
+		assert.Equal(t, deletes, b.Fixes[1].DeletesRecords, today)
+	}
+}

@@ -98,7 +98,7 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 		b.describeCounts(a.Detail.(*cluster.Result))
 		return answer.PlanCase{}
 	}
-	if startsToday && (!b.varied || b.variesToday) {
+	if startsToday && (!b.varied || b.variesToday || usage.CourseOf(deciding.Change).Rises) { // the disks would be those of a later day
 		disk := deciding.Disks[deciding.Fullest]
 		b.drawCurve(chart.Outlook{
 			Usage: deciding.Course, Span: deciding.Span, Change: deciding.Change,

@@ -86,11 +86,16 @@ func (b *builder) drawBrokers(checked *answer.Answer) bool {
 	if checked.Fullest == nil || scope != provider.BrokerStorage && scope != provider.InstanceStorage {
 		return false
 	}
+	if b.given != nil && b.given.ofInstance != nil {
+		b.drawPlan(b.given.ofInstance)
+		b.note("The chart shows the whole instance.")
+		return true
+	}
 	a, err := answer.Ask(b.ctx, b.load(), answer.Cluster{SameBrokers: true})
 	if err != nil || a.Fullest == nil {
 		return false
 	}
-	if hasGrowthCurve(a) || scope == provider.BrokerStorage && (b.isChange() || *a.Fullest == *checked.Fullest) {
+	if hasGrowthCurve(a) || scope == provider.InstanceStorage && hasInstanceCurve(a) || scope == provider.BrokerStorage && (b.isChange() || *a.Fullest == *checked.Fullest) {
 		b.drawPlan(a)
 	}
 	return b.disks != nil || b.Drawing != nil
@@ -100,6 +105,12 @@ func (b *builder) drawBrokers(checked *answer.Answer) bool {
 func hasGrowthCurve(a *answer.Answer) bool {
 	plan := a.Plan()
 	return plan != nil && slices.ContainsFunc(plan.Cases, func(c answer.PlanCase) bool { return c.Change != nil && usage.CourseOf(c.Change).IsObserved })
+}
+
+// hasInstanceCurve reports whether an answer follows the storage of an instance from today.
+func hasInstanceCurve(a *answer.Answer) bool {
+	plan := a.Plan()
+	return plan != nil && slices.ContainsFunc(plan.Cases, func(c answer.PlanCase) bool { return c.Change != nil && usage.CourseOf(c.Change).OwnSize })
 }
 
 // showInstance charts the disk of a service that deletes by disk usage.

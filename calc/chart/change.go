@@ -26,6 +26,9 @@ type changeChart struct {
 	intervals          int
 	changed, unchanged curve
 	summary            []string
+	hasAfter           bool  // the level that the change itself leads to has a mark
+	after              point // that mark
+	afterText          string
 	isNew              bool // the cluster does not run yet, so it has no today
 }
 
@@ -59,7 +62,8 @@ func (o Outlook) drawChange(units format.Units) *changeChart {
 	if c.ChangesNothing {
 		c.unchanged = c.changed
 	}
-	c.summary = []string{"Usage of the fullest disk", fmt.Sprintf("Today %s", c.todayText())}
+	c.summary = []string{"Usage of the fullest disk", c.todayLabel()}
+	c.findAfter()
 
 	c.drawCurves()
 	c.drawTimes()
@@ -70,7 +74,7 @@ func (o Outlook) drawChange(units format.Units) *changeChart {
 	}
 	c.markPeak()
 	c.nameCurves()
-	c.markRenewal()
+	c.markAfter()
 	return c
 }
 
@@ -81,12 +85,72 @@ func (c *changeChart) markToday() {
 	}
 	today := point{0, c.y(c.Today.Used)}
 	c.dot("a-index", today, 4.5)
-	c.place("strong", fmt.Sprintf("Today %s", c.todayText()), spot{point{6, today.y}, "start", below}, spot{point{6, today.y}, "start", above})
+	own := mark{box: boxAt(today), reach: farthest}
+	sharesLabel := c.hasAfter && c.Rises
+	if c.hasAfter {
+		own.others = []box{boxAt(c.after)}
+	}
+	if sharesLabel { // further away, it would seem to name a horizontal line
+		own.reach = labelHeight
+	}
+	if !c.placeAt(own, "strong", c.todayLabel(), spot{point{6, today.y}, "start", below}, spot{point{6, today.y}, "start", above}) && sharesLabel {
+		c.afterText = fmt.Sprintf("%s, from %s", c.afterText, c.todayText())
+	}
 }
 
-// chooseAxes ends the time soon after the usage has settled, or has left the disk far behind.
+// todayLabel returns today's level. If only the size of the disk changes, it also has the share of the new one.
+func (c *changeChart) todayLabel() string {
+	if c.Rises && c.Size > 0 && c.Today.Size != c.Size && c.staysAtToday() {
+		return fmt.Sprintf("Today %s, then %s", c.todayText(), c.afterLevel())
+	}
+	return fmt.Sprintf("Today %s", c.todayText())
+}
+
+func (c *changeChart) afterLevel() string {
+	return c.shareOf(c.After, cmp.Or(c.Enlarged.After, c.Size))
+}
+
+// staysAtToday reports whether the change itself hardly moves the curve.
+func (c *changeChart) staysAtToday() bool {
+	return max(c.After-c.Today.Used, c.Today.Used-c.After) <= c.Size/50
+}
+
+// chooseAxes chooses the time and the usage that the plot shows.
 func (c *changeChart) chooseAxes() {
 	const fewestIntervals = 6
+	c.intervals = min(len(c.Changed), max(int(min(c.lastTime()/c.Span, math.MaxInt32))+1, fewestIntervals))
+	c.high = max(c.Size, c.Today.Used, 1, min(slices.Max(c.shown(c.Changed)), c.topOfChanged()))
+	if c.Unchanged != nil {
+		c.high = max(c.high, min(slices.Max(c.shown(c.Unchanged)), c.topOfUnchanged()))
+	}
+}
+
+// topOfChanged and topOfUnchanged return the usage at which a curve ends. One that keeps rising shows nothing more once its disk is full.
+func (c *changeChart) topOfChanged() calc.Bytes {
+	if !c.Rises || c.Size == 0 || c.SettlesAt != calc.Never {
+		return math.MaxInt64
+	}
+	return max(c.Size+c.Size/6, c.After+c.After/10)
+}
+
+func (c *changeChart) topOfUnchanged() calc.Bytes {
+	full := max(c.Today.Size, c.DeadlineLevel, c.Today.Used)
+	if !c.Rises || c.Today.Size == 0 {
+		return math.MaxInt64
+	} else if c.Deadline == "" {
+		full = max(full, c.Size)
+	}
+	return full + full/6
+}
+
+// lastTime returns a time soon after the usage has settled, or has left the disk far behind. If a side keeps rising, it is soon after the later
+// date, or Never if the change has none.
+func (c *changeChart) lastTime() calc.Millis {
+	if c.Rises && c.FullAt == calc.Never {
+		return calc.Never
+	} else if later := max(c.FullAt, c.DeadlineAt); c.Rises && later > 0 {
+		return later + later/6
+	}
 	end := calc.Never
 	if c.SettlesAt > 0 && c.SettlesAt != calc.Never {
 		end = c.SettlesAt + c.SettlesAt*2/5
@@ -103,8 +167,7 @@ func (c *changeChart) chooseAxes() {
 	if c.Size > 0 && c.Changed[0] < farAbove {
 		end = min(end, usage.FirstAt(c.Changed, farAbove, c.Span))
 	}
-	c.intervals = min(len(c.Changed), max(int(min(end/c.Span, math.MaxInt32))+1, fewestIntervals))
-	c.high = slices.Max(slices.Concat(c.shown(c.Changed), c.shown(c.Unchanged), []calc.Bytes{c.Size, c.Today.Used, 1}))
+	return end
 }
 
 func (c *changeChart) shown(series []calc.Bytes) []calc.Bytes {
@@ -157,10 +220,13 @@ func (c *changeChart) peaksOf(series []calc.Bytes) curve {
 // drawCurves fills the data that is there in any case, and in the accent what the change adds.
 func (c *changeChart) drawCurves() {
 	area := func(top curve) string { return c.pathOf(top) + "V" + markup(c.bottom*10) + "H0Z" }
+	c.changed = c.changed.upTo(c.y(c.topOfChanged()))
+	inAnyCase := c.changed.lowerOf(c.unchanged)
+	c.unchanged = c.unchanged.upTo(c.y(c.topOfUnchanged()))
 	if c.ChangesNothing {
 		c.paths(0, c.bottom, path{"a-today", area(c.changed)}, path{"l-now", c.pathOf(c.changed)})
 	} else {
-		c.paths(0, c.bottom, path{"a-added", area(c.changed)}, path{"a-today", area(c.changed.lowerOf(c.unchanged))},
+		c.paths(0, c.bottom, path{"a-added", area(c.changed)}, path{"a-today", area(inAnyCase)},
 			path{"l-now", c.pathOf(c.unchanged)}, path{"l-changed", c.pathOf(c.changed)})
 	}
 	c.curves = append(c.curves, c.changed, c.unchanged)
@@ -188,6 +254,9 @@ func (c *changeChart) drawTimes() {
 
 // drawLimits draws the size of the disk or the threshold of its service, and its maximum usage, and marks when the usage reaches them.
 func (c *changeChart) drawLimits(o Outlook) {
+	if c.Limit > 0 {
+		o.Limit, o.Size = c.Limit, c.Size
+	}
 	limit, share := c.y(calc.Bytes(float64(c.Size)*float64(o.Limit)/float64(max(o.Size, 1)))), format.Share(o.Limit, o.Size)
 	hasLimit := 0 < o.Limit && o.Limit < o.Size && (c.Threshold == 0 || limit > c.y(c.Threshold)+1)
 	ceiling := cmp.Or(c.Threshold, c.Size)
@@ -226,15 +295,15 @@ func (c *changeChart) drawLimits(o Outlook) {
 	for _, f := range flags {
 		c.summary = append(c.summary, f.text)
 	}
-	c.place("", c.ceilingLabel(o), c.alongLevel(c.y(ceiling))...)
+	c.nameLevel("", c.ceilingLabel(o), c.y(ceiling))
 	if c.FullLater != "" {
 		c.summary = append(c.summary, fmt.Sprintf("%s after %s", cmp.Or(c.Action, "Full"), c.FullLater))
 	}
 	if hasLimit {
-		c.place("", fmt.Sprintf("%s limit", share), c.alongLevel(limit)...)
+		c.nameLevel("", fmt.Sprintf("%s limit", share), limit)
 	}
 	if hasOldSize {
-		c.place("today-text", fmt.Sprintf("Today's disks: %s", format.Disk(c.units, c.Today.Size)), c.alongLevel(c.y(c.Today.Size))...)
+		c.nameLevel("today-text", fmt.Sprintf("Today's disks: %s", format.Disk(c.units, c.Today.Size)), c.y(c.Today.Size))
 	}
 }
 
@@ -295,29 +364,40 @@ func (c *changeChart) shareOf(used, size calc.Bytes) string {
 // hasOther reports whether the usage without the change has a curve of its own.
 func (c *changeChart) hasOther() bool { return c.unchanged != nil && !c.ChangesNothing }
 
-// markRenewal labels the level that the change itself leads to. Months of growth would squeeze it into the edge of the chart.
-func (c *changeChart) markRenewal() {
+// findAfter finds the level that the change itself leads to. Months of growth would squeeze it into the edge of the chart.
+func (c *changeChart) findAfter() {
+	if !c.hasOther() || c.Undated {
+		return
+	}
+	if c.Rises && c.Size > 0 && c.AfterAt <= calc.Day { // records are deleted or moved at once
+		c.hasAfter = !c.staysAtToday()
+		c.after, c.afterText = point{max(c.x(c.AfterAt), 1), c.y(c.After)}, fmt.Sprintf("%s after the change", c.afterLevel())
+		return
+	}
 	at := c.RenewedAt
-	if c.SettlesAt != calc.Never || !c.hasOther() || c.Enlarged.Changed > 0 || c.Undated || c.Today.Size != c.Size || at <= 0 || at > min(c.end()/3, c.FullAt) {
+	if c.SettlesAt != calc.Never || c.Enlarged.Changed > 0 || c.Today.Size != c.Size || at <= 0 || at > min(c.end()/3, c.FullAt) {
 		return
 	}
 	i := int(at/c.Span) + 1 // the interval of that time may start before a deletion
 	level := c.levelText(c.Changed[i])
-	if level == c.levelText(c.Unchanged[min(i, len(c.Unchanged)-1)]) {
+	c.hasAfter = level != c.levelText(c.Unchanged[min(i, len(c.Unchanged)-1)])
+	c.after, c.afterText = point{c.x(at), c.y(c.Changed[i])}, fmt.Sprintf("%s after %s", level, format.Duration(at))
+	if c.IsRough {
+		c.afterText = fmt.Sprintf("%s at first", level)
+	}
+}
+
+// markAfter labels that level, if the other labels have left room for it.
+func (c *changeChart) markAfter() {
+	if !c.hasAfter {
 		return
 	}
-	mark, text := point{c.x(at), c.y(c.Changed[i])}, fmt.Sprintf("%s after %s", level, format.Duration(at))
-	if c.IsRough {
-		text = fmt.Sprintf("%s at first", level)
+	start := point{max(c.after.x-6, 6), c.after.y}
+	own := mark{box: boxAt(c.after), others: []box{boxAt(point{0, c.y(c.Today.Used)})}, reach: 2 * labelHeight}
+	if c.placeAt(own, "strong.try-text", c.afterText, spot{start, "start", below}, spot{start, "start", above}) {
+		c.dot("cursor-dot", c.after, 5)
 	}
-	start, underToday := point{max(mark.x-6, 6), mark.y}, point{6, c.y(c.Today.Used) + labelHeight}
-	const class = "strong.try-text"
-	spots := []spot{{start, "start", below}, {start, "start", above}, {underToday, "start", below}}
-	if _, room := c.bestSpot(class, text, spots); c.covered(room) < unreadable { // the dates matter more
-		c.dot("cursor-dot", mark, 5)
-		c.place(class, text, spots...)
-	}
-	c.summary = append(c.summary, text)
+	c.summary = append(c.summary, c.afterText)
 }
 
 func (c *changeChart) levelText(b calc.Bytes) string {
@@ -349,10 +429,13 @@ func (c *changeChart) markPeak() {
 func (c *changeChart) outcome() (level, words string) {
 	level = c.levelText(c.Settled)
 	switch isFull := c.FullAt != calc.Never; {
-	case c.SettlesAt == calc.Never && isFull && c.intervals < len(c.Changed): // the axis ends before the forecast
+	case c.SettlesAt == calc.Never && isFull && (c.Rises || c.intervals < len(c.Changed)): // the axis ends before the forecast, or the date says more
 		return "", ""
 	case c.SettlesAt == calc.Never:
-		level = c.levelText(slices.Max(c.Changed[len(c.Changed)*9/10:]))
+		last := slices.Max(c.Changed[len(c.Changed)*9/10:])
+		if level = c.levelText(last); c.Rises && c.Size > 0 && last > c.Size {
+			return "", ""
+		}
 		if isFull {
 			return level, fmt.Sprintf("would reach %s", level)
 		}
@@ -377,16 +460,18 @@ func (c *changeChart) nameCurves() {
 	if words != "" {
 		c.summary = append(c.summary, fmt.Sprintf("%s, it %s", name, words))
 	}
-	hasOther, without := c.hasOther(), withoutIt
+	// A curve that has left the plot is named by its date.
+	hasOther, without := c.hasOther() && c.reachesEnd(c.unchanged), withoutIt
 	if shown := c.shown(c.Unchanged); hasOther && c.Today.Size == c.Size { // a share of another disk would not match the axis
 		// If the chart ends early, a level that still rises would be compared with the change's peak at a later time.
-		if last := slices.Max(shown[len(shown)*3/4:]); level != "" || !usage.Differ(last, slices.Max(c.Unchanged)) {
+		last := slices.Max(shown[len(shown)*3/4:])
+		if isPastDate := c.Rises && (c.Deadline != "" || last > c.Size); !isPastDate && (level != "" || !usage.Differ(last, slices.Max(c.Unchanged))) {
 			without += ": " + c.shareOf(last, cmp.Or(c.Enlarged.Unchanged, c.Size))
 		}
 	}
 	end := c.changed.at(c.right)
 	isHigher := !hasOther || end <= c.unchanged.at(c.right)
-	if c.right == c.width {
+	if c.right == c.width || !c.reachesEnd(c.changed) {
 		switch {
 		case c.Overshoots && words != "": // the level alone would pass for the peak
 			name = textfmt.Capital(words)
@@ -412,4 +497,9 @@ func (c *changeChart) nameCurves() {
 	}
 	c.beside("strong."+class, name, end-labelHeight/2)
 	c.beside(class, words, end+labelHeight/2)
+}
+
+// reachesEnd reports whether a curve has not left the plot at its top.
+func (c *changeChart) reachesEnd(line curve) bool {
+	return !c.Rises || line[len(line)-1].x >= c.right-labelHeight || line[len(line)-1].y > c.y(min(c.topOfChanged(), c.topOfUnchanged()))+1
 }

@@ -29,6 +29,16 @@ func (c curve) at(x float64) float64 {
 	return from.y + (to.y-from.y)*(x-from.x)/(to.x-from.x)
 }
 
+// upTo returns the part of a curve, which may be nil, before it first rises above a height.
+func (c curve) upTo(y float64) curve {
+	i := slices.IndexFunc(c, func(p point) bool { return p.y < y })
+	if i <= 0 {
+		return c
+	}
+	from, to := c[i-1], c[i]
+	return append(slices.Clone(c[:i]), point{from.x + (to.x-from.x)*(y-from.y)/(to.y-from.y), y})
+}
+
 // lowerOf returns the curve that follows the lower of two. The other may be nil.
 func (c curve) lowerOf(other curve) curve {
 	if other == nil {

@@ -38,14 +38,25 @@ func (c *changeChart) readings() (all []reading) {
 		if r.Level = format.OnDisk(c.units, used, size); size > 0 {
 			r.Level = c.shareOf(used, size) + ", " + r.Level
 		}
+		if at > 0 && c.isFullInTime(used, c.Size) && used > c.After {
+			r.Level = "Full"
+		}
 		if at > 0 && c.hasOther() && x <= c.unchanged[len(c.unchanged)-1].x {
 			r.WithoutY, r.Without = math.Round(c.unchanged.at(x)), withoutIt+": "+c.shareOf(unchanged(at), c.Today.Size)
+			if c.isFullInTime(unchanged(at), c.Today.Size) {
+				r.Without = "Without it: full"
+			}
 		}
 		if at > 0 || !c.isNew {
 			all = append(all, r)
 		}
 	}
 	return all
+}
+
+// isFullInTime reports whether a level is above the size of its disk beside a rise that never ends. No disk gets that far.
+func (c *changeChart) isFullInTime(used, size calc.Bytes) bool {
+	return c.Rises && size > 0 && used > size
 }
 
 // levelsOf returns the usage along the peaks of a series. It has one scale, so the figures are the same at every width.

@@ -3,7 +3,9 @@ package chart
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
+	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -112,4 +114,63 @@ func TestCurveHidesTeethButKeepsItsPeaks(t *testing.T) {
 	assert.Equal(t, curve{{0, 100}, {95, 100}}, teeth(8))
 	top, bottom := teeth(40).heights(0, 95)
 	assert.Equal(t, []float64{100, 140}, []float64{top, bottom}, "a large swing is drawn")
+}
+
+// changeBesideGrowth is [growthOf] for a change that also takes the disk to some GiB at once.
+func changeBesideGrowth(used, daily, size, after int) Outlook {
+	o := growthOf(used, daily, size)
+	c := usage.CourseOf(o.Change)
+	c.Rises, c.ChangesNothing, c.After, c.Changed = true, false, calc.Bytes(after)*calc.GiB, slices.Clone(c.Changed)
+	for day := range c.Changed {
+		c.Changed[day] += c.After - c.Today.Used
+	}
+	c.AboveAt, c.FullAt = usage.FirstAt(c.Changed, c.Size*4/5, c.Span), usage.FirstAt(c.Changed, c.Size, c.Span)
+	if c.Deadline = "full after 58 d"; c.DeadlineAt == calc.Never {
+		c.Deadline, c.DeadlineAt = "", 0
+	}
+	return o
+}
+
+func TestAChangeBesideAGrowthEndsSoonAfterItsLaterDate(t *testing.T) {
+	t.Parallel()
+	random := rand.New(rand.NewPCG(3, 0))
+	percentages := regexp.MustCompile(`(\d+)[ \x{a0}]%`)
+	for range 200 {
+		used, daily, size := 30+random.IntN(60), 1+random.IntN(20), 1000+500*random.IntN(3)
+		after := 10 * used * (1 + random.IntN(4)) / 4
+		for _, room := range []point{{320, 212}, {700, 396}} {
+			o := changeBesideGrowth(used, daily, size, after)
+			o.Width, o.Height = room.x, room.y
+			c, name := o.drawChange(format.Binary), fmt.Sprintf("%d %% and %d GiB a day, then %d of %d GiB, at %v", used, daily, after, size, room)
+			if later := max(c.FullAt, c.DeadlineAt); c.FullAt == calc.Never {
+				assert.Equal(t, 365*calc.Day, c.end(), name)
+			} else {
+				assert.True(t, later <= c.end() && c.end() <= later+later/5+6*calc.Day, name)
+			}
+			for i, b := range c.labelled {
+				assert.False(t, slices.ContainsFunc(c.labelled[:i], b.overlaps), "label %d of %s", i, name)
+			}
+			chart := o.Chart()
+			for _, said := range percentages.FindAllStringSubmatch(chart.Plot+chart.Summary, -1) {
+				level, _ := strconv.Atoi(said[1])
+				require.LessOrEqual(t, level, 100, name)
+			}
+			assert.Contains(t, chart.Summary, format.Share(c.After, c.Size), name)
+		}
+	}
+}
+
+func TestALabelIsLeftOutRatherThanPutAtAnotherLine(t *testing.T) {
+	t.Parallel()
+	labelsBetween := func(upper, lower float64) []box {
+		p := &labelledPlot{width: 320, right: 320, bottom: 200}
+		for _, y := range []float64{upper, 100, lower} {
+			p.level("l-size", y)
+		}
+		p.nameLevel("", "80 % limit", 100)
+		return p.labelled
+	}
+	assert.Empty(t, labelsBetween(85, 115))
+	assert.Equal(t, 103.0, labelsBetween(85, 150)[0].top)
+	assert.Equal(t, 97.0, labelsBetween(50, 115)[0].bottom)
 }

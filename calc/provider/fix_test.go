@@ -46,7 +46,9 @@ func checkFixes(t require.TestingT, s *Service, text string) {
 			require.NoError(t, calc.ValidateTopic(fixed.Input(0)), context)
 			fixed.prepare()
 			for _, after := range fixed.evaluate() {
-				if after.sameFinding(&v) {
+				// A retention time that reaches the recommended usage would delete more than the service does.
+				keepsMore := s.Cleans && v.Breach() && f.Loses && after.Effect == Advised
+				if after.sameFinding(&v) && !keepsMore {
 					require.True(t, after.Effect == Noted && v.Effect != Noted, "%s leaves %q", context, after.Sentence)
 				}
 				if after.Breach() || after.Effect < min(v.Effect, Noted) {

@@ -189,8 +189,8 @@ func TestBlockOfGrowingDisks(t *testing.T) {
 	assert.Contains(t, plainSpaces(varied.Cards[1].Text()), "76 days")
 
 	growing := drawBlockText(t, "compare"+today+"disk.growth=5GB/day --with disk=3TB").Cards[0].Alt()
-	assert.Regexp(t, `Full after 35[12] d.*would reach 102 %`, plainSpaces(growing))
-	assert.NotRegexp(t, "settles|steady|filling up", growing)
+	assert.Regexp(t, `Today 1.24 TB, then 41 %.*Full after 35[12] d`, plainSpaces(growing))
+	assert.NotRegexp(t, "settles|steady|filling up|would reach", growing)
 	assert.Contains(t, drawBlockText(t, "compare"+today+"--with disk=3TB").Cards[0].Alt(), "settles")
 }
 
@@ -210,5 +210,15 @@ func TestBlockOfADashboardIsACalculator(t *testing.T) {
 		edited, err := card.New(card.Source{State: state.With("fields", "disk.used,disk.growth"), Changes: entered})
 		require.NoError(t, err, entered)
 		assert.Regexp(t, c.want, plainSpaces(edited.Alt()))
+	}
+}
+
+func TestBlockOfAnInstanceStartsFromToday(t *testing.T) {
+	t.Parallel()
+	const instance = "compare --service apsaramq retention=72h disk=2400GB today=steady-state "
+	for _, today := range []string{"disk.used=1.7TB", "topic.size=1.7TB partitions=12"} {
+		alt := plainSpaces(drawBlockText(t, instance+today+" --with retention=120h").Cards[0].Alt())
+		assert.Contains(t, alt, "Today 71 %", today)
+		assert.NotRegexp(t, `from empty|(From|after) \d d`, alt, today)
 	}
 }

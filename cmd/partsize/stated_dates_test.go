@@ -16,8 +16,8 @@ import (
 // The laws in this file say which cluster a date belongs to, and what a smaller size rests on.
 
 var (
-	todaysDate   = regexp.MustCompile(`Without (?:it [^a-z]*full after|the change, a disk is full after) (\d+) d`)
-	changedDate  = regexp.MustCompile(`(?:With the change[^.]*|After [^a-z]*)full after \d+ d`)
+	todaysDate   = regexp.MustCompile(`(?:Today [^a-z]*|Without the change, a disk is )full after (\d+) d`)
+	changedDate  = regexp.MustCompile(`(?:With the change[^.]*|days\. Then [^.]*|After [^a-z]*)full after \d+ d`)
 	anyFullAfter = regexp.MustCompile(`full after \d+ d`)
 )
 

@@ -22,6 +22,9 @@ func (j *job) brief(a *answer.Answer) view.Brief {
 	b := a.Brief()
 	j.check()
 	v := view.Brief{Status: b.Status, Level: levels[b.Status], Headline: headline(b), Question: view.Plain(b.Question), Bars: gauges(a, b.Bars)}
+	if b.Rows != nil {
+		v.Bars = gauges(a, b.Rows)
+	}
 	if _, isCheck := a.Detail.(*calc.MetadataFinding); b.Status == "ok" && !isCheck && a.Instance == nil &&
 		!slices.ContainsFunc(b.Bars, func(bar answer.Bar) bool { return bar.Size > 0 && !bar.Aside }) {
 		v.Level = "" // nothing was judged
@@ -90,8 +93,11 @@ func gauges(a *answer.Answer, bars []answer.Bar) (all []view.Gauge) {
 		} else if peak > g.Limit {
 			g.Parts = []calc.Bytes{g.Limit, peak - g.Limit}
 		}
-		all = append(all, view.Gauge{Label: calc.Printable(label), Note: b.Note, Level: levels[b.Status], Chart: chart.Bar(g),
-			Amount: b.Percent(), Share: sizeText(a.Units(), peak)})
+		gauge := view.Gauge{Label: calc.Printable(label), Note: b.Note, Level: levels[b.Status], Chart: chart.Bar(g)}
+		if isUnknown := peak == 0 && b.Aside && b.Note != ""; !isUnknown {
+			gauge.Amount, gauge.Share = b.Percent(), sizeText(a.Units(), peak)
+		}
+		all = append(all, gauge)
 	}
 	return all
 }

@@ -33,6 +33,9 @@ func (j *job) addCourse(v *view.Plan, p *planned, c answer.PlanCase) {
 	if j.Plan.Grows() || view.HasDiskGrowth(j.Plan) || j.Plan.Cluster.Get("horizon") != "" {
 		v.Course.Period = plannedTime(c)
 	}
+	if used, size := c.Change.After(); size > 0 && p.target == "" { // a solved value is for the whole time
+		v.Course.After = answer.Percent(used, size)
+	}
 	drawing := outlookOf(p, c)
 	for i, width := range view.CourseWidths {
 		drawing.Width, drawing.Height = width, courseHeights[i]

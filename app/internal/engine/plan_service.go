@@ -35,7 +35,7 @@ func (j *job) addService(v *view.Plan, a *answer.Answer) {
 	case v.Cases != nil:
 	case reservation != nil:
 		j.addReservation(v, reservation, a.Instance.Units)
-	case a.Instance.Limits().Scope == provider.InstanceStorage && j.addGrowthOfInstance(v):
+	case a.Instance.Limits().Scope == provider.InstanceStorage && j.addCourseOfInstance(v):
 	case a.Instance.Disk != nil:
 		addUsage(v, a.Instance)
 	default:
@@ -55,10 +55,10 @@ func (j *job) storageSum(p *planned) []view.SumLine {
 	return sumLines(sized.StorageBreakdown())
 }
 
-// addGrowthOfInstance draws the storage of an instance with disk.growth, and reports whether the plan has such a curve.
-func (j *job) addGrowthOfInstance(v *view.Plan) bool {
+// addCourseOfInstance draws the storage of an instance from today, with disk.growth or a change, and reports whether the plan has such a curve.
+func (j *job) addCourseOfInstance(v *view.Plan) bool {
 	d := *j.Plan
-	if d.Cluster.Get(view.DiskGrowth) == "" && (d.Baseline == nil || d.Baseline.Cluster.Get(view.DiskGrowth) == "") {
+	if d.Cluster.Get(view.DiskGrowth) == "" && d.Baseline == nil {
 		return false
 	}
 	ctx, scenario := j.loadPlan(d)

@@ -221,6 +221,7 @@ type Course struct {
 	Label   string
 	Charts  []Chart // for each of [CourseWidths]
 	Period  string  `json:",omitempty"` // of the forecast, if it was entered or the throughput grows
+	After   string  `json:",omitempty"` // the level that the change itself leads to, if a side keeps rising
 	Scanned *Chart  `json:",omitempty"` // the forecast of a scan, in place of Charts
 	Undated string  `json:",omitempty"` // the field for today's retention, if that would date the curve
 	IsRough bool    `json:",omitempty"` // the curve has dates even so, which that retention can delay

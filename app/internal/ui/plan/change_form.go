@@ -127,8 +127,10 @@ func (v *View) usagePair(disk pair) pair {
 	}
 	if cases := v.answer.Cases; len(cases) > 0 && v.problems == nil && (v.isChanged || v.answer.Solved != nil) {
 		usage.Try.Text = cases[0].Figure
-		if period := v.course().Period; period != "" {
-			usage.Hint = fmt.Sprintf("within %s", period)
+		if course := v.course(); course.After != "" {
+			usage.Hint = "before further growth"
+		} else if course.Period != "" {
+			usage.Hint = fmt.Sprintf("within %s", course.Period)
 		}
 	}
 	return usage

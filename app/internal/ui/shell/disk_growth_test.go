@@ -44,15 +44,16 @@ func TestFourFiguresGiveADateAndAreKeptAsTyped(t *testing.T) {
 	assert.Regexp(t, `10\.[12] TB`, typed.click("Disk size").text("sentence"))
 }
 
-func TestTryIncludesTheDiskGrowth(t *testing.T) {
+func TestTryLeavesTheDiskGrowthToTheHeadline(t *testing.T) {
 	t.Parallel()
 	v := growing(t).fill("disk=12")
-	assert.Equal(t, "67 %", v.usage(), "2.6 TB and 365 × 15 GB")
-	assert.Contains(t, v.text("cluster"), "within 1 year")
+	assert.Equal(t, "22 %", v.usage(), "2.6 TB of 12 TB")
+	assert.Contains(t, v.text("cluster"), "before further growth")
+	assert.Contains(t, v.text("sentence"), "67 %", "2.6 TB and 365 × 15 GB")
 
 	onlyToday := *v.Plan
 	onlyToday.Cluster = onlyToday.Cluster.Without(view.DiskGrowth)
-	assert.Equal(t, "67 %", visit(t, view.Fragment(view.LinkOfDocument(onlyToday))).usage(), "a change does not end the growth")
+	assert.Contains(t, visit(t, view.Fragment(view.LinkOfDocument(onlyToday))).text("sentence"), "67 %", "a change does not end the growth")
 
 	assert.Equal(t, "22 %", v.fill(growthToday+"=0").usage())
 	assert.NotContains(t, v.text("sentence"), "filling up")

@@ -55,9 +55,10 @@ func TestALostBrokerHasTheLevelOfToday(t *testing.T) {
 	assert.Contains(t, v.text("picture"), "80 %")
 	assert.NotRegexp(t, "247 %.*247 %|Observed growth", v.text("picture"), "only the sentence has the later level")
 
-	// Nobody has the disks of a change today.
-	assert.Equal(t, "Broker lost 124 %", v.fill("disk=6").text("case-broker"))
-	assert.Regexp(t, `7.41 TB.*1 year.*40 %`, v.text("case-why"))
+	// A change has its own level, unless the disks hold the growth.
+	assert.Equal(t, "Broker lost 40 %", v.fill("disk=6").text("case-broker"))
+	assert.Regexp(t, `2.4\d TB.*leaves out the observed growth`, v.text("case-why"))
+	assert.Equal(t, "Broker lost 74 %", v.fill("disk=10").text("case-broker"))
 	assert.Equal(t, "Broker lost 80 %", v.fill("disk= today:disk.growth=0").text("case-broker"))
 }
 

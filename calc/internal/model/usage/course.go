@@ -1,6 +1,7 @@
 package usage
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -27,10 +28,12 @@ type Course struct {
 	// Threshold is the usage at which a service acts before the disk is full, or 0. FullAt and FullLater are then its dates, and Action names it.
 	Threshold units.Bytes
 	Action    string
+	// Limit is the usage that the service of an instance recommends to stay below, or 0 for the limit of the answer.
+	Limit units.Bytes
 	// OwnSize reports that Size is not that of a simulated disk, but that of an instance, or the maximum of autoscaling.
 	OwnSize bool
 	// Enlarged has the sizes that the levels are shares of. Each is 0 unless autoscaling enlarges the disks of that side.
-	Enlarged struct{ Today, Changed, Unchanged units.Bytes }
+	Enlarged struct{ Today, After, Changed, Unchanged units.Bytes }
 	// FullLater is the time until disk.growth fills a disk, if that is after the end of the series.
 	FullLater string
 	// Deadline says when today's disks are full without the change, which is at DeadlineAt and DeadlineLevel. It is "" if they last.
@@ -50,6 +53,10 @@ type Course struct {
 	Undated bool
 	// IsRough reports that only RenewedAt rests on one, because growth decides the other times.
 	IsRough bool
+	// Rises reports that a side of a comparison never stops rising. After is then the level that the change itself leads to, at AfterAt.
+	Rises   bool
+	After   units.Bytes
+	AfterAt units.Millis
 	// ChangesNothing reports that both sides have the same settings.
 	ChangesNothing bool
 	RatesToday     map[string]units.ByteRate // by topic
@@ -71,6 +78,14 @@ func (c *Change) HasRoughDates() bool { return c.course.IsRough }
 
 // SizeBeforeAutoscaling returns the size of today's disks if autoscaling enlarges them, and otherwise 0.
 func (c *Change) SizeBeforeAutoscaling() units.Bytes { return c.course.Enlarged.Today }
+
+// After returns the level that the change itself leads to, on a disk of some size. That is 0 unless a side keeps rising beside it.
+func (c *Change) After() (used, size units.Bytes) {
+	if !c.course.Rises {
+		return 0, 0
+	}
+	return c.course.After, cmp.Or(c.course.Enlarged.After, c.course.Size)
+}
 
 // Horizon returns the simulated time.
 func (t *Transition) Horizon() units.Millis { return t.evaluation.Horizon }

@@ -41,11 +41,12 @@ type Transition struct {
 	AboveUntil units.Millis
 
 	evaluation *Evaluation // of Highest
+	goals      Goals
 }
 
 // Transition follows a change whose workload starts with today's data. It returns the evaluation that the change is judged by.
 func (e *Evaluation) Transition(today Start, goals Goals) (*Evaluation, *Transition, error) {
-	t := &Transition{Today: today, Span: e.Span, evaluation: e}
+	t := &Transition{Today: today, Span: e.Span, evaluation: e, goals: goals}
 	var err error
 	if t.Highest, err = e.Worst(LogDir, goals.Survive); err != nil {
 		return e, nil, err

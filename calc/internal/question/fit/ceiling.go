@@ -37,7 +37,6 @@ func (c *Cluster) differsFromToday() bool {
 
 // thresholdFinding is the verdict on a [outlook.threshold].
 func (c *Cluster) thresholdFinding(when brief.FullAt) brief.Finding {
-	var w brief.Words
 	var blocks brief.Part
 	disks, today := c.outlook.disks, c.outlook.today
 	i, name := c.outlook.firstThreshold(), c.fullestName()
@@ -51,9 +50,12 @@ func (c *Cluster) thresholdFinding(when brief.FullAt) brief.Finding {
 		if c.IsCompared() && !c.fromToday().hasDates() {
 			when.At = 0
 		}
-		found.Fact = w.Say("%s, %s", brief.WithChange{}, brief.FillsUp{Disk: name, FullAt: when})
+		found.Fact = brief.FillsWithChange{Disk: name, FullAt: when}
 	}
 	found.Then = brief.Several{level, c.atThreshold(), blocks}
+	if c.IsCompared() && !when.Now && c.risesUntil() > 0 { // its peak is only that of the simulated time
+		found.Then = c.atThreshold()
+	}
 	return found
 }
 

@@ -185,12 +185,16 @@ func compareBars(d *brief.Draft, before, after *Topic) *Sides {
 		return nil
 	}
 	sides := &Sides{Title: after.titleOfSides(before.Worst, after.Worst), Before: before.Bar(before.Worst, calc.Never), After: after.Bar(after.Worst, calc.Never)}
-	sides.Deadline = after.deadline(before)
+	sides.Deadline, sides.RisesTodayUntil = after.deadline(before), before.risesUntil()
+	sides.RisesUntil, sides.AtStart = after.risesUntil(), after.Worst
+	if at := after.fullAt(); at != calc.Never {
+		sides.End = &brief.FullAt{At: at}
+	}
 	if len(d.Bars) == 1 && after.input.HasThroughput() {
 		sides.After = d.Bars[0] // it says when the disk is full
 	}
 	if after.Why().AssumesKeys() {
-		sides.After.Note = ifKeysAreUnique
+		sides.After.Note, sides.IfKeysAreUnique = ifKeysAreUnique, true
 	}
 	return sides
 }

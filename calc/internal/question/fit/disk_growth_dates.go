@@ -44,7 +44,7 @@ func (c *Cluster) growthFact() brief.Part {
 	lossDecides := worst.Failure != usage.NoFailure && g.exceedsLimit() && g.fullAt > g.Time
 	hasDate := dates.Full != calc.Never || dates.IsTight && dates.Above.Beside(dates.Full) != nil
 	if lossDecides || !hasDate {
-		return brief.GrownTo{Lost: worst.Failure, Amount: brief.Amount{Bytes: worst.Peak, Size: worst.ShownSize()}, Within: g.Time}
+		return brief.GrownTo{Lost: worst.Failure, Amount: brief.Amount{Bytes: worst.Peak, Size: worst.ShownSize()}, Within: g.Time, IsChanged: c.showsRows()}
 	}
 	return dates
 }
@@ -125,7 +125,10 @@ func (c *Cluster) AddCeilingOfChange(d *brief.Draft, today *Cluster, rebalances 
 	c.addCeiling(d, true)
 	if level := c.GrownLevel(); level != nil {
 		within := fmt.Sprintf("within %s", format.Horizon(level.Grown))
-		d.Add(brief.Entry{Rank: brief.Note, Bars: []brief.Bar{{Label: "With the growth", Peak: level.Bytes, Size: c.level().Size, Enlarged: c.sizes, Note: within, Aside: true}}})
+		bar := brief.Bar{Label: "With the growth", Peak: level.Bytes, Size: c.level().Size, Enlarged: c.sizes, Note: within, Aside: true}
+		row := rowOf(bar, c.Deciding().Peak, c.endOfRow(), level.Grown)
+		c.markLag(&row, c.Worst.Failure)
+		d.Add(brief.Entry{Rank: brief.Note, Bars: []brief.Bar{bar}, Rows: []brief.Bar{row}})
 		if !c.growth.exceedsLimit() && !c.lags() {
 			d.Add(brief.Entry{Rank: brief.Risk, Headline: brief.Finding{Verdict: brief.Fit{Status: brief.OK}, Fact: *level}})
 		}
@@ -159,7 +162,10 @@ func (c *Cluster) addObservedGrowth(d *brief.Draft, hasFixes bool) {
 		d.Add(brief.Entry{Rank: brief.Failure, Status: brief.Fails, Headline: found, Holds: found})
 		return
 	}
-	inLevels := brief.GrowthInLevels{Observed: g.Daily, Changed: g.PerDay(), Time: g.Time}
+	inLevels := brief.GrowthInLevels{Observed: g.Daily, Changed: g.PerDay()}
+	if !c.showsRows() {
+		inLevels.Time = g.Time
+	}
 	fits := c.simulatedStatus() == brief.OK
 	passesLimit := !c.Fails() && g.exceedsLimit() && (fits || (g.aboveAt > 0 || g.isAtLimit) && c.level().Failure == usage.NoFailure)
 	hasSameDates := c.IsCompared() && c.result.Full() && g.After(firstFull(c.result)) == 0 // the simulation has all of the growth until then

@@ -8,7 +8,8 @@
 //     autoscaling.go adds the sizes that the disks reach, and autoscaling_fixes.go the fixes that go with them.
 //   - Fixes are searched for in search.go, fixes.go and cluster_fixes.go, verified in again.go, and ordered in fix_order.go.
 //   - A comparison starts in compare.go or compare_cluster.go. transition.go and course.go follow its disks, and change_cause.go,
-//     raised.go and change_fixes.go find what overfills them. change_list.go lists what changes.
+//     raised.go and change_fixes.go find what overfills them. change_list.go lists what changes, and change_data.go what is freed
+//     and copied. change_rows.go and change_instance.go leave out a rise that never ends.
 //   - Lost records are listed in shortened.go. change_effect.go says when a change is shown to delete none, and harmless_limit.go when a
 //     size limit gets a threshold. limit_trial.go has the comparison that judges a limit at the known traffic.
 //   - Disks that store data today are in running.go, disk_used.go and disk_growth*.go. ceiling.go judges them by the thresholds of their service,

@@ -88,7 +88,10 @@ func (c *Cluster) addEndless(d *brief.Draft, own *brief.Entry, fixes *diskFixes)
 		own.Clause = nil
 		d.Add(brief.Entry{Rank: brief.Note, Says: endless})
 	}
-	causes := []brief.Part{brief.SizesAfter(c.result.Horizon)}
+	var causes []brief.Part
+	if !c.showsRows() {
+		causes = []brief.Part{brief.SizesAfter(c.result.Horizon)}
+	}
 	largest, _ := c.largest()
 	isInHeadline := largest != nil && c.result.Full() && keepsForever(cluster.LogOf(c.input.Description, largest))
 	if !isInHeadline { // otherwise the causes would name that topic again

@@ -99,6 +99,7 @@ func (c *Cluster) addInstance(d *brief.Draft) {
 	c.growBar(&bar, 0, calc.Never)
 	c.markThreshold(&bar, 0)
 	e := brief.Entry{Rank: brief.Failure, Bars: []brief.Bar{bar}, Refutes: brief.ItsCause | brief.ItsFindings | brief.ItsFixes | brief.ItsFigures}
+	e.Rows = c.rowsOfInstance(bar)
 	switch {
 	case c.ReachesCeiling():
 		e.Status, e.Headline = brief.Fails, c.ceilingFinding()
@@ -132,19 +133,4 @@ func (c *Cluster) largerInstance(growth calc.Bytes) []brief.Fix {
 		return nil
 	}
 	return []brief.Fix{{Settings: []string{"disk=" + c.Units.SettingUp(size)}, Effect: fmt.Sprintf("peaks at %s", format.Share(peak, size))}}
-}
-
-// courseOfInstance is [Cluster.Course] for an instance. It is nil without disk.growth, because only the service's own rules then follow its storage.
-func (c *Cluster) courseOfInstance() *usage.Course {
-	course := c.CourseOfGrowth()
-	if course == nil {
-		return nil
-	}
-	course.ChangesNothing = c.ChangesNothing()
-	if today := c.Baseline.CourseOfGrowth(); today != nil {
-		course.Today, course.Unchanged = today.Today, usage.Resampled(today.Changed, today.Span, course.Span)
-	}
-	course.RatesToday = c.Baseline.rates()
-	c.drawDeadline(course)
-	return course
 }

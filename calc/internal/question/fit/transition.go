@@ -35,8 +35,18 @@ type Sides struct {
 	Others        []brief.Bar // fuller disks that the change does not affect; the levels on the way would be theirs
 	// Grown is the time for which both sides include disk.growth, or 0. The usage then settles nowhere.
 	Grown calc.Millis
-	// Deadline is when a disk is full without the change. It may be nil.
+	// Deadline is when a disk is full without the change, and End when it is with the change. Each may be nil.
 	Deadline *brief.Deadline
+	End      *brief.FullAt
+	// RisesTodayUntil is the simulated time if the logs of the baseline never stop rising, or 0.
+	RisesTodayUntil calc.Millis
+	// Without a way, RisesUntil is the same for the changed side, and AtStart is its level without any rise.
+	RisesUntil calc.Millis
+	AtStart    usage.Case
+	// IfKeysAreUnique reports that only After is the worst case of a compacted topic.
+	IfKeysAreUnique bool
+	// SizeAfter is [Cluster.sizeAfter]. It may be nil.
+	SizeAfter func(*usage.Transition) calc.Bytes
 
 	beforeLags, afterLags bool // the note of that bar is the date of autoscaling that falls behind
 }
@@ -135,10 +145,11 @@ func (f FromToday) AddTo(d *brief.Draft, sides *Sides) {
 		}
 		d.Change.After = brief.Amount{Bytes: sides.After.Peak, Size: sides.After.SizeAtPeak()}
 		d.Change.Growth = cmp.Or(d.Change.Growth, sides.Grown)
-		d.Change.HasDeadline = sides.Deadline != nil
+		d.Change.Deadline = sides.Deadline
 		d.WasMeasured = isMeasured(d)
 		d.BarsTitle = cmp.Or(sides.Title, sides.After.Label)
 		d.Bars = f.bars(*sides)
+		f.addRows(d, *sides)
 	}
 	way := f.Way
 	if way == nil {
@@ -267,7 +278,7 @@ func (f FromToday) bars(sides Sides) []brief.Bar {
 		}
 	}
 	if sides.Deadline != nil {
-		before.Note = sides.Deadline.FullAt.Phrase(brief.Words{}).String()
+		before.Note, before.HasDeadline = sides.Deadline.FullAt.Phrase(brief.Words{}).String(), true
 	}
 	aside := func(label string, c usage.Case, at calc.Millis) brief.Bar {
 		return brief.Bar{Label: label, Peak: c.Peak, Size: c.Size, Enlarged: after.Enlarged, Aside: true, Note: f.noteOfTime(at)}

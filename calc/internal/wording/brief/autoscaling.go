@@ -132,7 +132,7 @@ func (d *Draft) HasDate() bool {
 		f := e.Headline.Fact
 		return is[FillsUp](f) || is[ObservedGrowth](f) || is[Outgrown](f) || is[AboveLimit](f) || is[MayFillUp](f) || is[TodaysDisksFill](e.Clause)
 	}
-	isChanged := d.Change != nil && (d.Change.HasDeadline || d.Change.AboveFrom > 0)
+	isChanged := d.Change != nil && (d.Change.Deadline != nil || d.Change.AboveFrom > 0)
 	return d.ReachesCeiling || isChanged || slices.ContainsFunc(d.entries, isDated) || d.Words().Sentences(d.CauseLines...) != ""
 }
 
@@ -147,11 +147,11 @@ func (b Bar) SizeAtPeak() calc.Bytes { return cmp.Or(b.Enlarged.AtPeak, b.Size) 
 
 // scale returns the bytes that the whole width of a bar stands for. With autoscaling, all bars have the same scale.
 func (b *Brief) scale(bar Bar) calc.Bytes {
-	if bar.Size == 0 || !slices.ContainsFunc(b.Bars, func(other Bar) bool { return other.Enlarged != Enlargement{} }) {
+	if bar.Size == 0 || !slices.ContainsFunc(b.ShownBars(), func(other Bar) bool { return other.Enlarged != Enlargement{} }) {
 		return bar.Size
 	}
 	var widest calc.Bytes
-	for _, other := range b.Bars {
+	for _, other := range b.ShownBars() {
 		widest = max(widest, other.SizeAtPeak(), other.SizeToday())
 	}
 	return widest

@@ -78,6 +78,8 @@ type Bar struct {
 	Aside      bool   // it is shown for comparison, and does not decide the status
 	OfDisk     bool   // it is one of a bar per disk
 	Status     string // set by [Draft.Brief], unless the question has set a worse one
+	// IsRow reports that it is one of [Draft.Rows], so that Used is its level, or 0 if that is unknown. HasDeadline reports that its note is the [Deadline].
+	IsRow, HasDeadline bool
 }
 
 // Fix is a change that has been simulated.
@@ -120,6 +122,9 @@ type Brief struct {
 
 	premises []string // the assumed settings that the headline names
 	leader   int      // the index of the entry whose Headline leads, unless a gap can turn the verdict
+
+	// besideBars has the words of the findings that are shorter beside the bars, or "" if the bars say it all.
+	besideBars map[string]string
 
 	causeIsInSum bool   // Cause only names the largest topic, which is also the first row of the sum
 	causes       []Part // the sentences of Cause

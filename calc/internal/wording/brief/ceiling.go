@@ -21,7 +21,7 @@ func (f FullAt) when(w Words) Part {
 	case f.Within:
 		return w.Say("within %s", f.At)
 	}
-	return w.Say("after %s", format.Date(f.At))
+	return f.after(w, format.Date(f.At))
 }
 
 // Acted is an action in the few words of a label.

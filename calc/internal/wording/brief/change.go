@@ -27,8 +27,10 @@ type Change struct {
 	NamesDisks bool
 	// IsEmpty reports that nothing has been changed yet.
 	IsEmpty bool
-	// HasDeadline reports that the disks fill up without the change too, so a date must say that it includes the change.
-	HasDeadline bool
+	// Deadline is nil unless the disks fill up without the change too. A date must then say that it includes the change.
+	Deadline *Deadline
+	// FillsInTime reports that After is above the size of the disk only because of a rise that never ends.
+	FillsInTime bool
 	// CutShort is a new retention time that a size limit ends. Frees and Copies are the data that is deleted and moved. Each may be nil.
 	CutShort, Frees, Copies Part
 }
@@ -50,7 +52,7 @@ func (h *headline) sayAsChange(c Change) {
 		known.distant = c.date(known.At, c.AboveFrom)
 		c.BeforeFull.distant = c.date(c.BeforeFull.At, known.At)
 		f.Verdict, fact = c.full(h.Words, known)
-		if c.HasDeadline && f.When == nil && f.Verdict == nil {
+		if c.Deadline != nil && f.When == nil && f.Verdict == nil {
 			f.When = WithChange{}
 		}
 		f.Also = slices.DeleteFunc(slices.Clone(f.Also), is[MoreFillUp])
@@ -95,10 +97,14 @@ func (c Change) date(at, other calc.Millis) string {
 // needs returns the level of a disk without a date. It names any growth, which would otherwise pass for the effect of the change.
 func (c Change) needs(w Words, share string) Phrase {
 	needs := w.Say("the fullest disk needs %s", share)
-	switch c.Growth {
-	case 0:
+	switch {
+	case c.FillsInTime && c.Growth == 0:
+		return w.Say("a disk fills up")
+	case c.FillsInTime:
+		return w.Say("a disk fills up within %s", Horizon(c.Growth))
+	case c.Growth == 0:
 		return needs
-	case format.Year:
+	case c.Growth == format.Year:
 		return w.Say("%s, including a year's growth", needs)
 	}
 	return w.Say("%s, including %s of growth", needs, Horizon(c.Growth))
@@ -189,7 +195,13 @@ func (h *headline) joinReassignment() {
 	if i < 0 {
 		return
 	}
-	f.Fact = h.Join(" ", f.Fact, h.clauses[i].(NeedsReassignment).condition(h.Words))
+	needs := h.clauses[i].(NeedsReassignment).condition(h.Words)
+	if date, isDate := f.Fact.(newDate); isDate {
+		date.needs = needs
+		f.Fact = date
+	} else {
+		f.Fact = h.Join(" ", f.Fact, needs)
+	}
 	h.clauses = slices.Delete(slices.Clone(h.clauses), i, i+1)
 }
 

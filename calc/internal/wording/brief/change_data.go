@@ -42,7 +42,7 @@ func (r SmallestRack) Phrase(w Words) Phrase {
 func (h *headline) addData(b *Brief) {
 	c := b.Change
 	if c.CutShort != nil && !b.LeadsWithShortRetention() {
-		h.clauses = append([]Part{c.CutShort}, h.clauses...)
+		h.clauses = append(h.clauses, c.CutShort)
 	}
 	if c.Frees != nil && !is[FreesNow](h.finding.Fact) {
 		h.besides = append(h.besides, c.Frees)

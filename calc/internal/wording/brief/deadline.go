@@ -21,6 +21,8 @@ func (d Deadline) Phrase(w Words) Phrase {
 	switch {
 	case d.IsUpperEnd:
 		return w.Say("without the change and at the upper end of the measured throughput, %s", full)
+	case w.showsDeadline && (w.showsProviso || d.Ceiling.Proviso == usage.Always):
+		return Phrase{}
 	case !d.IsObserved:
 		return w.Say("without the change, %s", full)
 	case d.Ceiling.Proviso != usage.Always:

@@ -24,7 +24,7 @@ type ObservedGrowth struct {
 
 // Phrase leads with the date that decides.
 func (o ObservedGrowth) Phrase(w Words) Phrase {
-	full, above := FullAt{At: o.Full, Ceiling: o.Threshold.Ceiling}, o.Above.Beside(o.Full)
+	full, above := o.fullAt(), o.Above.Beside(o.Full)
 	var fact, then Part = FillsUp{Disk: o.Disk, FullAt: full}, full
 	isPlain := full.isFull() && full.Ceiling.Proviso == usage.Always
 	if !isPlain { // it is a clause of its own
@@ -46,6 +46,8 @@ func (o ObservedGrowth) Phrase(w Words) Phrase {
 	}
 	return w.Say("%s, %s", o.condition(w), fact)
 }
+
+func (o ObservedGrowth) fullAt() FullAt { return FullAt{At: o.Full, Ceiling: o.Threshold.Ceiling} }
 
 func (o ObservedGrowth) condition(w Words) Part {
 	switch {
@@ -99,18 +101,23 @@ type GrownTo struct {
 	Lost usage.Failure
 	Amount
 	Within calc.Millis
+	// IsChanged reports that the rows of a comparison have the level without the growth, so that one above the size needs no figure.
+	IsChanged bool
 }
 
 // Phrase returns the sentence.
 func (g GrownTo) Phrase(w Words) Phrase {
 	needs := w.Say("with %s of the observed growth, a disk needs %s", Horizon(g.Within), format.Share(g.Bytes, g.Size))
+	if g.IsChanged && g.Bytes >= g.Size {
+		needs = w.Say("with %s of the observed growth, a disk is full", Horizon(g.Within))
+	}
 	if g.Lost == usage.NoFailure {
 		return needs
 	}
 	return w.Say("%s after %s", needs, Lost(g.Lost))
 }
 
-// GrowthInLevels is the daily growth of a disk before and after a change, and the time for which the bars include it.
+// GrowthInLevels is the daily growth of a disk before and after a change, and the time for which the bars of a screen include it, or 0.
 type GrowthInLevels struct {
 	Observed, Changed calc.Bytes
 	Time              calc.Millis
@@ -118,7 +125,12 @@ type GrowthInLevels struct {
 
 // Phrase returns the sentence.
 func (g GrowthInLevels) Phrase(w Words) Phrase {
-	if w.Units.Size(g.Observed) == w.Units.Size(g.Changed) {
+	switch isSame := w.Units.Size(g.Observed) == w.Units.Size(g.Changed); {
+	case g.Time == 0 && isSame:
+		return Phrase{}
+	case g.Time == 0:
+		return w.Say("the growth changes from %s to %s per day", g.Observed, g.Changed)
+	case isSame:
 		return IncludesGrowth(g.Time).Phrase(w)
 	}
 	return w.Say("%s, which changes from %s to %s per day", IncludesGrowth(g.Time), g.Observed, g.Changed)

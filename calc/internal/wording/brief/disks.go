@@ -185,6 +185,7 @@ type FullAt struct {
 	Ceiling usage.Ceiling
 
 	distant string // the [DistantDate], if a chart shows that, or a rough date
+	instead string // the date without a change, or ""
 }
 
 // Phrase returns words such as "full after 22 h".
@@ -201,7 +202,7 @@ func (f FullAt) Phrase(w Words) Phrase {
 	case f.At == 0:
 		return w.Say("full from the start")
 	}
-	return w.Say("full after %s", cmp.Or(f.distant, format.Date(f.At)))
+	return w.Say("full %s", f.after(w, cmp.Or(f.distant, format.Date(f.At))))
 }
 
 // FillsUp is a disk that gets full.

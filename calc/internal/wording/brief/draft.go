@@ -30,6 +30,8 @@ type Draft struct {
 	Units     format.Units
 	BarsTitle string
 	Bars      []Bar // those of the answer, the most urgent first
+	// Rows stand for Bars on a screen, unless they are nil. Those of a comparison leave out a rise that never ends, which Bars include.
+	Rows []Bar
 	// DiskBars precede Bars for programs, and no screen shows them. A saved plan has had one bar per disk before it became a comparison.
 	DiskBars []Bar
 
@@ -109,6 +111,7 @@ type Entry struct {
 	// Status is for everything that no bar shows, such as a rejected topic. It is never Unknown: add a gap instead.
 	Status string
 	Bars   []Bar // they precede those of the draft
+	Rows   []Bar // as in [Draft]
 	// Unconditional reports that the failure does not depend on how much the topics store, so no gap can excuse it.
 	Unconditional bool
 

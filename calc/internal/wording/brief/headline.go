@@ -24,6 +24,8 @@ type headline struct {
 	cost    Part
 	// condition ends the finding, and is never left out.
 	condition Part
+	// leadsWithLoss reports that the first alert says which records a change deletes.
+	leadsWithLoss bool
 
 	below   []Part // what was left out, and is shown before the causes
 	besides []Part // figures that end the causes
@@ -33,6 +35,7 @@ type headline struct {
 func (b *Brief) writeHeadline(causes []Part) {
 	h := headline{Words: b.Words(), whatIf: b.whatIf(), finding: b.Leading(), cost: b.Price}
 	for _, e := range b.entries {
+		h.leadsWithLoss = h.leadsWithLoss || h.alerts == nil && e.Alerts != nil && e.Rank == Loss && len(b.Shortened) > 0
 		h.alerts = append(h.alerts, e.Alerts...)
 		isRepeated := is[NeedsReassignment](e.Clause) && slices.ContainsFunc(h.clauses, is[NeedsReassignment]) ||
 			slices.ContainsFunc(h.clauses, func(p Part) bool { return h.Join("", p) == h.Join("", e.Clause) })
@@ -52,6 +55,7 @@ func (b *Brief) writeHeadline(causes []Part) {
 	if standsAlone(h.finding.Fact) {
 		h.cost = nil
 	}
+	h.findNewDate()
 	h.condition = b.condition()
 	if b.ShrinksUsedSpace {
 		h.preferUsedSpace()
@@ -75,6 +79,9 @@ func (b *Brief) writeHeadline(causes []Part) {
 		if !h.trim() {
 			break
 		}
+	}
+	if b.Change != nil {
+		h.addOldDate(b.Change.Deadline)
 	}
 	b.Readings = slices.Concat(b.Readings, h.takeGrounds())
 	b.Headline = plain(h.text())
@@ -273,6 +280,7 @@ func (h *headline) shorten() bool {
 	case h.namesLossBesideLimit():
 		h.moveBelow(h.alerts[0])
 		h.alerts = []Part{DeletesRecords{}}
+	case h.shortenBesideDate():
 	case len(h.alerts) > 0 && f.Fact != nil && f.Verdict == nil: // the alerts are the verdict
 		h.moveFinding()
 	case len(h.alerts) > 1:

@@ -15,15 +15,15 @@ import (
 func (b *Brief) Markdown(m *layout.Markdown) {
 	fmt.Fprintf(m, "\n**%s**\n", quote.Markdown(b.Headline))
 	m.Paragraph(b.Question)
-	if len(b.Bars) > 0 {
-		shown := layout.FirstRows(b.Bars, mostBars)
+	if bars := b.ShownBars(); len(bars) > 0 {
+		shown := layout.FirstRows(bars, mostBars)
 		t := layout.Table{Rows: [][]string{{b.BarsTitle, "", "", "", ""}}}
 		for _, bar := range shown {
 			filled, free := b.glyphs(bar)
 			share, size := b.cells(bar)
 			t.Rows = append(t.Rows, []string{bar.Shown(), strings.TrimSpace(filled + free), share, size, bar.Note})
 		}
-		if rest := b.Bars[len(shown):]; len(rest) > 0 {
+		if rest := bars[len(shown):]; len(rest) > 0 {
 			t.More = moreBars(shown, rest)
 		}
 		m.Table(t)
@@ -32,7 +32,7 @@ func (b *Brief) Markdown(m *layout.Markdown) {
 	if b.Cause != "" {
 		items = append(items, b.Cause)
 	}
-	m.List("", append(items, b.Remarks()...))
+	m.List("", append(items, b.withoutRepeatedBars(b.Remarks())...))
 }
 
 // Remarks returns what a report lists below the cause: the findings, the gaps, the fixes and the unused keys.

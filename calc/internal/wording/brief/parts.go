@@ -132,6 +132,8 @@ type Words struct {
 	OneFigure bool // a part with two figures has room for only one
 
 	hasCondition bool // the headline ends with one, so its fact must not add another
+	// showsDeadline reports that a bar has the [Deadline], and showsProviso that the headline has the condition of such a date.
+	showsDeadline, showsProviso bool
 }
 
 // Say is like [fmt.Sprintf]. Begin the message in lower case. For %s, it writes a [Part] in its words, a size or a throughput in

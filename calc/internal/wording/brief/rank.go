@@ -24,12 +24,13 @@ func (b *Brief) rank() {
 	}
 	stable.Sort(b.entries, func(x, y Entry) int { return cmp.Compare(x.Rank, y.Rank) })
 	if slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Refutes&ItsFigures != 0 }) {
-		b.Bars = nil
+		b.Bars, b.Rows = nil, nil
 		b.BarsTitle = ""
 		b.DiskBars = nil
 		b.Sum = nil
 		b.Figures = layout.Table{}
 	}
+	b.rankRows()
 	var bars []Bar
 	for i := range b.entries {
 		e := &b.entries[i]
@@ -52,7 +53,7 @@ func (b *Brief) rank() {
 	b.Bars = bars
 }
 
-// BarsForPrograms returns [Draft.DiskBars], and then the bars of the screen.
+// BarsForPrograms returns [Draft.DiskBars], and then the ranked bars.
 func (b *Brief) BarsForPrograms() (all []Bar) {
 	for _, bar := range b.DiskBars {
 		bar.Status = b.statusOf(bar)
@@ -182,6 +183,7 @@ func (e Entry) without(refuted Claims) Entry {
 func (b *Brief) addFinding(sentences ...Part) {
 	if text := format.SpellOut(b.Words().Sentences(sentences...)); text != "" {
 		b.Findings = appendNew(b.Findings, text)
+		b.shortenBesideBars(text, sentences)
 	}
 }
 

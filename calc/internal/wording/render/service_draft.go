@@ -399,6 +399,9 @@ func (c *Service) fix(f provider.Fix) brief.Fix {
 	if f.Key == "remote.storage.enable" && f.Value == "false" && fix.Change.Loss != effect.Retained { // the rejected input is not today's config
 		fix.Effect = "deletes the remote records if the topic is tiered today"
 	}
+	if c.keepsTodaysRetention(f) {
+		fix.Change = effect.Effect{}
+	}
 	if len(f.Unset) > 0 {
 		fix.Unset = f.Unset
 		fix.Effect = fmt.Sprintf("remove %s", textfmt.And(f.Unset))
@@ -412,7 +415,7 @@ func (c *Service) fix(f provider.Fix) brief.Fix {
 			case f.Key == "placement":
 				fix.Effect += " " + brief.AfterBalancing{}.Phrase(w).String()
 			case c.aboutInstance(c.Decides) && u.Used >= recommended(&changed).Of(u.Size):
-				fix.Effect = fmt.Sprintf("%s, above the recommended %s", fix.Effect, recommended(&changed))
+				fix.Effect = fmt.Sprintf("no early deletion, but above the recommended %s usage", recommended(&changed))
 			}
 			return fix.OnlyUntil(u.GrowsAfter)
 		}
@@ -422,3 +425,15 @@ func (c *Service) fix(f provider.Fix) brief.Fix {
 
 // recommended returns the disk usage that the service of a request advises to stay below.
 func recommended(r *provider.Request) brief.Limit { return brief.Limit(100 * r.Limits().UsagePercent) }
+
+// keepsTodaysRetention reports whether a fix only lowers the new retention time of the only topic, and not below that before the change.
+func (c *Service) keepsTodaysRetention(f provider.Fix) bool {
+	before := c.Request.Before
+	if before == nil || len(before.Topics) != 1 || f.Key != "retention.ms" || len(f.Also)+len(f.Unset) > 0 {
+		return false
+	}
+	text, isGiven := before.Topics[0].Config.Given(f.Key)
+	today, err := calc.ParseMillis(text)
+	proposed, _ := calc.ParseMillis(f.Value) // the fix has been verified
+	return isGiven && err == nil && 0 <= today && today <= proposed
+}

@@ -1,0 +1,125 @@
+package brief
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// This file keeps the date of a changed cluster in the headline, and adds today's if there is room.
+
+// FillsWithChange is a disk that reaches its ceiling with a change.
+type FillsWithChange FillsUp
+
+// Phrase returns words such as "with the change, Aiven blocks writes after 10 d".
+func (f FillsWithChange) Phrase(w Words) Phrase { return w.Say("%s, %s", WithChange{}, FillsUp(f)) }
+
+// newDate is such a date while a headline is shortened.
+type newDate struct {
+	FillsUp
+	limit Part // if not nil, it is the date of the usage limit, which stands in place of FillsUp
+	lead  dateLead
+	needs Part // the reassignment that it rests on, or nil
+}
+
+// dateLead is the words that tell a date from today's, the longest first.
+type dateLead uint8
+
+const (
+	withChangeAndGrowth dateLead = iota
+	withChange
+	afterAlert // the sentence before it is about the change
+)
+
+func (d newDate) Phrase(w Words) Phrase {
+	fact := w.Join(" ", cmp.Or(d.limit, Part(d.FillsUp)), d.needs)
+	return w.Say([...]string{withChangeAndGrowth: "with the change and this growth, %s", withChange: "with the change, %s", afterAlert: "then %s"}[d.lead], fact)
+}
+
+// Abridged leaves the growth to the question.
+func (d newDate) Abridged() Part {
+	if d.lead != withChangeAndGrowth {
+		return nil
+	}
+	d.lead = withChange
+	return d
+}
+
+// findNewDate makes the fact a [newDate] if it is the date of a changed cluster.
+func (h *headline) findNewDate() {
+	f := &h.finding
+	switch fact := f.Fact.(type) {
+	case ObservedGrowth:
+		full := FillsUp{Disk: fact.Disk, FullAt: fact.fullAt()}
+		switch {
+		case !fact.IsChanged:
+		case fact.hasOneDate:
+			f.Fact = newDate{FillsUp: full}
+		case h.leadsWithLoss && fact.IsTight && fact.Above.Beside(fact.Full) != nil: // the headline has no room for both dates
+			f.Fact = newDate{limit: h.Say("%s is above the %s limit after %s", fact.Disk, fact.Above.Limit, format.Date(fact.Above.At))}
+			if fact.Full != calc.Never {
+				f.Then = FillsWithChange(full)
+			}
+		}
+	case FillsWithChange:
+		f.Fact = newDate{FillsUp: FillsUp(fact), lead: withChange}
+	case FillsUp:
+		if is[WithChange](f.When) {
+			f.Fact, f.When = newDate{FillsUp: fact, lead: withChange}, nil
+		}
+	}
+}
+
+// shortenBesideDate makes room for a [newDate], or for the level that stands for one, after the alert about a loss, and reports whether it could.
+func (h *headline) shortenBesideDate() bool {
+	date, isDate := h.finding.Fact.(newDate)
+	switch {
+	case !h.leadsWithLoss || !isDate && !is[GrownTo](h.finding.Fact):
+		return false
+	case isDate && date.lead != afterAlert:
+		date.lead = afterAlert
+		h.finding.Fact = date
+	case len(h.alerts) > 1:
+		h.moveBelow(h.alerts[len(h.alerts)-1])
+		h.alerts = h.alerts[:len(h.alerts)-1]
+	case !is[DeletesRecords](h.alerts[0]):
+		h.moveBelow(h.alerts[0])
+		h.alerts = []Part{DeletesRecords{}}
+	default:
+		return false
+	}
+	return true
+}
+
+// addOldDate continues a [newDate] with that of today's disks, which may be nil, if they differ and the headline still fits.
+func (h *headline) addOldDate(old *Deadline) {
+	date, isDate := h.finding.Fact.(newDate)
+	if !isDate || old == nil || !old.isExact() || !date.isExact() || !usage.Differ(old.At, date.At) {
+		return
+	}
+	both := date
+	both.instead = format.Date(old.At)
+	// Whole days need their unit only once.
+	if was, now := strings.Fields(both.instead), strings.Fields(format.Date(date.At)); len(was) == 2 && len(now) == 2 && was[1] == now[1] && date.distant == "" {
+		both.instead = was[0]
+	}
+	for ; both.lead < afterAlert || both.lead == afterAlert && h.leadsWithLoss; both.lead++ {
+		if h.finding.Fact = both; fits(h.text()) {
+			return
+		}
+	}
+	h.finding.Fact = date
+}
+
+func (f FullAt) isExact() bool { return f.At > 0 && !f.Within && !f.Now }
+
+// after returns words such as "after 44 d instead of 22".
+func (f FullAt) after(w Words, date string) Phrase {
+	if f.instead == "" {
+		return w.Say("after %s", date)
+	}
+	return w.Say("after %s instead of %s", date, f.instead)
+}
