@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -43,8 +42,8 @@ func TestAutoscalingFromTheStartPageToTheBrokers(t *testing.T) {
 	assert.True(t, p.is(`$("#f-today-disk-max").checkVisibility()`), "the maximum is in no fold")
 
 	p.typeAll("today.disk.max=16TB")
-	fullest := askCLI(t, repo, "size "+scaled).Bars[0]
-	says("fits", fmt.Sprintf("fits at %.0f %%", 100*fullest.Used/fullest.Size)) // the page has the short form of that headline
+	level := figureWithUnit.FindString(strings.Join(strings.Fields(askCLI(t, repo, "size "+scaled).Headline), " "))
+	says("fits", "fits at "+level) // the page has the short form of that headline
 	p.waitText(curve, "16 TB")
 
 	p.typeAll("today.retention.ms=7 retention.ms=21")

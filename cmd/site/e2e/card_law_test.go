@@ -30,7 +30,7 @@ var cardBlocks = []string{
 	releasedRunbook,
 	releasedServiceRunbook,
 	"size --service amazon-msk brokers=6 disk=1TB *disk.max=6TB *disk.used=60% *disk.growth=15GB/day",
-	"compare --service amazon-msk brokers=6 disk=1TB *disk.max=6TB disk.used=55% retention=1d --with *retention=7d",
+	"compare --service amazon-msk brokers=6 disk=1TB disk.max=4TB disk.used=55% retention=1d --with *disk.max=6TB *retention=7d",
 	"size --service amazon-msk --for brokers disk=1TB *disk.max=6TB throughput=5MB/s *retention=30d partitions=36",
 	"cluster *brokers=9 disk=3TB *disk.used=70% *disk.growth=12GB/day",
 	"size brokers=6 +disk=4TB disk.used=1.2TB *disk.growth=15GB/day",

@@ -33,7 +33,9 @@ func IsMeasuredHardware(d planfile.Document, f Field) bool {
 	return !f.IsChange && isHardware(f.Key) && hasRemainder(d)
 }
 
-func isHardware(key string) bool { return key == "disk" || key == "brokers" }
+func isHardware(key string) bool {
+	return key == "disk" || key == "brokers" || key == scenario.MaxDiskKey || key == scenario.TargetKey
+}
 
 // holdsChange reports whether a plan differs from its baseline in more than its question and its goals.
 func holdsChange(d planfile.Document) bool {
