@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
@@ -138,6 +139,25 @@ func TestGuardsABrokerThatIsStillBeingEmptiedIsNotCalledEmpty(t *testing.T) {
 	assert.False(t, m.Incomplete)
 	assert.Regexp(t, "--execute .*--additional.*no replica is left on broker 102", said)
 	assert.NotRegexp(t, `--throttle|added a throttle`, said)
+}
+
+func TestAScanSaysWhatARunningMoveDoesToAFullDisk(t *testing.T) {
+	t.Parallel()
+	// A partition of 400 GB moves from broker 101 to 102. Each also keeps other data.
+	scan := func(source, target calc.Bytes, q answer.Scan) string {
+		c := idleCluster(2, 1, 1)
+		c.addKept("orders", terabyte/10*4, []int32{101})
+		c.addKept("left", source, []int32{101})
+		c.addKept("right", target, []int32{102})
+		startMove(&c.Topics[0].Partitions[0], 101, 102)
+		return strings.Join(strings.Fields(screenOf(t, ask(t, load("", c.file()), q))), " ")
+	}
+	const little, much = terabyte / 10, terabyte / 100 * 55
+	assert.NotRegexp(t, "does not fit|It frees", scan(little, much, answer.Scan{}))
+	assert.Regexp(t, `does not fit into \S+ on broker 102`, scan(little, much+little, answer.Scan{}))
+	assert.Regexp(t, `It frees .* on broker 101 once it ends`, scan(much, little, answer.Scan{}))
+	assert.Contains(t, scan(little, much, answer.Scan{Free: little / 10, On: "102:/kafka/0"}), "Cancelling it frees")
+	assert.NotContains(t, scan(much, little, answer.Scan{Free: little / 10, On: "101:/kafka/0"}), "Cancelling")
 }
 
 func TestGuardsAProtectingThrottleDoesNotReplaceThatOfARunningMove(t *testing.T) {

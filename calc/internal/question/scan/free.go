@@ -47,7 +47,7 @@ func (r *Result) WithFree(size calc.Bytes, on string, progress Progress) (*Resul
 		p.dir, p.blamed = a.planner.dir, a.planner.blamed
 		p.stopped = a.planner.stopped // the user may have cancelled during the first steps
 		with.Free = p.options(p.moves())
-		with.Target.First = slices.Insert(withoutRepeats(with.Target.First, with.Free), 0, p.awaitDrain()...)
+		with.Target.First = slices.Insert(withoutRepeats(with.Target.First, with.Free), 0, p.stepsOfMove()...)
 		for i := 0; i < len(with.Free) && p.proceed(); i++ {
 			with.Free[i].forecast()
 		}

@@ -55,45 +55,89 @@ func (m *model) runningMove() string {
 	case left == 0: // the sizes are unknown, or the copies have caught up
 		return fmt.Sprintf("A move of %s is in progress.", firstOf(names, 3))
 	}
-	return fmt.Sprintf("A move of %s is in progress, with %s still to copy.", firstOf(names, 3), m.units.Size(left))
+	return sentences(fmt.Sprintf("A move of %s is in progress, with %s still to copy.", firstOf(names, 3), m.units.Size(left)), m.effectOfMove())
 }
 
-// awaitDrain returns the step for the replicas that a running reassignment takes off a log directory. It is nil without any.
-func (p *planner) awaitDrain() []FirstStep {
-	var freed, left calc.Bytes
-	for _, r := range p.dir.replicas {
-		if slices.Contains(r.partition.Removing, r.Broker) {
-			freed, left = sum(freed, r.Bytes), sum(left, r.partition.leftToFetch())
+// effectOfMove names a disk that a running reassignment overfills, or else one above the usage limit that it relieves. It may be "".
+func (m *model) effectOfMove() (effect string) {
+	for _, v := range m.volumes {
+		var moved movedBytes
+		for _, d := range v.dirs {
+			moved.add(d)
+		}
+		switch where := v.dirs[0].name(); {
+		case v.total == 0:
+		case moved.toReceive > sum(v.usable, moved.toRemove):
+			return fmt.Sprintf("It does not fit into %s, which has %s free, so cancel it or enlarge that disk.", where, m.units.Size(v.usable))
+		case moved.toRemove > moved.toReceive && effect == "" && v.used() > m.limit().Of(v.total):
+			effect = fmt.Sprintf("It frees %s in %s once it ends.", m.units.Size(m.units.Down(moved.toRemove-moved.toReceive)), where)
 		}
 	}
-	if freed == 0 {
-		return nil
+	return effect
+}
+
+// movedBytes is what a running reassignment does to some log directories.
+type movedBytes struct {
+	received, toReceive calc.Bytes // of the replicas that it adds
+	toRemove, toCopy    calc.Bytes // the replicas that it removes, and what their successors still lack
+}
+
+func (b *movedBytes) add(d *logDir) {
+	for _, r := range d.replicas {
+		switch p := r.partition; {
+		case slices.Contains(p.Removing, r.Broker):
+			b.toRemove, b.toCopy = sum(b.toRemove, r.Bytes), sum(b.toCopy, p.leftToFetch())
+		case slices.Contains(p.Adding, r.Broker) && !slices.Contains(p.ISR, r.Broker):
+			b.received, b.toReceive = sum(b.received, r.Bytes), sum(b.toReceive, max(p.wholeLog()-r.Bytes, 0))
+		}
 	}
-	step := FirstStep{
-		Kind: FirstWait, Text: fmt.Sprintf("A running move frees %s here once it ends.", p.units.Size(p.units.Down(freed))),
-		Note: "A move can stall, so scan again to see that it advances.",
+}
+
+// stepsOfMove returns the steps for the replicas that a running reassignment takes off a log directory, or copies into it.
+func (p *planner) stepsOfMove() (steps []FirstStep) {
+	var moved movedBytes
+	moved.add(p.dir)
+	if moved.toRemove > 0 {
+		step := FirstStep{
+			Kind: FirstWait, Text: fmt.Sprintf("A running move frees %s here once it ends.", p.units.Size(p.units.Down(moved.toRemove))),
+			Note: "A move can stall, so scan again to see that it advances.",
+		}
+		if moved.toCopy > 0 {
+			step.Note = sentences(fmt.Sprintf("It has %s still to copy.", p.units.Size(moved.toCopy)), step.Note)
+		}
+		steps = append(steps, *step.finished())
 	}
-	if left > 0 {
-		step.Note = sentences(fmt.Sprintf("It has %s still to copy.", p.units.Size(left)), step.Note)
+	if moved.received > 0 {
+		step := FirstStep{
+			Kind: FirstCheck, Text: fmt.Sprintf("A running move has copied %s here. Cancelling it frees that space.", p.units.Size(p.units.Down(moved.received))),
+			Note: "Nothing is lost if the replicas that it was to replace are in sync.",
+		}
+		steps = append(steps, *step.finished())
 	}
-	return []FirstStep{*step.finished()}
+	return steps
+}
+
+// wholeLog returns the size of the leader's log, or else of the largest one that a reassignment does not add.
+func (p *partition) wholeLog() (whole calc.Bytes) {
+	isLeaderKnown := p.Leader != nil && *p.Leader >= 0
+	for _, log := range p.Logs {
+		isSource := isLeaderKnown && log.Broker == *p.Leader || !isLeaderKnown && slices.Contains(p.Replicas, log.Broker)
+		if isSource && !slices.Contains(p.Adding, log.Broker) {
+			whole = max(whole, log.Bytes)
+		}
+	}
+	return whole
 }
 
 // leftToFetch returns what the new replicas of a reassignment still lack.
 func (p *partition) leftToFetch() (left calc.Bytes) {
-	var whole calc.Bytes // the leader's log, or else the largest
-	isLeaderKnown := p.Leader != nil && *p.Leader >= 0
 	copied := map[int32]calc.Bytes{}
 	for _, log := range p.Logs {
-		if slices.Contains(p.Adding, log.Broker) {
-			copied[log.Broker] = max(copied[log.Broker], log.Bytes)
-		} else if isLeaderKnown && log.Broker == *p.Leader || !isLeaderKnown && slices.Contains(p.Replicas, log.Broker) {
-			whole = max(whole, log.Bytes)
-		}
+		copied[log.Broker] = max(copied[log.Broker], log.Bytes)
 	}
 	for _, id := range p.Adding {
 		if !slices.Contains(p.ISR, id) {
-			left = sum(left, max(whole-copied[id], 0))
+			left = sum(left, max(p.wholeLog()-copied[id], 0))
 		}
 	}
 	return left
