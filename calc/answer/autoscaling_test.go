@@ -312,3 +312,12 @@ func TestAnUnknownThroughputIsNoAlarmBelowTheMaximum(t *testing.T) {
 	assert.False(t, isBreach(t, checkAt(t, "msk", topic+"disk.max=4TiB")))
 	assert.NotEqual(t, "ok", checkAt(t, "msk", topic+"disk.max=4TiB").Brief().Status, "the pace is not known")
 }
+
+func TestASmallerDiskIsRejectedDespiteAutoscaling(t *testing.T) {
+	t.Parallel()
+	for with, isRejected := range map[string]bool{"disk=500GB": true, "disk=2TB": false} {
+		a := asked{settings: "disk.used=780GB disk.growth=10GB/day ", with: with}.on(t, "brokers=3 disk=1TB disk.max=4TB ")
+		assert.Equal(t, isRejected, strings.Contains(a.Brief().Headline, "rejects"), a.Brief().Headline)
+		assert.NotContains(t, strings.Join(shownFixes(a), " "), "disk=9")
+	}
+}

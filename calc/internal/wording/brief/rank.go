@@ -45,7 +45,9 @@ func (b *Brief) rank() {
 				e.Status = Worst(e.Status, bar.Status)
 			}
 		}
-		if worst := Worst(b.Status, e.Status); e.mayLead() && worst != b.Status {
+		leader := b.entries[b.leader]
+		isSurer := e.Unconditional && !leader.Unconditional && e.Rank == leader.Rank && e.Status == Fails
+		if worst := Worst(b.Status, e.Status); e.mayLead() && (worst != b.Status || isSurer) {
 			b.Status = worst
 			b.leader = i
 		}
