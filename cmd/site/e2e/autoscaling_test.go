@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 )
 
@@ -32,7 +33,7 @@ func TestAutoscalingFromTheStartPageToTheBrokers(t *testing.T) {
 		p.wait(`$("#share-card")?.value`)
 		f := newTab(t).navigate(hostPage(t, p.value("#share-card"))).makeInteractive(0, "view=card")
 		f.wait(cardSays(figure), `$("#card-picture").alt`)
-		p.click("#share")
+		p.press(kb.Escape)
 	}
 
 	assert.Zero(t, p.count(field("today.disk.max")), "only a service has autoscaling")
