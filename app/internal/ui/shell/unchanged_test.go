@@ -50,8 +50,9 @@ func TestPlanOfAScanKeepsItsForecast(t *testing.T) {
 	assert.Contains(t, v.text("fixes"), "Disks of "+size)
 	v.click("Disks of")
 	assert.NotContains(t, v.text("sentence"), dates)
-	assert.Equal(t, "71 %", v.usage(), "at the mean throughput")
-	assert.Contains(t, v.text("cluster"), "within 30 days")
+	assert.Contains(t, v.text("sentence"), "71 %", "after 30 days at the mean throughput")
+	assert.Equal(t, "27 %", v.usage(), "82 % of 2 TiB")
+	assert.Contains(t, v.text("cluster"), "before further growth")
 }
 
 func TestChangeAtAServiceKeepsItsFields(t *testing.T) {
