@@ -38,15 +38,7 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 		usage.Subject = r.subject(worst)
 		s.state.Usage = usage
 	}
-	deleted := "" // the sentences about the records that the what-ifs delete
-	if len(r.WhatIf) > 0 {
-		d.WhatIf = r.WhatIf
-		d.Tried = r.effect()
-		deleted, _ = r.model.whatIfDeletion()
-		if r.Failure == nil {
-			d.Say(brief.Loss, deleted)
-		}
-	}
+	deleted := r.addWhatIfs(&d)
 	// A draft with neither a failure nor a gap has the status ok. That would be wrong while some log directory has no forecast.
 	if !r.AtRisk && !r.Decided() && len(d.Gaps) == 0 {
 		d.Gaps = []gap.Gap{{Missing: "a forecast", Next: gap.Pass("--details"), About: gap.Usage}}
@@ -85,17 +77,52 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 		own.Causes = slices.Insert(own.Causes, 0, brief.Part(brief.Text(deleted)))
 	}
 	d.Say(brief.Note, r.model.deletedUnread())
-	// Both are sentences about the throughput of topics. The forecast rests on the changes, and the dips hardly affect it.
+	r.addObservations(&d, s.growth, beside)
+	r.addTable(&d, deleted != "")
+	if r.Failure != nil {
+		d.Recovery = r.Failure.shortRecovery()
+		d.Next[0].For = "other ways to make room, undo commands, all rows" // the step --details
+	}
+	if flags := r.flagsToFree(); flags != "" && r.Target == nil { // with a target, the user has already passed --free
+		own.Next = append(own.Next, brief.Step{Type: flags, For: r.purposeOfFree()})
+	}
+	if taken := r.model.retentionTakenAsToday(); taken != "" {
+		d.Say(brief.Warning, taken)
+		own.Next = append(own.Next, brief.Step{Type: r.model.in.Comparison, For: "what it frees if it is new"})
+	}
+	d.Add(own)
+	return d
+}
+
+// addWhatIfs adds the what-ifs and their effect. It returns the sentences about the records that they delete.
+func (r *Result) addWhatIfs(d *brief.Draft) (deleted string) {
+	if len(r.WhatIf) == 0 {
+		return ""
+	}
+	d.WhatIf = r.WhatIf
+	d.Tried = r.effect()
+	deleted, _ = r.model.whatIfDeletion()
+	if r.Failure == nil {
+		d.Say(brief.Loss, deleted)
+	}
+	return deleted
+}
+
+// addObservations adds the sentences about the throughput of topics. The forecast rests on the changes, and the dips hardly affect it.
+func (r *Result) addObservations(d *brief.Draft, growth brief.Growth, beside []largeCause) {
 	changes, dips := r.model.observations()
 	d.Say(brief.Detail, dips...)
 	for _, seen := range changes {
 		// The cause of the headline and the lines of the other causes have theirs.
-		if seen != s.growth.Observation && !slices.ContainsFunc(beside, func(c largeCause) bool { return c.observation == seen }) {
+		if seen != growth.Observation && !slices.ContainsFunc(beside, func(c largeCause) bool { return c.observation == seen }) {
 			d.Say(brief.Warning, seen)
 		}
 	}
-	// The screen gets at most one of: the options of --free (which sets r.Target), the space that the what-ifs free, and the largest
-	// topics. After a failure, it has the recovery steps instead of a table.
+}
+
+// addTable adds at most one of: the options of --free (which sets r.Target), the space that the what-ifs free, and the largest topics.
+// After a failure, the screen has the recovery steps instead of a table.
+func (r *Result) addTable(d *brief.Draft, deletesRecords bool) {
 	switch {
 	case r.Target != nil && len(r.Free) == 0 && r.Failure.freesByHand():
 		// A log directory that is down has no options. The recovery steps free the space, so they answer --free.
@@ -105,43 +132,40 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 		d.Asked = options.String()
 	case r.Failure == nil && r.model.tried.total > 0: // the what-ifs free that many bytes
 		d.Figures = layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"Freed", fmt.Sprintf("about %s", r.freedText())}}}
-	case r.Failure == nil && deleted == "" && slices.ContainsFunc(r.Topics, Topic.hasFigures): // the sentences about a loss take the table's space
-		const shownTopics = 3
-		const sourceColumn = 4 // where the throughput is from
-		d.Figures = r.topicTable(shownTopics)
-		for i, row := range d.Figures.Rows {
-			d.Figures.Rows[i] = slices.Delete(row, sourceColumn, sourceColumn+1)
-			if row[0] == observe.UnnamedTopic { // the placeholder for a listing of segments without their directory
-				row[0] = "(unknown name)"
-			}
+	case r.Failure == nil && !deletesRecords && slices.ContainsFunc(r.Topics, Topic.hasFigures): // the sentences about a loss take the table's space
+		d.Figures = r.shortTopicTable()
+	}
+}
+
+// shortTopicTable returns the largest topics, without the columns that the first screen has no use for.
+func (r *Result) shortTopicTable() layout.Table {
+	const shownTopics = 3
+	const sourceColumn = 4 // where the throughput is from
+	table := r.topicTable(shownTopics)
+	for i, row := range table.Rows {
+		table.Rows[i] = slices.Delete(row, sourceColumn, sourceColumn+1)
+		if row[0] == observe.UnnamedTopic { // the placeholder for a listing of segments without their directory
+			row[0] = "(unknown name)"
 		}
-		dropUnknownColumns(d.Figures.Rows)
 	}
-	if r.Failure != nil {
-		d.Recovery = r.Failure.shortRecovery()
-		d.Next[0].For = "other ways to make room, undo commands, all rows" // the step --details
+	dropUnknownColumns(table.Rows)
+	return table
+}
+
+// purposeOfFree says what the step --free would show.
+func (r *Result) purposeOfFree() string {
+	// Only a log directory that is down has a Reserve, which is the suggested size. Its plan also makes room for the records that the
+	// replicas fetch from their leaders after the start.
+	if slices.ContainsFunc(r.LogDirs, func(dir LogDir) bool { return dir.Reserve != nil && r.model.roomAt(dir.at, nil).missed > 0 }) {
+		return "the ways to free this, plus what the broker has missed"
 	}
-	if flags := r.flagsToFree(); flags != "" && r.Target == nil { // with a target, the user has already passed --free
-		step := brief.Step{Type: flags, For: "the ways to free space, with their commands"}
-		c := blamedOf(r.causes)
-		lacksLimit := c != nil && (c.id == UnlimitedGrowth || c.id == SizeLimits) // it has none, or one that the disk cannot hold
-		// --free deletes nothing from a topic that holds state, such as a changelog.
-		if lacksLimit && c.topic != nil && !c.topic.holdsState() {
-			step.For = fmt.Sprintf("what a limit for %s would delete", c.topic.Name)
-		}
-		// Only a log directory that is down has a Reserve, which is the suggested size. Its plan also makes room for the records that the
-		// replicas fetch from their leaders after the start.
-		if slices.ContainsFunc(r.LogDirs, func(dir LogDir) bool { return dir.Reserve != nil && r.model.roomAt(dir.at, nil).missed > 0 }) {
-			step.For = "the ways to free this, plus what the broker has missed"
-		}
-		own.Next = append(own.Next, step)
+	c := blamedOf(r.causes)
+	lacksLimit := c != nil && (c.id == UnlimitedGrowth || c.id == SizeLimits) // it has none, or one that the disk cannot hold
+	// --free deletes nothing from a topic that holds state, such as a changelog.
+	if lacksLimit && c.topic != nil && !c.topic.holdsState() {
+		return fmt.Sprintf("what a limit for %s would delete", c.topic.Name)
 	}
-	if taken := r.model.retentionTakenAsToday(); taken != "" {
-		d.Say(brief.Warning, taken)
-		own.Next = append(own.Next, brief.Step{Type: r.model.in.Comparison, For: "what it frees if it is new"})
-	}
-	d.Add(own)
-	return d
+	return "the ways to free space, with their commands"
 }
 
 // hasFigures reports whether more is known of a topic than its name, which a broker's log shows too.
