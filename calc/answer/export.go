@@ -44,126 +44,36 @@ func Export(ctx context.Context, c Change, format export.Format) (export.Output,
 // it was read or specified, except those that keep the records of an internal topic in a resource. The error is an [*Invalid].
 //
 // If a change with a baseline selects none of several topics, the commands are for all of them.
-func (c Change) Export(ctx context.Context, format export.Format) (o Exported, err error) {
+func (c Change) Export(ctx context.Context, format export.Format) (Exported, error) {
 	c, isNewRow := c.fromPlannedToday(ctx)
 	if c.Before != nil {
 		c = c.besideDiskUsage()
 	}
-	isCommand := !slices.Contains([]export.Format{export.JSON, export.Properties, export.Strimzi, export.Terraform}, format)
-	if isCommand {
+	if !slices.Contains([]export.Format{export.JSON, export.Properties, export.Strimzi, export.Terraform}, format) {
 		format = export.KafkaConfigs
 	}
-	if isCommand && c.isWhole(ctx) {
+	switch {
+	case format == export.KafkaConfigs && c.isWhole(ctx):
 		return c.exportWhole(ctx)
+	case (isNewRow || c.onlyCreates()) && format != export.JSON && format != export.Properties:
+		return c.exportNewTopics(ctx, format)
 	}
+	return (&selectedExport{Change: c, format: format}).export(ctx)
+}
+
+// onlyCreates reports whether the change adds topics, and selects none that exists.
+func (c Change) onlyCreates() bool {
 	added := c.After.in.AddedTopics()
-	onlyCreates := c.After.selectsDiskUsage() || c.Before != nil && slices.Contains(added, c.After.in.Selected)
-	if (isNewRow || added != nil && onlyCreates) && format != export.JSON && format != export.Properties {
-		o, err = ExportTopics(ctx, c.After, nil, format)
-		if name := c.After.in.Selected; name != "" {
-			c.nameOtherTopics(&o, name, format)
-		}
-		return o, err
+	return added != nil && (c.After.selectsDiskUsage() || c.Before != nil && slices.Contains(added, c.After.in.Selected))
+}
+
+// exportNewTopics writes what creates the topics of the change.
+func (c Change) exportNewTopics(ctx context.Context, format export.Format) (Exported, error) {
+	o, err := ExportTopics(ctx, c.After, nil, format)
+	if name := c.After.in.Selected; name != "" {
+		c.nameOtherTopics(&o, name, format)
 	}
-	write := c.Write
-	if write == nil {
-		write = func(t *TopicChange) export.Output { return t.Diff(t.Before).Write(format) }
-	}
-	metadata := c.ofMetadata(format)
-	if metadata != nil && c.After.link == nil { // the page reports its problems beside the fields
-		if _, err := Ask(ctx, c.After, Metadata{}); err != nil {
-			return o, err
-		}
-	}
-	deletes := metadata != nil && metadata.canDelete(false)
-	if metadata != nil {
-		o.join(write(metadata), format)
-		o.addUndo(metadata, format)
-	}
-	var warnings []string
-	if metadata == nil || c.changesMoreThanMetadata() {
-		if metadata != nil && format == export.JSON {
-			return o, twoTopicsInJSON()
-		}
-		isResource := format == export.Strimzi || format == export.Terraform
-		topic, err := c.ofTopic(ctx, isResource)
-		if err != nil {
-			return o, err
-		}
-		if err := c.unnamedInternal(topic); err != nil && format != export.Properties {
-			return o, err
-		}
-		if format == export.Properties {
-			c.showDefaults(topic)
-		}
-		if metadata != nil && link.Pairs(metadata.Typed).Get("retention.ms") != "" { // that replaces the broker property
-			copySetting(&topic.After, topic.Before, effect.MetadataRetention)
-		}
-		if topic.today.Complete && format != export.Properties && topic.today.Overrides.Get("remote.storage.enable") == "" {
-			topic.today.Add("remote.storage.enable", "false") // no default of the brokers turns it on
-		}
-		topic.today.Complete = topic.today.Complete || format == export.Properties // they replace the brokers' values
-		if o.leavesToService(c.After, topic) {
-			return o, nil
-		}
-		r := &resolvedPlan{source: c.After, today: c.today(), order: newExportOrder(false)}
-		r.findNeeds()
-		if format != export.JSON {
-			r.order.postponeMinInSync(topic, c.Before != nil && isCommand)
-		}
-		written := write(topic)
-		o.join(written, format)
-		losses := exportLosses{limits: c.sizeLimits(ctx)}
-		if written.Text != "" {
-			losses.add(topic)
-			deletes = deletes || topic.canDelete(losses.hasThreshold(topic))
-			var stated statedLimits
-			if c.After.link == nil { // its values may be an example's
-				stated.add(topic, losses.hasThreshold(topic))
-			}
-			o.warn(stated.warnings())
-			o.warn(c.After.tieringWarning(topic))
-		}
-		r.order.add(topic, written.Text)
-		r.weigh(ctx)
-		o.fail(r.order.postponedWarning())
-		o.warn(r.orderWarning())
-		o.addUndo(topic, format)
-		changed := topic.settings()
-		var inheriting []string
-		if format == export.Properties {
-			changed = asBrokerDefaults(changed)
-			if inheriting, err = c.cutByDefaults(changed); err != nil {
-				return Exported{}, err
-			}
-		}
-		said := losses.state(cmp.Or(c.Running, c.After), changed, inheriting)
-		warnings = slices.Concat(topic.warnings, said.take(&o, ""))
-		if o.Text != "" {
-			warnings = append(warnings, c.applied(topic.Name, changed).fullDisk(ctx, c.After.in.BeforeChange())...)
-		} else {
-			warnings = append(warnings, c.After.forSelected().deadlineOf(ctx, c.After.in.BeforeChange())...)
-		}
-		c.nameOtherTopics(&o, topic.Name, format)
-		r.warnOfOrder(ctx, &o, format)
-		r.warnOfBrokers(&o)
-		r.warnOfDisks(&o.Output)
-		if isCommand && c.After.link == nil {
-			r.addMoves(ctx, &o, topic)
-		}
-		if format == export.Properties && r.needs.ChangesDirs && c.After.in.KeepsDisks() {
-			o.warn("The new log.dirs is not included. Move the replicas out of a log directory before you remove it.")
-		}
-		if isResource && c.After.isBalanced() {
-			o.Incomplete = true
-			o.warn(cannotAssign)
-		}
-	}
-	if deletes && isCommand && o.Text != "" {
-		o.Text = advice.DeletesComment + o.Text
-	}
-	o.Warnings = slices.Concat(warnings, c.After.Risks(ctx), o.Warnings)
-	return o, nil
+	return o, err
 }
 
 // canDelete reports whether the commands for a topic can delete records that it retains today. A size limit with a threshold does not.
