@@ -70,30 +70,24 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 		}
 		return nil
 	}
-	d := &Disk{MaxUsage: after.UsageLimit(), survives: after.OfDisks().Survive}
-	for _, t := range r.filter(func(t *Topic) bool { return t.After.Basis == Unbounded && t.after.grows }) {
-		if (t.before == nil || t.Before.Basis != Unbounded) && !t.after.log.Compact {
-			d.Filling = append(d.Filling, t.Name)
-		}
-	}
+	d := &Disk{MaxUsage: after.UsageLimit(), survives: after.OfDisks().Survive, Filling: r.fillingTopics()}
 	located := slices.ContainsFunc(oldTopics, func(t usage.Topic) bool { return t.Assignment != nil })
-	part := existingPart(old, now, located, r.change.Rebalances)
+	existing := existingPart(old, now, located, r.change.Rebalances)
 	d.reassigned = now.Balanced && now.DirCount() > old.DirCount() || r.change.Rebalances && len(now.Brokers) > len(old.Brokers)
 	now.Balanced = now.Balanced || d.reassigned && located // the operator moves the replicas whose place is known too
 	if after.relocates {
-		for i := range newTopics {
-			newTopics[i].Assignment, newTopics[i].Dirs = nil, nil
-		}
+		forgetPlaces(newTopics)
 	}
 	kept := keepReplicas(newTopics, before, now)
-	if len(part.Brokers) > 0 && part.DirCount() < now.DirCount() && !now.Balanced {
+	if len(existing.Brokers) > 0 && existing.DirCount() < now.DirCount() && !now.Balanced {
 		var err error
-		newTopics, d.stayEmpty, err = l.stay(part, newTopics, r.existingPartitions(before), progress)
+		newTopics, d.stayEmpty, err = l.stay(existing, newTopics, r.existingPartitions(before), progress)
 		if err != nil {
 			return err
 		}
 	}
 	r.oneReplicaAssumed = cluster.AssumesOneReplica(after.Description)
+
 	settled := layout{Workload: l.Settled()}
 	oldPlaced := settled.evaluate(old, oldTopics, progress)
 	today, err := r.baseline.StartOn(oldPlaced.Workload, old, d.survives, oldPlaced.Alive)
@@ -103,49 +97,23 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 	if today.IsFull() { // the cluster cannot have reached such a steady state
 		l.Workload = settled.Workload
 	}
-	layouts := [][]usage.Topic{newTopics}
+	placements := []*usage.Evaluation{l.evaluate(now, newTopics, progress)}
 	if kept != nil && !now.Balanced {
-		layouts = append(layouts, kept)
+		placements = append(placements, l.evaluate(now, kept, progress))
 	}
-	var newDirs []Dir
-	for _, topics := range layouts {
-		placed, transition, err := l.evaluate(now, topics, progress).Transition(today, after.OfDisks())
-		if err != nil {
-			return placementError(err)
-		}
-		dirs, err := peaks(placed, d.survives)
-		if err != nil {
-			return err
-		}
-		if newDirs == nil || fullest(dirs).share() > fullest(newDirs).share() {
-			r.placed = placed
-			r.transition = transition
-			newDirs = dirs
-		}
+	newDirs, err := r.takeFullest(placements, today, after)
+	if err != nil {
+		return err
 	}
 	oldDirs, err := peaks(oldPlaced, d.survives)
 	if err != nil {
 		return err
 	}
-	l.grows = l.grows || r.transition.IsJudged && r.transition.Overshoots()
+
 	d.tally = l.tally
-	d.severalDirs = len(newDirs) > len(now.Brokers) || now.FewestDirs() > 1
-	d.Located = !now.Balanced && d.survives == usage.NoFailure && located
-	d.Fullest = fullest(newDirs)
-	if d.Located {
-		d.compareEach(oldDirs, newDirs)
-	} else {
-		d.Before = fullest(oldDirs)
-		d.After = d.Fullest
-	}
-	d.Exceeded = d.above(d.After) && d.After.share() > d.Before.share()
-	// Random placements differ between the sides, and that alone must not decide.
-	if reflect.DeepEqual(old.Brokers, now.Brokers) {
-		d.Exceeded = d.Exceeded && l.grows || !d.Located && d.above(d.After) && l.increase > 0
-	} else if d.stayEmpty && !l.grows && !r.losesStorage() {
-		d.Exceeded = false
-	}
-	d.Exceeded = d.Exceeded || d.Filling != nil
+	d.grows = d.grows || r.transition.IsJudged && r.transition.Overshoots()
+	d.selectDirs(oldDirs, newDirs, now, located)
+	d.Exceeded = r.exceedsLimit(d, old, now)
 	r.Disk = d
 	if err := r.followAutoscaling(after, oldPlaced, today); err != nil {
 		return placementError(err)
@@ -155,6 +123,70 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 		r.Assumed = append(r.Assumed, r.delta.Assumed...)
 	}
 	return nil
+}
+
+// fillingTopics returns the topics that the change makes grow without end, at a known throughput.
+func (r *Result) fillingTopics() (names []string) {
+	for _, t := range r.filter(func(t *Topic) bool { return t.After.Basis == Unbounded && t.after.grows }) {
+		if (t.before == nil || t.Before.Basis != Unbounded) && !t.after.log.Compact {
+			names = append(names, t.Name)
+		}
+	}
+	return names
+}
+
+// forgetPlaces leaves the placement of all replicas to the controller.
+func forgetPlaces(topics []usage.Topic) {
+	for i := range topics {
+		topics[i].Assignment, topics[i].Dirs = nil, nil
+	}
+}
+
+// takeFullest continues each possible placement from today's usage, and keeps the one with the fullest log directory. It
+// returns the log directories of that placement.
+func (r *Result) takeFullest(placements []*usage.Evaluation, today usage.Start, after *side) (worst []Dir, err error) {
+	for _, placement := range placements {
+		placed, transition, err := placement.Transition(today, after.OfDisks())
+		if err != nil {
+			return nil, placementError(err)
+		}
+		dirs, err := peaks(placed, after.OfDisks().Survive)
+		if err != nil {
+			return nil, err
+		}
+		if worst == nil || fullest(dirs).share() > fullest(worst).share() {
+			r.placed, r.transition, worst = placed, transition, dirs
+		}
+	}
+	return worst, nil
+}
+
+// selectDirs selects the log directories that decide the result. located reports that today's replicas have a known place.
+func (d *Disk) selectDirs(before, after []Dir, now usage.Cluster, located bool) {
+	d.severalDirs = len(after) > len(now.Brokers) || now.FewestDirs() > 1
+	d.Located = !now.Balanced && d.survives == usage.NoFailure && located
+	d.Fullest = fullest(after)
+	if d.Located {
+		d.compareEach(before, after)
+	} else {
+		d.Before, d.After = fullest(before), d.Fullest
+	}
+}
+
+// exceedsLimit reports whether the change is what takes a log directory above the usage limit, or further above it.
+func (r *Result) exceedsLimit(d *Disk, old, now usage.Cluster) bool {
+	rises := d.After.share() > d.Before.share()
+	switch {
+	case d.Filling != nil:
+		return true
+	case !d.above(d.After):
+		return false
+	case reflect.DeepEqual(old.Brokers, now.Brokers): // random placements differ between the sides, and that alone must not decide
+		return rises && d.grows || !d.Located && d.increase > 0
+	case d.stayEmpty && !d.grows && !r.losesStorage():
+		return false
+	}
+	return rises
 }
 
 // existingPartitions returns the number of partitions of each old topic that is not replaced.
