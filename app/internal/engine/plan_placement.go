@@ -29,25 +29,18 @@ func (j *job) place(value string) {
 	j.Plan.Cluster = j.Plan.Cluster.With(view.PlacementKey, value)
 }
 
+// placing says how the replicas of a plan are placed.
+type placing struct {
+	isRunning  bool // files show where they are
+	isBalanced bool
+	hasChoice  bool // the user may switch to the other placement
+}
+
 // addPlacements adds the figure of each placement, and the ways to the balanced one.
 func (j *job) addPlacements(v *view.Plan, p *planned) {
-	isBalanced := view.IsBalanced(*j.Plan)
-	isRunning := len(j.Files) > 0 && showsReplicas(p.scenario.Inventory())
-	unset := view.Document{Question: j.Plan.Question, Cluster: j.Plan.Cluster.Without(view.PlacementKey), Today: j.Plan.Today}
-	hasChoice := !view.IsBalanced(unset)
-	if j.defersFixes() && isRunning && isBalanced && p.target == "" && hasOnlySizes(v, p) { // the headline may compare the placements
-		ctx, _ := j.context()
-		if whole, _ := j.ask(ctx, p.scenario, answer.Cluster{}); whole != nil && whole.Plan() != nil {
-			p.plan.Placements = whole.Plan().Placements
-		}
-	}
+	how := j.findPlacing(v, p)
 	for _, placement := range p.plan.Placements {
-		if isRunning && !isBalanced && placement.Selected && placement.Setting == view.Balanced { // log.dirs omits a path of the files
-			isBalanced, hasChoice = true, false
-		}
-	}
-	for _, placement := range p.plan.Placements {
-		if hasChoice {
+		if how.hasChoice {
 			shown := view.Placement{Label: placement.Label, Figure: placement.Value, Balanced: placement.Setting == view.Balanced}
 			v.Placements = append(v.Placements, shown)
 		}
@@ -56,44 +49,83 @@ func (j *job) addPlacements(v *view.Plan, p *planned) {
 		}
 	}
 	v.LeadsBalanced = p.leadsBalanced
+	j.addWayToBalance(v, p, how)
+	if v.Placements != nil && p.target == "brokers" {
+		j.compareBrokerCounts(v, p, how)
+	}
+	j.addMorePartitions(v, p, how)
+}
+
+// findPlacing returns how the replicas are placed. If the quick answer has left out placements that its headline may compare, it asks for them.
+func (j *job) findPlacing(v *view.Plan, p *planned) placing {
+	unset := view.Document{Question: j.Plan.Question, Cluster: j.Plan.Cluster.Without(view.PlacementKey), Today: j.Plan.Today}
+	how := placing{
+		isRunning:  len(j.Files) > 0 && showsReplicas(p.scenario.Inventory()),
+		isBalanced: view.IsBalanced(*j.Plan),
+		hasChoice:  !view.IsBalanced(unset),
+	}
+	if j.defersFixes() && how.isRunning && how.isBalanced && p.target == "" && hasOnlySizes(v, p) {
+		ctx, _ := j.context()
+		if whole, _ := j.ask(ctx, p.scenario, answer.Cluster{}); whole != nil && whole.Plan() != nil {
+			p.plan.Placements = whole.Plan().Placements
+		}
+	}
+	for _, placement := range p.plan.Placements {
+		if how.isRunning && !how.isBalanced && placement.Selected && placement.Setting == view.Balanced { // log.dirs omits a path of the files
+			how.isBalanced, how.hasChoice = true, false
+		}
+	}
+	return how
+}
+
+// addWayToBalance adds the moves of a running cluster, or the commands that create balanced topics in a new one.
+func (j *job) addWayToBalance(v *view.Plan, p *planned, how placing) {
 	switch {
-	case isRunning && (isBalanced || p.scenario.MovesReplicas()):
+	case how.isRunning && (how.isBalanced || p.scenario.MovesReplicas()):
 		j.addMoves(v, p)
-	case isRunning && slices.ContainsFunc(p.plan.Cases[0].Disks, func(d answer.PlanDisk) bool { return d.New }):
+	case how.isRunning && slices.ContainsFunc(p.plan.Cases[0].Disks, func(d answer.PlanDisk) bool { return d.New }):
 		v.Placement = view.Plain("Kafka moves no replica to a new disk or broker.")
 	case j.Plan.Baseline != nil: // no export moves replicas whose brokers are only assumed
-	case !isRunning && (v.Placements != nil || isBalanced):
-		v.Uneven = isBalanced || p.target != "" && slices.ContainsFunc(p.Brief().Fixes, onlyBalances)
+	case !how.isRunning && (v.Placements != nil || how.isBalanced):
+		v.Uneven = how.isBalanced || p.target != "" && slices.ContainsFunc(p.Brief().Fixes, onlyBalances)
 		export := view.Action{Label: "Export commands that balance the replicas…", Act: view.ActExportBalanced, Value: view.ExportCommand}
 		v.Assignment = &view.Way{Action: export}
 		if v.Placements != nil {
 			v.Assignment.Outcome = slices.Concat(j.outcome(v.Placements[0].Figure), view.Plain(" The partitions stay as shown."))
 		}
 	}
+}
+
+// compareBrokerCounts shows that the solved number of brokers depends on the placement.
+func (j *job) compareBrokerCounts(v *view.Plan, p *planned, how placing) {
 	switch {
-	case v.Placements == nil || p.target != "brokers":
 	case p.plan.Unbalanced != nil:
 		j.addUnbalanced(v, p)
-	case len(p.solved) == 0:
-	case v.Uneven:
+	case len(p.solved) > 0 && v.Uneven:
 		for _, placement := range v.Placements {
 			v.Headline = withStrong(v.Headline, " ", strings.Fields(placement.Figure)[0], " ") // a count has no unit that would mark it
 		}
-		if !isBalanced && v.Cases[0].Level == view.OK { // some placements need more
+		if !how.isBalanced && v.Cases[0].Level == view.OK { // some placements need more
 			v.Cases[0].Level = ""
 		}
 	}
-	if offer := p.plan.MorePartitions; offer != nil {
-		fields, outcome := j.fieldsOf(offer.Settings), j.outcome(offer.Value)
-		if v.Placements != nil || !isBalanced { // the offer is for Kafka's placement
-			fields = append(fields, view.Pair{Key: view.PlacementKey})
-			outcome = slices.Concat(outcome, view.Plain(" Create the topics as usual."))
-		}
-		v.Fixes = slices.DeleteFunc(v.Fixes, func(fix view.Action) bool { return fields.Get(fix.Key) != "" })
-		v.MorePartitions = &view.Way{
-			Action:  view.Action{Label: offer.Label, Act: view.ActFix, Key: fields[0].Key, Value: link.Encode(fields)},
-			Outcome: outcome,
-		}
+}
+
+// addMorePartitions adds the offer of more partitions, which replaces the fixes for the same fields.
+func (j *job) addMorePartitions(v *view.Plan, p *planned, how placing) {
+	offer := p.plan.MorePartitions
+	if offer == nil {
+		return
+	}
+	fields, outcome := j.fieldsOf(offer.Settings), j.outcome(offer.Value)
+	if v.Placements != nil || !how.isBalanced { // the offer is for Kafka's placement
+		fields = append(fields, view.Pair{Key: view.PlacementKey})
+		outcome = slices.Concat(outcome, view.Plain(" Create the topics as usual."))
+	}
+	v.Fixes = slices.DeleteFunc(v.Fixes, func(fix view.Action) bool { return fields.Get(fix.Key) != "" })
+	v.MorePartitions = &view.Way{
+		Action:  view.Action{Label: offer.Label, Act: view.ActFix, Key: fields[0].Key, Value: link.Encode(fields)},
+		Outcome: outcome,
 	}
 }
 

@@ -345,8 +345,44 @@ func (l *loader) addTopics(topicNames []string, settings []calc.Pair) {
 // override applies the user's settings: first those for all topics, then those for one.
 func (l *loader) override(settings []calc.Pair) {
 	d := l.Description
-	shared := make([]calc.Pair, 0, len(settings))
-	own := map[string][]calc.Pair{}
+	shared, own := l.sortByScope(settings)
+	hasFiles := len(l.Inventory.Files) > 0 || slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.Place.File != "" })
+	l.warnOfSharedAmounts(shared, hasFiles)
+	isNamed := len(d.Topics)-len(NewTopics(d)) == 1 && !hasFiles // the user has entered its name, so the settings are for it
+	topicNames := convert(d.Topics, func(t Topic) string { return t.Name })
+	if warning := SharedWithNone(topicNames, shared); warning != "" && !isNamed {
+		l.warn(inventory.Place{}, "%s", warning)
+	}
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		switch {
+		case t.isStray():
+			continue
+		case t.isNew:
+			l.overrideTopic(t, forNewTopic(shared), "")
+		case isNamed:
+			l.overrideTopic(t, shared, "")
+		default:
+			l.overrideTopic(t, SharedWith(t.Name, shared), "")
+		}
+		l.overrideOwn(t, own[t.Name])
+	}
+	d.Changes = slices.Clone(d.Changes)
+	for i, c := range d.Changes {
+		if create, ok := c.Do.(Create); ok {
+			t := &create.Topic
+			l.overrideTopic(t, forNewTopic(shared), "")
+			l.overrideOwn(t, own[t.Name])
+			d.Changes[i].Do, topicNames = create, append(topicNames, t.Name)
+		}
+	}
+	l.checkTopicNames(own, topicNames)
+}
+
+// sortByScope returns the settings for all topics, and those for one by its name. It applies those of the cluster, and rejects invalid ones.
+func (l *loader) sortByScope(settings []calc.Pair) (shared []calc.Pair, own map[string][]calc.Pair) {
+	d := l.Description
+	shared, own = make([]calc.Pair, 0, len(settings)), map[string][]calc.Pair{}
 	ofSelected := 0 // the number of settings without a name in own; those with the name follow, and win
 	for _, p := range settings {
 		name, key, scoped := names.CutTopic(p.Key)
@@ -369,7 +405,12 @@ func (l *loader) override(settings []calc.Pair) {
 			}
 		}
 	}
-	hasFiles := len(l.Inventory.Files) > 0 || slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.Place.File != "" })
+	return shared, own
+}
+
+// warnOfSharedAmounts warns of a throughput or a size that applies to each topic, and may be meant as their total.
+func (l *loader) warnOfSharedAmounts(shared []calc.Pair, hasFiles bool) {
+	d := l.Description
 	if len(d.Topics) > 1 && names.HasKey(shared, "topic.produce") && hasFiles {
 		l.warn(inventory.Place{}, "topic.produce applies to each topic; use NAME:topic.produce for one, or %s for the total of measured topics", TotalKey)
 	}
@@ -378,34 +419,10 @@ func (l *loader) override(settings []calc.Pair) {
 			l.warn(inventory.Place{}, "%s applies to each topic; use NAME:%s to set it for one", key, key)
 		}
 	}
-	isNamed := len(d.Topics)-len(NewTopics(d)) == 1 && !hasFiles // the user has entered its name, so the settings are for it
-	topicNames := convert(d.Topics, func(t Topic) string { return t.Name })
-	if warning := SharedWithNone(topicNames, shared); warning != "" && !isNamed {
-		l.warn(inventory.Place{}, "%s", warning)
-	}
-	for i := range d.Topics {
-		t := &d.Topics[i]
-		if t.isStray() {
-			continue
-		}
-		if t.isNew {
-			l.overrideTopic(t, forNewTopic(shared), "")
-		} else if isNamed {
-			l.overrideTopic(t, shared, "")
-		} else {
-			l.overrideTopic(t, SharedWith(t.Name, shared), "")
-		}
-		l.overrideOwn(t, own[t.Name])
-	}
-	d.Changes = slices.Clone(d.Changes)
-	for i, c := range d.Changes {
-		if create, ok := c.Do.(Create); ok {
-			t := &create.Topic
-			l.overrideTopic(t, forNewTopic(shared), "")
-			l.overrideOwn(t, own[t.Name])
-			d.Changes[i].Do, topicNames = create, append(topicNames, t.Name)
-		}
-	}
+}
+
+// checkTopicNames rejects the settings for a topic that is not among topicNames.
+func (l *loader) checkTopicNames(own map[string][]calc.Pair, topicNames []string) {
 	for _, name := range slices.Sorted(maps.Keys(own)) {
 		switch {
 		case slices.Contains(topicNames, name) || l.incomplete:
