@@ -26,5 +26,6 @@
 //     alternatives.go find them.
 //   - Explanation: breakdown*.go and factors.go write the sum. cases.go and doubled.go add failures and more traffic, cost.go the price,
 //     and comparison.go the difference from the rule of thumb. disk_growth.go adds disk.growth to the sum and the picture.
-//   - Output: summary.go has the headline, draft.go the first screen, and text.go the details.
+//   - Output: summary.go states the solved value. draft.go lists the steps to the first screen, whose headline is in draft_headline.go
+//     and whose fixes and next steps are in draft_steps.go. text.go has the details.
 package solver

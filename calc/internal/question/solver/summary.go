@@ -21,8 +21,17 @@ import (
 // longestTopicName is the length at which a headline clips the name of a topic.
 const longestTopicName = 60
 
-// summarize writes the headline, the sentence and the notes of an answer that fits.
+// summarize writes the value, the sentence and the notes of an answer that fits. [solver.draft] makes a first screen of them.
 func (s *solver) summarize(r *Solution, a *attempt) {
+	s.stateValue(r, a)
+	s.stateFullestDisk(r, a)
+	s.explainSharing(r)
+	s.explainQuota(r, a)
+	s.noteWhatIsIncluded(r, a)
+}
+
+// stateValue sets the solved value for the headline, such as "8.14 TB" per broker. A size is rounded up.
+func (s *solver) stateValue(r *Solution, a *attempt) {
 	switch s.target {
 	case Disk:
 		r.value = brief.Solved{Sought: brief.DiskPerBroker, Value: s.diskText(a.disk)}
@@ -38,8 +47,10 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	case Throughput:
 		s.summarizeThroughput(r, a)
 	}
+}
 
-	// The sentence says how full the fullest disk gets, and in which case.
+// stateFullestDisk writes the sentence that says how full the fullest disk gets, and in which case.
+func (s *solver) stateFullestDisk(r *Solution, a *attempt) {
 	peak := s.size(a.limiting.Peak + a.growth/calc.Bytes(max(r.LogDirs, 1)))
 	used := format.Share(a.limiting.Scaled+a.growth, a.disk)
 	result := fmt.Sprintf("fullest broker peaks at %s, which is %s of its disk", peak, used)
@@ -69,10 +80,10 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	}
 	r.Sentence = strings.TrimSpace(r.order+" "+r.Sentence) + cluster.Premise(r.Assumed, len(r.Topics)) + "."
 	r.gist = r.Sentence
-	s.explainSharing(r)
-	s.explainQuota(r, a)
+}
 
-	// The notes say what the figure includes, and what it assumes.
+// noteWhatIsIncluded adds the notes on what the figure includes, and what it assumes.
+func (s *solver) noteWhatIsIncluded(r *Solution, a *attempt) {
 	// If a failure decides a solved disk, the note gives the size without it, which follows from the normal peak. Another target would need
 	// a second search. With several log directories, a replaced broker may fill them unevenly, so the normal peak would not be enough.
 	if s.target == Disk && a.limiting.kind != Normal && r.LogDirs == 1 {

@@ -30,109 +30,16 @@ func retentionKey(in calc.Input) string {
 	return "retention.ms"
 }
 
-// chooseTarget checks that exactly one of disk, brokers and retention is open, and makes it the target unless the question names
-// one. A value from a file gives way to an explicit target.
-func (s *solver) chooseTarget(typed []calc.Pair) error {
-	s.assumeServiceBrokers()
-	idle := !slices.ContainsFunc(s.topics.Topics, func(t cluster.Topic) bool { return s.written(&t) }) // no topic is written to
-	open, limited, deleting := s.retentionStates(idle)
-	_, diskTyped := typedValue(typed, string(Disk))
-	_, brokersTyped := typedValue(typed, string(Brokers))
-	// The files include a snapshot or listings of a running cluster.
-	running := cluster.Observed(s.scenario.Inventory) != nil
-	hasHardware := s.disk > 0 && s.brokers > 0
-	noLoad := idle && s.unknownRates.Limited == nil // no throughput, and no size limit to count instead
-	// Without a load, only a size limit can be solved for. That needs the hardware, and a topic that deletes.
-	canSolveLimit := len(s.topics.Topics) > 0 && hasHardware && deleting
-	onlyLimits := idle && limited && s.unknownRates.Any()
-	switch {
-	case s.target != "": // the question names the target
-	case noLoad && !canSolveLimit && !running:
-		// [solver.checkThroughput] asks for the load, and errors about the hardware would only distract from that. A running cluster
-		// still gets a target below, which decides what that check asks for.
-		return nil
-	// The files of a running cluster can have all three values, so only typed ones are fixed. The disk is solved for unless it is typed,
-	// and then the brokers are, unless a retention time is open. If the files show no retention setting at all (!limited), a solved disk
-	// would rest on Kafka's default, so the later cases prefer to solve for the retention.
-	case running && !diskTyped && limited:
-		s.target = Disk
-	case running && !open && !brokersTyped:
-		s.target = Brokers
-	case hasHardware && onlyLimits, hasHardware && !open && s.inferred():
-		// All three values are given, but nobody has specified a throughput: it is unknown, or only inferred from a measured size.
-		s.target = Throughput
-	case hasHardware && open:
-		s.target = Retention
-	case hasHardware && s.checkThroughput() != nil:
-		return nil // only the throughput is asked for: with it, the CLI checks whether the disks fit
-	case hasHardware && !deleting:
-		return scenario.InputError("for", "compacted topics have no retention to solve for; remove disk or brokers to solve for it")
-	case hasHardware:
-		return scenario.InputError("for", "disk, brokers and retention are all specified, so there is nothing to solve for; "+
-			"remove one of them, or name the value to solve for. To check whether the disks fit, use \"partsize cluster\", or answer.Cluster in Go")
-	// Only one of disk and brokers is given. The other is solved for if something can size the topics: a throughput, or a retention
-	// setting such as retention.bytes.
-	case s.brokers > 0 && (limited || !idle):
-		s.target = Disk
-	case s.disk > 0 && (limited || !idle):
-		s.target = Brokers
-	case !idle && s.disk == 0: // only the load is given, so size the disks of the smallest cluster
-		s.target = Disk
-		s.onlyLoad = true
-		s.assumeBrokers()
-	default:
-		return scenario.InputError("brokers", "brokers and disk are both missing; set brokers to solve for the disk size, or disk to solve for the brokers")
-	}
-	if s.target == Retention && idle && s.unknownRates.Any() { // without a throughput, only a size can be solved for
-		s.target = SizeLimit
-	}
-	if s.target == SizeLimit && s.brokers == 0 { // the limit for the fewest brokers is the cautious one, because more would each store less
-		s.assumeBrokers()
-	}
-	solvesLimit := s.target == Retention || s.target == SizeLimit
-	// Nothing but the default retention time then decides how much the topics store.
-	s.defaultRetention = !limited && !s.inferred() && !solvesLimit
-
-	var errs []error
-	// check requires the disk or the brokers to be known if it is not the target, and not to be typed if it is.
-	check := func(target Target, known bool, example string) {
-		_, wasTyped := typedValue(typed, string(target))
-		solvedFromFiles := s.target == target && known && !wasTyped
-		switch key := string(target); {
-		case s.target == target && wasTyped && !s.question.IgnoreSolved:
-			errs = append(errs, scenario.InputError(key, "%s is specified and is also the value to solve for; remove %s, or solve for another value", key, key))
-		case solvedFromFiles && !running && !s.question.IgnoreSolved: // a running cluster always has the value, so only other files need the warning
-			s.warn("the value of %s in the files is not used, because it is solved for", key)
-		case s.target != target && !known:
-			errs = append(errs, scenario.InputError(key, "%s is missing; set it, such as %s", key, example))
-		}
-	}
-	if s.solvesThroughLimits() {
-		check("storage", s.service.Option("storage") != "", "storage=2TB")
-	} else {
-		check(Disk, s.disk > 0 || s.target == SizeLimit, "disk=4TB") // without a disk, a size limit follows from the retention time
-	}
-	check(Brokers, s.brokers > 0, "brokers=3")
-
-	// Choose the topics whose retention or size limit is solved for.
-	s.chooseNamed()
-	if s.named != nil && solvesLimit {
-		errs = append(errs, s.vary(slices.Clone(s.named)))
-	} else if s.question.Topic != "" && solvesLimit {
-		errs = append(errs, s.chooseTopic())
-	} else if s.question.Topic != "" && s.target == Throughput {
-		errs = append(errs, s.checkScaledTopic())
-	} else if s.target == Retention && !idle { // [solver.checkThroughput] reports idle topics
-		errs = append(errs, s.chooseVaried())
-	} else if s.target == SizeLimit {
-		errs = append(errs, s.chooseLimited())
-	}
-	return errors.Join(errs...)
+// topicStates is what the topics' settings tell about the value to solve for. Only topics with a throughput count, unless all are idle.
+type topicStates struct {
+	idle     bool // no topic is written to
+	open     bool // some topic has no retention time of its own
+	limited  bool // some topic has a retention setting, or needs none
+	deleting bool // some topic deletes segments at all
 }
 
-// retentionStates reports whether some topic has no retention time of its own (open), has a retention setting or needs none
-// (limited), or deletes segments at all (deleting). Only topics with a throughput count, unless all are idle.
-func (s *solver) retentionStates(idle bool) (open, limited, deleting bool) {
+func (s *solver) topicStates(idle bool) topicStates {
+	states := topicStates{idle: idle}
 	for i := range s.topics.Topics {
 		t := &s.topics.Topics[i]
 		if !idle && !s.written(t) {
@@ -141,14 +48,143 @@ func (s *solver) retentionStates(idle bool) (open, limited, deleting bool) {
 		in := s.topics.TopicInput(t)
 		key := retentionKey(in)
 		if key == "" { // it is only compacted
-			limited = true
+			states.limited = true
 			continue
 		}
-		deleting = true
-		open = open || (!in.IsSet(key) || s.service.IsDefault(t, key)) && !s.isSpared(t)
-		limited = limited || slices.ContainsFunc([]string{key, "retention.ms", "retention.bytes", "local.retention.bytes"}, in.IsSet)
+		states.deleting = true
+		states.open = states.open || (!in.IsSet(key) || s.service.IsDefault(t, key)) && !s.isSpared(t)
+		states.limited = states.limited || slices.ContainsFunc([]string{key, "retention.ms", "retention.bytes", "local.retention.bytes"}, in.IsSet)
 	}
-	return open, limited, deleting
+	return states
+}
+
+// chooseTarget checks that exactly one of disk, brokers and retention is open, and makes it the target unless the question names
+// one. A value from a file gives way to an explicit target. If only the throughput is missing, it leaves the target empty, and
+// [solver.checkThroughput] asks for that.
+func (s *solver) chooseTarget(typed []calc.Pair) error {
+	s.assumeServiceBrokers()
+	idle := !slices.ContainsFunc(s.topics.Topics, func(t cluster.Topic) bool { return s.written(&t) })
+	topics := s.topicStates(idle)
+	if s.target == "" {
+		var err error
+		if s.target, err = s.openTarget(topics, typed); s.target == "" {
+			return err
+		}
+	}
+	if s.target == Retention && topics.idle && s.unknownRates.Any() { // without a throughput, only a size can be solved for
+		s.target = SizeLimit
+	}
+	// A load alone is sized for the smallest cluster. The size limit for that is the cautious one, because more brokers each store less.
+	if s.onlyLoad || s.target == SizeLimit && s.brokers == 0 {
+		s.assumeBrokers()
+	}
+	// Nothing but the default retention time then decides how much the topics store.
+	s.defaultRetention = !topics.limited && !s.inferred() && !s.solvesTopicConfig()
+	return errors.Join(s.checkStorage(typed), s.checkHardware(typed, Brokers, s.brokers > 0), s.chooseSolvedTopics(topics))
+}
+
+// seesRunningCluster reports whether the files include a snapshot or listings of a running cluster.
+func (s *solver) seesRunningCluster() bool { return cluster.Observed(s.scenario.Inventory) != nil }
+
+// solvesTopicConfig reports whether the answer is a retention time or a size limit.
+func (s *solver) solvesTopicConfig() bool { return s.target == Retention || s.target == SizeLimit }
+
+// openTarget returns the value that the input leaves open, or "" if the throughput has to be asked for first.
+func (s *solver) openTarget(topics topicStates, typed []calc.Pair) (Target, error) {
+	_, diskTyped := typedValue(typed, string(Disk))
+	_, brokersTyped := typedValue(typed, string(Brokers))
+	running := s.seesRunningCluster()
+	hasHardware := s.disk > 0 && s.brokers > 0
+	noLoad := topics.idle && s.unknownRates.Limited == nil // no throughput, and no size limit to count instead
+	// Without a load, only a size limit can be solved for. That needs the hardware, and a topic that deletes.
+	canSolveLimit := hasHardware && topics.deleting
+	canBeSized := topics.limited || !topics.idle // by a throughput, or by a retention setting such as retention.bytes
+	switch {
+	case noLoad && !canSolveLimit && !running:
+		// Errors about the hardware would only distract from the missing load. A running cluster still gets a target below, which
+		// decides what [solver.checkThroughput] asks for.
+		return "", nil
+	// The files of a running cluster can have all three values, so only typed ones are fixed. The disk is solved for unless it is typed,
+	// and then the brokers are, unless a retention time is open. If the files show no retention setting at all, a solved disk
+	// would rest on Kafka's default, so the later cases prefer to solve for the retention.
+	case running && !diskTyped && topics.limited:
+		return Disk, nil
+	case running && !topics.open && !brokersTyped:
+		return Brokers, nil
+	case hasHardware:
+		return s.targetForHardware(topics)
+	case s.brokers > 0 && canBeSized:
+		return Disk, nil
+	case s.disk > 0 && canBeSized:
+		return Brokers, nil
+	case !topics.idle: // neither the disk nor the brokers are given
+		s.onlyLoad = true
+		return Disk, nil
+	}
+	return "", scenario.InputError("brokers", "brokers and disk are both missing; set brokers to solve for the disk size, or disk to solve for the brokers")
+}
+
+// targetForHardware is [solver.openTarget] if both the disk and the brokers are given.
+func (s *solver) targetForHardware(topics topicStates) (Target, error) {
+	switch onlyLimits := topics.idle && topics.limited && s.unknownRates.Any(); {
+	case onlyLimits, !topics.open && s.inferred():
+		// All three values are given, but nobody has specified a throughput: it is unknown, or only inferred from a measured size.
+		return Throughput, nil
+	case topics.open:
+		return Retention, nil
+	case s.checkThroughput() != nil:
+		return "", nil // only the throughput is asked for: with it, the CLI checks whether the disks fit
+	case !topics.deleting:
+		return "", scenario.InputError("for", "compacted topics have no retention to solve for; remove disk or brokers to solve for it")
+	}
+	return "", scenario.InputError("for", "disk, brokers and retention are all specified, so there is nothing to solve for; "+
+		"remove one of them, or name the value to solve for. To check whether the disks fit, use \"partsize cluster\", or answer.Cluster in Go")
+}
+
+// checkStorage is [solver.checkHardware] for the disk, or for the storage of a service that reserves it by the size limits.
+func (s *solver) checkStorage(typed []calc.Pair) error {
+	if s.solvesThroughLimits() {
+		return s.checkHardware(typed, "storage", s.service.Option("storage") != "")
+	}
+	return s.checkHardware(typed, Disk, s.disk > 0 || s.target == SizeLimit) // without a disk, a size limit follows from the retention time
+}
+
+// hardwareExamples has the setting that the error about a missing value suggests.
+var hardwareExamples = map[Target]string{Disk: "disk=4TB", Brokers: "brokers=3", "storage": "storage=2TB"}
+
+// checkHardware requires the disk or the brokers to be known if it is not the target, and not to be typed if it is.
+func (s *solver) checkHardware(typed []calc.Pair, value Target, known bool) error {
+	key := string(value)
+	_, wasTyped := typedValue(typed, key)
+	switch {
+	case s.target != value && !known:
+		return scenario.InputError(key, "%s is missing; set it, such as %s", key, hardwareExamples[value])
+	case s.target != value, s.question.IgnoreSolved:
+		return nil
+	case wasTyped:
+		return scenario.InputError(key, "%s is specified and is also the value to solve for; remove %s, or solve for another value", key, key)
+	case known && !s.seesRunningCluster(): // a running cluster always has the value, so only other files need the warning
+		s.warn("the value of %s in the files is not used, because it is solved for", key)
+	}
+	return nil
+}
+
+// chooseSolvedTopics selects the topics whose retention, size limit or throughput is solved for.
+func (s *solver) chooseSolvedTopics(topics topicStates) error {
+	s.chooseNamed()
+	switch {
+	case s.named != nil && s.solvesTopicConfig():
+		return s.vary(slices.Clone(s.named))
+	case s.question.Topic != "" && s.solvesTopicConfig():
+		return s.chooseTopic()
+	case s.question.Topic != "" && s.target == Throughput:
+		return s.checkScaledTopic()
+	case s.target == Retention && !topics.idle: // [solver.checkThroughput] reports idle topics
+		return s.chooseVaried()
+	case s.target == SizeLimit:
+		return s.chooseLimited()
+	}
+	return nil
 }
 
 // isSpared reports whether a topic keeps its retention while that of the others is solved for.
