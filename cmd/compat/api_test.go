@@ -4,98 +4,115 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"go/types"
+	"maps"
+	"os"
 	"path"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
-
-	"golang.org/x/exp/apidiff"
 )
 
-// importer has the packages of a test by their paths.
-type importer map[string]*types.Package
+const apiPage = workingTree + "/docs/go-api.md"
 
-func (i importer) Import(path string) (*types.Package, error) { return i[modulePath+"/"+path], nil }
+var (
+	packageRow = regexp.MustCompile("(?m)^\\| `([a-z/]+)` \\|[^|]*\\|(.*)\\|$")
+	listedName = regexp.MustCompile("`(\\w+)`(?: \\(([^)]*)\\))?") // with the fields and methods of a type
+	goBlock    = regexp.MustCompile("(?s)```go\n(.*?)```")
+)
 
-// moduleOf returns the public packages of a module, from pairs of a directory and its source in dependency order.
-func moduleOf(t *testing.T, pairs ...string) *apidiff.Module {
-	module, all := &apidiff.Module{Path: modulePath}, importer{}
-	for pair := range slices.Chunk(pairs, 2) {
-		fset := token.NewFileSet()
-		file, err := parser.ParseFile(fset, "", "package "+path.Base(pair[0])+";"+pair[1], 0)
-		if err != nil {
-			t.Fatal(err)
-		}
-		p, err := (&types.Config{Importer: all}).Check(modulePath+"/"+pair[0], fset, []*ast.File{file}, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if all[p.Path()] = p; !strings.Contains(p.Path(), "/internal/") {
-			module.Packages = append(module.Packages, p)
-		}
+func TestTheProgramUsesExactlyTheSupportedNames(t *testing.T) {
+	supported, used := supportedNames(t), usedNames(t, read(t, namesProgram))
+	for _, name := range missingIn(used, supported) {
+		t.Errorf("%s does not use %s", namesProgram, name)
 	}
-	return module
-}
-
-func TestMovedTypes(t *testing.T) {
-	released := moduleOf(t,
-		"calc", `type Kind int; const A, B Kind = 1, 2; type T struct{K Kind; Lost, Retyped int}; func (*T) Lost2() {}
-			func Same(T) {}; func Swapped(T) {}`,
-		"calc/user", `import "calc"; func Same(calc.T) {}`)
-	current := moduleOf(t,
-		"calc/internal/core", "type Kind int; type T struct{K Kind; Retyped string; New int}; func (*T) M() {}; func Hidden() {}",
-		"calc/internal/other", "type T struct{}",
-		"calc", `import ("calc/internal/core"; "calc/internal/other"); type Kind = core.Kind; type T = core.T
-			const A, B Kind = 1, 3; func Same(T) {}; func Swapped(other.T) {}`,
-		"calc/user", `import "calc"; func Same(calc.T) {}`)
-	var got []string
-	for _, change := range apiChanges(released, current) {
-		name, _, _ := strings.Cut(change.Message, ":")
-		got = append(got, name)
-	}
-	slices.Sort(got)
-	want := []string{"./calc.(*T).Lost2", "./calc.(*T).M", "./calc.B", "./calc.Swapped", "./calc.T.Lost", "./calc.T.New", "./calc.T.Retyped"}
-	if !slices.Equal(got, want) {
-		t.Errorf("got %v, want %q", apiChanges(released, current), want)
+	for _, name := range missingIn(supported, used) {
+		t.Errorf("docs/go-api.md does not list %s", name)
 	}
 }
 
-func TestUnlistedAdditions(t *testing.T) {
-	released := moduleOf(t,
-		"calc", "type A struct{X int}; type B struct{X int}; type C struct{X, Y int}; type Opaque struct{x int}",
-	)
-	current := moduleOf(t,
-		"calc", `type A struct{X, Y int}; type B struct{X, y int}; type C struct{Y, X int}; type Opaque struct{x, y int}
-			func (A) M() {}; func F() {}; func Listed() {}; func unexported() {}`,
-		"calc/answer", "func Ask() {}",
-		"calc/other", "",
-	)
-	got := unlistedAdditions(released, current, "# comment\npackage ./calc/answer: added\n./calc.Listed: added\n")
-	slices.Sort(got)
-	want := []string{"./calc.A.M: added", "./calc.A.Y: added", "./calc.B.y: added", "./calc.C: fields reordered",
-		"./calc.F: added", "package ./calc/other: added"}
-	if !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
+func TestExamplesUseSupportedNames(t *testing.T) {
+	supported := supportedNames(t)
+	for _, source := range []string{
+		goBlock.FindStringSubmatch(read(t, apiPage))[1],
+		read(t, workingTree+"/calc/answer/example_test.go"),
+		read(t, workingTree+"/calc/scenario_example_test.go"),
+	} {
+		for _, name := range missingIn(supported, usedNames(t, source)) {
+			t.Errorf("an example uses %s, which docs/go-api.md does not list", name)
+		}
 	}
 }
 
-func TestExposedInternalTypes(t *testing.T) {
-	released := moduleOf(t,
-		"calc/internal/question/scan", `type Result struct{Rows []Row; hidden int}; type Row struct{Lost, Retyped int}; type Unseen struct{X int}
-			func (*Result) Same(a int) {}; func (*Result) Gone() {}`,
-		"calc/answer", `import "calc/internal/question/scan"; type ScanResult = scan.Result; func Row() scan.Row { panic(0) }`)
-	current := moduleOf(t,
-		"calc/internal/question/scan", `type Result struct{Rows []Row; New int}; type Row struct{Retyped string}; type Unseen struct{}
-			func (*Result) Same(renamed int) {}`,
-		"calc/answer", `import "calc/internal/question/scan"; type ScanResult = scan.Result; func Row() scan.Row { panic(0) }`)
-	var got []string
-	for _, change := range apiChanges(released, current) {
-		got = append(got, change.Message)
+// A nameSet has entries such as "answer.Load" and "answer.Input.Files".
+type nameSet map[string]bool
+
+func missingIn(set, wanted nameSet) []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(wanted)), func(name string) bool { return set[name] })
+}
+
+func supportedNames(t *testing.T) nameSet {
+	names := nameSet{}
+	for _, row := range packageRow.FindAllStringSubmatch(read(t, apiPage), -1) {
+		for _, listed := range listedName.FindAllStringSubmatch(row[2], -1) {
+			name := path.Base(row[1]) + "." + listed[1]
+			names[name] = true
+			for _, member := range listedName.FindAllStringSubmatch(listed[2], -1) {
+				names[name+"."+member[1]] = true
+			}
+		}
 	}
-	slices.Sort(got)
-	want := []string{"scan.Result.Gone: removed", "scan.Result.New: added", "scan.Row.Lost: removed", "scan.Row.Retyped: changed from int to string"}
-	if !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
+	return names
+}
+
+// usedNames returns the names of Partsize's packages in a Go file, and the fields and methods that it selects from their types.
+func usedNames(t *testing.T, source string) nameSet {
+	file, err := parser.ParseFile(token.NewFileSet(), "", source, 0)
+	if err != nil {
+		t.Fatal(err)
 	}
+	var packages []string
+	for _, spec := range file.Imports {
+		if imported, _ := strconv.Unquote(spec.Path.Value); strings.HasPrefix(imported, "github.com/partsize/") {
+			packages = append(packages, path.Base(imported))
+		}
+	}
+	names := nameSet{}
+	for node := range ast.Preorder(file) {
+		if selector, ok := node.(*ast.SelectorExpr); ok {
+			if name := dotted(selector); slices.Contains(packages, strings.Split(name, ".")[0]) {
+				names[name] = true
+			}
+		}
+	}
+	if len(names) == 0 {
+		t.Fatalf("no name of Partsize is in:\n%s", source)
+	}
+	return names
+}
+
+// dotted returns "a.B.C" for a.B.C, a.B{}.C and (*a.B).C.
+func dotted(e ast.Expr) string {
+	switch e := e.(type) {
+	case *ast.Ident:
+		return e.Name
+	case *ast.SelectorExpr:
+		return dotted(e.X) + "." + e.Sel.Name
+	case *ast.CompositeLit:
+		return dotted(e.Type)
+	case *ast.ParenExpr:
+		return dotted(e.X)
+	case *ast.StarExpr:
+		return dotted(e.X)
+	}
+	return ""
+}
+
+func read(t *testing.T, file string) string {
+	content, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(content)
 }

@@ -22,7 +22,8 @@ import (
 	"golang.org/x/tools/txtar"
 )
 
-const cliFile = "cli.json.gz"
+// cliFile has the results of the last release. That one was compared with the release before it, so older results are not kept.
+const cliFile = "testdata/cli.json.gz"
 
 // results maps a command, as "archive: arguments", to its exit code ("exit") and decoded standard
 // output ("output"). Text output is prose and has no entry.
@@ -199,7 +200,7 @@ func recordCLI(r release, tree string) error {
 	}
 	if only != nil {
 		added := all
-		if all, err = releasedResults(r); err != nil {
+		if all, err = releasedResults(); err != nil {
 			return err
 		}
 		maps.Copy(all, added)
@@ -209,11 +210,11 @@ func recordCLI(r release, tree string) error {
 	if err := errors.Join(json.NewEncoder(w).Encode(all), w.Close()); err != nil {
 		return err
 	}
-	return os.WriteFile(r.path(cliFile), buffer.Bytes(), 0o644)
+	return os.WriteFile(cliFile, buffer.Bytes(), 0o644)
 }
 
-func releasedResults(r release) (all results, err error) {
-	content, err := os.ReadFile(r.path(cliFile))
+func releasedResults() (all results, err error) {
+	content, err := os.ReadFile(cliFile)
 	if err != nil {
 		return nil, err
 	}
@@ -230,17 +231,15 @@ func checkCLI(allowed corrections) (violations []string, err error) {
 	if err != nil {
 		return nil, err
 	}
-	var found findings
-	for _, r := range releases {
-		released, err := releasedResults(r)
-		if err != nil {
-			return nil, err
-		}
-		maps.DeleteFunc(released, func(name string, _ map[string]any) bool { return only != nil && !only.MatchString(name) })
-		if r == releases[0] && !slices.Equal(slices.Sorted(maps.Keys(current)), slices.Sorted(maps.Keys(released))) {
-			return nil, errors.New("the commands in testdata differ from the recording; run go run . -record cli")
-		}
-		found.add(r, released, current, allowed)
+	released, err := releasedResults()
+	if err != nil {
+		return nil, err
 	}
+	maps.DeleteFunc(released, func(name string, _ map[string]any) bool { return only != nil && !only.MatchString(name) })
+	if !slices.Equal(slices.Sorted(maps.Keys(current)), slices.Sorted(maps.Keys(released))) {
+		return nil, errors.New("the commands in testdata differ from the recording; run go run . -record cli")
+	}
+	var found findings
+	found.add(releases[0], released, current, allowed)
 	return found.lines(), nil
 }

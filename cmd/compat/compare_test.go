@@ -35,7 +35,7 @@ func TestCompare(t *testing.T) {
 }
 
 func TestCorrections(t *testing.T) {
-	all, err := parseCorrections("release: f1cc9d7\nreason: one\ncommand: compact\nfields: peak\n\nreason: two\ncommand: tiered\nfields: output\n")
+	all, err := parseCorrections("reason: one\ncommand: compact\nfields: peak\n\nreason: two\ncommand: tiered\nfields: output\n")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -48,30 +48,17 @@ func TestCorrections(t *testing.T) {
 		{"simulate", "peak.log_bytes", false},
 		{"simulate tiered", "exit", false},
 	} {
-		if got := all.cover("f1cc9d7", c.command, c.field); got != c.want {
+		if got := all.cover(c.command, c.field); got != c.want {
 			t.Errorf("cover(%q, %q) = %t", c.command, c.field, got)
 		}
 	}
 	if unused := all.unused(); len(unused) != 1 {
 		t.Errorf("unused corrections: %q, want only the second", unused)
 	}
-	for _, text := range []string{
-		"release: f1cc9d7\ncommand: compact", "release: f1cc9d7\nreason:\ncommand: compact", "reason: one", "release: 1234567",
-		"release: f1cc9d7\nreason: one\nrelease: 66695dc\nfields: peak",
-	} {
+	for _, text := range []string{"command: compact", "reason:\ncommand: compact", "reason: one\nfield: peak", "reason: one\ncommand: ("} {
 		if _, err := parseCorrections(text); err == nil {
 			t.Errorf("accepted %q", text)
 		}
-	}
-}
-
-func TestCorrectionsApplyToOlderReleasesOnly(t *testing.T) {
-	all, err := parseCorrections("release: f1cc9d7\nreason: a\ncommand: x\nfields: a\nrelease: 66695dc\nreason: b\ncommand: x\nfields: b")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if !all.cover("f1cc9d7", "x", "b") || !all.cover("66695dc", "x", "b") || all.cover("66695dc", "x", "a") {
-		t.Error("a correction must apply to its release and older ones, and to no newer one")
 	}
 }
 

@@ -27,7 +27,7 @@ func (all *findings) add(r release, released, current results, allowed correctio
 			}
 		}
 		differences := slices.DeleteFunc(compare("", released[command], current[command]), func(d difference) bool {
-			return allowed.cover(r, command, d.field()) || slices.Contains(reported, d.field())
+			return allowed.cover(command, d.field()) || slices.Contains(reported, d.field())
 		})
 		if len(differences) > 0 {
 			*all = append(*all, finding{r, command, differences})
@@ -68,20 +68,13 @@ func (all findings) lines() (lines []string) {
 // drafts returns entries for corrections.txt, one for each set of fields. Their reasons are empty, so they are rejected
 // until somebody explains the difference.
 func (all findings) drafts() (lines []string) {
-	for _, r := range releases {
-		commands := map[string][]string{}
-		for _, f := range all {
-			if f.release == r {
-				fields := strings.Join(f.fields(), " ")
-				commands[fields] = append(commands[fields], "command: ^"+regexp.QuoteMeta(f.command)+"$")
-			}
-		}
-		if len(commands) > 0 {
-			lines = append(lines, "", "release: "+string(r))
-		}
-		for _, fields := range slices.Sorted(maps.Keys(commands)) {
-			lines = slices.Concat(lines, []string{"", "reason:"}, commands[fields], []string{"fields: " + fields})
-		}
+	commands := map[string][]string{}
+	for _, f := range all {
+		fields := strings.Join(f.fields(), " ")
+		commands[fields] = append(commands[fields], "command: ^"+regexp.QuoteMeta(f.command)+"$")
+	}
+	for _, fields := range slices.Sorted(maps.Keys(commands)) {
+		lines = slices.Concat(lines, []string{"", "reason:"}, commands[fields], []string{"fields: " + fields})
 	}
 	return lines
 }

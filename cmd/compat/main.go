@@ -1,21 +1,19 @@
-// Command compat checks the working tree against every release. Run it with make compat, and pass
-// arguments as in make compat COMPAT='-v -run size cli'. The checks are:
+// Command compat checks that what the manual shows, and what users have stored, keeps working. Run it with make compat, and
+// pass arguments as in make compat COMPAT='-v -run size cli'. The checks are:
 //
-//	api     the released Go API is unchanged, and every addition is in additions.txt
-//	source  the released CLI's source builds against the library
-//	cli     commands keep their exit codes, JSON and CSV, and links of every view their answers
-//	blocks  Markdown that the released "partsize docs" wrote keeps its text, pictures and links
-//	links   the page opens the released links, and the plans that a release saved or kept
+//	api     the programs in testdata, which use every name of docs/go-api.md, build and run
+//	cli     the commands of all releases have the exit codes, JSON and CSV of the last release, and links its answers
+//	blocks  Markdown that "partsize docs" wrote in any release keeps its text, pictures and links
+//	links   the page opens the links of every release, and the plans that a release saved or kept
 //
-// Added output is compatible, and prose is not compared. A figure that was wrong in a release is
+// Added output is compatible, and prose is not compared. A figure that was wrong in the last release is
 // listed with its reason in corrections.txt; -draft prints the entries that are missing.
 //
-// Each release is recorded in testdata/COMMIT, so the check needs no Git history. The directory
-// also has the commands and blocks that the release introduced, which later releases inherit.
-// After adding a release, a command or a block, or upgrading golang.org/x/tools, run go run . -record
-// in a full clone. -release limits it to one release, and -run to some commands.
+// testdata/COMMIT has the commands and blocks that a release introduced, which later releases inherit, and the links and
+// Markdown that it wrote. So the check needs no Git history. After adding a release, a command or a block, run go run . -record
+// in a full clone. It records the last release, and -run limits it to some commands.
 //
-// This is a separate module so that importers of Partsize do not depend on apidiff.
+// This is a separate module so that go install does not download the recordings.
 package main
 
 import (
@@ -30,16 +28,13 @@ import (
 	"strings"
 )
 
-const (
-	modulePath  = "github.com/partsize/partsize"
-	workingTree = "../.."
-)
+const workingTree = "../.."
 
 // A release is the abbreviated hash of a released commit.
 type release string
 
 // releases lists the newest first.
-var releases = []release{"7922c68e", "c8a3ffa3", "e978de68", "45bc2532", "9bf1aa78", "dc30b351", "4be2e093", "d72e71ab", "83e2aa88", "24bef025", "6a74ada0", "4eae462a", "b9807c62", "89e558e9", "d2fd5884", "491a3531", "7f5b4f4", "97c4b6d", "df807f2", "66695dc", "f1cc9d7"}
+var releases = []release{"e708c724", "7922c68e", "c8a3ffa3", "e978de68", "45bc2532", "9bf1aa78", "dc30b351", "4be2e093", "d72e71ab", "83e2aa88", "24bef025", "6a74ada0", "4eae462a", "b9807c62", "89e558e9", "d2fd5884", "491a3531", "7f5b4f4", "97c4b6d", "df807f2", "66695dc", "f1cc9d7"}
 
 // path returns the location of a file of the release's recording.
 func (r release) path(name string) string { return filepath.Join("testdata", string(r), name) }
@@ -56,13 +51,12 @@ func (r release) inputs(pattern string) (paths []string) {
 // A promise is one part of the releases that must keep working.
 type promise struct {
 	name   string
-	record func(r release, tree string) error
+	record func(r release, tree string) error // may be nil
 	check  func(allowed corrections) (violations []string, err error)
 }
 
 var promises = []promise{
-	{"api", recordAPI, checkAPI},
-	{"source", recordSource, checkSource},
+	{"api", nil, checkAPI},
 	{"cli", recordCLI, checkCLI},
 	{"blocks", recordBlocks, checkBlocks},
 	{"links", recordLinks, checkLinks},
@@ -71,20 +65,19 @@ var promises = []promise{
 var (
 	verbose = flag.Bool("v", false, "print every difference, not only the first few per command")
 	draft   = flag.Bool("draft", false, "print the differences as entries for "+correctionsFile)
-	one     = flag.String("release", "", "with -record, record only this `commit`")
 	only    *regexp.Regexp // selects commands; nil selects all
 
 	scratch string // a temporary directory
 )
 
 func main() {
-	record := flag.Bool("record", false, "record the releases in testdata")
+	record := flag.Bool("record", false, "record the last release in testdata")
 	flag.Func("run", "run only the commands that match this `regexp`", func(text string) (err error) {
 		only, err = regexp.Compile(text)
 		return err
 	})
 	flag.Usage = func() {
-		fmt.Fprintln(os.Stderr, "usage: go run . [FLAG …] [api] [source] [cli] [blocks] [links]")
+		fmt.Fprintln(os.Stderr, "usage: go run . [FLAG …] [api] [cli] [blocks] [links]")
 		flag.PrintDefaults()
 	}
 	flag.Parse()
@@ -142,27 +135,23 @@ func checkAll(selected []promise) error {
 }
 
 func recordAll(selected []promise) error {
-	if *one != "" && !slices.Contains(releases, release(*one)) {
-		return fmt.Errorf("-release %s: expected one of %s", *one, releases)
+	r := releases[0]
+	tree := filepath.Join(scratch, string(r))
+	if _, err := output(workingTree, "git", "archive", "--prefix", string(r)+"/", "-o", tree+".tar", string(r)); err != nil {
+		return fmt.Errorf("recording needs the released commit; run git fetch --unshallow: %w", err)
 	}
-	for _, r := range releases {
-		if *one != "" && r != release(*one) {
+	if _, err := output(scratch, "tar", "-xf", tree+".tar"); err != nil {
+		return err
+	}
+	if err := os.MkdirAll(r.path(""), 0o755); err != nil {
+		return err
+	}
+	for _, p := range selected {
+		if p.record == nil {
 			continue
 		}
-		tree := filepath.Join(scratch, string(r))
-		if _, err := output(workingTree, "git", "archive", "--prefix", string(r)+"/", "-o", tree+".tar", string(r)); err != nil {
-			return fmt.Errorf("recording needs the released commits; run git fetch --unshallow: %w", err)
-		}
-		if _, err := output(scratch, "tar", "-xf", tree+".tar"); err != nil {
+		if err := p.record(r, tree); err != nil {
 			return err
-		}
-		if err := os.MkdirAll(r.path(""), 0o755); err != nil {
-			return err
-		}
-		for _, p := range selected {
-			if err := p.record(r, tree); err != nil {
-				return err
-			}
 		}
 	}
 	return nil

@@ -1,5 +1,5 @@
-// Command open prints the answer of a link's view as JSON: open LINK. It is written against 97c4b6d, and is built in the
-// source tree of each release.
+// Command open prints the answer of a link's view as JSON: open LINK. It is built in the working tree and, for a recording, in the
+// source tree of the last release.
 package main
 
 import (
