@@ -52,3 +52,7 @@ func playTo(s *Simulation, until Millis) (events []string) {
 		}
 	}
 }
+
+func newMetadataCheck(topics []TopicInput, own []Pair) (MetadataCheck, error) {
+	return NewMetadataCheckWith(topics, own, func() bool { return true })
+}

@@ -20,7 +20,7 @@ func twenty(tb testing.TB) []TopicInput {
 // is under 1 s.
 func BenchmarkYearOfTwentyTopics(b *testing.B) {
 	for b.Loop() {
-		c, err := NewMetadataCheck(twenty(b), nil)
+		c, err := newMetadataCheck(twenty(b), nil)
 		if err != nil {
 			b.Fatal(err)
 		}

@@ -62,7 +62,7 @@ var notOfCourse = map[string]bool{
 	metadataPartitions: true, metadataReplicas: true,
 }
 
-// NewMetadataCheck validates the input for one or more topics. own holds the known config overrides of
+// NewMetadataCheckWith validates the input for one or more topics. own holds the known config overrides of
 // __remote_log_metadata, which take precedence over the broker settings. The other settings of the metadata topic, and
 // the horizon, price, outage and restart, are read from the first topic's input.
 //
@@ -71,13 +71,7 @@ var notOfCourse = map[string]bool{
 //
 // The error joins one [*FieldError] per problem. With several topics, its key starts with the topic name and a colon.
 //
-// Deprecated: Use answer.Load and answer.Metadata.
-func NewMetadataCheck(topics []TopicInput, own []Pair) (MetadataCheck, error) {
-	return NewMetadataCheckWith(topics, own, func() bool { return true })
-}
-
-// NewMetadataCheckWith is [NewMetadataCheck] with cancellation. It calls wanted before each topic. If wanted returns
-// false, the result must be discarded.
+// It calls wanted before each topic. If wanted returns false, the result must be discarded.
 func NewMetadataCheckWith(topics []TopicInput, own []Pair, wanted func() bool) (MetadataCheck, error) {
 	if len(topics) == 0 {
 		return MetadataCheck{}, (&FieldError{Problem: "there is no tiered topic to check", Hint: "set remote.storage.enable=true"}).At("remote.storage.enable", "false")

@@ -487,7 +487,7 @@ func anyCheck(t *rapid.T, restart Millis) (MetadataCheck, *naive) {
 		n.downStep, n.downTo = from, from+time
 		set("steps", fmt.Sprintf("%d remote-down %d", int64(from), int64(time)))
 	}
-	c, err := NewMetadataCheck([]TopicInput{{Input: in}}, own)
+	c, err := newMetadataCheck([]TopicInput{{Input: in}}, own)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -60,7 +60,7 @@ func TestE37TheWindow(t *testing.T) {
 // runCheck checks one topic.
 func runCheck(t *testing.T, own []Pair, pairs ...string) MetadataFinding {
 	t.Helper()
-	c, err := NewMetadataCheck([]TopicInput{{Input: given(t, append([]string{"remote.storage.enable", "true"}, pairs...)...)}}, own)
+	c, err := newMetadataCheck([]TopicInput{{Input: given(t, append([]string{"remote.storage.enable", "true"}, pairs...)...)}}, own)
 	require.NoError(t, err)
 	f, err := c.Run(nil)
 	require.NoError(t, err)
@@ -106,7 +106,7 @@ func TestMetadataMustOutliveEveryTopic(t *testing.T) {
 		{Name: MetadataTopicName, Input: given(t, "remote.storage.enable", "true")},
 		{Name: "__consumer_offsets", Input: given(t, "remote.storage.enable", "true", "cleanup.policy", "compact")},
 	} {
-		_, err := NewMetadataCheck([]TopicInput{in}, nil)
+		_, err := newMetadataCheck([]TopicInput{in}, nil)
 		assert.Error(t, err)
 	}
 }
@@ -178,7 +178,7 @@ func TestRecordedDangling(t *testing.T) {
 			"remote.log.manager.task.interval.ms", "5s", "remote.storage.enable", "true"}, more...)
 	}
 	course := func(pairs []string) *RemoteCourse {
-		c, err := NewMetadataCheck([]TopicInput{{Input: given(t, pairs...)}}, nil)
+		c, err := newMetadataCheck([]TopicInput{{Input: given(t, pairs...)}}, nil)
 		require.NoError(t, err)
 		courses, err := c.simulate(nil)
 		require.NoError(t, err)
@@ -284,7 +284,7 @@ func TestTraps(t *testing.T) {
 func TestMetadataTopicItself(t *testing.T) {
 	check := func(own ...Pair) (MetadataCheck, error) {
 		in := given(t, "remote.storage.enable", "true", "produce", "50KiB/s", metadataRetention, "7d", metadataPartitions, "10", metadataReplicas, "2")
-		return NewMetadataCheck([]TopicInput{{Input: in}}, own)
+		return newMetadataCheck([]TopicInput{{Input: in}}, own)
 	}
 	c, err := check()
 	require.NoError(t, err)
@@ -349,7 +349,7 @@ func TestManyTopics(t *testing.T) {
 		topics = append(topics, TopicInput{Name: fmt.Sprintf("topic-%d", i), Input: given(t, "remote.storage.enable", "true", "produce", "20KiB/s",
 			"retention.ms", fmt.Sprintf("%dd", 3+20*(i%2)), metadataRetention, "10d", "partitions", "2")})
 	}
-	c, err := NewMetadataCheck(topics, nil)
+	c, err := newMetadataCheck(topics, nil)
 	require.NoError(t, err)
 	f, err := c.Run(nil)
 	require.NoError(t, err)
@@ -387,14 +387,14 @@ func TestBadTieredInput(t *testing.T) {
 			key, value, _ := strings.Cut(pair, "=")
 			_ = in.Set(key, strings.ReplaceAll(value, ";", " "))
 		}
-		_, err := NewMetadataCheck([]TopicInput{{Input: in}}, nil)
+		_, err := newMetadataCheck([]TopicInput{{Input: in}}, nil)
 		var found bool
 		for _, p := range Problems(err) {
 			found = found || p.Key == c.key && strings.Contains(p.Problem, c.problem) && p.WayOut() != ""
 		}
 		assert.True(t, found, "%s: %v", c.pairs, err)
 	}
-	_, err := NewMetadataCheck(nil, nil)
+	_, err := newMetadataCheck(nil, nil)
 	assert.Error(t, err)
 
 	legal := "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
@@ -402,7 +402,7 @@ func TestBadTieredInput(t *testing.T) {
 	assert.Equal(t, legal, f.Topics[0].Name)
 
 	// With several topics, each error names its topic.
-	_, err = NewMetadataCheck([]TopicInput{{Name: "good", Input: given(t, "remote.storage.enable", "true")},
+	_, err = newMetadataCheck([]TopicInput{{Name: "good", Input: given(t, "remote.storage.enable", "true")},
 		{Name: "bad", Input: given(t, "remote.storage.enable", "true", "retention.ms", "1d", "local.retention.ms", "2d")}}, nil)
 	require.Len(t, Problems(err), 1)
 	assert.Equal(t, "bad:local.retention.ms", Problems(err)[0].Key)
@@ -439,7 +439,7 @@ func TestLivesToShow(t *testing.T) {
 // A check polls for cancellation often, and stops immediately when it is cancelled.
 func TestCheckIsInSlices(t *testing.T) {
 	testsize.Slow(t)
-	c, err := NewMetadataCheck(twenty(t), nil)
+	c, err := newMetadataCheck(twenty(t), nil)
 	require.NoError(t, err)
 	asked, last := 0, int64(0)
 	_, err = c.Run(func(done int64) bool {

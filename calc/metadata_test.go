@@ -31,7 +31,7 @@ func TestEventSizes(t *testing.T) {
 	require.NoError(t, json.Unmarshal(data, &table))
 	require.NotEmpty(t, table.Rows)
 	for _, r := range table.Rows {
-		value := PartitionEventValue(r.Name)
+		value := 39 + Bytes(r.Name) + compactLength(Bytes(r.Name)) - 1 // DELETE_PARTITION, which is not simulated
 		for s := range RemoteState(4) {
 			if s.String() == r.Event {
 				value = EventShape{Topic: r.Name, Epochs: r.Epochs, Custom: r.Custom, TxnTag: true}.Value(s)

@@ -7,7 +7,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// An answer that is made of its summary says the same, of any moment too.
+// A timeline that is made of its summary says the same, of any moment too.
 func TestSummaryKeepsTheAnswer(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		draw := drawScenario
@@ -16,27 +16,18 @@ func TestSummaryKeepsTheAnswer(t *testing.T) {
 		}
 		s := draw(t)
 		want := Run(s)
-		got := want.Summary().Answer(s)
+		got := want.Timeline.Summary().Timeline(s.Plan())
 		at := Millis(rapid.Int64Range(0, int64(s.horizon)).Draw(t, "at"))
-		assert.Equal(t, want.Timeline.At(at).Usage(), got.Timeline.At(at).Usage())
-		assert.Equal(t, want.Timeline.Summary(), got.Timeline.Summary())
-		assert.Equal(t, want.Short, got.Short)
+		assert.Equal(t, want.Timeline.At(at).Usage(), got.At(at).Usage())
+		assert.Equal(t, want.Timeline.Summary(), got.Summary())
 	})
-}
-
-func TestSummaryKeepsDisk(t *testing.T) {
-	s := scenarioOf(t, "disk", "100GiB")
-	want := Run(s)
-	got := want.Summary().Answer(s)
-	assert.NotNil(t, got.Disk)
-	assert.Equal(t, want.Disk, got.Disk)
 }
 
 func TestPausing(t *testing.T) {
 	s := scenarioOf(t, "remote.storage.enable", "true")
 	a := Run(s)
 	pauses := 0
-	fromTheStart := a.Summary().Answer(s).Timeline.Pausing(func() { pauses++ })
+	fromTheStart := a.Timeline.Summary().Timeline(s.Plan()).Pausing(func() { pauses++ })
 	assert.Equal(t, a.Timeline.At(20*Day).Usage(), fromTheStart.At(20*Day).Usage())
 	assert.Greater(t, pauses, 20*84/256, "84 segments a day, each at least a step")
 }

@@ -20,11 +20,8 @@ import (
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
-	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/sizing"
 )
-
-//lint:file-ignore SA1019 the released report.Findings must keep working
 
 func pairs(text string) (settings []calc.Pair) {
 	for field := range strings.FieldsSeq(text) {
@@ -179,7 +176,7 @@ func checkEveryFixFits(t *rapid.T, c cluster, sized *answer.Answer) {
 			fixes = append(fixes, append([]calc.Pair{{Key: f.Key, Value: f.Value}}, f.Also...))
 		}
 	}
-	for _, finding := range report.Findings(ask(t, s, answer.Partition{}).Detail.(*calc.Answer)) {
+	for _, finding := range ask(t, s, answer.Partition{}).Findings(t.Context()) {
 		for _, remedy := range finding.Remedies {
 			var settings []calc.Pair
 			for _, f := range remedy.Settings {

@@ -11,8 +11,7 @@ import (
 // addDefaults lists the defaults that the line below the headline shows for a single topic. A broker config shows the defaults that
 // apply, and the questions about all topics of some files list their own.
 func (a *Answer) addDefaults(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions) {
-	result, isSize := a.Detail.(*sizing.Result)
-	solvesRetention := isSize && result.SolvedFor == sizing.Retention
+	solvesRetention := a.solvesFor(sizing.Retention)
 	if len(s.Files) > 0 && (s.Inventory.HasBroker || o.Selected < 0) {
 		return
 	}
@@ -22,7 +21,7 @@ func (a *Answer) addDefaults(d *brief.Draft, s *scenario.Scenario, o scenario.Om
 	case o.Selected >= 0 || len(o.Topics) == 1:
 		topic = o.Topics[max(o.Selected, 0)]
 		partitions, replication = cluster.Specified(&topic)
-	case len(o.Topics) == 0 && isSize && len(result.Topics) == 1:
+	case len(o.Topics) == 0 && a.solution != nil && len(a.solution.Topics) == 1:
 		// For "--for retention.bytes disk=2TB", the solver adds a topic with the common settings, and lists its counts itself.
 	default:
 		return

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/export"
-	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
@@ -150,7 +149,7 @@ func suggestedMoves(ctx context.Context, s *Scenario, a *Answer) (_ Moves, err e
 	} else if d := a.disks.Description(); cluster.Reassigns(d) || cluster.ChangesReplication(d) {
 		return refused(rollout.NeedsScan) // the moves would start from replicas that are not there yet
 	}
-	o := rollout.Suggested(a.Detail.(*fleet.Result), s.Inventory(), a.disks.FullAt())
+	o := rollout.Suggested(a.logDirs, s.Inventory(), a.disks.FullAt())
 	o.Warnings = append(o.Warnings, a.Warnings...)
 	if o.File != "" && s.changesConfigs() {
 		o.Warnings = append(o.Warnings, notApplied)

@@ -24,7 +24,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/solver"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/sizing"
 )
 
 // KafkaTopics is the format of [ExportTopics] that creates topics with kafka-topics.sh.
@@ -176,17 +175,17 @@ func answeredSettings(a *Answer) map[string]link.Pairs {
 		return all
 	}
 	count := func(topic, partitions, replicas string) { all[topic] = countSettings(partitions, replicas) }
-	switch r := a.Detail.(type) {
-	case *sizing.Result:
-		for _, t := range r.Topics {
+	switch {
+	case a.solution != nil:
+		for _, t := range a.solution.Topics {
 			count(t.Name, strconv.Itoa(t.Partitions), strconv.Itoa(t.Replication))
 		}
 		for _, p := range solvedConfigs(a) {
 			topic, key, _ := names.CutTopic(p.Key)
 			all[topic] = all[topic].With(key, p.Value)
 		}
-	case *fleet.Result:
-		for _, t := range cluster.EvaluationOf(r).Topics {
+	case a.logDirs != nil:
+		for _, t := range cluster.EvaluationOf(a.logDirs).Topics {
 			count(t.Name, strconv.Itoa(len(t.Profiles)), strconv.Itoa(t.Replicas(0)))
 		}
 	}
@@ -203,8 +202,8 @@ func answeredSettings(a *Answer) map[string]link.Pairs {
 
 // solvedConfigs returns the topic configs that a [Size] question has solved, as topic:key.
 func solvedConfigs(a *Answer) (settings []calc.Pair) {
-	r, ok := a.Detail.(*sizing.Result)
-	if !ok || !r.Fits {
+	r := a.solution
+	if r == nil || !r.Fits {
 		return nil
 	}
 	if a.leading != nil {

@@ -93,7 +93,7 @@ func (r *resolvedPlan) findNeeds() {
 	if today == nil || r.answer == nil {
 		return
 	}
-	if _, isSolved := r.answer.Detail.(*sizing.Result); isSolved {
+	if r.answer.solution != nil {
 		solved := r.solved().in.ReassignmentFrom(today)
 		r.needs.AddsBrokers, r.needs.GrowsDisks = solved.AddsBrokers, solved.GrowsDisks
 	}
@@ -150,7 +150,7 @@ func (r *resolvedPlan) solved() *Scenario {
 		return s
 	}
 	settings := solvedConfigs(r.answer)
-	if solution, ok := r.answer.Detail.(*sizing.Result); ok && solution.Fits {
+	if solution := r.answer.solution; solution != nil && solution.Fits {
 		if solution.SolvedFor == sizing.Brokers && solution.Brokers != nil {
 			settings = append(settings, calc.Pair{Key: "brokers", Value: strconv.Itoa(*solution.Brokers)})
 		} else if solution.SolvedFor == sizing.Disk && solution.DiskBytes != nil {

@@ -12,13 +12,12 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/internal/load/scenario/servicetest"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/sizing"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
-
-//lint:file-ignore SA1019 the released provider.Parse must keep working
 
 // distinctTopics returns a cluster description whose topics all differ in their throughput.
 func distinctTopics(n int) []inventory.Source {
@@ -158,7 +157,7 @@ func TestServiceOfFilesSuppliesDefaults(t *testing.T) {
 			}
 			return inv
 		}
-		request, err := provider.Parse(service, plan+" partitions=3 produce=100kB/s")
+		request, err := servicetest.Request(service, plan+" partitions=3 produce=100kB/s")
 		require.NoError(t, err)
 		defaults := request.Input(0)
 		explicit := pairs("partitions=3 produce=100kB/s brokers=3")
@@ -200,7 +199,7 @@ func TestServiceAnswerHasTheUnitsOfTheDisk(t *testing.T) {
 		for size, other := range map[string]string{"2TB": `\d [KMGT]iB`, "2TiB": `\d [kMGT]B($|[^/])`} {
 			settings := pairs(plan + " topic.produce=9MB/s partitions=60 retention.ms=7d retention.bytes=80GB disk=" + size + " storage=" + size)
 			a := ask(t, answer.Load(answer.Input{Settings: settings}), answer.Service{ID: service.ID})
-			if request, _ := provider.Parse(service, plan); request.Limits().Scope != provider.NoStorage { // other limits are quoted as published
+			if request, _ := servicetest.Request(service, plan); request.Limits().Scope != provider.NoStorage { // other limits are quoted as published
 				assert.NotRegexp(t, other, strings.ReplaceAll(serviceText(t, a), "source says 1 GB", ""))
 			}
 		}

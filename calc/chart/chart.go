@@ -4,8 +4,6 @@
 // fixed width: x positions are percentages and y positions are pixels, so text keeps its size.
 // [Chart.HTML] returns markup for a page that includes [CSS] and [Patterns]. [Chart.SVG] returns a
 // self-contained image.
-//
-// This package is frozen, and gains no new names.
 package chart
 
 import (

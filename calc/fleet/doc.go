@@ -1,6 +1,2 @@
-// Package fleet simulates the disk usage of a whole cluster: a [Description] defines its brokers, topics and scheduled
-// changes, and [Run] returns the usage of each log directory over time.
-//
-// This package is frozen: it keeps the released names of an internal package, and gains no new ones. New programs should
-// use package answer.
+// Package fleet names the types of a simulated cluster for the CLI and the page, which cannot import calc/internal/cluster.
 package fleet

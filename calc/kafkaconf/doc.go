@@ -10,6 +10,4 @@
 // quoted in a message, because they may be secrets.
 //
 // Readers of other formats share [Normalize], [Redact] and [Assemble].
-//
-// This package is frozen, and gains no new names. New programs should use package answer.
 package kafkaconf

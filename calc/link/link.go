@@ -2,8 +2,6 @@
 // #v=1&retention.ms=7d&produce=5MiB/s. A fragment never reaches a server.
 //
 // Links are permanent: app/testdata/links pins the meaning of every form that was ever released.
-//
-// This package is frozen, and gains no new names. New programs should use package answer.
 package link
 
 import (
@@ -155,6 +153,23 @@ func (s State) Entered() Pairs {
 		}
 	}
 	return pairs
+}
+
+// Contents is the part of a cluster that a link can hold.
+type Contents struct {
+	Topics   []FurtherTopic
+	Shared   Pairs    // settings and options for all topics
+	Warnings []string // name what was left out
+}
+
+// UnknownReason explains why a setting in [Unknown] has Kafka's default.
+const UnknownReason = "The pasted files do not show this setting, so Kafka's default is used."
+
+// MarkUnknown marks the settings that the source of a pasted topic did not show. origins are its [PasteKeys].
+func MarkUnknown(in *calc.Input, origins Pairs) {
+	for key := range strings.SplitSeq(origins.Get(Unknown), ",") {
+		in.MarkUnknown(key, UnknownReason)
+	}
 }
 
 // Input returns the input with the given settings.

@@ -7,6 +7,4 @@
 //
 // Not modelled: the order of directories whose paths have equal hash codes before 4.4, the directory ids that a restart
 // reports to the controller, and HashMap buckets that have become trees (more than eight racks or partitions in one bucket).
-//
-// This package is frozen, and gains no new names. New programs should use package answer.
 package placement

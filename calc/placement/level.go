@@ -74,14 +74,6 @@ type LevelMove struct {
 	Broker    int32
 	From, To  string
 	Bytes     units.Bytes
-	// FromPeak is the peak usage of From after this move and the moves before it. [Cluster.Level]
-	// leaves it 0.
+	// FromPeak is the peak usage of From after this move and the moves before it.
 	FromPeak units.Bytes
 }
-
-// Limits of [Cluster.Level]: the number of moves, and the accepted gap between the fullest and the
-// emptiest directory in thousandths.
-const (
-	maxLevelMoves  = 10_000
-	levelTolerance = 20
-)

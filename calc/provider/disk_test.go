@@ -495,7 +495,7 @@ func TestCheckEnds(t *testing.T) {
 			r := Request{Service: s, Topics: topics}
 			calls := 0
 			r.Yield = func() bool { calls++; return calls <= after }
-			assert.NotPanics(t, func() { Decide(Check(r)); Rows(r, s) }, s.ID)
+			assert.NotPanics(t, func() { Decide(Check(r)); Table(r) }, s.ID)
 		}
 	}
 }

@@ -15,6 +15,4 @@
 //
 // Every rule names its [Source]. A rule that the source only implies is marked [Unverified]. Prices and undocumented
 // behaviour are not modelled. All arithmetic is in integers, so equal requests give equal results on every platform.
-//
-// This package is frozen, and gains no new names. New programs should use package answer.
 package provider

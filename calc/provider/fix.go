@@ -16,11 +16,9 @@ type Fix struct {
 	// Key and Value are the main change, as arguments of [Request.Set]. Key is NAME:key for one of several topics. It is
 	// empty if the fix only removes settings.
 	Key, Value string
-	// Delete is always empty, because deleting a topic is never proposed. The field remains for compatibility.
-	Delete []string
-	Also   []calc.Pair // further changes, without which the main change would cause another finding
-	Unset  []string    // settings to remove
-	Loses  bool        // the topic retains less data afterwards
+	Also       []calc.Pair // further changes, without which the main change would cause another finding
+	Unset      []string    // settings to remove
+	Loses      bool        // the topic retains less data afterwards
 	// OnlyExpired limits Loses to records that are past their retention, as with a smaller segment.
 	OnlyExpired bool
 }

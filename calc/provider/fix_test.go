@@ -56,7 +56,6 @@ func checkFixes(t require.TestingT, s *Service, text string) {
 					require.True(t, old, "%s causes %q", context, after.Sentence)
 				}
 			}
-			require.Empty(t, f.Delete, context)
 			for _, p := range f.changes() {
 				require.NotEqual(t, "cleanup.policy", p.Key, context)
 			}

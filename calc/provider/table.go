@@ -20,14 +20,11 @@ type Row struct {
 
 // Table checks a request against every plan of every service, each with its own defaults. A row has the verdict that
 // [Decide] selects. The request's options apply to all services, and its own service and plan are ignored.
-func Table(r Request) []Row { return rowsOf(r.concurrent(), services) }
-
-// Rows returns the rows of [Table] for one service.
-func Rows(r Request, s *Service) []Row { return rowsOf(r.concurrent(), []*Service{s}) }
-
-// rowsOf checks the plans of the given services on all cores. All rows share one budget of simulated events, after which they use
-// the calculated worst case. They spend it in their order, so the result is the same as on one core.
-func rowsOf(r Request, services []*Service) []Row {
+//
+// It uses all cores. All rows share one budget of simulated events, after which they use the calculated worst case. They spend it in
+// their order, so the result is the same as on one core.
+func Table(r Request) []Row {
+	r = r.concurrent()
 	var all []Row
 	var plans []string
 	for _, s := range services {

@@ -9,8 +9,6 @@ import (
 	"github.com/partsize/partsize/calc"
 )
 
-//lint:file-ignore SA1019 the released calc.NewMetadataCheck must keep working
-
 // endangered is a tiered log whose metadata is kept too short, and the check of it.
 func endangered(t *testing.T, pairs ...string) (calc.Answer, calc.MetadataFinding) {
 	t.Helper()
@@ -22,7 +20,7 @@ func endangered(t *testing.T, pairs ...string) (calc.Answer, calc.MetadataFindin
 	}
 	s, err := calc.NewScenario(in)
 	require.NoError(t, err)
-	c, err := calc.NewMetadataCheck([]calc.TopicInput{{Input: in}}, nil)
+	c, err := calc.NewMetadataCheckWith([]calc.TopicInput{{Input: in}}, nil, func() bool { return true })
 	require.NoError(t, err)
 	f, err := c.Run(nil)
 	require.NoError(t, err)

@@ -10,6 +10,4 @@
 // The wording of all text may change between releases. Programs should compare [Finding.ID] and the fields of the JSON.
 //
 // The files are named by their job: explain_*.go produce sentences, chart_*.go geometry, and format_*.go output formats.
-//
-// This package is frozen, and gains no new names. New programs should use package answer.
 package report

@@ -18,7 +18,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
-// This file presents the fixes of package remedy under their released names.
+// This file presents the fixes of package remedy with their words.
 
 // Fix is a new value for a setting.
 type Fix struct{ Key, Value string }

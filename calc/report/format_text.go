@@ -1,7 +1,6 @@
 package report
 
 import (
-	"bytes"
 	"io"
 	"strconv"
 	"strings"
@@ -11,28 +10,17 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 )
 
-// Text formats an answer for a terminal of 80 columns. It starts with a summary that can be pasted into a ticket.
-//
-// Deprecated: Use answer.Answer.Write.
-func Text(a *calc.Answer, o Options) []byte {
-	var b bytes.Buffer
-	_ = WriteText(&b, a, o) // a bytes.Buffer does not fail
-	return b.Bytes()
-}
-
-// WriteText is like [Text], but streams the output. Its memory use does not depend on the number of events.
-func WriteText(w io.Writer, a *calc.Answer, o Options) error {
+// WriteText writes the details of a simulation for a terminal of 80 columns. judged is the question's own topic, so the details have
+// no second verdict and no other fixes. The memory use does not depend on the number of events.
+func WriteText(w io.Writer, judged *fit.Topic, a *calc.Answer, o Options) error {
 	l := new(layout.Terminal)
-	asked, isAlone := askedOf(w, a)
-	if isAlone {
-		l.Paragraph(asked.Summary)
-	}
 	writeScope(l, a)
 	writeSettings(l, o.Input, outcome.SizesOf(a))
 	layout.Assumptions(l, append(outcome.StatedAssumptions(a), o.Assumed...))
-	findings, _ := withRemedies(asked.Topic, forDetails(asked.Topic, isAlone))
+	findings, _ := withRemedies(judged, forDetails(judged))
 	writeFindings(l, findings)
 	writeMeasuredParts(l, a)
 	writeMeasuredToday(l, a)

@@ -1,5 +1,2 @@
-// Package sizing finds the smallest disk per broker, the fewest brokers, or the longest retention for a set of topics.
-//
-// This package is frozen: it keeps the released names of an internal package, and gains no new ones. New programs should
-// use package answer.
+// Package sizing names the types of a solved question for the CLI and the page, which cannot import calc/internal/question/solver.
 package sizing

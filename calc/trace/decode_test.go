@@ -213,7 +213,7 @@ func TestDecodeDefaults(t *testing.T) {
 		t.Errorf("settings are not Kafka's defaults: %+v, %+v", got.Log, got.Server)
 	}
 	if got.Epoch != 1_700_000_000_000 || got.SampleEvery != 0 || got.StopAfterEvents >= 0 || got.RowLimit >= 0 {
-		t.Errorf("%+v", got.Scenario)
+		t.Errorf("%+v", got.Setup)
 	}
 	const want = `{"at":5,"append":{"every":0,"count":1,"records":1,"key":-1,"value":10,"batch":78,"timestamp":"append","role":"leader"}}`
 	if step := string(got.Steps[0].appendJSON(nil)); step != want {
@@ -312,7 +312,7 @@ func FuzzDecode(f *testing.F) {
 		}
 		write := (*Trace).AppendJSON
 		if read.KafkaVersion == "" {
-			write = func(t *Trace, b []byte) []byte { return t.Scenario.AppendJSON(b) }
+			write = func(t *Trace, b []byte) []byte { return t.Setup.AppendJSON(b) }
 		}
 		first := write(read, nil)
 		again, err := Decode(first)

@@ -27,7 +27,7 @@ func (t *Trace) AppendJSON(b []byte) []byte {
 }
 
 // AppendJSON appends the scenario as the recorder reads it, in the order and lines of a trace.
-func (s *Scenario) AppendJSON(b []byte) []byte {
+func (s *Setup) AppendJSON(b []byte) []byte {
 	b = append(b, `{"format":`...)
 	b = appendText(b, ScenarioFormat)
 	b = s.appendHead(b)
@@ -43,7 +43,7 @@ func (s *Scenario) AppendJSON(b []byte) []byte {
 	return append(b, "}\n"...)
 }
 
-func (s *Scenario) appendHead(b []byte) []byte {
+func (s *Setup) appendHead(b []byte) []byte {
 	b = append(b, ",\n\"name\":"...)
 	b = appendText(b, s.Name)
 	b = append(b, ",\n\"description\":"...)
@@ -55,7 +55,7 @@ func (s *Scenario) appendHead(b []byte) []byte {
 	return appendSettings(b, s.Broker, "")
 }
 
-func (s *Scenario) appendTimes(b []byte) []byte {
+func (s *Setup) appendTimes(b []byte) []byte {
 	b = appendField(b, ",\n\"sample_every_ms\":", s.SampleEvery)
 	return appendField(b, ",\n\"until_ms\":", s.Until)
 }

@@ -17,17 +17,17 @@ import (
 //
 // The settings are drawn together so that most scenarios have events. The batch size causes between a few and a hundred
 // rolls by size, and periods, retention and delays scale with the duration of the appends.
-func Generate(seed uint64) *Scenario {
+func Generate(seed uint64) *Setup {
 	g := generator{draw: newDraw(seed)}
 	g.shape()
 	s := g.scenario()
 	s.Name = fmt.Sprintf("random-%04d", seed)
 	s.Description = fmt.Sprintf("conformance -seeds %d", seed)
-	t := Trace{Scenario: s}
+	t := Trace{Setup: s}
 	if err := complete(&t); err != nil {
 		panic(fmt.Sprintf("trace: seed %d draws a scenario that cannot be: %v", seed, err))
 	}
-	return &t.Scenario
+	return &t.Setup
 }
 
 // generator draws one scenario.
@@ -377,7 +377,7 @@ func (g *generator) others(last int64) []Step {
 	return steps
 }
 
-func (g *generator) scenario() Scenario {
+func (g *generator) scenario() Setup {
 	topic := g.topic()
 	steps, last := g.rows()
 	if g.chance(150) {
@@ -399,7 +399,7 @@ func (g *generator) scenario() Scenario {
 		steps = append(steps, Step{Step: calc.Step{At: calc.Millis(deleted), Do: calc.DeleteTopic{}}})
 		until = deleted + g.one(0, minute-1, minute, 2*minute)
 	}
-	return Scenario{
+	return Setup{
 		Epoch: defaultNow, Topic: topic, Broker: g.broker(), Steps: steps, Until: calc.Millis(until),
 		SampleEvery: calc.Millis(max(1, until/g.between(5, 25))), StopAfterEvents: 250, RowLimit: 1200,
 	}

@@ -15,16 +15,16 @@ import (
 //
 // Sizes and times are drawn in units of one segment and of the time to fill it, so that a small
 // trace holds several cleanings, and the lags and retentions matter.
-func GenerateCompacted(seed uint64) *Scenario {
+func GenerateCompacted(seed uint64) *Setup {
 	g := compactedGenerator{draw: newDraw(^seed)}
 	g.shape()
-	t := Trace{Scenario: g.scenario()}
+	t := Trace{Setup: g.scenario()}
 	t.Name = fmt.Sprintf("compacted-%04d", seed)
 	t.Description = fmt.Sprintf("conformance -compact -seeds %d", seed)
 	if err := complete(&t); err != nil {
 		panic(fmt.Sprintf("trace: seed %d draws an invalid scenario: %v", seed, err))
 	}
-	return &t.Scenario
+	return &t.Setup
 }
 
 type compactedGenerator struct {
@@ -213,7 +213,7 @@ func (g *compactedGenerator) changes(last int64) (steps []Step) {
 	return steps
 }
 
-func (g *compactedGenerator) scenario() Scenario {
+func (g *compactedGenerator) scenario() Setup {
 	topic := g.topic()
 	var steps []Step
 	var at, last int64
@@ -238,7 +238,7 @@ func (g *compactedGenerator) scenario() Scenario {
 	slices.SortStableFunc(steps, func(a, b Step) int { return cmp.Compare(a.At, b.At) })
 	steps, down := whileUp(steps)
 	until := max(last, down) + g.one(0, 2*g.backoff, g.time(g.segments/2))
-	return Scenario{
+	return Setup{
 		Epoch: defaultNow, Topic: topic, Broker: g.broker(), Steps: steps, Until: calc.Millis(until),
 		SampleEvery: calc.Millis(max(1, until/g.between(4, 12))), StopAfterEvents: 400, RowLimit: 1500,
 	}

@@ -18,7 +18,7 @@ func TestGenerateRoundTrip(t *testing.T) {
 		scenario := Generate(seed)
 		data := scenario.AppendJSON(nil)
 		read := decode(t, data)
-		if again := read.Scenario.AppendJSON(nil); !bytes.Equal(again, data) {
+		if again := read.Setup.AppendJSON(nil); !bytes.Equal(again, data) {
 			t.Fatalf("seed %d is written differently, from byte %d on", seed, commonPrefix(again, data))
 		}
 		if ignored := read.Ignored(); len(ignored) > 0 {
@@ -51,7 +51,7 @@ func TestGenerateCompacted(t *testing.T) {
 		data := GenerateCompacted(seed).AppendJSON(nil)
 		hash.Write(data)
 		read := decode(t, data)
-		if !bytes.Equal(read.Scenario.AppendJSON(nil), data) || len(read.Ignored()) > 0 {
+		if !bytes.Equal(read.Setup.AppendJSON(nil), data) || len(read.Ignored()) > 0 {
 			t.Fatalf("seed %d changes when it is read", seed)
 		}
 		got, _ := Replay(read)
@@ -100,7 +100,7 @@ func TestGenerateCoverage(t *testing.T) {
 	}
 	seen := make(map[string]int)
 	for seed := uint64(1); seed <= 300; seed++ {
-		trace := &Trace{Scenario: *Generate(seed), KafkaVersion: "4.3.1"}
+		trace := &Trace{Setup: *Generate(seed), KafkaVersion: "4.3.1"}
 		for _, step := range trace.Steps {
 			seen["step "+stepKind(step)]++
 		}

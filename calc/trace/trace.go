@@ -7,12 +7,9 @@
 // [Compare] finds the differences. [Generate] and [GenerateCompacted] create random scenarios.
 //
 // The package reads and writes no files.
-//
-// This package is frozen, and gains no new names. New programs should use package answer.
 package trace
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -32,9 +29,9 @@ const Order = "At each millisecond: (1) the scheduled tasks that are due (retent
 	"list order, an append step with all its calls of this millisecond; tasks that a call or step makes due at once run " +
 	"right after it and belong to it."
 
-// Scenario holds the settings of one partition's log, and its steps in time order. Times are milliseconds since the
+// Setup holds the settings of one partition's log, and its steps in time order. Times are milliseconds since the
 // start.
-type Scenario struct {
+type Setup struct {
 	Name        string // letters, digits, '.', '_' and '-'
 	Description string
 	Epoch       calc.Millis // the wall clock at time 0, since the Unix epoch
@@ -58,7 +55,7 @@ type Scenario struct {
 // Trace is a scenario and the result of replaying it. If [Decode] read only a scenario, it has no events, no samples
 // and an empty KafkaVersion.
 type Trace struct {
-	Scenario
+	Setup
 	KafkaVersion string // "4.3.1"
 	Order        string // [Order], or the text in the file
 	Events       []Event
@@ -140,34 +137,6 @@ func (s Settings) Get(key string) (text string, ok bool) {
 		}
 	}
 	return "", false
-}
-
-// Ignored returns the topic and broker keys, including changed ones, that the model does not know. A replay ignores
-// them.
-func (s *Scenario) Ignored() []string {
-	var keys []string
-	add := func(settings Settings, known func(*Setting) bool) {
-		for i := range settings {
-			key := settings[i].Key
-			if !known(&settings[i]) && !slices.Contains(keys, key) {
-				keys = append(keys, key)
-			}
-		}
-	}
-	topic := func(setting *Setting) bool {
-		var scratch calc.LogConfig
-		known, _ := scratch.Set(setting.Key, setting.Text)
-		return known
-	}
-	add(s.Topic, topic)
-	add(s.Broker, func(setting *Setting) bool {
-		_, ofCleaner := cleanerSettings.Get(setting.Key)
-		return ofCleaner || brokerSetting(setting.Key) != nil
-	})
-	for i := range s.Steps {
-		add(s.Steps[i].Changed, topic)
-	}
-	return keys
 }
 
 // Plan returns the scenario as the input of a [calc.Simulation].

@@ -69,7 +69,7 @@ func TestScenarioOfTrace(t *testing.T) {
 				again.Until = max(again.Until, again.Steps[i].At+restart.Down)
 			}
 		}
-		scenario := again.Scenario.AppendJSON(nil)
+		scenario := again.Setup.AppendJSON(nil)
 		scenario = batchField.ReplaceAll(scenario, nil)
 		read := decode(t, scenario)
 		if read.KafkaVersion != "" || read.Events != nil {

@@ -47,7 +47,7 @@ type conformance struct {
 
 // scenario is one scenario to compare.
 type scenario struct {
-	trace.Scenario
+	trace.Setup
 	again string // the argument that plays it again
 }
 
@@ -132,8 +132,8 @@ func (o *options) scenarios() ([]scenario, error) {
 }
 
 // played is the scenario of a trace, without the steps that come after the end of a recording that stopped early.
-func played(t *trace.Trace) trace.Scenario {
-	s := t.Scenario
+func played(t *trace.Trace) trace.Setup {
+	s := t.Setup
 	for i := range s.Steps {
 		if s.Steps[i].At > s.Until {
 			s.Steps = s.Steps[:i]
@@ -249,7 +249,7 @@ func (c *conformance) compareFailure(s *scenario, failure string) error {
 		c.unusable = append(c.unusable, s.again+" cannot be recorded: "+failure)
 		return nil
 	}
-	given := &trace.Trace{Scenario: s.Scenario, KafkaVersion: c.options.kafka, Order: trace.Order}
+	given := &trace.Trace{Setup: s.Setup, KafkaVersion: c.options.kafka, Order: trace.Order}
 	got, err := trace.Replay(given)
 	if err == nil {
 		return c.differs(s, nil, got, []string{"the model does not fail. " + failure})

@@ -129,11 +129,6 @@ func compareScenarios(t *terminal, args []string) (*inquiry, error) {
 	return q, nil
 }
 
-// textOfCompare is the question if only its text is printed. Package answer then leaves out what that does not show.
-type textOfCompare struct{ answer.Compare }
-
-func (textOfCompare) OnlyForText() {}
-
 // solveChange returns the inquiry for --for.
 func (t *terminal) solveChange(in answer.Input, change *answer.Input, target, format string) (*inquiry, error) {
 	q, err := t.sizeQuestion(target, in.Topic, format)
@@ -151,11 +146,7 @@ func (t *terminal) solveChange(in answer.Input, change *answer.Input, target, fo
 
 // askCompare compares the selected topic, or else all. An added file may be a new version of the topics, which only --before can compare.
 func askCompare(today, changed *answer.Scenario, addsFiles, isOnlyText bool) (*answer.Answer, error) {
-	var q answer.Question = answer.Compare{With: changed}
-	if isOnlyText && !addsFiles {
-		q = textOfCompare{answer.Compare{With: changed}}
-	}
-	a, err := answer.Ask(context.Background(), today, q)
+	a, err := answer.Ask(context.Background(), today, answer.Compare{With: changed, OnlyText: isOnlyText && !addsFiles})
 	if invalid, ok := errors.AsType[*answer.Invalid](err); ok && invalid.NeedsTopic {
 		if !addsFiles {
 			return answer.CompareClusters(context.Background(), today, changed)

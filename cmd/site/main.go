@@ -18,21 +18,15 @@ func main() {
 		o      options
 		listen string
 		prefix string
-		pack   string
 	)
 	flag.StringVar(&o.wasm, "wasm", "", "the page's WebAssembly `FILE`, built from ./cmd/wasm")
 	flag.StringVar(&o.reader, "reader", "", "the WebAssembly `FILE` that reads YAML and Terraform, built from ./cmd/wasm/reader")
-	flag.String("all", "", "deprecated and ignored: one program has all views")
 	flag.StringVar(&o.web, "web", "web", "the `DIR` of styles, scripts and the service worker's template")
 	flag.StringVar(&o.out, "out", "dist", "the `DIR` to write to, or to serve")
 	flag.StringVar(&listen, "serve", "", "serve the site on `ADDRESS`, for example :8080; with -wasm, write it first")
 	flag.StringVar(&prefix, "prefix", "/", "the `PATH` to serve the site under")
-	flag.StringVar(&pack, "pack", "", "deprecated: accepts a `FILE` and leaves it unchanged")
 	flag.Parse()
 
-	if pack != "" {
-		return
-	}
 	if err := run(o, listen, prefix, flag.Args()); err != nil {
 		fmt.Fprintln(os.Stderr, "site:", err)
 		os.Exit(1)

@@ -11,14 +11,13 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/request"
 )
 
 func init() { handle(view.PastePanel, (*job).paste) }
 
 // pasted is what the request's files say.
 type pasted struct {
-	request.Scenario
+	link.Contents
 	loaded    *answer.Scenario
 	formats   string
 	problems  []string
@@ -64,9 +63,9 @@ func (j *job) paste() view.Paste {
 	case s.failed:
 		return view.Paste{Errors: s.problems}
 	case s.described:
-		return j.pasteDescription(s.Scenario)
+		return j.pasteDescription(s.Contents)
 	}
-	v, main := j.pasteTopics(s.Scenario, s.formats)
+	v, main := j.pasteTopics(s.Contents, s.formats)
 	v.Warnings = append(s.problems, v.Warnings...) // the fields then show the invalid values
 	pairs := slices.Concat(s.Shared, main.Settings)
 	if main.Name != "" && (len(s.Topics) > 1 || j.Settings.Get("topic.name") != "") { // otherwise it needs no name
@@ -123,7 +122,7 @@ func withOrigins(settings, origins view.Pairs) view.Pairs {
 }
 
 // pasteDescription replaces the whole scenario.
-func (j *job) pasteDescription(s request.Scenario) view.Paste {
+func (j *job) pasteDescription(s link.Contents) view.Paste {
 	v, main := j.pasteTopics(s, "partsize-cluster/1")
 	for _, row := range calc.Settings() { // none of the earlier ones applies
 		v.Settings = append(v.Settings, view.Pair{Key: row.Key})
@@ -137,7 +136,7 @@ func (j *job) pasteDescription(s request.Scenario) view.Paste {
 }
 
 // pasteTopics returns the pasted topics as choices and as rows, and the one that becomes the main topic.
-func (j *job) pasteTopics(s request.Scenario, formats string) (v view.Paste, main link.FurtherTopic) {
+func (j *job) pasteTopics(s link.Contents, formats string) (v view.Paste, main link.FurtherTopic) {
 	main = s.Topics[max(0, slices.IndexFunc(s.Topics, func(t link.FurtherTopic) bool { return t.Name == j.Options.Get(view.PasteTopic) }))]
 	var names []string
 	var others []link.Topic

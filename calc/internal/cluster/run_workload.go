@@ -47,7 +47,7 @@ type Profile struct {
 }
 
 // Simulate simulates the topics of a description, with its [Traffic] and [Set] changes. It ignores
-// the brokers and the internal topics. progress and the error are as in [Run].
+// the brokers and the internal topics. progress and the error are as in [RunWorst].
 func Simulate(d *Description, progress func(done, all int) bool) (*Workload, error) {
 	topics := *d
 	topics.Brokers = nil

@@ -1,8 +1,6 @@
 // Package trace reads recorded placement traces (kafka-placement-trace/1, kafka-replica-trace/1 and
 // kafka-creation-trace/1), replays them with package placement, and compares every row. The formats are described
 // beside the traces, in testdata.
-//
-// This package is frozen, and gains no new names. New programs should use package answer.
 package trace
 
 import (

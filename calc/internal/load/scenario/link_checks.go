@@ -31,7 +31,7 @@ func (c *ServiceCheck) addLink(l *linkInput) {
 	r, origins, names := &c.Request, l.origins(), map[string]bool{}
 	for i := range r.Topics {
 		t := &r.Topics[i]
-		markUnknown(&t.Config, origins[t.Name])
+		link.MarkUnknown(&t.Config, origins[t.Name])
 		t.Inherited, t.MaybeInherited = strings.Split(origins[t.Name].Get(link.Inherited), ","), strings.Split(origins[t.Name].Get(link.MaybeInherited), ",")
 		names[t.Name] = true
 	}
@@ -65,7 +65,7 @@ func (c *MetadataCheck) addLink(l *linkInput) {
 	origins := l.origins()
 	c.Topics = slices.DeleteFunc(c.Topics, func(t calc.TopicInput) bool { return t.Name == "" }) // the editor asks for a name
 	for i := range c.Topics {
-		markUnknown(&c.Topics[i].Input, origins[c.Topics[i].Name])
+		link.MarkUnknown(&c.Topics[i].Input, origins[c.Topics[i].Name])
 	}
 	main, others := calc.TopicInput{Input: c.Topics[0].Input}, without(c.Topics[1:], func(t calc.TopicInput) bool { return !isTiered(t.Input) })
 	simulated, _ := calc.NewScenario(main.Input)

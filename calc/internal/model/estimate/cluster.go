@@ -6,8 +6,7 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// Cluster is a snapshot with all its estimates. An inventory that was read from a snapshot or from listings carries one:
-// see package private.
+// Cluster is a snapshot with all its estimates. An inventory that was read from a snapshot or from listings carries one.
 type Cluster struct {
 	*snapshot.Snapshot
 	Estimates []Topic // in the order of Snapshot.Topics

@@ -38,9 +38,9 @@ func listed(t testing.TB, pattern string, edit func(string) string) *snapshot.Sn
 	for _, path := range paths {
 		sources = append(sources, inventory.Source{Name: filepath.Base(path), Data: []byte(edit(string(load(t, path))))})
 	}
-	s, _, err := observe.Read(sources, inventory.Options{})
+	o, err := observe.Split(sources, nil).Scan(nil, inventory.Options{}, nil, false)
 	require.NoError(t, err)
-	return s
+	return o.Cluster.Snapshot
 }
 
 func of(s *snapshot.Snapshot, name string) estimate.Topic { return estimate.Of(s, s.Topic(name)) }

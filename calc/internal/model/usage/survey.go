@@ -5,13 +5,6 @@ import "github.com/partsize/partsize/calc/sim"
 // Outlined returns a plan whose survey is faster for a plain log. The timeline of such a log has only the peaks, the maximums of open
 // files and memory maps, and what [Axis.Series] reads. A simulation that records the remote history also skips the states between its events.
 func Outlined(p sim.Plan) sim.Plan {
-	if _, isOutlined := p.Steps.(resumedSteps); !isOutlined {
-		p.Steps = outlinedSteps{p.Steps}
-	}
+	p.AllowOutline = true
 	return p
 }
-
-// outlinedSteps passes that choice to package sim, which would have to keep an exported name forever.
-type outlinedSteps struct{ sim.StepSource }
-
-func (outlinedSteps) AllowOutline() {}

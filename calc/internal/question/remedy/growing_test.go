@@ -8,13 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
-	"github.com/partsize/partsize/calc/report"
 )
-
-//lint:file-ignore SA1019 the released report.Findings must keep working
 
 const threeBrokers = "topic.produce=1MB/s partitions=3 replication.factor=1 brokers=3 disk=50GB horizon=3d "
 
@@ -52,7 +48,7 @@ func TestNoRemedyOnlyPostponesAFullDisk(t *testing.T) {
 	t.Parallel()
 	for _, input := range stillGrowing {
 		settings := strings.Fields(input)
-		full := report.Findings(ask(t, answer.Partition{}, "", settings...).Detail.(*calc.Answer))[0]
+		full := ask(t, answer.Partition{}, "", settings...).Findings(t.Context())[0]
 		require.Equal(t, "disk-full", full.ID, input)
 		for _, r := range full.Remedies {
 			var fix []string

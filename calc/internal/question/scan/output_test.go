@@ -127,8 +127,9 @@ func TestExtremeNumbers(t *testing.T) {
 		config: "cleanup.policy=compact,delete min.compaction.lag.ms=1 max.compaction.lag.ms=1d", edit: compactedTo(GiB)})
 	c.add(topic{name: "c", rate: 1e5, age: day, config: "remote.storage.enable=true local.retention.ms=1h", edit: futureRecord(day)})
 	c.BrokerDefaults["log.retention.check.interval.ms"], c.BrokerDefaults["log.cleaner.backoff.ms"] = "1000", "1000"
-	listed, _, err := observe.Read(read(t, recorded+"*"), inventory.Options{})
+	observed, err := observe.Split(read(t, recorded+"*"), nil).Scan(nil, inventory.Options{}, nil, false)
 	require.NoError(t, err)
+	listed := observed.Cluster.Snapshot
 	listed.Topics = slices.DeleteFunc(listed.Topics,
 		func(t snapshot.Topic) bool { return t.Name != "compacted" && t.Name != "future-clock" })
 	extremes := []int64{-1, 0, 1, 2, 1 << 31, 1 << 45, 1 << 61, math.MaxInt64}

@@ -14,7 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/placement"
 )
 
-// worstBySimulation returns the fullest broker that cluster.Run finds for any seed and any failure that
+// worstBySimulation returns the fullest broker that cluster.RunWorst finds for any seed and any failure that
 // must be survived. It shares no placement or summing code with the solver.
 func worstBySimulation(t *rapid.T, d cluster.Description, seeds, brokers, racks int, survive Kind) (most calc.Bytes) {
 	d.Brokers = cluster.UniformBrokers(brokers, racks, 0)

@@ -12,10 +12,9 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario/servicetest"
 	"github.com/partsize/partsize/calc/provider"
 )
-
-//lint:file-ignore SA1019 the released provider.Parse must keep working
 
 // ask returns a request for settings that are separated by spaces.
 func ask(target Target, settings string) Request {
@@ -312,7 +311,7 @@ func TestViewsAgree(t *testing.T) {
 }
 
 func fullestBroker(t require.TestingT, d *cluster.Description) (most calc.Bytes) {
-	r, err := cluster.Run(d, nil)
+	r, err := cluster.RunWorst(d, -1, nil)
 	require.NoError(t, err)
 	for _, b := range r.Brokers {
 		_, peak := b.Peak()
@@ -324,7 +323,7 @@ func fullestBroker(t require.TestingT, d *cluster.Description) (most calc.Bytes)
 func servicePeak(t *testing.T, settings string) calc.Bytes {
 	service, err := provider.ServiceOf("apache-kafka")
 	require.NoError(t, err)
-	req, err := provider.Parse(service, settings)
+	req, err := servicetest.Request(service, settings)
 	require.NoError(t, err)
 	usage, ok := req.DiskUsage()
 	require.True(t, ok)

@@ -6,15 +6,11 @@ import (
 	"strings"
 )
 
-// This file has released functions that Partsize itself no longer calls.
-
 // Parse reads an instance and one topic from text such as "retention.bytes=50GiB partitions=36 storage=2TB". The
 // prefix "was:" marks a value before a change. The error joins one [*calc.FieldError] per problem, and the request
 // contains all valid values.
 //
 // topic.count=N replaces the topic with N topics, to which the settings after it apply.
-//
-// Deprecated: Use answer.Load and answer.Service.
 func Parse(s *Service, text string) (Request, error) {
 	r := Request{Service: s}
 	var all []error
