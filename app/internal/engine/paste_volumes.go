@@ -57,8 +57,8 @@ func (j *job) pastedVolumes() *view.PastedVolumes {
 	return v
 }
 
-// dataVolumes returns the largest volume of a host with those of about its size, and the paths of the others. The root file system
-// counts only alone, because a further disk that Kafka does not use would promise space.
+// dataVolumes returns the largest volume of a host with those of at least three quarters of its size, and the paths of the others.
+// The root file system counts only alone, because a further disk that Kafka does not use would promise space.
 func dataVolumes(all []answer.ScanLogDir) (data []answer.ScanLogDir, others []string) {
 	largest := *slices.MaxFunc(all, func(a, b answer.ScanLogDir) int { return cmp.Compare(*a.Capacity, *b.Capacity) }).Capacity
 	isLarge := func(d answer.ScanLogDir) bool { return *d.Capacity >= largest-largest/4 }

@@ -15,7 +15,7 @@ import (
 )
 
 // Encode returns the plan as a file. Each topic has one line, so that two versions are easy to compare. Its Files
-// are written as they are, so take them from Scenario.NewDocument or Scenario.Extracts of package answer.
+// are written with any secrets, so take them from Scenario.NewDocument or Scenario.Extracts of package answer.
 //
 //text:no
 func (d Document) Encode() []byte {
