@@ -36,6 +36,11 @@ func (g growingDisks) writes(percent float64) string {
 	return fmt.Sprintf("throughput=%.2fGB/day", percent*float64(g.gigabytes*g.brokers)/300)
 }
 
+// uncounted is [growingDisks.String] without the partitions, as a dashboard shows it.
+func (g growingDisks) uncounted() string {
+	return strings.Replace(g.String(), fmt.Sprintf("partitions=%d ", 4*g.brokers), "", 1)
+}
+
 func (g growingDisks) daysLeft() float64 { return (100 - g.used) / g.daily }
 
 // sizeLimit returns the limit that lets a disk reach some percent.
@@ -62,6 +67,13 @@ const (
 	levelInPercent = `at (\d+) %`
 )
 
+// assertIfGrowthIsInTopics checks the verdict of an answer that counts on the end of a growth.
+func assertIfGrowthIsInTopics(t *testing.T, b answer.Brief, input string) {
+	t.Helper()
+	assert.Equal(t, "unknown", b.Status, input)
+	assert.Contains(t, sentencesOfBrief(b), "if the growth is in these topics", input)
+}
+
 func TestARetentionEndsTheGrowthOfDataThatIsKeptForever(t *testing.T) {
 	t.Parallel()
 	r := rand.New(rand.NewPCG(4, 1))
@@ -71,7 +83,7 @@ func TestARetentionEndsTheGrowthOfDataThatIsKeptForever(t *testing.T) {
 		for _, traffic := range []string{"", g.writes(g.daily), g.writes(0.85 * g.daily), g.writes(g.daily) + " horizon=1y"} {
 			today := g.String() + "retention=forever " + traffic
 			b := change(t, today, shorter)
-			assert.Equal(t, "ok", b.Status, today)
+			assertIfGrowthIsInTopics(t, b, today)
 			assert.InDelta(t, kept*g.daily, figureIn(t, b.Headline, levelInPercent), 2.5, today)
 			assert.Contains(t, b.Headline, "if all used space follows", today)
 			assertDays(t, g.daysLeft(), b.Rows[0].Note, `full after (\d+) d`)
@@ -97,9 +109,9 @@ func TestAFirstRetentionKeepsTheLevelOfASlowGrowth(t *testing.T) {
 	t.Parallel()
 	const today = "brokers=6 disk=500GiB replicas=3 disk.used=55% disk.growth=5GB/day retention=forever"
 	b := change(t, today, "retention=82d") // 76 % of a disk
-	assert.Equal(t, "ok", b.Status, b.Headline)
+	assertIfGrowthIsInTopics(t, b, today)
 	assert.InDelta(t, 77, figureIn(t, b.Headline, levelInPercent), 1)
-	assert.Equal(t, "tight", change(t, today, "retention=90d").Status)
+	assert.Contains(t, change(t, today, "retention=90d").Headline, "Above the 80 % limit")
 }
 
 func TestOnlyANewSizeLimitCapsTheGrowth(t *testing.T) {

@@ -1,0 +1,25 @@
+package cluster
+
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// NewTopicsIn returns what the topics that a change adds hold over time, in some log directories together.
+func NewTopicsIn(r *Result, dirs ...int) []calc.Bytes {
+	l := r.layout
+	sum := make([]calc.Bytes, len(r.Cluster.High))
+	if l.d.change == nil {
+		return sum
+	}
+	adder := usage.NewAdder(sum)
+	for _, dir := range dirs {
+		for _, replica := range l.snapshot[len(l.snapshot)-1].of(dir) {
+			if replica.class != internalClass && l.d.change.baseline.of(l.topics[replica.topic]) == nil {
+				adder.Add(l.classes[replica.class].high, 1)
+			}
+		}
+	}
+	adder.Finish()
+	return sum
+}
