@@ -54,8 +54,9 @@ Services and options: ` + manualSite + `services.html
   --format FORMAT   text (default) or json
   --json            Same as --format json
 ` + screenHelp + `
-Exit codes: 0 no violation, 1 a violation or an unsafe metadata retention,
-2 invalid input. "Not recommended", "Note" and "Input needed" exit with 0.
+Exit codes: 0 no violation, 1 a violation, a full disk or an unsafe metadata
+retention, 2 invalid input. "Not recommended", "Note" and "Input needed" exit
+with 0.
 `
 
 // check reads the service check if --service is set, and the remote log metadata check otherwise.
@@ -88,7 +89,7 @@ func check(t *terminal, args []string) (*inquiry, error) {
 		case len(others) == 0:
 			return nil, bad("specify files or settings such as retention.ms=30d, and optionally --service NAME", "check needs a file or a setting")
 		}
-		return &inquiry{input: t.input(source, others), ask: asking(answer.Metadata{}), format: format, canFail: true}, nil
+		return &inquiry{input: t.input(source, others), ask: asking(answer.Metadata{}), format: format, isCheck: true}, nil
 	}
 	in, q := t.input(source, others), answer.Service{ID: *service, FirstScreen: t.showsFirstScreen(format)}
 	if len(before) > 0 {
@@ -97,5 +98,5 @@ func check(t *terminal, args []string) (*inquiry, error) {
 		q.Before = answer.Load(old)
 		return &inquiry{instead: func() error { return t.answer(answer.Load(in), q, format) }}, nil
 	}
-	return &inquiry{input: in, ask: asking(q), format: format, canFail: true}, nil
+	return &inquiry{input: in, ask: asking(q), format: format, isCheck: true}, nil
 }

@@ -83,7 +83,7 @@ func cluster(t *terminal, args []string) (*inquiry, error) {
 		}
 		return answer.Ask(context.Background(), s, q)
 	}
-	return &inquiry{input: t.input(source, others), ask: ask, format: format, canFail: true}, nil
+	return &inquiry{input: t.input(source, others), ask: ask, format: format, isCheck: true}, nil
 }
 
 // savedFit returns the question whether a scenario fits, as its saved plan asks it, if it has one.

@@ -65,8 +65,9 @@ Flags of both:
 JSON of --with: ` + manualSite + `json/simulate.html
 For several topics, it is that of "partsize cluster" for the changed scenario.
 JSON of --before: ` + manualSite + `json/diff.html
-The exit code is 2 for invalid input. With --before, it is 1 if the change
-exceeds max.disk.usage (default 80%) or --max-increase. Otherwise it is 0.
+Exit codes: 0 an answer, 1 the status is fails, such as for a full disk,
+2 invalid input. With --before, it is also 1 if the change exceeds
+max.disk.usage (default 80%) or --max-increase.
 `
 
 func compareScenarios(t *terminal, args []string) (*inquiry, error) {
@@ -141,7 +142,7 @@ func (t *terminal) solveChange(in answer.Input, change *answer.Input, target, fo
 		q.Baseline = today
 		return answer.Ask(context.Background(), changed, q)
 	}
-	return &inquiry{input: in, change: change, ask: ask, format: format, canFail: true}, nil
+	return &inquiry{input: in, change: change, ask: ask, format: format, isCheck: true}, nil
 }
 
 // askCompare compares the selected topic, or else all. An added file may be a new version of the topics, which only --before can compare.

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
@@ -92,6 +93,7 @@ type diffResult struct {
 	Disk             struct {
 		Broker        *int
 		Before, After diffDir
+		Exceeded      bool
 	}
 	Topics     []diffTopic
 	Problems   []struct{ File, Problem string }
@@ -158,7 +160,8 @@ func TestDiffFigures(t *testing.T) {
 			r := diffOf(t, c.before, c.after)
 			c.want.Flags = append([]string{}, c.want.Flags...)
 			assert.Equal(t, []diffTopic{c.want}, r.Topics)
-			assert.Equal(t, exitDone, r.exit)
+			isRejected := slices.Contains(c.want.Flags, "fewer_partitions") || slices.Contains(c.want.Flags, "tiered_storage_removed")
+			assert.Equal(t, map[bool]int{false: exitDone, true: exitFinding}[isRejected], r.exit)
 		})
 	}
 }
@@ -173,6 +176,7 @@ func TestDiffIgnoresWhatDoesNotChangeTheSize(t *testing.T) {
 func TestDiffExitCode(t *testing.T) {
 	t.Parallel()
 	small, large := manifest("a", 3, 3, tenGiB), manifest("a", 6, 3, tenGiB) // 33.06 GiB and 66.12 GiB per broker
+	lowered := manifest("a", 6, 3, "retention.bytes=10200547328")            // 63.12 GiB
 	timed, endless := manifest("a", 3, 3, oneDay), manifest("a", 3, 3, "retention.ms=-1")
 	for name, c := range map[string]struct {
 		before, after, args string
@@ -182,7 +186,8 @@ func TestDiffExitCode(t *testing.T) {
 		"goes above":               {small, large, "brokers=3 disk=80GiB", 1},
 		"goes above own maximum":   {small, large, "brokers=3 disk=100GiB max.disk.usage=60%", 1},
 		"rises while above":        {small, large, "brokers=3 disk=10GiB", 1},
-		"falls while above":        {large, small, "brokers=3 disk=10GiB", 0},
+		"falls while above":        {large, lowered, "brokers=3 disk=70GiB", 0},
+		"its tool refuses it":      {large, small, "", 1},
 		"stays above":              {small, small + manifest("b", 1, 1, oneDay), "brokers=3 disk=10GiB", 0},
 		"first topic, brokers":     {"", large, "disk=80GiB", 1},
 		"disk grows with it":       {strimziCluster("40Gi") + small, strimziCluster("81Gi") + large, "", 0},
@@ -194,7 +199,7 @@ func TestDiffExitCode(t *testing.T) {
 		"endless already":          {endless, endless + manifest("b", 1, 1, tenGiB), "brokers=3 disk=1TiB a:topic.produce=1MB/s", 0},
 		"increase allowed":         {small, large, "--max-increase 100GiB", 0},
 		"increase exceeded":        {small, large, "--max-increase 99GiB", 1},
-		"no increase":              {large, small, "--max-increase 0", 0},
+		"no increase":              {large, lowered, "--max-increase 0", 0},
 		"a removed limit exceeds":  {small, timed, "--max-increase 1PiB", 1},
 		"bad increase":             {small, large, "--max-increase much", 2},
 		"no topics":                {"", "", "", 2},
@@ -263,8 +268,8 @@ func TestDiffIsNotDecidedByRandomPlacement(t *testing.T) {
 	all, args := strings.Join(topics, ""), []string{"brokers=7", "disk=10GiB", "topic.produce=3MB/s"}
 	for i, topic := range topics {
 		others := strings.Replace(all, topic, "", 1)
-		assert.Equal(t, exitDone, diffOf(t, all, others, args...).exit, "topic %d deleted", i)
-		assert.Equal(t, exitFinding, diffOf(t, others, all, args...).exit, "topic %d added", i)
+		assert.False(t, diffOf(t, all, others, args...).Disk.Exceeded, "topic %d deleted", i)
+		assert.True(t, diffOf(t, others, all, args...).Disk.Exceeded, "topic %d added", i)
 		moved := diffOf(t, all, others+topic, args...)
 		assert.Equal(t, moved.Disk.Before, moved.Disk.After, "topic %d moved", i)
 	}

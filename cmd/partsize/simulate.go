@@ -65,7 +65,8 @@ Flags:
   --config FILE     Same as a FILE argument
 ` + screenHelp + `
 JSON: ` + manualSite + `json/simulate.html
-The exit code is 0 for an answer, even with findings, and 2 for invalid input.
+Exit codes: 0 an answer, even with findings, 1 the status is fails, such as for
+a full disk, 2 invalid input.
 `
 
 // eventsInJSON is the default number of events in JSON.
