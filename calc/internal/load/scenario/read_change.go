@@ -8,6 +8,10 @@ import (
 // ReadChange reads one setting as [Scenario.With] does, and returns its value in plain notation. It is for a value that reaches its
 // question through a link, which accepts more than a command.
 func ReadChange(p calc.Pair) (value string, problem *calc.FieldError) {
+	if isDuration(p) {
+		lasts, problem := ReadDuration(p)
+		return lasts.Text(), problem
+	}
 	var in Input
 	settings, _ := cutFactors([]calc.Pair{p})
 	in.rejectIncrements(settings)
