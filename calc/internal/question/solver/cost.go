@@ -29,12 +29,16 @@ type shownCost struct {
 // addCost adds the monthly cost of the disks and of remote storage.
 func (s *solver) addCost(r *Solution, a *attempt) {
 	storage := fit.StorageOf(a.placement.Capacity(), a.workload.Workload)
+	storage.Brokers = a.brokers
 	if r.StorageBytes != nil { // the storage of a whole instance
-		storage.Disks = *r.StorageBytes
+		storage.Disks, storage.Brokers = *r.StorageBytes, 0
+		if s.target == Disk {
+			storage.Disks = unitsOnSale(s.service.Limits, s.units).Up(storage.Disks)
+		}
 	} else if s.service.Offer != nil && s.service.Limits.Scope == provider.NoStorage { // it bills what is stored, and no free space
-		storage.Disks = slices.Max(s.evaluate(a).Total())
+		storage.Disks, storage.Brokers = slices.Max(s.evaluate(a).Total()), 0
 	} else if s.target == Disk { // the placement has no disk sizes, because they are solved for
-		storage.Disks = a.placement.WithDisk(a.disk).Capacity()
+		storage.Disks = a.placement.WithDisk(s.printedDisk(a.disk)).Capacity()
 	} else if policy := a.placement.Autoscaling; policy != nil {
 		storage.Disks = a.placement.WithDisk(cmp.Or(r.deciding().Fullest.SizeAtPeak, policy.Holding(r.diskCases[0].level()))).Capacity()
 	} else if s.finalDirs != nil { // steps add or remove disks
@@ -61,6 +65,14 @@ func (s *solver) addCost(r *Solution, a *attempt) {
 	if r.cost.WithoutRemote {
 		r.cost.sentence = fmt.Sprintf("The disks cost %s. Set remote.price to include it.", r.cost.Monthly())
 	}
+}
+
+// printedDisk returns the size of a solved disk as [solver.diskText] rounds it, which is the one that is bought.
+func (s *solver) printedDisk(disk calc.Bytes) calc.Bytes {
+	if s.service.Limits.DiskStep == calc.GiB {
+		return calc.Bytes(intmath.MulDivUp(int64(disk), 1, int64(calc.GiB))) * calc.GiB
+	}
+	return s.units.Up(disk)
 }
 
 func remoteSize(w *workload) usage.RemoteSize { return fit.StorageOf(0, w.Workload).Remote }

@@ -47,7 +47,7 @@ func (s *solver) headlineFact(r *Solution, a *attempt) brief.Part {
 	} else if s.template.Balanced && !s.reassigns && !r.showsBoth() { // a needed reassignment, or two figures, say so already
 		fact = brief.IfBalanced{Balanced: fact}
 	}
-	if r.Cost != nil && !r.showsBoth() {
+	if r.Cost != nil && !r.showsBoth() && !s.scenario.IsCompared() {
 		fact = brief.Priced{Fact: fact, Cost: r.cost.Cost}
 	}
 	// A solved broker count is the smallest for the disk space alone, and may be too small for heavy writes.

@@ -64,7 +64,7 @@ func TestDiskAndFailures(t *testing.T) {
 
 	cost, err := r.Cost.Total.Float64()
 	require.NoError(t, err)
-	assert.InDelta(t, float64(*r.DiskBytes)/float64(calc.GiB)*6*0.08, cost, 0.01)
+	assert.InDelta(t, 8.14e12/float64(calc.GiB)*6*0.08, cost, 0.01, "the disks are bought at the printed size")
 }
 
 func TestSurviveIsCumulative(t *testing.T) {

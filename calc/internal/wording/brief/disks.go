@@ -322,22 +322,6 @@ func (a Assuming) Phrase(w Words) Phrase {
 	return w.Say("assuming %s", textfmt.And(a.Values))
 }
 
-// Cost is the monthly cost of the storage, in cents.
-type Cost struct {
-	Cents  int64
-	Before int64 // that of the baseline of a comparison, or 0
-	// WithoutRemote reports that remote storage is left out, because its price is unknown.
-	WithoutRemote bool
-}
-
-// Phrase returns words such as "the storage costs 3,638.00 per month".
-func (c Cost) Phrase(w Words) Phrase {
-	if c.Before > 0 {
-		return w.Say("the storage costs %s, not %s", c.Monthly(), format.Money(c.Before))
-	}
-	return w.Say("the storage costs %s", c.Monthly())
-}
-
 // DeletesRecords says that a change deletes records.
 type DeletesRecords struct{}
 
