@@ -123,9 +123,9 @@ func TestScanAndClusterGiveOneStatus(t *testing.T) {
 		}
 		planned, err := answer.Ask(t.Context(), s, answer.Cluster{})
 		// cluster starts from the end of a running move, so it refuses a move that does not fit.
-		if err != nil && strings.Contains(scanned.Brief().Headline, "move") {
+		if name == "overfill-a.json" || name == "one-way.json" {
 			assert.Equal(t, "fails", scanned.Brief().Status, name)
-			assert.ErrorContains(t, err, "exceeds its size", name)
+			assert.ErrorContains(t, err, "after the running move", name)
 			continue
 		}
 		require.NoError(t, err, name)

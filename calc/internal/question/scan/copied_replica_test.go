@@ -119,15 +119,22 @@ func TestGuardsACopyIsNotTrafficButAFloodIs(t *testing.T) {
 // These outputs lack the sizes of kafka-log-dirs.sh, so nothing tells a copy from a flood.
 func TestGuardsACopyWithoutAnEndGetsNoAllClear(t *testing.T) {
 	t.Parallel()
-	for name, l := range map[string]copiedLog{
-		"it is still running":          {copied: time.Hour},
-		"it has only just ended":       {copied: 4 * time.Hour},
-		"a flood continues at its end": {copied: 6 * time.Hour, flood: 3 * time.Hour},
+	for name, c := range map[string]struct {
+		copiedLog
+		verdict, next string
+	}{
+		"it is still running":          {copiedLog{copied: time.Hour}, "unknown", "--bootstrap-server"},
+		"it has only just ended":       {copiedLog{copied: 4 * time.Hour}, "unknown", "--bootstrap-server"},
+		"a flood continues at its end": {copiedLog{copied: 6 * time.Hour, flood: 3 * time.Hour}, "unknown", "--bootstrap-server"},
+		// Its writes have been steady for a day. Only the leader's output can show that it is still behind.
+		"the replica is not in sync": {copiedLog{copied: 30 * time.Hour, isr: "2"}, "fits", "--script"},
 	} {
-		l.interval, l.born, l.kept, l.speed = time.Hour, 10*week, week, 45
-		verdict, screen := l.verdict(t)
-		assert.Contains(t, []string{"unknown", "may-fill"}, verdict, "%s: %s", name, screen)
-		assert.Contains(t, screen, "--bootstrap-server", name)
+		c.interval, c.born, c.kept, c.speed = time.Hour, 10*week, week, 45
+		a, err := answer.Ask(t.Context(), answer.Load(answer.Input{Files: []inventory.Source{c.output()}}), answer.Scan{})
+		require.NoError(t, err)
+		assert.EqualValues(t, c.verdict, a.Detail.(*answer.ScanResult).LogDirs[0].Verdict, name)
+		require.Equal(t, answer.StatusUnknown, a.Brief().Status, "%s: %+v", name, a.Brief())
+		assert.Contains(t, a.Brief().Gaps[0].Next, c.next, name)
 	}
 }
 
