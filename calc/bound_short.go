@@ -90,8 +90,7 @@ func (f *ShortFormula) compare(s Scenario, t *Timeline) {
 	// If no specific reason applies, one general reason is given. The formula assumes the worst timing of rolls and checks, which
 	// explains only a lower peak. For a higher peak, the last two reasons name the assumptions of the formula by time or by size.
 	if len(f.Why) == 0 && peak < f.OnDisk {
-		f.Why = append(f.Why, "the formula assumes a full oldest segment just before a retention check, which does not happen with a roll every "+
-			s.segmentTime().String())
+		f.Why = append(f.Why, "the formula assumes a full oldest segment just before a retention check, which does not happen in this simulation")
 	}
 	because(len(f.Why) == 0 && byTime >= 0, "the formula assumes constant throughput and full segments")
 	because(len(f.Why) == 0, "the formula assumes constant throughput and an oldest segment of at most segment.bytes")
@@ -104,16 +103,6 @@ func apart(a, b Bytes) bool {
 		d = -d
 	}
 	return d > b/10
-}
-
-// segmentTime estimates how long a segment stays active.
-func (s Scenario) segmentTime() Millis {
-	rate := s.MeanRate()
-	c := s.Log()
-	if rate == 0 {
-		return c.SegmentMs
-	}
-	return min(c.SegmentMs, Millis(intmath.MulDiv(int64(c.SegmentBytes), 1000, int64(rate))))
 }
 
 // MeanRate returns the average write throughput while there is traffic, rounded down.

@@ -257,11 +257,6 @@ func metadataConfig(r *resolver, own []Pair) (c MetadataConfig, problems []error
 			problems = append(problems, ofMetadataTopic(p.err))
 		}
 	}
-	// An override of retention.ms replaces the plugin's retention. An invalid text also reads as 0, and must not get a second error.
-	if !itself["retention.ms"] && r.sound(metadataRetention) && r.number(metadataRetention) == 0 {
-		text := r.in.Get(metadataRetention)
-		problems = append(problems, bad(text, "is 0, but brokers start only with -1 or a positive value").WithHint("use -1 for no limit").At(metadataRetention, text))
-	}
 	return c, problems
 }
 

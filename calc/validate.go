@@ -35,6 +35,9 @@ func (r *resolver) validateLog(c *LogConfig) {
 	if !c.RemoteStorage {
 		return // the other rules are about tiered storage
 	}
+	if r.sound(metadataRetention) && r.number(metadataRetention) == 0 {
+		r.addTo(metadataRetention, bad("", "is 0, but brokers start only with -1 or a positive value").WithHint("use -1 for no limit"))
+	}
 	switch {
 	case c.Compact:
 		r.addTo("remote.storage.enable", bad("", "Kafka does not support tiered storage for compacted topics").
