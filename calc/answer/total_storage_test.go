@@ -74,7 +74,7 @@ func TestFixesBesideTotalStorageWorkAsTyped(t *testing.T) {
 	const typed = "storage=600GB" + threeFullBrokers
 	for _, q := range []answer.Question{answer.Service{ID: "aiven"}, answer.Cluster{}, answer.Partition{}} {
 		fixes := ask(t, loadOnService("aiven", typed), q).Brief().Fixes
-		require.True(t, slices.ContainsFunc(fixes, func(f answer.Fix) bool { return strings.HasPrefix(f.Settings[0], "brokers=") }), "%T: %v", q, fixes)
+		require.True(t, slices.ContainsFunc(fixes, func(f answer.Fix) bool { return strings.HasPrefix(f.Settings[0], "storage=") }), "%T: %v", q, fixes)
 		for _, fix := range fixes {
 			fixed := ask(t, loadOnService("aiven", typed+" "+strings.Join(fix.Settings, " ")), q)
 			assert.LessOrEqual(t, fullestPercent(fixed), 80.0, "%T with %s", q, fix.Settings)

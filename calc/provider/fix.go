@@ -101,6 +101,7 @@ func (r *Request) Apply(f Fix) error {
 		// The option may be the plan. Another plan can have other topic defaults, and then every topic must be simulated again.
 		old := r.Plan()
 		errs = append(errs, r.Set(p.Key, p.Value))
+		r.shareAgain(p)
 		otherDefaults := !slices.Equal(old.Defaults, r.Plan().Defaults) || !slices.Equal(old.TopicDefaults, r.Plan().TopicDefaults)
 		for i := range r.Topics {
 			changed[i] = changed[i] || otherDefaults

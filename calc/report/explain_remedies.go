@@ -33,15 +33,9 @@ type Remedy struct {
 	Peak        calc.Bytes // peak disk usage per partition after the change
 }
 
-// VerifyFixes returns a copy of findings, which come from [DetectFindings], with their remedies. It simulates at most 12
-// candidates per finding. run simulates a scenario, or returns false to cancel; ok is then false.
-func VerifyFixes(a *calc.Answer, findings []Finding, run func(calc.Scenario) (calc.Answer, bool)) (verified []Finding, ok bool) {
-	return withRemedies(fit.OfAnswer(a, run), findings)
-}
-
 func withRemedies(t *fit.Topic, findings []Finding) (verified []Finding, ok bool) {
 	verified = slices.Clone(findings)
-	for _, f := range t.Why().Findings() {
+	for _, f := range t.Findings() {
 		if i := slices.IndexFunc(verified, func(n Finding) bool { return n.ID == f.ID }); i >= 0 && f.Fixes != nil {
 			verified[i].addRemedies(t, f)
 		}
@@ -61,6 +55,7 @@ func (n *Finding) addRemedies(t *fit.Topic, f *why.Finding) {
 		if kind.IsOfDisk() && onlyPostpones(s.Trial, fix) {
 			continue
 		}
+		fix.Settings = t.AsOrdered(fix.Settings)
 		r := remedyOf(s.Outcome, fix, kind)
 		if fix.OnlyHorizon() && t.Why().OthersGrowUntil > 0 { // the longer simulation lacks the later growth of the other topics
 			r.Effect = extendsSimulation

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"fmt"
 	"io"
 	"strconv"
 	"strings"
@@ -11,17 +12,28 @@ import (
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/provider"
 )
 
 // WriteText writes the details of a simulation for a terminal of 80 columns. judged is the question's own topic, so the details have
 // no second verdict and no other fixes. The memory use does not depend on the number of events.
 func WriteText(w io.Writer, judged *fit.Topic, a *calc.Answer, o Options) error {
 	l := new(layout.Terminal)
-	writeScope(l, a)
+	overruled := judged.Overruled()
+	if overruled == "" {
+		writeScope(l, a)
+	} else {
+		l.Paragraph(notShown(overruled))
+	}
 	writeSettings(l, o.Input, outcome.SizesOf(a))
 	layout.Assumptions(l, append(outcome.StatedAssumptions(a), o.Assumed...))
 	findings, _ := withRemedies(judged, forDetails(judged))
 	writeFindings(l, findings)
+	if overruled != "" {
+		writeNotSimulated(l, a.NotFollowed)
+		_, err := io.WriteString(w, plainSpaces(l.String()))
+		return err
+	}
 	writeMeasuredParts(l, a)
 	writeMeasuredToday(l, a)
 	isExample := outcome.IsExample(a)
@@ -36,6 +48,14 @@ func WriteText(w io.Writer, judged *fit.Topic, a *calc.Answer, o Options) error 
 		return err
 	}
 	return listEvents(w, a.Timeline, o.Events)
+}
+
+// NotShownOn returns the sentence that replaces the figures of a topic whose service deletes segments by disk usage.
+func NotShownOn(service *provider.Service) string { return notShown(fit.OverruledBy(service)) }
+
+// notShown returns the sentence that replaces the figures of a topic, for the reason why they do not apply.
+func notShown(reason string) string {
+	return fmt.Sprintf("Sizes and ages per partition are not shown, because %s.", reason)
 }
 
 // writeScope writes what was simulated, or why nothing is predicted.

@@ -168,8 +168,8 @@ func (form Form) valueOf(f Field) string {
 	case value != "":
 		return Readable(f.Key, value)
 	case f.Key == "disk" && len(scenario.TotalStorage(settings)) > 0:
-		if shared := scenario.Load(scenario.Input{}.WithDocument(d)).DiskBesideBrokers(); shared != nil {
-			return shared[0].Value
+		if shared := scenario.Load(scenario.Input{}.WithDocument(d)).SharedDisk(); shared != "" {
+			return shared
 		}
 	}
 	return Readable(f.Key, cmp.Or(form.Assumed.Get(f.Key), defaultOf(f.Key, settings)))

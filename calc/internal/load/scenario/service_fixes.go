@@ -22,9 +22,6 @@ func (c *ServiceCheck) AsSettings(fixes []provider.Fix) (all []provider.Fix) {
 		if c.paths != nil && (f.Key == "disk" || names.HasKey(f.Also, "disk")) {
 			f.Also = slices.Concat(f.Also, c.paths)
 		}
-		if f.Key == "brokers" && !names.HasKey(f.Also, "disk") {
-			f.Also = slices.Concat(f.Also, c.disk)
-		}
 		switch topics := c.Request.Topics; {
 		case len(topics) == 1 && topics[0].Name != "":
 			all = append(all, c.naming(topics[0].Name, f))

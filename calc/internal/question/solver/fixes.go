@@ -69,7 +69,7 @@ func (s *solver) keyOf(t *cluster.Topic, key string) string {
 // forAll returns the settings that give all topics, or all disks, one value.
 func (s *solver) forAll(key, value string) (settings []calc.Pair) {
 	if key == "disk" {
-		return append([]calc.Pair{{Key: key, Value: value}}, s.scenario.PathsWithoutSizes()...)
+		return s.scenario.AsOrdered(append([]calc.Pair{{Key: key, Value: value}}, s.scenario.PathsWithoutSizes()...))
 	}
 	for i := range s.topics.Topics {
 		if t := &s.topics.Topics[i]; s.hasOwn(t, key) {

@@ -405,7 +405,7 @@ func (c *Service) fix(f provider.Fix) brief.Fix {
 	if len(f.Unset) > 0 {
 		fix.Unset = f.Unset
 		fix.Effect = fmt.Sprintf("remove %s", textfmt.And(f.Unset))
-	} else if c.Usage != nil && (c.aboutDisk(c.Decides) || c.aboutInstance(c.Decides) || f.Key == "disk") && changed.Apply(f) == nil {
+	} else if c.Usage != nil && (c.aboutDisk(c.Decides) || c.aboutInstance(c.Decides) || f.Key == "disk" || f.Key == "storage" && c.Request.SharedStorage > 0) && changed.Apply(f) == nil {
 		if u, ok := changed.DiskUsage(); ok && u.Size > 0 {
 			fix.Effect = fmt.Sprintf("peaks at %s", format.Share(u.Used, u.Size))
 			switch w := (brief.Words{Units: c.Units()}); {
