@@ -59,6 +59,10 @@ func (j *job) answer() view.Answer {
 			Example: exampleLabel(a), Notices: notSimulated(a), Assumptions: report.Assumptions(a),
 		},
 	}
+	if v.Overruled = j.overruled(); v.Overruled != nil {
+		v.Figures = nil
+		return v
+	}
 	markExample(a, v.Figures)
 	j.compare(&v, r)
 	return v

@@ -42,6 +42,20 @@ func instanceChart(check *answer.Answer) *view.Chart {
 	return new(chart.Thresholds(new(report.DiskLevels(check.Instance.Disk))))
 }
 
+// overruled returns the disk of the request's service if that deletes segments before the simulation of the partition does, or else nil.
+func (j *job) overruled() *view.Overruled {
+	service := view.InstanceOf(j.Options).Service
+	if !service.Cleans {
+		return nil
+	}
+	ctx, scenario := j.load(j.Settings, j.Options.Without(link.Try, link.Baseline))
+	disk := scenario.CrowdedDisk(ctx, service)
+	if j.check(); disk == nil {
+		return nil
+	}
+	return &view.Overruled{Note: report.NotShownOn(service), Instance: chart.Thresholds(new(report.DiskLevels(disk)))}
+}
+
 // sharedEdition returns the edition that the headline assumes for Today and Try, or nil. Alone, each might assume another number of copies.
 func (j *job) sharedEdition() view.Pairs {
 	if len(view.Tried(j.Options)) == 0 || !view.InstanceOf(j.Options).Service.Cleans {

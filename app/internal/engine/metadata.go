@@ -1,7 +1,9 @@
 package engine
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
@@ -28,6 +30,13 @@ func (j *job) metadata() (v view.Metadata) {
 	hasMain := f.Topics[0].Name == link.MainTopicName(j.Settings)
 	v.Premise = j.metadataPremise(a.Assumed, hasMain)
 	v.Brief, v.Tables = j.brief(a), tables(a)
+	if len(f.Topics) > 1 {
+		v.Shared = sharedMetadata(f.Topics)
+	} else if f.Least.Advised > 0 { // an unlimited retention is safe beside any topic
+		for i := range v.Brief.Fixes {
+			v.Brief.Fixes[i].Effect = fmt.Sprintf("%s; only if no other tiered topic has a longer retention", v.Brief.Fixes[i].Effect)
+		}
+	}
 	if lives := report.LivesOf(&f); lives.OK {
 		v.Lifetimes = chart.Lifetimes(&lives)
 	}
@@ -44,6 +53,16 @@ func (j *job) metadata() (v view.Metadata) {
 		j.risks = riskCache{fmt.Sprint(input), report.DangerOf(&f)}
 	}
 	return v
+}
+
+// sharedMetadata names the tiered topic that needs the metadata for the longest time.
+func sharedMetadata(topics []calc.TopicRisk) string {
+	longest := slices.MaxFunc(topics, func(a, b calc.TopicRisk) int { return cmp.Compare(a.Retention, b.Retention) })
+	name := calc.Printable(view.Clip(longest.Name))
+	if longest.Retention == calc.Never {
+		return fmt.Sprintf("All tiered topics share this metadata. %s has no retention time.", name)
+	}
+	return fmt.Sprintf("All tiered topics share this metadata. %s keeps its segments longest: %s.", name, spelledOut(longest.Retention))
 }
 
 // riskCache holds the remote segments at risk of the last metadata check.

@@ -27,6 +27,14 @@ type Answer struct {
 
 	Before, After Pairs // the settings that differ from the baseline
 	Comparison    *Table
+
+	Overruled *Overruled `json:",omitempty"` // if it is set, there are no figures
+}
+
+// Overruled stands in for the sizes and ages of a partition on a service that deletes its segments by disk usage.
+type Overruled struct {
+	Note     string
+	Instance Chart // the service's disk
 }
 
 // Breakdown shows how a figure adds up.

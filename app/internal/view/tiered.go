@@ -34,6 +34,7 @@ type Metadata struct {
 
 	Brief     Brief
 	Premise   string // what the check assumes about the topics, if anything
+	Shared    string // which of several tiered topics decides; empty for one
 	Lifetimes Chart
 	Steps     []Event
 	Tables    []Table

@@ -48,6 +48,9 @@ func assumptions(p *ui.Page, a *view.Answer, log *view.Log) any {
 }
 
 func (v *View) detail(p *ui.Page, a *view.Answer, log *view.Log) []any {
+	if a.Overruled != nil {
+		return []any{nil, nil, ui.El("p.small", a.Overruled.Note)}
+	}
 	cursor := p.CursorRequest()
 	if log != nil {
 		cursor = v.player.request()

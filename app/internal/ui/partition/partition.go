@@ -25,8 +25,11 @@ const actAllFiles = "list"
 // embedded draws the view as the parts summary, inputs and details of an embedded page.
 func (v *View) embedded(p *ui.Page) ui.Layout {
 	answer := store.Use(p.Store, view.AnswerPanel, p.Request(link.Baseline))
-	timeline := v.timeline(p, chartTitle(answer.Data), true)
 	a := answer.Data
+	timeline := overruled(a)
+	if timeline == nil {
+		timeline = v.timeline(p, chartTitle(a), true)
+	}
 	if a == nil {
 		return ui.Layout{Top: []any{p.Result(nil, true), timeline}, Form: p.TrialForm()}
 	}
@@ -44,6 +47,36 @@ func (v *View) embedded(p *ui.Page) ui.Layout {
 			popovers(p, a.Figures),
 		},
 	}
+}
+
+// overruled draws the disk of a service in place of the partition's chart, if that service deletes by disk usage. Otherwise it returns nil.
+func overruled(a *view.Answer) any {
+	if a == nil || a.Overruled == nil {
+		return nil
+	}
+	return ui.El("figure#overruled", ui.El("p.cap", "Disk usage of the instance"), ui.Chart(a.Overruled.Instance), ui.El("p.cap", a.Overruled.Note))
+}
+
+// simulatedPart draws a part that shows the partition's own simulation. On a service that overrules it, the first such part says so.
+func (v *View) simulatedPart(p *ui.Page, name string) any {
+	a := store.Use(p.Store, view.AnswerPanel, p.Request(link.Baseline)).Data
+	switch hasChart := p.Embed.Has(link.PartChart); {
+	case a != nil && a.Overruled != nil && name == link.PartChart:
+		return overruled(a)
+	case a != nil && a.Overruled != nil:
+		return ui.When(!hasChart, ui.El("p.cap", a.Overruled.Note))
+	case name == link.PartChart:
+		return v.timeline(p, "", p.Embed.Has(link.PartSegments))
+	case name == link.PartTable:
+		return ui.Table(store.Use(p.Store, view.TablePanel, p.RangeRequest()).Data)
+	case hasChart: // it includes the segments
+		return nil
+	}
+	s := store.Use(p.Store, view.SegmentsPanel, chartRequest(p)).Data
+	if s == nil {
+		return ui.Working()
+	}
+	return []any{ui.El("figure", ui.Chart(s.Chart), ui.Chart(s.Axis)), ui.Legend(s.Chart.Legend), ui.Text("p.cap", s.Note), ui.Text("p.cap", s.Example)}
 }
 
 func chartTitle(a *view.Answer) string {
@@ -70,22 +103,11 @@ func (v *View) Part(p *ui.Page, name string) any {
 		if answer.Data == nil {
 			return p.Result(nil, true)
 		}
-		figures := answer.Data.Figures[:3]
+		figures := answer.Data.Figures[:min(len(answer.Data.Figures), 3)]
 		_, drawn := result(p, answer, figures)
 		return []any{drawn, popovers(p, figures)}
-	case link.PartChart:
-		return v.timeline(p, "", p.Embed.Has(link.PartSegments))
-	case link.PartSegments:
-		if p.Embed.Has(link.PartChart) {
-			return nil
-		}
-		s := store.Use(p.Store, view.SegmentsPanel, chartRequest(p)).Data
-		if s == nil {
-			return ui.Working()
-		}
-		return []any{ui.El("figure", ui.Chart(s.Chart), ui.Chart(s.Axis)), ui.Legend(s.Chart.Legend), ui.Text("p.cap", s.Note), ui.Text("p.cap", s.Example)}
-	case link.PartTable:
-		return ui.Table(store.Use(p.Store, view.TablePanel, p.RangeRequest()).Data)
+	case link.PartChart, link.PartSegments, link.PartTable:
+		return v.simulatedPart(p, name)
 	}
 	store.Use(p.Store, view.AnswerPanel, p.Request(link.Baseline))                                    // it marks the assumed values
 	if log := store.Shown(p.Store, view.LogPanel); log.Data != nil && !p.Embed.Has(link.PartAnswer) { // which has the figures too

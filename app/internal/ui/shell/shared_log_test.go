@@ -1,0 +1,208 @@
+package shell
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/testsize"
+	"github.com/partsize/partsize/app/internal/ui/tiered"
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
+)
+
+const tieredConfigs = "remote.storage.enable=true local.retention.ms=1d"
+
+// planOf opens a plan with the settings of its cluster, and a line of settings for each topic that starts with its name.
+func planOf(t *testing.T, cluster string, topics ...string) *visitor {
+	plan := view.Document{Question: view.Fit, Cluster: link.WordPairs(cluster)}
+	for _, topic := range topics {
+		name, settings, _ := strings.Cut(topic, " ")
+		plan.Topics = append(plan.Topics, view.Row{Name: name, Settings: link.WordPairs(settings)})
+	}
+	v := visit(t, store.StartOf(link.SizingView))
+	v.OpenPlan(plan)
+	v.render()
+	return v
+}
+
+func (v *visitor) openLog(row int) *visitor {
+	v.OpenLog(row)
+	v.render()
+	return v
+}
+
+func (v *visitor) allText() string { return plain(control{v.main}.text()) }
+
+func plain(text string) string { return strings.Join(strings.Fields(text), " ") }
+
+// fixes returns the buttons of the fixes.
+func (v *visitor) fixes() []control {
+	return v.find(func(c control) bool { return c.attribute("data-act") == view.ActFix })
+}
+
+func (v *visitor) metadata() *view.Metadata { return tiered.Metadata(v.Page).Data }
+
+func TestLogKeepsTheMetadataForTheLongestRetentionOfThePlan(t *testing.T) {
+	t.Parallel()
+	for name, metadata := range map[string]struct{ cluster, row string }{
+		"a broker config":  {cluster: view.MetadataRetention + "=7d"},
+		"the topic's row":  {row: "__remote_log_metadata retention.ms=7d topic.produce=1KiB/s partitions=3"},
+		"safe for its own": {cluster: view.MetadataRetention + "=60d"},
+	} {
+		topics := []string{"orders topic.produce=6KiB/s retention.ms=30d " + tieredConfigs, "audit topic.produce=6KiB/s retention.ms=90d " + tieredConfigs, metadata.row}
+		v := planOf(t, "brokers=3 disk=1TB "+metadata.cluster, slices.DeleteFunc(topics, func(row string) bool { return row == "" })...).openLog(0)
+		assert.Contains(t, v.text("sentence"), "At risk", name)
+		assert.Contains(t, v.allText(), "All tiered topics share this metadata. audit keeps its segments longest: 90 days.", name)
+		assert.NotContains(t, v.allText(), "more topic", name)
+		require.NotEmpty(t, v.fixes(), name)
+		assert.Equal(t, "Keep metadata for 92 days", plain(v.fixes()[0].text()), name)
+		v.use(v.fixes()[0], "")
+		assert.Contains(t, v.text("apply"), "retention.ms=7948800000", name)
+	}
+}
+
+func TestMetadataFixOfALoneTopicNamesItsCondition(t *testing.T) {
+	t.Parallel()
+	assert.Contains(t, visit(t, store.MetadataAtRiskExample.Link()).text("fixes"), "no other tiered topic has a longer retention")
+}
+
+func TestLogOfAScannedTopicKeepsTheMetadataTopic(t *testing.T) {
+	t.Parallel()
+	for metadata, isAtRisk := range map[string]bool{"retention.ms=5184000000": true, "cleanup.policy=delete": true, "retention.ms=8640000000": false} {
+		var topics, replicas []string
+		for i, topic := range []struct{ name, configs string }{
+			{"orders", "remote.storage.enable=true,local.retention.ms=86400000,retention.ms=2592000000"},
+			{"audit", "remote.storage.enable=true,local.retention.ms=86400000,retention.ms=7776000000"},
+			{"__remote_log_metadata", metadata},
+		} {
+			topics = append(topics, fmt.Sprintf("Topic: %[1]s\tTopicId: AAAAAAAAAAAAAAAAAAAAA%[3]c\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: %[2]s\n"+
+				"\tTopic: %[1]s\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n", topic.name, topic.configs, "Qgw"[i]))
+			replicas = append(replicas, fmt.Sprintf(`{"partition":"%s-0","size":%d,"offsetLag":0,"isFuture":false}`, topic.name, 1_000_000_000>>i))
+		}
+		v := visit(t, store.StartOf(view.RunningView))
+		v.OpenRunning([]view.File{
+			{Name: "topics.txt", Data: []byte(strings.Join(topics, ""))},
+			{Name: "log-dirs.txt", Data: []byte(`{"version":1,"brokers":[{"broker":1,"logDirs":[{"logDir":"/data","error":null,"partitions":[` + strings.Join(replicas, ",") + "]}]}]}\n")},
+		})
+		v.render()
+		v.Open(v.ScannedAddress(0))
+		v.render()
+		require.Equal(t, "orders", v.Topic.Name)
+		assert.Equal(t, isAtRisk, v.metadata().Brief.Level == view.Error, "%s: %s", metadata, v.metadata().Brief.Headline)
+		if isAtRisk {
+			assert.Contains(t, v.text("sentence"), "At risk", metadata)
+			assert.Contains(t, v.allText(), "Keep metadata for 92 days", metadata)
+		}
+	}
+}
+
+func TestLogOfAPlanThatIsTooLongForALinkKeepsItsVerdict(t *testing.T) {
+	t.Parallel()
+	testsize.Slow(t)
+	topics := []string{"orders topic.produce=6KiB/s retention.ms=7d " + tieredConfigs}
+	for i := range link.MaxSize / 250 {
+		topics = append(topics, fmt.Sprintf("%s-%d topic.produce=1KiB/s retention.ms=90d %s", strings.Repeat("a", 200), i, tieredConfigs))
+	}
+	v := planOf(t, "brokers=3 disk=10TB "+view.MetadataRetention+"=30d", topics...).openLog(0)
+	assert.Contains(t, v.text("sentence"), "At risk")
+	assert.False(t, v.HasLink())
+	v.Open(v.Address())
+	v.render()
+	assert.Equal(t, "orders", v.Topic.Name)
+	assert.Contains(t, v.text("sentence"), "At risk")
+}
+
+// drawSharedPlan returns a plan whose topics share an instance, or the metadata of tiered storage.
+func drawSharedPlan(random *rand.Rand, service string) (cluster string, topics []string) {
+	pick := func(values ...string) string { return values[random.IntN(len(values))] }
+	for i := range 1 + random.IntN(3) {
+		var configs string
+		switch service {
+		case "ibm-event-streams":
+			configs = fmt.Sprintf("topic.produce=50KiB/s retention.ms=1d partitions=%s retention.bytes=%s", pick("10", "200", "400"), pick("1GB", "4GB"))
+		case "apsaramq":
+			configs = fmt.Sprintf("topic.produce=%s retention.ms=%s partitions=%s", pick("100kB/s", "1MB/s", "3MB/s"), pick("24h", "72h"), pick("1", "12"))
+		default:
+			configs = fmt.Sprintf("topic.produce=20KiB/s partitions=3 retention.ms=%s %s", pick("7d", "30d", "90d"), pick(tieredConfigs, tieredConfigs, ""))
+		}
+		topics = append(topics, fmt.Sprintf("topic-%d %s", i, configs))
+	}
+	switch service {
+	case "ibm-event-streams":
+		return "service=" + service + " storage=" + pick("2TB", "4TB"), topics
+	case "apsaramq":
+		return "service=" + service + " disk=" + pick("900GB", "3TB") + " edition=" + pick("standard", "professional"), topics
+	case "":
+		return "brokers=3 disk=1TB " + view.MetadataRetention + "=" + pick("14d", "45d", "120d"), topics
+	}
+	return "service=" + service + " brokers=3 disk=1000GiB " + view.MetadataRetention + "=" + pick("14d", "45d", "120d"), topics
+}
+
+func TestLogAgreesWithItsPlan(t *testing.T) {
+	t.Parallel()
+	services := []string{"", "apsaramq", "ibm-event-streams", "amazon-msk", "aiven"}
+	for draw := range testsize.Pick(10, 60) {
+		service := services[draw%len(services)]
+		cluster, topics := drawSharedPlan(rand.New(rand.NewPCG(184, uint64(draw))), service)
+		t.Run(fmt.Sprint(draw), func(t *testing.T) {
+			t.Parallel()
+			t.Log(cluster, topics)
+			v := planOf(t, cluster, topics...)
+			plan := store.Use(v.Store, view.PlanPanel, v.PlanRequest()).Data.Brief
+			require.NotEmpty(t, plan.Headline, v.allText())
+			for row, topic := range topics {
+				v.openLog(row)
+				require.Empty(t, v.errors())
+				switch {
+				case strings.Contains(topic, tieredConfigs):
+					assertSameMetadata(t, v, plan)
+				case service == "apsaramq" || service == "ibm-event-streams":
+					assertSameInstance(t, v, plan)
+				}
+			}
+		})
+	}
+}
+
+func assertSameMetadata(t *testing.T, v *visitor, plan view.Brief) {
+	isAtRisk := strings.Contains(plan.Headline.String(), "At risk")
+	require.Equal(t, isAtRisk, v.metadata().Brief.Level == view.Error, "%s\n%s", plan.Headline, v.metadata().Brief.Headline)
+	assert.Equal(t, isAtRisk, strings.Contains(v.text("sentence"), "At risk"), v.text("sentence"))
+	if !isAtRisk {
+		return
+	}
+	fix := link.Decode(v.metadata().Brief.Fixes[0].Value)
+	assert.Contains(t, plain(fmt.Sprint(plan.Causes)), fix[0].Key+"="+fix[0].Value, "the plan has the same fix")
+	v.Apply(fix...)
+	v.render()
+	assert.Equal(t, view.OK, v.metadata().Brief.Level)
+}
+
+func assertSameInstance(t *testing.T, v *visitor, plan view.Brief) {
+	log, _ := v.Page.TopicBrief(view.Result{}, link.Baseline)
+	require.Equal(t, plan.Level == view.Error, log.Level == view.Error, "%s\n%s", plan.Headline, log.Headline)
+	if plan.Level != view.Error {
+		return
+	}
+	if strings.Contains(plan.Headline.String(), "deletes records early") {
+		topic := regexp.MustCompile(`topic-\d`) // of two with the same age, a log names its own
+		assert.Equal(t, topic.ReplaceAllString(plan.Headline.String(), ""), topic.ReplaceAllString(log.Headline.String(), ""))
+		assert.Empty(t, *store.Use(v.Store, view.FixesPanel, v.Request()).Data, "no finding rests on Kafka's own deletion")
+		assert.Empty(t, store.Use(v.Store, view.AnswerPanel, v.Request(link.Baseline)).Data.Figures)
+		assert.Empty(t, v.text("results"))
+	}
+	today := v.State
+	for _, fix := range log.Fixes {
+		v.Replace(store.Applied(today, link.Decode(fix.Value)))
+		fixed, _ := v.Page.TopicBrief(view.Result{}, link.Baseline)
+		assert.NotEqual(t, view.Error, fixed.Level, "%s: %s", fix.Label, fixed.Headline)
+	}
+}
