@@ -2,11 +2,13 @@ package link
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/serviceoption"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/provider"
@@ -105,4 +107,19 @@ func yieldsToName(pairs Pairs, option calc.Pair, service string) bool {
 	hasLoad := strings.Contains(pairs.Get(ServiceTopics), "produce") ||
 		slices.ContainsFunc(FurtherTopics(pairs), func(t FurtherTopic) bool { return slices.ContainsFunc(t.Settings, notation.IsLoad) })
 	return !serviceoption.IsPurchased(service, option.Value, hasLoad)
+}
+
+// Ambiguous returns the problem of a name such as disk.usage, which can be the usage limit or today's level, or else nil. Only a setting
+// that somebody has just typed is refused. A stored one sets the limit.
+func Ambiguous(p calc.Pair) *calc.FieldError {
+	r, err := notation.Read(p.Key, p.Value)
+	if err != nil || !notation.NeedsReading(p.Key) || !notation.MayMeanToday(p.Key, r.Key) {
+		return nil
+	}
+	share := r.Value
+	if !strings.HasSuffix(share, "%") { // disk.used needs the unit
+		share = textfmt.Decimal(r.Figure.Value, 2) + "%"
+	}
+	return &calc.FieldError{Key: p.Key, Value: p.Value, Problem: "can be the usage limit or today's level",
+		Hint: fmt.Sprintf("use max.disk.usage=%[1]s for the limit, or disk.used=%[1]s for today's level", share)}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 )
 
@@ -88,6 +89,7 @@ func (t *terminal) input(f *inputFlags, args []string) answer.Input {
 	}
 	var names []string
 	in.Settings, names = t.folder.splitArguments(args)
+	t.refuseAmbiguous(&in)
 	if i := slices.IndexFunc(in.Settings, func(p calc.Pair) bool { return p.Key == "service" }); i >= 0 && f.flags.Lookup("service") != nil {
 		in.Problems = append(in.Problems, &calc.FieldError{Key: "service", Value: in.Settings[i].Value,
 			Problem: "another service is specified too", Hint: "remove one of them"})
@@ -125,6 +127,18 @@ func (t *terminal) input(f *inputFlags, args []string) answer.Input {
 		in.Warnings = append(in.Warnings, inventory.Place{File: series, Line: n.Line}.Prefix(n.Text))
 	}
 	return in
+}
+
+// refuseAmbiguous turns the settings with two readings into problems. Those of a block in a document keep their meaning.
+func (t *terminal) refuseAmbiguous(in *answer.Input) {
+	in.Settings = slices.DeleteFunc(in.Settings, func(p calc.Pair) bool {
+		problem := link.Ambiguous(p)
+		if problem == nil || t.folder != nil {
+			return false
+		}
+		in.Problems = append(in.Problems, problem)
+		return true
+	})
 }
 
 func isAddDir(p calc.Pair) bool { return p.Key == "add_dir" }
@@ -193,6 +207,7 @@ func (t *terminal) changed(f *inputFlags, in answer.Input, changes []string) (be
 func (t *terminal) change(f *inputFlags, today *answer.Input, args []string) *answer.Input {
 	settings, names := t.folder.splitArguments(args)
 	change := &answer.Input{Settings: settings}
+	t.refuseAmbiguous(change)
 	t.addFiles(change, f, names)
 	today.Problems = append(today.Problems, change.Problems...)
 	return change
