@@ -428,6 +428,9 @@ func (l *loader) checkTopicNames(own map[string][]calc.Pair, topicNames []string
 		case slices.Contains(topicNames, name) || l.incomplete:
 		case name == calc.MetadataTopicName:
 			l.checkMetadataLimits(own[name])
+		case slices.ContainsFunc(own[name], hasUnknownKey): // with the right key, the settings may add the topic
+			p := own[name][slices.IndexFunc(own[name], hasUnknownKey)]
+			l.reject(name, new(calc.Input).Set(p.Key, p.Value))
 		default:
 			known := topicNames
 			if l.Select != nil && len(topicNames) > 1 && topicNames[l.Selected] == DefaultTopic { // it stands in for a selection that was not found
@@ -436,6 +439,10 @@ func (l *loader) checkTopicNames(own map[string][]calc.Pair, topicNames []string
 			l.rejectUnknownTopic(name, known)
 		}
 	}
+}
+
+func hasUnknownKey(p calc.Pair) bool {
+	return slices.ContainsFunc(calc.Problems(new(calc.Input).Set(p.Key, p.Value)), func(e *calc.FieldError) bool { return e.Problem == calc.ProblemUnknownSetting })
 }
 
 // overrideOwn applies the settings for one topic, after those for all.
@@ -458,7 +465,9 @@ func unknownTopicHint(name string, known []string) string {
 	switch meant := MeantInternal(name); {
 	case meant != "":
 		return fmt.Sprintf("did you mean %s?", meant)
-	case strings.HasPrefix(name, "__") && !IsCreatedByKafka(name):
+	case IsCreatedByKafka(name):
+		return fmt.Sprintf(`to simulate this internal topic, use "partsize simulate topic.name=%s", and its settings without the prefix`, name)
+	case strings.HasPrefix(name, "__"):
 		return "a name that starts with __ is taken for an internal topic, so use another name for a new one"
 	case slices.Equal(known, []string{DefaultTopic}):
 		return fmt.Sprintf("the input has one topic, without a name; to add one, set %[1]s:throughput and %[1]s:partitions; "+
