@@ -173,6 +173,17 @@ func (j *job) factorProblem(row int, key string) string {
 	return ""
 }
 
+// durationProblem returns the page's text for a problem of the time for which the throughput of a row or of the cluster lasts.
+func (j *job) durationProblem(row int, text string) string {
+	switch change := view.ChangeOf(j.Plan); {
+	case change == nil || !change.TriesRate(row):
+		return "Enter a throughput under Try, or clear this field. Other changes never end."
+	case j.Plan.Question == "throughput":
+		return "Clear this field, or select “Does it fit?”. If the load is too high, a fix there has the highest that fits."
+	}
+	return view.WithoutKey(text, view.DurationSetting)
+}
+
 // fixInWords names one setting of a fix in the words of the form, or returns "".
 func (j *job) fixInWords(setting, value string) (label, figure string) {
 	topic, key := splitKey(setting)
@@ -201,6 +212,9 @@ func (j *job) fixInWords(setting, value string) (label, figure string) {
 	case key == "retention.ms" && err == nil && time > 0:
 		figure = spelledOut(time)
 		label = fmt.Sprintf("Keep %s for %s", name, figure)
+	case key == view.DurationSetting && err == nil:
+		figure = spelledOut(time)
+		label = fmt.Sprintf("End the load on %s after %s", name, figure)
 	case key == "retention.bytes" && strings.HasSuffix(value, "B"):
 		figure = withSpacedUnit(value)
 		label = fmt.Sprintf("Retention size of %s for %s", figure, name)

@@ -36,6 +36,9 @@ func (j *job) problemsOf(invalid *answer.Invalid) (problems []view.Problem) {
 			problem.Text = text
 		}
 		problem.Text = cmp.Or(j.factorProblem(row, key), problem.Text)
+		if key == view.DurationKey {
+			problem.Text = j.durationProblem(row, problem.Text)
+		}
 		if !slices.ContainsFunc(problems, func(other view.Problem) bool { return other.Field == problem.Field && problem.Field != "" }) {
 			problems = append(problems, problem)
 		}
@@ -83,6 +86,9 @@ func splitKey(text string) (topic, key string) {
 func (j *job) fieldFor(topic, setting string) string {
 	scope, key := splitKey(setting)
 	topic, row := cmp.Or(topic, scope), view.ClusterRow
+	if key == view.DurationSetting {
+		return j.fieldsOf(view.Pairs{{Key: topic + ":" + key}})[0].Key
+	}
 	if j.isRemainder(topic) {
 		return key
 	}

@@ -307,6 +307,7 @@ func withdrawSteady(plan, before *view.Document) {
 // throughput becomes the rate of the last answer.
 func (s *Store) asRunning(plan *view.Document, row int) view.Row {
 	topic, change := plan.Topics[row], view.ChangeOf(plan)
+	topic.Settings = topic.Settings.Without(view.DurationKey) // a log shows the time of the load
 	if !change.Exists(row) {
 		return topic
 	}

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -15,6 +16,7 @@ var PlanExamples = []Example{
 	{Name: "Several disks", view: link.ClusterView, link: severalDisks},
 	AddedDiskExample,
 	ChangeExample,
+	SaleExample,
 	{Name: "60 brokers", view: link.SizingView, link: sixtyBrokers},
 	{Name: "IBM Event Streams", view: link.ServiceView, link: reservedStorage},
 }
@@ -29,12 +31,24 @@ var CountedDirsExample = Example{view: link.ClusterView, link: countedDirs}
 var ChangeExample = Example{Name: "Change to a running cluster", view: link.ClusterView,
 	link: link.Encode(link.Decode(changedCluster).With("baseline.plan", "v=1&view=cluster&c-source=scenario&"+clusterToday))}
 
+// SaleExample has a throughput that ends.
+var SaleExample = Example{Name: "A sale of three days", view: link.ClusterView,
+	link: changeLink(link.Decode(beforeSale), view.Pairs{{Key: view.FactorKey, Value: "3x"}, {Key: view.DurationKey, Value: "3d"}})}
+
+// changeLink returns the fragment of a change that tries some values of the cluster.
+func changeLink(today, tried view.Pairs) string {
+	plan := EmptyChange()
+	plan.Cluster, plan.Baseline.Cluster = link.Override(today, tried), today
+	return view.Fragment(view.LinkOfDocument(plan))
+}
+
 // GrowthExample has the four figures of a dashboard, with which the start page asks when the disks are full.
 var GrowthExample = Example{view: link.ClusterView, link: ChangeLink(link.Decode(growingDisks))}
 
 //text:no
 const (
 	growingDisks   = "brokers=8&disk=3TB&disk.used=70%25&disk.growth=12GB/day"
+	beforeSale     = "brokers=6&disk=4TB&disk.used=40%25&retention.ms=7d&replication.factor=3"
 	clusterToday   = "topic.name=orders&topic.produce=10MB/s&retention.ms=3d&partitions=24&replication.factor=3&brokers=6&disk=2TB"
 	changedCluster = "topic.name=orders&topic.produce=2MB/s&retention.ms=12d&partitions=24&replication.factor=3&brokers=6&disk=2TB"
 

@@ -29,7 +29,11 @@ func SharedCounts(before, after *Description) map[string]int {
 	for i := range before.Topics {
 		t := &before.Topics[i]
 		isMeasured := t.size != nil || before.usageTopic != ""
-		if t.countAssumed && isMeasured && before.inflatesUsage(t, counts[t.Name]) {
+		_, isShared := counts[t.Name]
+		switch {
+		case isShared && before.hasLoadPerPartition(t): // more partitions would receive more than today
+			counts[t.Name] = t.Partitions
+		case t.countAssumed && isMeasured && before.inflatesUsage(t, counts[t.Name]):
 			delete(counts, t.Name) // each side divides that data among its own count
 		}
 	}

@@ -81,10 +81,13 @@ func AwaitLoad(d *Description) { d.awaitsLoad = true }
 func (d *Description) spread(on usage.Cluster, counts map[string]int) {
 	for i := range d.Topics {
 		t := &d.Topics[i]
-		if specified, _ := Specified(t); t.rule == OnePartition || specified && !t.countAssumed || d.hasLoadPerPartition(t) {
+		count, chosen := counts[t.Name]
+		if specified, _ := Specified(t); t.rule == OnePartition || specified && !t.countAssumed {
 			continue
 		}
-		count, chosen := counts[t.Name]
+		if d.hasLoadPerPartition(t) && (!chosen || d.describesEachPartition(t)) { // only the count of today may multiply a load
+			continue
+		}
 		if !chosen && t.rule != Automatic && !d.awaitsLoad && !d.hasLoad(t) {
 			continue
 		}
@@ -93,6 +96,9 @@ func (d *Description) spread(on usage.Cluster, counts map[string]int) {
 		}
 		t.countAssumed = true
 		if count != t.Partitions {
+			if t.perPartition {
+				t.Produce = t.Produce.Scaled(int64(count), int64(t.Partitions))
+			}
 			t.Partitions = count
 			Redistribute(t)
 		}
@@ -104,16 +110,24 @@ func (d *Description) hasLoad(t *Topic) bool {
 	return !t.Produce.Zero() || t.wholeSeries != "" || HasSetting(d, t, "topic.size")
 }
 
+// LoadsPerPartition are the settings with a rate or a size that each partition receives.
+var LoadsPerPartition = []string{"produce", "burst.rate", "backlog"}
+
 // hasLoadPerPartition reports whether more partitions would add to what the topic receives.
 func (d *Description) hasLoadPerPartition(t *Topic) bool {
-	keys := []string{"partition.size"}
+	var keys []string
 	if t.wholeSeries == "" {
 		keys = append(keys, "produce.series")
 	}
 	if t.rule == Automatic {
 		keys = append(keys, "burst.rate", "backlog")
 	}
-	return t.perPartition || t.Skew.Kind == Weights || HasSetting(d, t, keys...)
+	return t.perPartition || d.describesEachPartition(t) || HasSetting(d, t, keys...)
+}
+
+// describesEachPartition reports whether a topic has weights or sizes that belong to its own number of partitions.
+func (d *Description) describesEachPartition(t *Topic) bool {
+	return t.Skew.Kind == Weights || HasSetting(d, t, "partition.size")
 }
 
 func (d *Description) countOn(on usage.Cluster, t *Topic) int {

@@ -32,7 +32,8 @@ func (v *View) changeTopics() ui.Node {
 	topics, removed, all := view.TopicsOf(v.plan), v.removedRows(), v.allTopicsPairs()
 	adders := v.adders("Paste rows or files")
 	if len(topics)+len(removed) == 0 {
-		return ui.El("section.sides#topics", drawHead(ui.El("h2", "All topics"), 1), drawPairs(slices.Insert(all, 1, v.growthPair())), adders).On("paste", v.onPaste)
+		all = slices.Insert(all, 1, append(v.durationPairs(view.ClusterRow), v.growthPair())...)
+		return ui.El("section.sides#topics", drawHead(ui.El("h2", "All topics"), 1), drawPairs(all), adders).On("paste", v.onPaste)
 	}
 	var rows []int
 	if topics != nil {
@@ -83,13 +84,29 @@ func (v *View) allTopicsPairs() []pair {
 	return pairs
 }
 
+// durationPairs returns the line that ends the throughput of a topic or of all. It is nil until one is tried.
+func (v *View) durationPairs(row int) []pair {
+	p := v.pair(row, view.DurationKey, "Throughput lasts for", "")
+	if p.Entry.Try == "" && (!v.change.TriesRate(row) || v.plan.Question == "throughput") {
+		return nil
+	}
+	p.Today.IsOutput, p.Today.Placeholder, p.Try.Placeholder = true, "", "always" //text:yes
+	p.Try.Locked = p.Try.Locked || v.page.IsLocked(store.PerTopic)
+	p.Hint = "such as 4d, for a sale"
+	if !v.change.Exists(row) {
+		p.Hint = "such as 2d, for a backfill"
+	}
+	return []pair{p}
+}
+
 // changedRow is what is on screen of a topic of a change, or of all.
 type changedRow struct {
 	Index           int
 	Name            field
 	Facts, Changes  string // on the button that opens it, and what that hides
 	Rate, Retention pair
-	Growth          pair // only of all topics
+	Duration        []pair // at most one
+	Growth          pair   // only of all topics
 	Details         []pair
 	Menu            []view.Choice // see [settingChoices]; nil unless all details are shown
 	Rejection       string
@@ -98,7 +115,7 @@ type changedRow struct {
 }
 
 func (v *View) allTopicsRow(pairs []pair) changedRow {
-	d := changedRow{Index: view.ClusterRow, Facts: "Replicas", Rate: pairs[0], Retention: pairs[1], Growth: v.growthPair()}
+	d := changedRow{Index: view.ClusterRow, Facts: "Replicas", Rate: pairs[0], Retention: pairs[1], Duration: v.durationPairs(view.ClusterRow), Growth: v.growthPair()}
 	d.Name.Placeholder = "All topics"
 	if d.Rate.Entry.Try != "" && d.Rate.Try.Note == "" {
 		d.Rate.Try.Note = v.exceptions()
@@ -213,7 +230,7 @@ func (v *View) detailPairs(row int, all bool) (pairs []pair) {
 func (v *View) changedRow(row int) changedRow {
 	t, topic := &v.table, v.plan.Topics[row]
 	d := changedRow{Index: row, Name: v.cell(row, view.NameKey), Facts: v.facts(row), Rate: v.ratePair(row), Retention: v.topicPair(row, "retention.ms"),
-		Rejection: v.answer.Topics[topic.Label()].Rejection, HasLog: v.page.Embed == nil}
+		Duration: v.durationPairs(row), Rejection: v.answer.Topics[topic.Label()].Rejection, HasLog: v.page.Embed == nil}
 	d.CanRemove = len(v.plan.Topics) > 1 || !v.change.Exists(row) || v.page.Text(view.UsedKey) != ""
 	details := v.detailPairs(row, t.expanded[row])
 	if v.unfolds(slices.ContainsFunc(details, pair.needsAttention)) {
@@ -266,6 +283,7 @@ func drawChangedRow(d changedRow) ui.Node {
 		ui.El("div.line.topic", ui.El("div", title, open), d.Rate.namedCells("Throughput"), ui.El("i"), d.Retention.namedCells("Retention")),
 		ui.El("p.folded-changes", d.Changes, d.Rate.restoreButton(), d.Retention.restoreButton()),
 		drawProblems([]field{d.Name, d.Rate.Today, d.Rate.Try, d.Retention.Today, d.Retention.Try}),
+		ui.Each(d.Duration, func(p pair) ui.Node { return p.line(p.namedCells("")) }),
 		ui.When(d.Index == view.ClusterRow, d.Growth.line(d.Growth.namedCells(""))),
 		ui.When(isOpen, ui.El("div.opened", drawHead(ui.El("i"), 1), drawPairs(d.Details), ui.When(d.Menu != nil, drawSettingMenu(d.Index, d.Menu)), actions)),
 		ui.When(d.Rejection != "", ui.El("p.err", ui.Verdict(view.Error, d.Rejection))))

@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
@@ -51,9 +52,12 @@ func Split(name string) (topic, key string) {
 // Named returns the field of a name, without a value.
 func Named(name string) Field {
 	topic, key := Split(name)
+	if key == cluster.ForKey {
+		key = planfile.DurationKey
+	}
 	meanings := notation.FieldsOf(key)
 	i := slices.IndexFunc(meanings, func(f notation.Field) bool { return f.Use >= names.IfReadable })
-	if i >= 0 && (key == names.Throughput || !scenario.IsStorageKey(key)) {
+	if i >= 0 && (key == names.Throughput || !scenario.IsStorageKey(key) && key != planfile.DurationKey) {
 		key = meanings[i].Key
 	}
 	return Field{Name: name, Topic: topic, Key: key}
@@ -111,6 +115,7 @@ func (form Form) validNames(wrong Field) string {
 //text:no
 var usualNames = map[string]string{
 	throughput: names.Throughput, "retention.ms": "retention", "replication.factor": "replicas", MetadataRetention: calc.MetadataTopicName + ":retention",
+	planfile.DurationKey: cluster.ForKey,
 }
 
 // Offered returns the inputs that have been entered: those of new topics, of the cluster, and of the other topics.
@@ -149,6 +154,11 @@ func (form Form) Offered() (all []Field) {
 // valueOf returns the value of a field, or "" if it is no input.
 func (form Form) valueOf(f Field) string {
 	d, row := form.Plan, rowFor(form.Plan, f)
+	if f.Key == planfile.DurationKey && row >= 0 { // a row never inherits it
+		return d.Topics[row].Settings.Get(f.Key)
+	} else if f.Key == planfile.DurationKey && f.Topic == "" {
+		return d.Cluster.Get(f.Key)
+	}
 	isInput := scenario.IsStorageKey(f.Key) && f.Key != scenario.TodayKey && f.Key != "topic.name" && !slices.Contains(form.Unused, f.Key)
 	if !isInput || f.Topic != "" && (row < 0 || !link.IsTopicSetting(f.Key)) {
 		return ""

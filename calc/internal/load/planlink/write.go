@@ -18,6 +18,8 @@ func Write(d planfile.Document) link.State {
 	}
 	forAll := slices.DeleteFunc(slices.Clone(d.Cluster), func(p calc.Pair) bool { return !isTopicSetting(p) })
 	rates, _ := planfile.WithoutFactors(d) // the views about one topic read these keys too
+	lasting, _ := planfile.WithoutDurations(rates)
+	rates.Topics = lasting.Topics
 	if d.Baseline != nil {
 		rates.Cluster = rates.Cluster.Without(planfile.UsedKey) // they do not know it
 	}
