@@ -1,2 +1,2 @@
 // What host.js offers to the other scripts of the page.
-declare var partsize: { outdate(isOutdated: boolean): void };
+declare var partsize: { drawn: Promise<void>; outdate(isOutdated: boolean): void };

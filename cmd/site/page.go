@@ -115,6 +115,7 @@ func fix(rendered []byte, mark func(page, head *html.Node), drop ...string) ([]b
 			continue
 		}
 		problems = append(problems, check(n)...)
+		disableUntilStart(n)
 		slices.SortFunc(n.Attr, func(a, b html.Attribute) int {
 			return strings.Compare(a.Namespace+" "+a.Key, b.Namespace+" "+b.Key)
 		})

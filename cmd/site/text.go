@@ -11,6 +11,8 @@ var text = map[string]string{
 	"frame":       "Kafka disk usage",
 
 	"waitingRule": "Kafka stores a partition as a row of segment files, and deletes only whole segments. The figures appear in a moment.",
+	"linkWaits":   "The simulator is still loading. The link opens when it is ready, and your values are kept.",
+	"refused":     "The simulator is still loading. Paste rows or drop files when it is ready.",
 	"oldest":      "Oldest segment",
 	"closed":      "Closed",
 	"active":      "Active",
@@ -45,7 +47,7 @@ var text = map[string]string{
 	"where":    "Try [this directory](./) or [its parent](../).",
 
 	"offline":      "Offline: Partsize",
-	"notSaved":     "This page of the manual is not available offline",
+	"notSaved":     "This page is not available offline",
 	"savedPages":   "Only the pages that you have opened before are saved. Reload this page when you are online.",
 	"worksOffline": "[The calculator](./) works offline.",
 }

@@ -43,12 +43,6 @@ func (p *Page) TrialForm(results ...any) Node {
 		When(len(p.Pairs()) > 0 || p.Text(link.MoreTopics) != "", El("p.cap", Button(".bare.cap", view.Action{Label: "Reset all", Act: ActResetAll}))))
 }
 
-// EmbeddedFields returns the number of fields in the form of an embed with the current scenario.
-func (p *Page) EmbeddedFields() int {
-	throughput := p.ThroughputKey(store.PerPartition)
-	return len(p.trialKeys(throughput, authoredMeasures(p.Settings.IsSet)))
-}
-
 // measuredKeys returns the fields for what was measured of the topic. An embed has only those that its author has set.
 func (p *Page) measuredKeys(throughput string) []string {
 	size := p.SizeKey(cmp.Or(p.sizeScope, throughput))

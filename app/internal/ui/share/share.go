@@ -1,4 +1,4 @@
-// Package share is the dialog that offers the scenario as a link, a figure and an iframe.
+// Package share is the dialog that offers the scenario as a link, a figure and a live calculator.
 package share
 
 import (
@@ -47,7 +47,7 @@ func (d *Dialog) Render(p *ui.Page, heading string, result *view.Result) ui.Node
 		if !p.HasLink() {
 			return d.withoutLink(p, heading, result)
 		}
-		frameURL, frame := Frame(p, browser.SiteURL(), d.theme)
+		frameURL, frame := liveCalculator(p.Link(), browser.SiteURL(), d.theme)
 		figure := d.figure(p)
 		return []any{
 			problemNotice(p),
@@ -57,7 +57,7 @@ func (d *Dialog) Render(p *ui.Page, heading string, result *view.Result) ui.Node
 			ui.El("div.choices", ui.El("h3", "Figure for your documentation"), d.themeChoices()),
 			d.fieldChoices(figure.Data), figureSection(figure),
 			ui.El("div.choices", ui.El("h3", "Live calculator"), ui.El("p.cap", ui.Anchor(frameURL, "Preview in a new tab"))),
-			snippet("share-frame", "HTML iframe", "Readers can enter their own values. It loads the simulator (9 MB).", frame, 3),
+			snippet("share-frame", "Web component", "Readers can enter their own values. It adapts its height, and loads the simulator (10 MB).", frame, 3),
 			ui.El("p.small#share-said", ui.Attrs{"role", "status"}, d.status),
 		}
 	})
@@ -141,7 +141,7 @@ func figureSection(result store.Result[view.Card]) ui.Node {
 		ui.When(len(c.Files) > 1, ui.El("p.small#share-varies", "Readers can switch between Today and Try.")),
 		snippet("share-markdown", "Markdown", "For a README. Save each picture below beside the Markdown file.", ui.If(!result.Stale, c.Markdown), 2),
 		downloads(c.Files),
-		snippet("share-card", "HTML or MDX", "It needs no other files. The simulator (9 MB) loads only when a reader asks for it.", ui.If(!result.Stale, c.HTML), 3))
+		snippet("share-card", "HTML or MDX", "It needs no other files. The simulator (10 MB) loads only when a reader asks for it.", ui.If(!result.Stale, c.HTML), 3))
 
 }
 

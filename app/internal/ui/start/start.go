@@ -54,9 +54,7 @@ func Render(p *ui.Page) ui.Node {
 			exampleLink(link.ServiceView, "Managed service limits"),
 			linkTo(link.ClusterView, store.CountedDirsExample.Link(), "Adding a disk to log.dirs"),
 			linkTo(link.TieredView, store.MetadataAtRiskExample.Link(), "Tiered storage (KAFKA-15682)"),
-			// Until the program runs, web/host.js keeps a click on this button, and dropped files in this field.
-			ui.Button(".bare#paste-open", view.Action{Label: "Paste or drop files", Act: ui.ActPaste}, "aria-haspopup", "dialog", "data-early", "true"),
-			ui.El("input#dropped", ui.Attrs{"type", "file", "name", ui.FileField, "multiple", "true", "hidden", "true"})),
+			ui.Button(".bare#paste-open", view.Action{Label: "Paste or drop files", Act: ui.ActPaste}, "aria-haspopup", "dialog")),
 		ui.El("div.notices#notices", ui.Each(p.Status(), ui.Notice)),
 		p.RecentList())
 }
