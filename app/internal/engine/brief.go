@@ -37,6 +37,11 @@ func (j *job) brief(a *answer.Answer) view.Brief {
 	if v.Level == view.Unknown && slices.ContainsFunc(b.Bars, isAboveLimit) { // that was measured, whatever else is missing
 		v.Level = view.Warning
 	}
+	for _, assumed := range a.Assumed {
+		if slices.Contains(link.InstanceKeys, assumed.Key) {
+			v.AssumedOptions = v.AssumedOptions.With(assumed.Key, assumed.Value)
+		}
+	}
 	v.HasReading = b.Reading != ""
 	shown := len(b.Findings) - b.Folded
 	for _, text := range b.Findings[shown:] {

@@ -16,6 +16,11 @@ type planNotes struct {
 	Example string `json:"example,omitempty"`
 	// Change is the file of the change that was set aside for a new cluster.
 	Change string `json:"change,omitempty"`
+	// Aside has the options of other services, as a link, and AsideToday those of today's cluster. See [setAside].
+	Aside      string `json:"aside,omitempty"`
+	AsideToday string `json:"aside_today,omitempty"`
+	// LacksUnit reports that the user has typed a value that [UnitProblem] refuses. In a link, it would have a meaning.
+	LacksUnit bool `json:"lacks_unit,omitempty"`
 }
 
 // EmptyChange returns a change of which nothing is entered.
@@ -71,7 +76,8 @@ func (s *Store) switchTo(plan view.Document, notes planNotes) {
 	s.remember("")
 	s.setPlan(plan)
 	s.renumberRows()
-	s.notes, s.Edited, s.unkept = notes, true, true
+	s.notes.Example, s.notes.Change = notes.Example, notes.Change
+	s.Edited, s.unkept = true, true
 }
 
 func goalsOf(cluster view.Pairs) view.Pairs {

@@ -150,6 +150,32 @@ func (s *Store) field(key string) view.Field {
 	return f
 }
 
+// OptionFields returns the fields for the options that the Partition tab's service uses, for any other that has a value, and for those in more.
+func (s *Store) OptionFields(more []string) (fields []view.Field) {
+	used := view.ServiceOf(s.Options).Options
+	for _, o := range provider.Options() {
+		f := view.Field{Key: o.Key, Label: o.Label, Choices: view.Choices(o.Words...)}
+		i := slices.IndexFunc(used, func(u view.Field) bool { return u.Key == o.Key })
+		if i >= 0 {
+			f = used[i]
+		}
+		f.ID, f.Text = view.FieldID(o.Key), s.Options.Get(o.Key)
+		if IsSetting(o.Key) || o.Key == link.Plan || i < 0 && f.Text == "" && !slices.Contains(more, o.Key) {
+			continue
+		}
+		if o.Key == view.MaxDiskKey {
+			f.Reading = "If autoscaling is on"
+		}
+		if f.Text != "" {
+			for _, problem := range calc.Problems(view.InstanceOf(s.Options.Only(link.Service)).Set(o.Key, f.Text)) {
+				f.Problem = view.ProblemText(problem, o.Key)
+			}
+		}
+		fields = append(fields, f)
+	}
+	return fields
+}
+
 // unitKeys are the settings whose small numbers would mean milliseconds or bytes.
 var unitKeys = []string{"retention.ms", "local.retention.ms", view.MeasuredRetention, OldestRecord, TopicSize, PartitionSize, "disk"}
 

@@ -90,9 +90,18 @@ func (s *Store) editPlan(gesture string, edit func(*view.Document)) {
 	if !plan.Equal(*s.Plan) {
 		s.remember(gesture)
 		s.setPlan(plan)
-		s.Edited, s.unkept = true, true
+		s.Edited, s.unkept, s.notes.LacksUnit = true, true, lacksUnit(&plan)
 	}
 	s.forgetTyped(gesture)
+}
+
+// LacksUnit reports whether the user has edited the plan, and it has a value that [UnitProblem] refuses.
+func (s *Store) LacksUnit() bool { return s.notes.LacksUnit }
+
+func lacksUnit(plan *view.Document) bool {
+	isRefused := func(p view.Pair) bool { return UnitProblem(p.Key, p.Value) != "" }
+	return slices.ContainsFunc(plan.Cluster, isRefused) || plan.Baseline != nil && lacksUnit(plan.Baseline) ||
+		slices.ContainsFunc(plan.Topics, func(row view.Row) bool { return slices.ContainsFunc(row.Settings, isRefused) })
 }
 
 // SetFields enters texts into fields of the Plan tab. Empty text clears a field.

@@ -17,8 +17,12 @@ func (s *Store) RunOn(service, servicePlan string) {
 	if service == provider.Services()[0].ID { // self-managed Kafka
 		service = ""
 	}
+	if !s.ShowsPlan() {
+		s.runPartitionOn(service, servicePlan)
+		return
+	}
 	before := s.Plan.Cluster.Get(link.Service)
-	if before == "" || before == service || s.Embedded || !sameValues(s.Plan, exampleOn(before, s.Plan.Cluster.Get(link.Plan))) {
+	if before == "" || before == service || s.Embedded || s.notes.Aside != "" || !sameValues(s.Plan, exampleOn(before, s.Plan.Cluster.Get(link.Plan))) {
 		s.moveTo(service, servicePlan)
 		return
 	}
@@ -42,9 +46,9 @@ func exampleOn(service, servicePlan string) *view.Document {
 }
 
 func (s *Store) moveTo(service, servicePlan string) {
+	var aside, asideToday string
 	s.editPlan("", func(plan *view.Document) {
-		defer moveTodayToo(plan, s.Plan)
-		plan.Cluster = plan.Cluster.With(link.Service, service).With(link.Plan, servicePlan)
+		aside, asideToday = s.runPlanOn(plan, service, servicePlan)
 		instance := view.InstanceOf(plan.Cluster.Only(link.Service, link.Plan))
 		before, scope := view.InstanceOf(s.Plan.Cluster).Limits().Scope, instance.Limits().Scope
 		// An example's scheduled changes add a log directory, but a managed broker has only one disk.
@@ -69,26 +73,8 @@ func (s *Store) moveTo(service, servicePlan string) {
 				plan.Question = "disk"
 			}
 		}
-		if service == view.AllServices {
-			return
-		}
-		foreign := plan.Cluster.Only(link.InstanceKeys...).Without(link.Service, link.Plan)
-		for _, option := range instance.Relevant() {
-			foreign = foreign.Without(option.Key)
-		}
-		for _, option := range foreign {
-			plan.Cluster = plan.Cluster.Without(option.Key)
-		}
 	})
-}
-
-// moveTodayToo lets today's typed cluster run on the same service as its change, if it did before an edit.
-func moveTodayToo(plan, before *view.Document) {
-	if plan.Baseline == nil || plan.Baseline.Cluster.Get(link.Service) != before.Cluster.Get(link.Service) {
-		return
-	}
-	today := columnsOf(plan).baseline()
-	today.Cluster = view.WithChanges(today.Cluster, differences(before.Cluster, plan.Cluster).Only(link.InstanceKeys...))
+	s.notes.Aside, s.notes.AsideToday = aside, asideToday
 }
 
 // raiseReplication gives each topic at least the replication factor that all plans of a service require.

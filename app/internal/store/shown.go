@@ -8,8 +8,11 @@ import (
 )
 
 // Shown returns the data of a panel that the current render has already used. It sends no request.
-func Shown[T any](s *Store, panel view.Panel[T]) Result[T] {
-	e := s.entries[(&view.Request{Panel: panel.Name}).Key()]
+func Shown[T any](s *Store, panel view.Panel[T]) Result[T] { return ShownItem(s, panel, "") }
+
+// ShownItem is [Shown] for a request with an item.
+func ShownItem[T any](s *Store, panel view.Panel[T], item string) Result[T] {
+	e := s.entries[(&view.Request{Panel: panel.Name, Item: item}).Key()]
 	if e == nil || !e.used {
 		return Result[T]{}
 	}

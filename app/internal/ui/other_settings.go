@@ -70,7 +70,7 @@ func (p *Page) FoldSettings() {
 	if p.others.set > 0 {
 		p.open[OtherSettingsID] = false
 	}
-	p.others = otherSettings{}
+	p.others, p.keptRows = otherSettings{}, keptRows{}
 }
 
 // finishOverrides empties the field [Overrides] on Enter, or when the user leaves it. Its settings keep their own fields, so

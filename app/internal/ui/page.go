@@ -53,6 +53,7 @@ type Page struct {
 	AtStart  bool        // the start page is shown in place of a view
 	Timeline Timeline
 	problemNotes
+	keptRows
 
 	// Dispatch runs a function on the page's goroutine and renders the page afterwards.
 	Dispatch func(func())
@@ -274,5 +275,6 @@ func (p *Page) HasForm() bool {
 
 // Handle reacts to the events of the shared widgets.
 func (p *Page) Handle(e Event) bool {
-	return p.handleTrial(e) || p.Timeline.handle(e) || p.handleForm(e) || p.handleRunning(e) || p.handleCommand(e) || p.handleKept(e)
+	p.noteEdit(e)
+	return p.HandleService(e) || p.handleTrial(e) || p.Timeline.handle(e) || p.handleForm(e) || p.handleRunning(e) || p.handleCommand(e) || p.handleKept(e)
 }

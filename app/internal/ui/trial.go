@@ -11,6 +11,19 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
+// keptRows keeps a field of the form in its place while its text is replaced, until the next visit.
+type keptRows struct {
+	edited    []string // the names of the fields that the user has typed into
+	triedRows []string // the settings that have a row for their Try
+	entered   []string // the options of the service that are in view because they came with a value
+}
+
+func (k *keptRows) noteEdit(e Event) {
+	if e.Act == ActInput && !slices.Contains(k.edited, e.Key) {
+		k.edited = append(k.edited, e.Key)
+	}
+}
+
 // TrialForm draws the form of one topic, with the columns Today and Try. results follows those columns. An embed has only Today.
 func (p *Page) TrialForm(results ...any) Node {
 	throughput := p.ThroughputKey(cmp.Or(p.throughput, store.PerPartition))
@@ -18,10 +31,16 @@ func (p *Page) TrialForm(results ...any) Node {
 	shown := p.trialKeys(throughput, measured)
 	rows := Each(shown, func(key string) Node { return p.trialField(key, !slices.Contains(measured, key)) })
 
+	service, options := p.serviceFields()
 	topic := p.topicSettings(shown, throughput)
 	examples := cmp.Or(If(slices.Contains(shown, "disk"), "Message size, cleanup policy"), "Partitions, message size, disk, cleanup policy")
+	if view.ServiceOf(p.Options).Scope == view.ReservedStorage {
+		examples = "Partitions, message size, cleanup policy"
+	}
 	hint := cmp.Or(LinkText(link.Encode(p.Valid.Only(topicKeys...).Without(shown...))), examples)
-	others := p.OtherSettings(slices.Concat(shown, topicKeys, []string{If(p.Topic != nil, "topic.name")}), hint, func() any { return El("div", topic) })
+	others := p.OtherSettings(slices.Concat(shown, topicKeys, []string{If(p.Topic != nil, "topic.name")}), hint, func() any {
+		return El("div", topic, When(options != nil, El("div.service", options)))
+	})
 	origin := view.Sprintf("Grey values are Kafka %s defaults.", p.KafkaVersion())
 	if p.Text(link.Service) != "" {
 		origin = view.Plain("Grey values are the service's defaults.")
@@ -38,8 +57,7 @@ func (p *Page) TrialForm(results ...any) Node {
 	return El("form.settings.trial#settings", attributes,
 		El("div", El("div.trial-head", El("h2", "Settings"), El("span", Attrs{"aria-hidden", "true"}, "Today"), El("span.tried", Attrs{"aria-hidden", "true"}, "Try")),
 			rows, El("p.cap.origin", origin)),
-		When(p.Text(link.Service) != "", p.serviceField()),
-		results, El("div.row", pasteButton()), others,
+		service, results, El("div.row", pasteButton()), others,
 		When(len(p.Pairs()) > 0 || p.Text(link.MoreTopics) != "", El("p.cap", Button(".bare.cap", view.Action{Label: "Reset all", Act: ActResetAll}))))
 }
 
@@ -53,7 +71,8 @@ func (p *Page) measuredKeys(throughput string) []string {
 		}
 		return keys
 	}
-	if !view.HasThroughput(p.Pairs()) || !p.IsTiered() && !p.IsCompacted() || len(p.Pairs().Only(size, store.OldestRecord)) > 0 {
+	hasMeasure := len(p.Pairs().Only(size, store.OldestRecord)) > 0 || slices.Contains(p.edited, store.OldestRecord)
+	if !view.HasThroughput(p.Pairs()) || !p.IsTiered() && !p.IsCompacted() || hasMeasure {
 		return []string{size, store.OldestRecord}
 	}
 	return []string{size}
@@ -69,9 +88,19 @@ func (p *Page) trialKeys(throughput string, measured []string) []string {
 	if p.CountsRecords() && !slices.Contains(keys, "record.value") {
 		keys = slices.Insert(keys, 1, "record.value")
 	}
-	for _, tried := range p.Tried() {
-		if !slices.Contains(keys, tried.Key) {
-			keys = append(keys, tried.Key)
+	// A row keeps its place while its Try is replaced.
+	tried := p.Tried()
+	p.triedRows = slices.DeleteFunc(p.triedRows, func(key string) bool {
+		return len(tried.Only(key)) == 0 && !slices.Contains(p.edited, store.TryPrefix+key)
+	})
+	for _, change := range tried {
+		if !slices.Contains(p.triedRows, change.Key) {
+			p.triedRows = append(p.triedRows, change.Key)
+		}
+	}
+	for _, key := range p.triedRows {
+		if !slices.Contains(keys, key) {
+			keys = append(keys, key)
 		}
 	}
 	return keys
@@ -103,16 +132,15 @@ var topicKeys = []string{"partitions", "replication.factor", "record.value", "br
 // topicSettings draws the settings of topicKeys that are not shown elsewhere.
 func (p *Page) topicSettings(shown []string, throughput string) []any {
 	keys := slices.DeleteFunc(slices.Clone(topicKeys), func(key string) bool { return slices.Contains(shown, key) })
+	if view.ServiceOf(p.Options).Scope == view.ReservedStorage && p.Text("disk") == "" && !slices.Contains(p.edited, "disk") { // its size is storage
+		keys = slices.DeleteFunc(keys, func(key string) bool { return key == "disk" })
+	}
 	if !p.Shows(OtherSettingsID) {
 		return nil
 	}
 	return []any{When(!p.IsLocked(store.PerTopic) && !p.IsLocked(store.PerPartition), scopeSwitch(throughput)),
 		Each(keys, func(key string) Node { return Field(p.Store.Field(key)) }),
 		When(p.Text(link.Service) == "" && p.Embed == nil, p.serviceField())}
-}
-
-func (p *Page) serviceField() Node {
-	return Cell(view.Field{Key: link.Service, Label: "Runs on", Choices: view.ServiceChoices(p.Text(link.Service), view.HasKafkasLog), Text: p.Text(link.Service)})
 }
 
 // trial is a setting with its value today and the one that is tried.
@@ -127,7 +155,7 @@ type trial struct {
 // trialField draws a setting in both columns. A value that the user has not typed is a placeholder, so typing replaces it.
 func (p *Page) trialField(key string, canTry bool) Node {
 	tried := p.Tried().Only(key)
-	t := trial{Field: p.VolumeField(key), CanTry: p.Embed == nil && (canTry || len(tried) > 0), Tried: tried.Get(key), TryProblem: p.TryProblem(key)}
+	t := trial{Field: p.VolumeField(key), CanTry: p.Embed == nil && (canTry || slices.Contains(p.triedRows, key)), Tried: tried.Get(key), TryProblem: p.TryProblem(key)}
 	p.NoteProblem(key, t.Problem)
 	t.Unset = len(tried) > 0 && t.Tried == ""
 	typed := p.Text(key) != ""

@@ -1,5 +1,7 @@
 package view
 
+import "fmt"
+
 // BriefPanel is the brief of the main topic, beside its baseline if the request has one. It simulates the fixes, which must
 // not delay the chart.
 var BriefPanel = Panel[Brief]{Name: "brief", Background: true, Batched: true}
@@ -24,7 +26,12 @@ type Brief struct {
 	Details    []Words  `json:",omitempty"` // findings that belong in a fold
 	Fixes      []Action // alternatives; one without an Act can only be read
 	Gaps       []Gap
+	// AssumedOptions are the options of a service that the answer has assumed, such as its edition.
+	AssumedOptions Pairs `json:",omitempty"`
 }
+
+// AssumedLabel marks the value that an empty field stands for.
+func AssumedLabel(value string) string { return fmt.Sprintf("%s (assumed)", value) }
 
 // Gap is missing input, with the ways to supply it.
 type Gap struct {

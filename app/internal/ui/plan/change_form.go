@@ -163,7 +163,7 @@ func (v *View) foldedPairs() []pair {
 	above := slices.Concat(firstScreenKeys, keysOf(v.clusterPairs()), keysOf(v.maximumPairs()))
 	for _, o := range v.service.Options {
 		if o.Key != "volumes" && o.Key != link.Plan && !slices.Contains(above, o.Key) {
-			p := v.pair(view.ClusterRow, o.Key, o.Label, o.Placeholder)
+			p := v.pair(view.ClusterRow, o.Key, o.Label, v.optionDefault(o))
 			if len(o.Choices) > 0 {
 				p = p.withChoices(o.Choices)
 			}

@@ -62,7 +62,7 @@ func (v *View) clusterFields() []field {
 	for _, o := range v.service.Options {
 		if o.Key == view.BrokerSize {
 			f := v.option(o.Key, o.Label, "") // the assumed size depends on the load, so every size can be chosen
-			f.Placeholder = cmp.Or(ui.If(f.Placeholder == "", "Not set"), fmt.Sprintf("%s (assumed)", f.Placeholder))
+			f.Placeholder = cmp.Or(ui.If(f.Placeholder == "", "Not set"), view.AssumedLabel(f.Placeholder))
 			f.Wide = true
 			fields = append(fields, f.withChoices(brokerSizes))
 		}
@@ -140,13 +140,21 @@ func (v *View) maxUsage() field {
 	return f
 }
 
+// optionDefault returns what the empty field of a service's option stands for. The answer may assume another value than the default.
+func (v *View) optionDefault(o view.Field) string {
+	if assumed := v.answer.Assumed(o.Key); assumed != "" {
+		return view.AssumedLabel(assumed)
+	}
+	return o.Placeholder
+}
+
 // otherFields returns the fields of the fold "All other settings".
 func (v *View) otherFields() (fields []field) {
 	for _, o := range v.service.Options {
 		if slices.Contains([]string{"volumes", "storage", "brokers", "disk", link.Plan, view.BrokerSize, view.MaxDiskKey}, o.Key) {
 			continue
 		}
-		f := v.option(o.Key, o.Label, o.Placeholder)
+		f := v.option(o.Key, o.Label, v.optionDefault(o))
 		if len(o.Choices) > 0 {
 			f = f.withChoices(o.Choices)
 		}
@@ -179,18 +187,4 @@ func (v *View) otherSettings() ui.Node {
 		return []any{drawEntries(fields), ui.When(v.scope() == view.BrokerStorage && !v.hasSteps(), v.steps()), drawEntries([]field{overrides}),
 			ui.El("p.cap", "A topic's own value takes precedence.", " ", ui.AllKeysLink())}
 	})
-}
-
-func (v *View) handleService(e ui.Event) bool {
-	switch p := v.page; {
-	case e.Act == view.ActRunOn:
-		p.RunOn(e.Key, e.Value)
-	case e.Act == ui.ActInput && e.Key == link.Service:
-		p.RunOn(e.Value, "")
-	case e.Act == ui.ActInput && e.Key == link.Plan:
-		p.RunOn(p.Text(link.Service), e.Value)
-	default:
-		return false
-	}
-	return true
 }

@@ -180,7 +180,7 @@ func (v *View) isCausedByTry(p view.Problem) bool {
 // checkUnits asks for a unit that is missing or ambiguous. A link may mean 7 ms, but a user who types retention.ms=7 does not.
 func (v *View) checkUnits(row int, settings view.Pairs) {
 	for _, s := range settings {
-		if problem := store.UnitProblem(s.Key, s.Value); problem != "" && v.answered {
+		if problem := store.UnitProblem(s.Key, s.Value); problem != "" && (v.answered || v.page.LacksUnit()) {
 			v.missing = append(v.missing, view.Problem{Field: view.FieldName(row, s.Key), Text: problem})
 		}
 	}
@@ -200,7 +200,7 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 	}
 	v.follow(p)
 	switch {
-	case v.handleChange(e) || v.handleTable(e) || v.handleSteps(e) || v.handleService(e) || v.handleOverrides(e) || v.handleDocument(e):
+	case v.handleChange(e) || v.handleTable(e) || v.handleSteps(e) || p.HandleService(e) || v.handleOverrides(e) || v.handleDocument(e):
 	case e.Act == actCase:
 		v.shownCase = e.Value
 	case e.Act == actPicture:

@@ -45,6 +45,9 @@ func (sh *Shell) valueOf(f textField, text string) string {
 		today := sh.VolumeField(key)
 		shown = append(shown, today.Text, today.Placeholder)
 	}
+	if f.key() == view.MaxDiskKey {
+		shown = append(shown, sh.Text("disk"))
+	}
 	if f.key() == view.UsedKey {
 		return sh.TypedUsage(f.id, text, f.disk, shown...)
 	}

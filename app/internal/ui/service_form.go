@@ -1,0 +1,76 @@
+package ui
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file has the fields of the Partition tab for its service. They apply to Today and Try alike.
+
+// mainOptions are always in view. Any other option is among the other settings, unless it has a value.
+var mainOptions = []string{"storage", "edition", view.MaxDiskKey}
+
+func (p *Page) serviceField() Node {
+	return Cell(view.Field{Key: link.Service, Label: "Runs on", Choices: view.ServiceChoices(p.Text(link.Service), view.HasKafkasLog), Text: p.Text(link.Service)})
+}
+
+// serviceFields draws the selected service with its plan and its main options, and returns the fields of the others. Without a service,
+// its menu is among the other settings.
+func (p *Page) serviceFields() (main any, others []Node) {
+	if p.Text(link.Service) == "" || p.Embed != nil { // the caption of an embed names the options
+		return nil, nil
+	}
+	service := view.ServiceOf(p.Options)
+	var plan any
+	if len(service.Plans) > 1 {
+		plan = Cell(view.Field{ID: view.FieldID(link.Plan), Key: link.Plan, Label: "Service plan", Choices: service.Plans, Text: service.Plan})
+	}
+	var options []Node
+	for _, f := range p.OptionFields(p.edited) {
+		p.NoteProblem(f.Key, f.Problem)
+		if !slices.Contains(p.edited, f.Key) && f.Text != "" && !slices.Contains(p.entered, f.Key) {
+			p.entered = append(p.entered, f.Key)
+		}
+		if cell := Cell(p.withAssumedValue(f)); slices.Contains(mainOptions, f.Key) || slices.Contains(p.entered, f.Key) {
+			options = append(options, cell)
+		} else {
+			others = append(others, cell)
+		}
+	}
+	return El("div.service#service-fields", p.serviceField(), plan, options), others
+}
+
+// withAssumedValue shows what the empty field of an option stands for.
+func (p *Page) withAssumedValue(f view.Field) view.Field {
+	brief := store.ShownItem(p.Store, view.BriefPanel, view.TryItem).Data // both columns then share an edition
+	brief = cmp.Or(brief, store.Shown(p.Store, view.BriefPanel).Data, &view.Brief{})
+	if assumed := brief.AssumedOptions.Get(f.Key); assumed != "" {
+		f.Placeholder = view.AssumedLabel(assumed)
+	}
+	if f.Placeholder = cmp.Or(f.Placeholder, "Not set"); len(f.Choices) == 0 {
+		f.Choices = nil
+	} else {
+		f.Choices = slices.Insert(f.Choices, 0, view.Choice{Label: f.Placeholder})
+	}
+	return f
+}
+
+// HandleService reacts to the choice of a service or of its plan.
+func (p *Page) HandleService(e Event) bool {
+	switch {
+	case e.Act == view.ActRunOn:
+		p.RunOn(e.Key, e.Value)
+	case e.Act == ActInput && e.Key == link.Service:
+		p.RunOn(e.Value, "")
+	case e.Act == ActInput && e.Key == link.Plan:
+		p.RunOn(p.Text(link.Service), e.Value)
+	default:
+		return false
+	}
+	p.keptRows = keptRows{}
+	return true
+}
