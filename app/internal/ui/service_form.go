@@ -46,9 +46,7 @@ func (p *Page) serviceFields() (main any, others []Node) {
 
 // withAssumedValue shows what the empty field of an option stands for.
 func (p *Page) withAssumedValue(f view.Field) view.Field {
-	brief := store.ShownItem(p.Store, view.BriefPanel, view.TryItem).Data // both columns then share an edition
-	brief = cmp.Or(brief, store.Shown(p.Store, view.BriefPanel).Data, &view.Brief{})
-	if assumed := brief.AssumedOptions.Get(f.Key); assumed != "" {
+	if assumed := p.leadingBrief().AssumedOptions.Get(f.Key); assumed != "" {
 		f.Placeholder = view.AssumedLabel(assumed)
 	}
 	if f.Placeholder = cmp.Or(f.Placeholder, "Not set"); len(f.Choices) == 0 {
@@ -57,6 +55,15 @@ func (p *Page) withAssumedValue(f view.Field) view.Field {
 		f.Choices = slices.Insert(f.Choices, 0, view.Choice{Label: f.Placeholder})
 	}
 	return f
+}
+
+// leadingBrief returns the brief of the headline, which may assume another edition for what is tried than for today.
+func (p *Page) leadingBrief() *view.Brief {
+	var rejection *view.Brief
+	if log := store.Shown(p.Store, view.LogPanel).Data; log != nil && log.Try != nil && p.ValidTry() != "" {
+		rejection = log.Try.Rejection
+	}
+	return cmp.Or(rejection, store.ShownItem(p.Store, view.BriefPanel, view.TryItem).Data, store.Shown(p.Store, view.BriefPanel).Data, &view.Brief{})
 }
 
 // HandleService reacts to the choice of a service or of its plan.

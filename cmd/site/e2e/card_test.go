@@ -97,7 +97,7 @@ func TestCardKeepsItsPictureIfLoadingFails(t *testing.T) {
 	p.makeInteractive(0, "view=card").wait(cardSays("retention.ms=1d"))
 }
 
-// Every view offers a figure and an iframe with its own answer.
+// Every view offers a figure and a live calculator with its own answer.
 func TestDialogOfEveryView(t *testing.T) {
 	exhaustive(t)
 	for view, want := range map[string]string{"sizing": "broker", "tiered": "509", "service": "IBM", "cluster": "on broker"} {

@@ -247,20 +247,21 @@ func TestSharedFrameKeepsItsHeadlineInView(t *testing.T) {
 	p := visit(t, "#v=1&produce=1KiB/s&retention.ms=1d")
 	p.click("#share")
 	host := newTab(t).navigate(hostPage(t, `<body style="margin:0"><div style="height:100vh"></div>`+p.value("#share-frame")))
-	const showFrame = `$("iframe").scrollIntoView(); await nextFrame()`
+	const showFrame = `$("partsize-embed").scrollIntoView(); await nextFrame()`
 	host.run(showFrame)
 	f := host.frame("/embed/").ready()
+	host.until(frameVisible(0))
 	const aboveKeyboard = 360
 	for width, visible := range map[int64]int64{390: aboveKeyboard, 720: 600} {
 		host.resize(width, visible).run(showFrame)
 		f.wait(fmt.Sprintf(`innerWidth <= %d && innerWidth > %[1]d - 20`, width))
 		f.waitChange("#sentence", func() { f.typeOver(field("segment.bytes"), fmt.Sprint(width/10, "MiB")) })
-		top := eval[float64](host, `$("iframe").getBoundingClientRect().top`)
+		top := eval[float64](host, `$("partsize-embed").getBoundingClientRect().top`)
 		for _, css := range []string{"#sentence", field("segment.bytes")} {
 			box := eval[[]float64](f, `["top", "bottom"].map((side) => $(`+quote(css)+`).getBoundingClientRect()[side])`)
 			assert.True(t, top+box[0] >= 0 && top+box[1] <= float64(visible), "%s is at %v in a frame at %v, at %d px", css, box, top, width)
 		}
-		assert.True(t, f.is(`document.documentElement.scrollHeight <= innerHeight`), "the iframe scrolls at %d px", width)
+		f.wait(`document.documentElement.scrollHeight <= innerHeight`)
 	}
 	assert.Zero(t, f.count(".tried, "+field("partition.size")))
 }

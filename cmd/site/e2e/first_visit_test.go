@@ -54,22 +54,120 @@ func TestLinksKeepTheDownloadOfAFirstVisit(t *testing.T) {
 	p.waitFor(startPage)
 }
 
-func TestEarlyValuesStayOutOfAnotherView(t *testing.T) {
-	detail(t)
-	for name, leave := range map[string]string{
-		"a tab":      `$(` + quote(planTab) + `).click()`,
-		"an address": `location.hash = "v=1&view=sizing&topic.produce=1MB/s"`,
-	} {
-		t.Run(name, func(t *testing.T) {
-			s, p := loading(t, "partition.html")
+// waitNotice waits until the prerendered page says what has to wait for the program.
+func (p *tab) waitNotice(part string) {
+	p.t.Helper()
+	p.until(`$("#waits").checkVisibility() && $("#waits").textContent.includes(` + quote(part) + `)`)
+}
+
+func TestEarlyValuesOutlastAnotherTab(t *testing.T) {
+	journey(t)
+	for _, c := range firstIfShort([]struct{ name, leave string }{
+		{"a tab", `$(` + quote(partitionTab) + `).click()`},
+		{"an address", `location.hash = "v=1&produce=1MB/s"`},
+	}) {
+		t.Run(c.name, func(t *testing.T) {
+			s, p := loading(t, "sizing.html")
+			p.typeOver(firstThroughput, "80")
 			p.typeOver(field("retention.ms"), "11h")
-			p.run(leave)
-			p.until(`!$("#log")`)
+			p.run(c.leave)
+			p.waitNotice("The link opens when it is ready")
+			assert.Equal(t, "11h", p.value(field("retention.ms")))
 			s.release()
-			assert.NotEqual(t, "11h", p.ready().value(field("retention.ms")))
+			p.ready().waitFor("#log")
+			assert.NotEqual(t, "11h", p.value(field("retention.ms")))
 			assert.NotContains(t, p.url(), "11h")
+
+			for _, comeBack := range []func(){func() { p.run(`history.back()`) }, func() { p.click(planTab) }} {
+				comeBack()
+				p.waitFor("#solve")
+				p.waitValue(firstThroughput, "80MB/s")
+				p.waitValue(field("retention.ms"), "11h")
+				p.click(partitionTab)
+				p.waitFor("#log")
+			}
 		})
 	}
+}
+
+func TestBackWaitsForTheProgramAfterTyping(t *testing.T) {
+	detail(t)
+	s, p := loading(t, "")
+	p.click("#new a")
+	p.waitShown("#solve")
+	p.typeOver(field("retention.ms"), "11h")
+	p.run(`history.back()`)
+	p.waitNotice("The link opens when it is ready")
+	s.release()
+	p.ready().waitFor(startPage)
+	p.click(planTab)
+	p.waitValue(field("retention.ms"), "11h")
+}
+
+func TestTypingOnWithdrawsAWaitingLink(t *testing.T) {
+	detail(t)
+	s, p := loading(t, "sizing.html")
+	p.typeOver(firstThroughput, "80")
+	p.click(partitionTab)
+	p.waitNotice("still loading")
+	p.typeOver(field("retention.ms"), "11h")
+	assert.False(t, p.is(`$("#waits").checkVisibility()`))
+	s.release()
+	p.ready().waitLink("view=sizing", "11h")
+}
+
+func TestLinksWorkAfterTypingIfTheProgramFails(t *testing.T) {
+	detail(t)
+	s, p := loading(t, "sizing.html")
+	p.allow(anyError).typeOver(firstThroughput, "80")
+	p.click(partitionTab)
+	p.waitNotice("still loading")
+	s.setOffline(true)
+	s.release()
+	p.waitFor("#crash")
+	assert.Zero(t, p.count("#waits"))
+	s.setOffline(false)
+	p.run(`setTimeout(() => $(` + quote(partitionTab) + `).click())`)
+	p.until(`$("#log")`)
+}
+
+func TestEarlyRowsAndFilesAreRefused(t *testing.T) {
+	detail(t)
+	axe := axeSource(t)
+	s, p := loading(t, "sizing.html")
+	isRefused := func(text string) bool {
+		return evalBody[bool](p, `const clipboardData = new DataTransfer();
+			clipboardData.setData("text", `+quote(text)+`);
+			return !$(`+quote(firstThroughput)+`).dispatchEvent(new ClipboardEvent("paste", {clipboardData, bubbles: true, cancelable: true}))`)
+	}
+	assert.False(t, isRefused("80MB/s\n"), "one cell of a spreadsheet")
+	assert.False(t, p.is(`$("#waits").checkVisibility()`))
+	assert.True(t, isRefused("orders\t5MB/s\nclicks\t9MB/s"))
+	p.waitNotice("Paste rows or drop files when it is ready")
+	p.assertAccessible(axe, "dark", 390)
+	p.assertAccessible(axe, "light", 1280)
+	if os.Getenv("PARTSIZE_SHOTS") != "" {
+		p.saveScreenshots("early rows")
+	}
+
+	p.typeOver(firstThroughput, "80")
+	p.drop("dirs.txt", logDirs)
+	p.waitNotice("Paste rows or drop files when it is ready")
+	s.release()
+	p.ready().waitLink("topic.produce=80MB/s")
+	assert.False(t, isRefused("80MB/s"))
+}
+
+func TestEarlyTerminalOutputIsKept(t *testing.T) {
+	detail(t)
+	s, p := loading(t, "running.html")
+	p.run(`const field = $("#input textarea"); field.value = ` + quote(evenDisks()) + `; field.dispatchEvent(new Event("input", {bubbles: true}))`)
+	p.click(planTab)
+	p.waitNotice("still loading")
+	s.release()
+	p.ready().waitFor("#solve")
+	p.click(`.views a[href^="running"]`)
+	p.waitText("#running-topics", "clicks")
 }
 
 func TestTheActiveTabKeepsEarlyValues(t *testing.T) {
@@ -92,19 +190,17 @@ func TestALinkIsFollowedNormallyIfItsPageCannotBeFetched(t *testing.T) {
 	p.ready().waitText("#sentence", "8 d")
 }
 
-func TestEarlyClicksAreKept(t *testing.T) {
+func TestAnEarlyQuestionIsKept(t *testing.T) {
 	detail(t)
-	t.Run("a question and a paste", func(t *testing.T) {
+	t.Run("the question before its value", func(t *testing.T) {
 		s, p := loading(t, "sizing.html")
 		p.typeOver(firstThroughput, "80")
 		p.typeOver(field("retention.ms"), "3d")
 		p.click(solveFor("brokers"))
 		p.waitFor(solveFor("brokers") + "[aria-pressed=true]")
 		p.typeOver(field("disk"), "4TB")
-		p.click("#paste-open")
 		s.release()
 		p.ready().waitText("#sentence", "24 brokers")
-		p.waitFor("#paste[open]")
 	})
 	t.Run("the question after its value", func(t *testing.T) {
 		s, p := loading(t, "sizing.html")
@@ -114,43 +210,29 @@ func TestEarlyClicksAreKept(t *testing.T) {
 		p.ready().waitFor(solveFor("disk") + "[aria-pressed=true]")
 		p.waitText("#sentence", newPlanDisk)
 	})
-	t.Run("an own cluster", func(t *testing.T) {
-		s, p := loading(t, "growth.html")
-		p.click("#clear-example")
-		p.typeOver(field("today.disk"), "8")
-		s.release()
-		p.ready().waitValue(field("today.disk.growth"), "")
-		p.press("0 GB")
-		p.waitValue(field("today.disk"), "80 GB")
-	})
-	t.Run("no fix of the example", func(t *testing.T) {
-		s, p := loading(t, "growth.html")
-		p.click("[data-act=fix]")
-		s.release()
-		p.ready().waitText("#sentence", "75 days")
-	})
 }
 
-func TestEveryEarlyButtonWorksIsKeptOrWaits(t *testing.T) {
+func TestEveryEarlyControlWorksOrIsDisabled(t *testing.T) {
 	detail(t)
 	for _, page := range []string{"", "sizing.html", "cluster.html", "growth.html", "service.html", "running.html", "partition.html", "tiered.html", "embed/"} {
 		t.Run(fmt.Sprint("/", page), func(t *testing.T) {
 			s, p := loading(t, page)
-			assert.Empty(t, evalBody[[]string](p, `for (const animation of document.getAnimations()) animation.cancel();
-				const works = (button) => {
-					if (button.popoverTargetElement) return true;
+			assert.Empty(t, evalBody[[]string](p, `const works = (control) => {
+					if (control.popoverTargetElement) return true;
 					document.activeElement.blur();
 					typed.clear();
-					button.click();
-					return typed.size > 0 || document.activeElement.matches("input, select");
+					if (control.matches("textarea, [type=text]")) control.dispatchEvent(new Event("change", {bubbles: true}));
+					else if (control.matches("button")) control.click();
+					return typed.size > 0 || document.activeElement.matches("[type=text]");
 				};
-				return $$("button:enabled").filter((b) => getComputedStyle(b).cursor !== "progress" && !works(b)).map((b) => b.outerHTML);`))
-			if os.Getenv("PARTSIZE_SHOTS") != "" && page == "growth.html" {
-				p.saveScreenshots("early buttons")
+				return $$(":is(button, input, select, textarea):enabled").filter((control) => !works(control)).map((control) => control.outerHTML);`))
+			assert.Empty(t, eval[[]string](p, `$$("#solve button:disabled, [type=text][data-waits]").map((control) => control.outerHTML)`))
+			if page == "growth.html" {
+				assert.True(t, p.is(`$("#clear-example").disabled`))
 			}
 			p.run(`typed.clear()`)
 			s.release()
-			assert.True(t, p.ready().is(`$$("button").every((b) => getComputedStyle(b).cursor !== "progress")`))
+			assert.Zero(t, p.ready().count("[data-waits]"))
 		})
 	}
 }

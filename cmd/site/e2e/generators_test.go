@@ -129,7 +129,7 @@ func TestMDX(t *testing.T) {
 	html, err := command(tools, "node", "render.mjs", path)
 	require.NoError(t, err)
 	assert.Equal(t, 10, strings.Count(html, "<img "))
-	for _, want := range []string{"<partsize-card theme=\"dark\"><a href=", "<iframe ", "<partsize-figure>", "/{a}*&lt;b&gt;"} {
+	for _, want := range []string{"<partsize-card theme=\"dark\"><a href=", "<partsize-embed ", "<partsize-figure>", "/{a}*&lt;b&gt;"} {
 		assert.Contains(t, html, want)
 	}
 	assert.NotContains(t, html, "partsize-begin")

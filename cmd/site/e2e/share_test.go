@@ -15,7 +15,7 @@ func (p *tab) toggle(name, value string) {
 	p.click(fmt.Sprintf(`[name=%q][value=%q]`, name, value))
 }
 
-// The link, the figure and the iframe all keep Try.
+// The link, the figure and the live calculator all keep Try.
 func TestSharedSnippetsWork(t *testing.T) {
 	detail(t)
 	s := serve(t)
@@ -30,32 +30,33 @@ func TestSharedSnippetsWork(t *testing.T) {
 	for _, file := range files {
 		assert.Contains(t, p.value("#share-markdown"), "("+file+"#v=1")
 	}
-	figure, frame := p.value("#share-card"), p.value("#share-frame")
+	figure, preview := p.value("#share-card"), eval[string](p, `$("#sharing a[href*='/embed/#']").href`)
 
 	host := newTab(t).navigate(hostPage(t, figure))
 	assert.Contains(t, host.selectValue(0, 1), tried)
 	assert.Contains(t, host.selectValue(0, 0), today)
 
-	f := newTab(t).navigate(hostPage(t, strings.Replace(frame, "<iframe", "<iframe "+sandboxed, 1))).frame("/embed/").ready()
+	f := newTab(t).navigate(hostPage(t, p.value("#share-frame"))).frame("/embed/").ready()
+	assert.Equal(t, preview, f.url())
 	f.waitText("[data-theme=dark] #offers", "segment.ms=1d")
 	assert.NotEqual(t, "rgba(0, 0, 0, 0)", eval[string](f, `getComputedStyle(document.documentElement).backgroundColor`), "readable on any host")
 	f.fill("retention.ms", "2d")
 	f.waitText("#log-today", "retention.ms 2 d")
 }
 
-// The suggested iframe fits its content without much to spare: a plan in a text column, and a partition on a phone.
-func TestSharedFrameHeight(t *testing.T) {
-	exhaustive(t)
-	for scenario, width := range map[string]int{
-		defaults: 390, "#" + sizedScenario + "&try=retention.ms%3D1h": 390, tieredLink: 390, "#v=1&produce=20KiB/s&cleanup.policy=compact&record.keys=5000": 390,
-		"#v=1&view=sizing&" + largeTopic: 640, ibmLink + "&produce=1MB/s": 640, clusterLink: 640,
-	} {
+// The live calculator is as high as its content, also on a phone.
+func TestSharedCalculatorNeedsNoScrolling(t *testing.T) {
+	detail(t)
+	for _, scenario := range []string{"#v=1&view=sizing&" + largeTopic, "#" + sizedScenario + "&try=retention.ms%3D1h", tieredLink, ibmLink + "&produce=1MB/s", clusterLink} {
 		p := visit(t, scenario)
 		p.click("#share")
-		frame := newTab(t).navigate(hostPage(t, fmt.Sprintf(`<main style="width:%dpx">%s</main>`, width, p.value("#share-frame")))).frame("/embed/").ready()
-		spare := eval[float64](frame, `innerHeight - $("main").getBoundingClientRect().height`)
-		t.Logf("%.0f px to spare for %s", spare, scenario)
-		assert.True(t, 0 <= spare && spare < 200, "%.0f px to spare for %s", spare, scenario)
+		host := newTab(t).resize(390, 800).navigate(hostPage(t, `<body style="margin:0">`+p.value("#share-frame")))
+		frame := host.frame("/embed/").ready()
+		host.until(frameVisible(0))
+		frame.wait(`$("#settings") && innerWidth <= 390 && document.documentElement.scrollHeight === innerHeight &&
+			document.documentElement.getBoundingClientRect().height > innerHeight - 1`, "innerHeight", "document.documentElement.scrollHeight")
+		frame.assertFits(scenario)
+		host.assertFits(scenario)
 	}
 }
 

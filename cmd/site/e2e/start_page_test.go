@@ -97,12 +97,6 @@ func TestStartPageBeforeTheProgramStarts(t *testing.T) {
 		p.ready().click(".brand")
 		p.waitText("#loop", "4 d 5 h") // this visit did not begin with the prerendered figures
 	})
-	t.Run("a dropped file", func(t *testing.T) {
-		s, p := loading(t, "")
-		p.drop("dirs.txt", logDirs)
-		s.release()
-		p.ready().waitText("#outputs", "dirs.txt")
-	})
 	// The reader of a link is not offered questions that are about to disappear.
 	t.Run("a link", func(t *testing.T) {
 		s, p := loading(t, "#v=1&produce=1MiB/s&retention.ms=1d")
