@@ -57,19 +57,20 @@ func (s *scanned) tried() *view.RunningTrial {
 		return nil
 	}
 	brief := cmp.Or(s.answer.Brief().Tried, &answer.Tried{})
-	v := &view.RunningTrial{Effect: s.effect(brief.Text)}
-	var losses, notes []string
+	v := &view.RunningTrial{Effect: s.effect(brief.Text), NeedsToday: brief.UnknownToday != ""}
+	var losses []string
+	notes := []string{brief.Unread, brief.UnknownToday}
 	for _, c := range s.changes() {
 		losses = append(losses, c.Loss)
 		if c.HasCommands() {
 			v.HasCommands = true
 		} else {
-			notes = append(notes, c.Note) // it says why there is none
+			notes, v.Check = append(notes, c.Note), cmp.Or(v.Check, c.Check) // it says why there is none
 		}
 	}
 	// A command warns of a loss also if the files do not show today's config.
 	v.Loss = markKeys(forPage(cmp.Or(brief.Loss, strings.TrimSpace(strings.Join(losses, " ")))))
-	for _, note := range slices.Compact(slices.Insert(notes, 0, brief.Unread)) {
+	for _, note := range slices.Compact(notes) {
 		if note != "" {
 			v.Notes = append(v.Notes, markKeys(forPage(note)))
 		}

@@ -11,8 +11,9 @@ const actCopyCommand = "copy-command"
 
 // copyStatus is the outcome of the last attempt to copy commands.
 type copyStatus struct {
-	text string
-	ok   bool
+	text     string
+	ok       bool
+	revision int // of the input
 }
 
 // Commands draws shell commands with a button that copies them. name tells the button from others. It returns nil
@@ -22,7 +23,7 @@ func (p *Page) Commands(name string, commands ...string) any {
 		return nil
 	}
 	text, status := strings.Join(commands, "\n"), ""
-	if p.copied.text == text {
+	if p.copied.text == text && p.copied.revision == p.Revision {
 		if status = "Copied."; !p.copied.ok {
 			status = "The browser blocked copying. Select the text instead."
 		}
@@ -55,7 +56,7 @@ func drawCommands(commands []string) Node {
 
 func (p *Page) handleCommand(e Event) bool {
 	if e.Act == actCopyCommand {
-		browser.Copy(e.Value, func(ok bool) { p.Dispatch(func() { p.copied = copyStatus{e.Value, ok} }) })
+		browser.Copy(e.Value, func(ok bool) { p.Dispatch(func() { p.copied = copyStatus{e.Value, ok, p.Revision} }) })
 	}
 	return e.Act == actCopyCommand
 }

@@ -172,6 +172,8 @@ type RunningTrial struct {
 	Loss        Words // nil if no record is deleted
 	Notes       []Words
 	HasCommands bool
+	Check       string // lists the configs that a command needs; may be ""
+	NeedsToday  bool   // the effect depends on today's retention, which a plan asks for
 }
 
 // RunningChange is what-ifs with the command that carries them out.
@@ -179,6 +181,7 @@ type RunningChange struct {
 	Settings       []Pair
 	Note, Loss     string
 	Commands, Undo []string
+	Check          string      // see [RunningTrial]
 	Move           RunningMove // instead of Commands and Undo
 }
 

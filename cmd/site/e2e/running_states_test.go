@@ -3,6 +3,7 @@ package e2e
 import (
 	"fmt"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -125,6 +126,37 @@ func TestStatesOfUnevenDisks(t *testing.T) {
 	p.tabTo("#plan-moves")
 	p.press(kb.Enter)
 	p.waitText("#sentence", "from 89 % to "+promised)
+}
+
+func TestDefaultRetentionGetsFromAPasteToItsCommand(t *testing.T) {
+	journey(t)
+	text := regexp.MustCompile(`retention.ms=\d+`).ReplaceAllString(evenDisks(), "min.insync.replicas=2")
+	p := showPasted(t, text)
+	p.pressOn("#sentence + .ask input", "1.6 TB"+kb.Enter)
+	p.waitText("#sentence .title", "87 % full")
+	p.typeOver(whatIf("clicks:retention.ms"), "3d")
+	p.waitText("#findings", "No file shows today's retention of topic clicks")
+	assert.Contains(t, p.text("#findings .cmd"), "--describe --all --entity-type topics")
+	assert.NotContains(t, p.text("#running-topics"), "B/s", "no throughput follows from a tried retention")
+	if testSize != "" {
+		p.assertState(axeSource(t), "default retention")
+	}
+
+	p.click("#plan-what-if")
+	today := `[name="today:topics.0.retention.ms"]`
+	p.waitValue(today, "")
+	p.waitText("#sentence", "retention")
+	p.typeOver(today, "7d")
+	p.waitText("#sentence", "from 87 %")
+	p.click("#export")
+	p.click("[data-act=export-open][data-value=kafka-configs]")
+	p.waitText("#exporting", "retention.ms=259200000")
+	assert.Contains(t, p.text("#exporting"), "--delete-config retention.ms")
+	p.press(kb.Escape)
+
+	p.run(`history.back()`)
+	p.waitValue(whatIf("clicks:retention.ms"), "3d")
+	assert.Equal(t, text, p.value("#input textarea"))
 }
 
 func TestStatesOfEvenDisks(t *testing.T) {

@@ -82,10 +82,17 @@ func (s *state) triedAdvice() any {
 	if t.HasCommands {
 		buttons = append(buttons, ui.Button("#free-space", view.Action{Label: "Show the command", Act: view.ActUnfold, Key: freeID}))
 	}
+	if t.NeedsToday {
+		buttons = append(buttons, ui.Button(".solid#plan-what-if", view.Action{Label: "Enter today's retention", Act: actPlan}))
+	}
 	if len(t.Loss)+len(t.Notes) == 0 {
 		return ui.El("div.row.next", buttons)
 	}
-	return adviceBox(nil, t.Loss, t.Notes, nil, buttons...)
+	var check any
+	if t.Check != "" {
+		check = []any{ui.El("p.small", "List the configs with this command, and paste its output:"), s.page.Commands("list the configs", t.Check)}
+	}
+	return adviceBox(nil, t.Loss, t.Notes, check, buttons...)
 }
 
 // adviceBox draws a sentence, the records that are lost, further lines, commands and buttons. Each of them is optional.

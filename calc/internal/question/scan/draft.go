@@ -86,9 +86,9 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	if flags := r.flagsToFree(); flags != "" && r.Target == nil { // with a target, the user has already passed --free
 		own.Next = append(own.Next, brief.Step{Type: flags, For: r.purposeOfFree()})
 	}
-	if taken := r.model.retentionTakenAsToday(); taken != "" {
-		d.Say(brief.Warning, taken)
-		own.Next = append(own.Next, brief.Step{Type: r.model.in.Comparison, For: "what it frees if it is new"})
+	if unknown := r.model.unknownRetentionToday(); unknown != "" {
+		d.Say(brief.Warning, unknown)
+		own.Next = append(own.Next, brief.Step{Type: r.model.in.Comparison, For: "its effect, from Kafka's default retention"})
 	}
 	d.Add(own)
 	return d

@@ -47,11 +47,10 @@ func (p *partition) size() calc.Bytes {
 func (m *model) estimateRates(r *resolver) {
 	var cache infer.Cache
 	for _, t := range m.topics {
-		c := &t.planned
 		t.unexplained = m.needsAges(t) && t.exceedsSettings(r, m.settingsOf(t.Name), &cache)
-		// Only the retention time turns a size into a throughput: 700 GB that are kept for 7 days imply about 100 GB per day. The size of
-		// a topic with another product's tiered storage follows other rules.
-		mayInfer := m.BootstrapServer == "" && c.timeKnown
+		// Only today's retention time turns a size into a throughput: 700 GB that are kept for 7 days imply about 100 GB per day. A tried
+		// one has not applied yet. The size of a topic with another product's tiered storage follows other rules.
+		mayInfer := m.BootstrapServer == "" && t.today.timeKnown
 		if !mayInfer || !t.any((*partition).lacksRate) || m.UnmodeledTiering(t.Topic) != "" {
 			continue
 		}
@@ -141,14 +140,16 @@ func (r *resolver) whenMeasured(t *topic, settings []calc.Pair) (in calc.Input) 
 	return in
 }
 
-// retentionTakenAsToday says that a typed retention is the basis of an estimated throughput, because no file shows today's. A scan
-// then cannot show what that retention would free. It is "" without such a topic.
-func (m *model) retentionTakenAsToday() string {
-	list := m.topicsWhere(func(t *topic) bool { return t.steady && !t.KnowsConfig("retention.ms") && !t.today.timeKnown })
+// unknownRetentionToday says that a tried retention has no visible effect, because the files show neither today's nor the throughput.
+// It is "" without such a topic.
+func (m *model) unknownRetentionToday() string {
+	list := m.topicsWhere(func(t *topic) bool {
+		return t.planned.timeKnown && !t.today.timeKnown && t.planned.log.Delete && t.any((*partition).lacksRate)
+	})
 	if list == "" {
 		return ""
 	}
-	return fmt.Sprintf("No file shows the retention of %s, so the scan assumes that the one you entered applies already.", list)
+	return fmt.Sprintf("No file shows today's retention of %s, so the effect of a new one is unknown.", list)
 }
 
 func (t *topic) partitionCount() estimate.PerDay {

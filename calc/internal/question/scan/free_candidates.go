@@ -56,10 +56,19 @@ func (p *planner) shrinkable() (topics []*topic) {
 			topics = append(topics, t)
 		}
 	}
-	for _, reason := range slices.Sorted(maps.Keys(excluded)) {
-		p.notes = appendNew(p.notes, fmt.Sprintf("Nothing is deleted from %s, because of %s.", topicList(excluded[reason]), reason))
-	}
+	p.noteExcluded(excluded)
 	return topics
+}
+
+// noteExcluded says why some topics lose no records. excluded has their names by the reason.
+func (p *planner) noteExcluded(excluded map[string][]string) {
+	for _, reason := range slices.Sorted(maps.Keys(excluded)) {
+		note := fmt.Sprintf("Nothing is deleted from %s, because of %s.", topicList(excluded[reason]), reason)
+		if reason == notRead {
+			note = sentences(note, fmt.Sprintf("Add the output of %s.", configsCommand))
+		}
+		p.notes = appendNew(p.notes, note)
+	}
 }
 
 // doubtfulSize returns a reason if the topic may be much larger than its listing, so that a limit would delete much more.

@@ -3,7 +3,6 @@ package scan
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -125,9 +124,7 @@ func (p *planner) trimmable(plan *plan) (replicas []*replica) {
 			replicas = append(replicas, r)
 		}
 	}
-	for _, reason := range slices.Sorted(maps.Keys(excluded)) {
-		p.notes = append(p.notes, fmt.Sprintf("Nothing is deleted from %s, because of %s.", topicList(excluded[reason]), reason))
-	}
+	p.noteExcluded(excluded)
 	return replicas
 }
 

@@ -154,7 +154,7 @@ func (r *Result) effect() *brief.Tried {
 	if len(r.WhatIf) == 0 || !r.HasForecast() {
 		return nil
 	}
-	t, e := &r.model.tried, &brief.Tried{}
+	t, e := &r.model.tried, &brief.Tried{UnknownToday: r.model.unknownRetentionToday()}
 	e.Loss, e.Unread, _ = r.model.whatIfLoss()
 	e.Loss = format.SpellOut(e.Loss)
 	switch {

@@ -150,6 +150,7 @@ type Change struct {
 	Loss     string // "" if no record is deleted
 	Commands []string
 	Undo     []string
+	Check    string // the command that lists the configs without which there are no Commands, or ""
 	Move     advice.MoveSteps
 }
 
@@ -235,6 +236,9 @@ func (m *model) addCommands(c *Change, t *topic, p calc.Pair) {
 	case !ok:
 		c.Note = fmt.Sprintf("This can delete records. There is no command, because of %s.",
 			cmp.Or(today.Unknown, "the state that an application keeps in this topic"))
+		if today.Unknown == notRead {
+			c.Check = m.listConfigs()
+		}
 	case a.Loss != "":
 		a.Loss += " " + unread
 		fallthrough

@@ -324,7 +324,7 @@ type Remedy struct {
 }
 
 // Tried is the effect of the what-ifs of a scan.
-type Tried struct{ Text, Loss, Unread string }
+type Tried struct{ Text, Loss, Unread, UnknownToday string }
 
 // Frees returns the text of a [Tried] change that frees some space.
 func Frees(amount string, deletes bool) string {
