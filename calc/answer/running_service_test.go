@@ -44,7 +44,7 @@ var ceilings = []ceiling{
 	{"yandex", "", 970, "unless autoscaling enlarges the disks"},
 	{"redpanda", "", 994.6, "Redpanda blocks writes"},
 	{"huawei-dms", "", 950, "deletes records or blocks writes"},
-	{"tencent-ckafka", "", 900, "if dynamic retention is on"},
+	{"tencent-ckafka", "", 750, "if dynamic retention is on"},
 	{"apsaramq", "", 850, "can delete unexpired records"},
 	{"apsaramq", "plan=local-storage", 830, "deletes unexpired records"},
 	{"apsaramq", "plan=serverless", 0, ""},

@@ -51,7 +51,7 @@ func (d *Dialog) Render(p *ui.Page, heading string, result *view.Result) ui.Node
 		figure := d.figure(p)
 		return []any{
 			problemNotice(p),
-			ui.When(p.ShowsScannedTopic(), ui.Notice(view.Noticef(view.Info, "A link holds the name and the settings of this topic, but not its scanned log."))),
+			ui.When(p.ShowsScannedTopic(), ui.Notice(view.Noticef(view.Info, "A link holds the name and the settings of this topic, and of any that share its metadata. It does not hold the scanned log."))),
 			exampleNotice(p),
 			snippet(linkID, "Link", "The scenario is in the part after the #, which is never sent to a server.", browser.SiteURL()+"#"+p.Link(), 2),
 			ui.El("div.choices", ui.El("h3", "Figure for your documentation"), d.themeChoices()),
