@@ -59,8 +59,10 @@ func (r *resolvedPlan) export(ctx context.Context, format export.Format) (Export
 	case r.guide != nil:
 		r.addPlacement(ctx, &e, format)
 		e.warn(r.simulated.sharedVolume)
+		e.fillsDisk = r.simulated.changeFillsDisk()
 	case e.Text != "" && (r.answer == nil || r.answer.Status == Fails):
-		e.Warnings = append(e.Warnings, r.solved().fullDisk(ctx, r.today)...)
+		full, fills := r.solved().fullDisk(ctx, r.today)
+		e.Warnings, e.fillsDisk = append(e.Warnings, full...), fills
 	case r.answer != nil:
 		e.warn(withDeadline(r.answer.deadline(), nil)...)
 	default:
@@ -73,6 +75,9 @@ func (r *resolvedPlan) export(ctx context.Context, format export.Format) (Export
 	r.warnOfBrokers(&e)
 	r.warnOfDisks(&e.Output)
 	r.warnOfUnbalanced(ctx, &e, format)
+	if format == KafkaTopics {
+		e.headFullDisk()
+	}
 	return e, err
 }
 

@@ -178,16 +178,22 @@ func (s *Scenario) forSelected() *Scenario {
 	return s.forTopic(s.in.Selected)
 }
 
-// fullDisk returns a warning if a disk of the scenario fills up. today is the cluster that it changes, or nil.
-func (s *Scenario) fullDisk(ctx context.Context, today *scenario.Scenario) []string {
+// fullDisk returns a warning if a disk of the scenario fills up. today is the cluster that it changes, or nil. fills is as in
+// [Answer.changeFillsDisk].
+func (s *Scenario) fullDisk(ctx context.Context, today *scenario.Scenario) (warnings []string, fills bool) {
 	if c, err := s.in.Cluster(); err != nil || cluster.BrokersOf(c.Description).Disk() == 0 {
-		return nil
+		return nil, false
 	}
 	a, err := s.disksAfter(ctx, today, 0)
 	if err != nil {
-		return nil // a change of one topic does not need a valid cluster
+		return nil, false // a change of one topic does not need a valid cluster
 	}
-	return withDeadline(a.deadline(), a.fullDisk())
+	return withDeadline(a.deadline(), a.fullDisk()), a.changeFillsDisk()
+}
+
+// changeFillsDisk reports whether a disk of a [Cluster] answer fills up that otherwise would not, or would do so later.
+func (a *Answer) changeFillsDisk() bool {
+	return a.Status == Fails && (a.overQuota || !a.disks.FillsAnyway())
 }
 
 // fullDisk returns a warning if a disk of a [Cluster] answer fills up, or if a change takes it above the limit.

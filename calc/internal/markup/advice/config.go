@@ -226,3 +226,6 @@ const LosesCoordinatorState = "This internal topic must have cleanup.policy=comp
 // DeletesComment starts a script that deletes records, because a saved one is read without the warnings. An interactive zsh runs a
 // comment as a command, so it has no character that means anything to a shell.
 const DeletesComment = "# This script can delete records permanently.\n"
+
+// FillsComment is like [DeletesComment], for a script whose change fills a disk.
+const FillsComment = "# This change can fill a disk.\n"
