@@ -1,0 +1,29 @@
+package answer
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// Sign returns the status whose sign and colour stand beside the headline, on the page and in a picture. It is "" for an answer that judges
+// nothing. An answer that deletes records gets no tick, although its status may be [StatusOK].
+func (a *Answer) Sign() string {
+	b := a.Brief()
+	isJudged := func(bar Bar) bool { return bar.Size > 0 && !bar.Aside }
+	isAboveLimit := func(bar Bar) bool { return isJudged(bar) && bar.Used > a.UsageLimit(bar.Size) }
+	isAccepted := func(row provider.Row) bool { return row.Verdict.Effect == provider.Accepted }
+	switch {
+	case a.service != nil && slices.ContainsFunc(a.service.Rows, isAccepted): // each service has its own sign
+		return ""
+	case b.Status == StatusFails:
+		return StatusFails
+	case len(b.Shortened) > 0 || b.Tried != nil && b.Tried.Loss != "":
+		return StatusTight
+	case b.Status == StatusUnknown && slices.ContainsFunc(b.Bars, isAboveLimit): // that was measured, whatever else is missing
+		return StatusTight
+	case b.Status == StatusOK && a.metadata == nil && a.Instance == nil && !slices.ContainsFunc(b.Bars, isJudged):
+		return ""
+	}
+	return b.Status
+}
