@@ -7,13 +7,17 @@ import (
 )
 
 // CSV formats disk usage over time: a header, then the minimum and maximum of each total in at most 1025
-// equal intervals. A compacted topic has additional columns for its clean and dirty bytes and its cleanings.
-// All cells are non-negative integers, so a spreadsheet cannot mistake one for a formula.
+// equal intervals. A compacted topic has additional columns for its clean and dirty bytes and its cleanings,
+// and a tiered one for remote storage. All cells are non-negative integers, so a spreadsheet cannot mistake one for a formula.
 func CSV(a *calc.Answer) []byte {
 	b := []byte("from_ms,to_ms,log_low,log_high,indexes_low,indexes_high,awaiting_low,awaiting_high,apparent_low,apparent_high,allocated_low,allocated_high")
 	_, compacted := a.Scenario.Compaction()
 	if compacted {
 		b = append(b, ",clean_low,clean_high,dirty_low,dirty_high,cleanings"...)
+	}
+	_, tiered := a.Scenario.Remote()
+	if tiered {
+		b = append(b, ",remote_low,remote_high"...)
 	}
 	b = append(b, '\n')
 	until := a.Timeline.Until()
@@ -33,6 +37,10 @@ func CSV(a *calc.Answer) []byte {
 		}
 		if compacted {
 			b = strconv.AppendInt(append(b, ','), s.Cleanings, 10)
+		}
+		if tiered {
+			b = strconv.AppendInt(append(b, ','), int64(s.Remote.Low), 10)
+			b = strconv.AppendInt(append(b, ','), int64(s.Remote.High), 10)
 		}
 		b = append(b, '\n')
 	}

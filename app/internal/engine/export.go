@@ -20,22 +20,17 @@ const exportedEvents = 10_000
 
 // exportData returns the CSV or JSON of a partition, in the CLI's formats.
 func (j *job) exportData() view.Export {
-	asJSON := j.Item == view.ExportJSON
-	r := j.run()
-	switch _, tiered := r.Scenario.Remote(); {
-	case asJSON:
-		ctx, scenario := j.load(j.Settings, j.Options)
-		a, invalid := j.ask(ctx, scenario, answer.Partition{Events: exportedEvents})
-		if invalid != nil {
-			return exported(invalid.JSON())
-		}
-		var text bytes.Buffer
-		err := a.Write(&text, answer.JSON)
-		return exported(text.Bytes(), err)
-	case tiered:
-		return view.Export{Text: export.TieredCSV(&r.Answer)}
+	if j.Item != view.ExportJSON {
+		return exported(report.CSV(&j.run().Answer), nil)
 	}
-	return exported(report.CSV(&r.Answer), nil)
+	ctx, scenario := j.load(j.Settings, j.Options)
+	a, invalid := j.ask(ctx, scenario, answer.Partition{Events: exportedEvents})
+	if invalid != nil {
+		return exported(invalid.JSON())
+	}
+	var text bytes.Buffer
+	err := a.Write(&text, answer.JSON)
+	return exported(text.Bytes(), err)
 }
 
 func exported(text []byte, err error) view.Export {

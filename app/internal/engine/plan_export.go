@@ -3,13 +3,13 @@ package engine
 import (
 	"bytes"
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/sizing"
 )
 
 func init() { handle(view.PlanExportPanel, (*job).exportPlan) }
@@ -24,12 +24,17 @@ func (j *job) exportPlan() view.Export {
 	if problems != nil {
 		return view.Export{Warnings: []string{problems[0].Text}, Incomplete: true}
 	}
-	sized, isSized := p.Detail.(*sizing.Result)
+	if j.Item == view.ExportCSV {
+		p.Answer = cmp.Or(p.disks, p.Answer) // the check of a service has no curve of its own
+	}
 	switch {
 	case j.Item == view.ExportMoves:
 		return j.exportMoves(p.Answer)
-	case j.Item == view.ExportCSV && isSized:
-		return view.Export{Text: export.SizingCSV(sized)}
+	case j.Item == view.ExportCurve:
+		deciding := max(slices.IndexFunc(p.plan.Cases, func(c answer.PlanCase) bool { return c.Deciding }), 0)
+		curve := outlookOf(p, p.plan.Cases[deciding])
+		curve.Width, curve.Height = slices.Max(view.CourseWidths), slices.Max(courseHeights)
+		return view.Export{Curve: curve.Chart()}
 	case j.Item == view.ExportCSV || j.Item == view.ExportJSON:
 		var text bytes.Buffer
 		if err := p.Write(&text, answer.Format(j.Item)); err != nil {

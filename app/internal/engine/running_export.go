@@ -2,6 +2,7 @@ package engine
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -12,7 +13,10 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-func init() { handle(view.ScanExportPanel, (*job).exportScan) }
+func init() {
+	handle(view.ScanExportPanel, (*job).exportScan)
+	handle(view.WhatIfExportPanel, (*job).exportWhatIfs)
+}
 
 const exampleNote = "This is an invented example cluster."
 
@@ -39,6 +43,24 @@ func (j *job) exportScan() (v view.ScanExport) {
 	}
 	c, theme := j.scanCard(s), cmp.Or(chart.Theme(j.Options.Get(link.Theme)), chart.Auto)
 	v.Card = view.Card{SVG: c.SVG(theme), Picture: c.DataURL(theme), Text: c.Text(), Alt: c.Alt()}
+	return v
+}
+
+// exportWhatIfs returns the commands of the what-ifs, and the steps of their moves.
+func (j *job) exportWhatIfs() view.Export {
+	s, invalid := j.scanned(answer.Scan{})
+	if invalid != nil {
+		return j.shownExport(answer.Exported{}, invalid)
+	}
+	script, moves := answer.ExportWhatIfs(s.answer, s.measured.answer)
+	v := j.shownExport(script, nil)
+	for _, step := range moves.Steps {
+		v.Steps = append(v.Steps, view.BalancingStep(step))
+	}
+	for i, step := range moves.Back {
+		title := fmt.Sprintf("To move back, step %d: %s", i+1, strings.TrimSpace(step.Text+" "+step.Note))
+		v.Undo = append(v.Undo, view.Undo{Title: title, Commands: strings.Split(step.Code, "\n")})
+	}
 	return v
 }
 

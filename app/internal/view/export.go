@@ -9,6 +9,8 @@ import (
 var (
 	DataPanel   = Panel[Export]{Name: "export-data"}   // Item is ExportCSV or ExportJSON
 	ConfigPanel = Panel[Export]{Name: "export-config"} // Item is a format of package export, or ExportMoves
+
+	WhatIfExportPanel = Panel[Export]{Name: "export-what-ifs"} // for a request of the running cluster
 )
 
 // RequestedOutput is the option of a plan's request whose latest files the export has asked for.
@@ -27,6 +29,7 @@ type (
 // Items of the Export menu's panels.
 const (
 	ExportCSV   = "csv"
+	ExportCurve = "curve" // of a plan
 	ExportJSON  = "json"
 	ExportMoves = "reassignment"
 
@@ -50,7 +53,8 @@ type Export struct {
 	Incomplete bool // applying Text would not lead to the simulated result
 	NeedsMoves bool // Text is one of the steps of [BalancingPanel]
 	Undo       []Undo
-	Steps      []BalancingStep // that run the suggested moves
+	Curve      Chart           // the fullest disk over time, for [ExportCurve]
+	Steps      []BalancingStep // that run the suggested moves, or those of what-ifs
 	Needs      Pairs           // the partition counts that a plan lacks, as fields with suggested values
 }
 
@@ -64,13 +68,11 @@ type Undo struct {
 type (
 	Report      = export.Report
 	ReportTable = export.Table
-	Bar         = export.Bar
 )
 
 // Functions of package export that only format their arguments.
 var (
 	Picture       = export.Picture
-	Bars          = export.Bars
 	Stack         = export.Stack
 	ReportFinding = export.Finding
 	Sanitize      = export.Sanitize

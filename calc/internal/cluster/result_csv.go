@@ -5,30 +5,53 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // CSV returns the minimum and maximum usage of each log directory in each interval, with a header
 // row.
 func (r *Result) CSV() []byte {
-	b := []byte("from_ms,to_ms,broker,dir,low,high\n")
-	paths := convert(r.Dirs, func(d Dir) string { return csvText(d.Path) })
+	b := []byte(csvHeader)
+	places := convert(r.Dirs, func(d Dir) string { return csvPlace(d.Broker, d.Path) })
 	for s := range r.Cluster.High {
 		from := calc.Millis(s) * r.Span
 		for i := range r.Dirs {
-			d := &r.Dirs[i]
-			b = strconv.AppendInt(b, int64(from), 10)
-			b = append(b, ',')
-			b = strconv.AppendInt(b, int64(min(from+r.Span, r.Horizon)), 10)
-			b = append(b, ',')
-			b = strconv.AppendInt(b, int64(d.Broker), 10)
-			b = append(append(append(b, ','), paths[i]...), ',')
-			b = strconv.AppendInt(b, int64(d.Low[s]), 10)
-			b = append(b, ',')
-			b = strconv.AppendInt(b, int64(d.High[s]), 10)
-			b = append(b, '\n')
+			b = appendRow(b, from, min(from+r.Span, r.Horizon), places[i], calc.Range[calc.Bytes]{Low: r.Dirs[i].Low[s], High: r.Dirs[i].High[s]})
 		}
 	}
 	return b
+}
+
+// CourseCSV is [Result.CSV] for the disks under a curve from today.
+func CourseCSV(disks []usage.DiskCourse, span calc.Millis) []byte {
+	b := []byte(csvHeader)
+	places := convert(disks, func(d usage.DiskCourse) string { return csvPlace(d.Broker, d.Path) })
+	for s := range disks[0].High {
+		from := calc.Millis(s) * span
+		for i, d := range disks {
+			low, high := d.Range(s)
+			b = appendRow(b, from, from+span, places[i], calc.Range[calc.Bytes]{Low: low, High: high})
+		}
+	}
+	return b
+}
+
+const csvHeader = "from_ms,to_ms,broker,dir,low,high\n"
+
+// csvPlace returns the two cells that name a log directory. They are empty for the storage of a whole instance, which has no path.
+func csvPlace(broker int32, path string) string {
+	if path == "" {
+		return ","
+	}
+	return strconv.Itoa(int(broker)) + "," + csvText(path)
+}
+
+func appendRow(b []byte, from, to calc.Millis, place string, used calc.Range[calc.Bytes]) []byte {
+	b = append(strconv.AppendInt(b, int64(from), 10), ',')
+	b = append(strconv.AppendInt(b, int64(to), 10), ',')
+	b = append(append(b, place...), ',')
+	b = append(strconv.AppendInt(b, int64(used.Low), 10), ',')
+	return append(strconv.AppendInt(b, int64(used.High), 10), '\n')
 }
 
 // csvText returns a CSV field that is safe to print and to open in a spreadsheet: control characters

@@ -36,8 +36,8 @@ type content struct {
 
 type picture struct {
 	title  string
-	chart  view.Chart
-	answer string // replaces the view's headline in the caption
+	chart  view.Chart // empty if the worker draws it on request
+	answer string     // replaces the view's headline in the caption
 }
 
 var (
@@ -45,8 +45,9 @@ var (
 		{Value: view.ExportCommand, Label: "kafka-configs.sh"}, {Value: view.ExportProperties, Label: "server.properties"},
 		{Value: view.ExportStrimzi, Label: "Strimzi"}, {Value: view.ExportTerraform, Label: "Terraform"},
 	}
-	moveFormats = []view.Choice{{Value: view.ExportMoves, Label: "Suggested moves"}}
-	stepFormats = []view.Choice{{Value: view.ExportMoves, Label: "All steps"}}
+	moveFormats   = []view.Choice{{Value: view.ExportMoves, Label: "Suggested moves"}}
+	whatIfFormats = []view.Choice{{Value: view.ExportCommand, Label: "Commands"}}
+	stepFormats   = []view.Choice{{Value: view.ExportMoves, Label: "All steps"}}
 )
 
 const invalidInput = "Correct the input first. The result on screen is not for the current input."
@@ -71,9 +72,6 @@ func collect(p *ui.Page, heading string, result *view.Result) *content {
 			c.addPartition(p)
 		}
 		c.addTrial(p)
-	}
-	if result != nil {
-		c.addGauges("Disk usage", result.Bars, nil)
 	}
 	if shown(c, p, view.BriefPanel); !p.IsValid() || p.ShowsOneTopic() && len(p.Tried()) > 0 && p.ValidTry() == "" {
 		c.blocked = invalidInput
@@ -102,17 +100,6 @@ func (c *content) addPicture(title string, chart view.Chart) {
 	if chart.Height > 0 {
 		c.pictures = append(c.pictures, picture{title: title, chart: chart})
 	}
-}
-
-func (c *content) addGauges(title string, gauges []view.Gauge, legend []view.LegendItem) {
-	var bars []view.Bar
-	table := view.Table{Columns: view.Columns(1, 2, title, "Value", "Note")}
-	for _, g := range gauges {
-		bars = append(bars, view.Bar{Label: g.Label, Amount: join(g.Amount, g.Share), Chart: g.Chart})
-		table.Rows = append(table.Rows, view.Cells(g.Label, join(g.Amount, g.Share), g.Note))
-	}
-	c.addPicture(title, view.Bars(bars, legend))
-	c.tables = append(c.tables, table)
 }
 
 // join joins the texts that are not empty.
@@ -186,14 +173,15 @@ func (c *content) addPlan(p *ui.Page) {
 	}
 	c.data, c.config, c.findings = view.PlanExportPanel, view.PlanExportPanel, plan.Findings
 	c.dataNote = map[string]string{link.SizingView: "fullest broker", link.ClusterView: "every log directory"}[p.ViewName()]
+	if p.ViewName() == link.ServiceView && len(plan.Cases) > 0 && view.HasBrokerDisks(p.Plan.Cluster) {
+		c.dataNote = "every log directory"
+	}
 	cluster, rows := onScreen(p.Plan, plan.Solved)
 	if c.inputs, c.topics = cluster, topicsTable(p.Plan, rows); len(rows) == 1 { // a picture's caption has room for one topic
 		c.inputs = slices.Concat(rows[0], cluster)
 	}
 	c.findings = append(slices.Clip(c.findings), view.Notice{Text: plan.Placement})
-	if len(plan.Cases) > 0 && plan.Cases[0].Chart != nil {
-		c.addPicture("The fullest disk over time", *plan.Cases[0].Chart)
-	}
+	c.addCurve(plan)
 	if plan.Usage != nil {
 		c.addPicture(plan.Usage.Title, plan.Usage.Chart)
 	}
@@ -216,6 +204,19 @@ func (c *content) addPlan(p *ui.Page) {
 	}
 }
 
+// addCurve adds the fullest disk of a plan over time, if its sizes are known.
+func (c *content) addCurve(plan *view.Plan) {
+	const title = "The fullest disk over time"
+	switch course := plan.Course; {
+	case course != nil && course.Scanned != nil:
+		c.addPicture(title, *course.Scanned)
+	case course != nil:
+		c.addPicture(title, course.Charts[len(course.Charts)-1])
+	case len(plan.Cases) > 0 && plan.Cases[0].Figure != "" && view.HasBrokerDisks(c.request.Plan.Cluster):
+		c.pictures = append(c.pictures, picture{title: title})
+	}
+}
+
 func (c *content) addRunning(p *ui.Page) {
 	c.formats, c.inputs, c.scan, c.request = nil, p.Running.Settings, &view.ScanExport{}, p.FreeRequest(view.Pair{Key: link.Theme, Value: theme()})
 	running := store.Shown(p.Store, view.RunningPanel)
@@ -228,6 +229,9 @@ func (c *content) addRunning(p *ui.Page) {
 		c.blocked = invalidInput
 	default:
 		c.addPicture(fmt.Sprintf("%s over time", running.Data.Selected), running.Data.Chart)
+		if tried := running.Data.Tried; tried != nil && tried.HasCommands {
+			c.formats, c.config = whatIfFormats, view.WhatIfExportPanel
+		}
 		if scan := store.Use(p.Store, view.ScanExportPanel, c.request); scan.Data == nil || scan.Stale {
 			c.blocked = "The report is not ready yet."
 		} else {

@@ -32,6 +32,9 @@ var fileSuffixes = map[string]string{
 
 func (m *Menu) dialog(p *ui.Page) []any {
 	c := m.content
+	if c.scan != nil {
+		return m.whatIfDialog(p)
+	}
 	r := p.WithScannedLog(c.request)
 	r.Item = m.format
 	result := store.Use(p.Store, c.config, r)
@@ -55,12 +58,7 @@ func (m *Menu) dialog(p *ui.Page) []any {
 	default:
 		intro = "Only the settings that you try."
 	}
-	level := view.Warning
-	if out.Incomplete {
-		level = view.Error
-	}
-	notices := ui.Each(out.Warnings, func(warning string) ui.Node { return ui.Notice(view.Noticef(level, "%s", warning)) })
-	text := out.Text
+	text, notices := out.Text, warningsOf(out)
 	if !p.IsValid() {
 		text, notices = "", []ui.Node{ui.Notice(view.Noticef(view.Error, "%s", c.blocked))}
 	} else if len(out.Needs) > 0 {
@@ -69,12 +67,53 @@ func (m *Menu) dialog(p *ui.Page) []any {
 		notices = append(notices, ui.Notice(view.Noticef(view.Info, "%s", empty)))
 	}
 	allSteps := view.Action{Label: "Show all steps, with the moves", Act: actFormat, Value: view.ExportMoves}
-	disabled := ui.If(m.text == "", "true")
 	return []any{
 		ui.El("p.small", intro),
 		ui.When(out.NeedsMoves && p.IsValid(), ui.El("p", ui.Button("#export-steps", allSteps, "data-focus-after", dialogID))),
 		ui.When(!isMoves, ui.Switch("#export-formats", "Format", actFormat, "", m.formatTabs(p), m.format)),
 		ui.When(!isMoves && m.format != view.ExportProperties && !p.ShowsPlan(), topicField(p)),
+		m.script(text, notices),
+		ui.When(m.text != "" && len(out.Steps) > 0, m.moveSteps(p, out.Steps)),
+		ui.When(p.IsValid() && !result.Stale, p.UndoCommands(out.Undo)),
+	}
+}
+
+// whatIfDialog draws the commands for the what-ifs of a running cluster.
+func (m *Menu) whatIfDialog(p *ui.Page) []any {
+	result := store.Use(p.Store, view.WhatIfExportPanel, m.content.request)
+	if m.text = ""; m.content.blocked != "" {
+		return []any{ui.Notice(view.Noticef(view.Info, "%s", m.content.blocked))}
+	}
+	out := cmp.Or(result.Data, &view.Export{})
+	if result.Stale { // the commands of other what-ifs must not be copied
+		out = &view.Export{}
+	}
+	m.text = out.Text
+	var script any = ui.El("div.export-notices", warningsOf(out))
+	if out.Text != "" || out.Steps == nil {
+		script = m.script(out.Text, warningsOf(out))
+	}
+	return []any{
+		ui.El("p.small", "These commands apply your what-ifs to the running cluster."), script,
+		ui.When(out.Steps != nil, ui.El("ol.way-out", ui.Each(out.Steps, func(step view.BalancingStep) ui.Node {
+			return ui.El("li", ui.El("b", step.Text), p.Commands(step.Text, strings.Split(step.Code, "\n")...), ui.Text("p.cap", step.Note))
+		}))),
+		p.UndoCommands(out.Undo),
+	}
+}
+
+func warningsOf(out *view.Export) []ui.Node {
+	level := view.Warning
+	if out.Incomplete {
+		level = view.Error
+	}
+	return ui.Each(out.Warnings, func(warning string) ui.Node { return ui.Notice(view.Noticef(level, "%s", warning)) })
+}
+
+// script draws an exported text with its notices, and the buttons that copy and save it.
+func (m *Menu) script(text string, notices []ui.Node) []any {
+	disabled := ui.If(m.text == "", "true")
+	return []any{
 		ui.El("textarea.text.mono", ui.Attrs{
 			"id", textID, "data-text", "[" + text + "]", "readonly", "true", "spellcheck", "false", "wrap", "off", "aria-label", "Exported text",
 			"aria-describedby", "export-notices", "rows", ui.Int(min(max(strings.Count(text, "\n")+1, 4), 16)),
@@ -84,8 +123,6 @@ func (m *Menu) dialog(p *ui.Page) []any {
 			ui.Button("#export-copy", view.Action{Label: "Copy", Act: actCopy}, "aria-disabled", disabled, "aria-describedby", "export-notices"),
 			ui.Button("#export-save", view.Action{Label: "Download", Act: actSave}, "aria-disabled", disabled),
 			ui.El("span.small#export-dialog-said", ui.Attrs{"role", "status"}, m.status)),
-		ui.When(m.text != "" && len(out.Steps) > 0, m.moveSteps(p, out.Steps)),
-		ui.When(p.IsValid() && !result.Stale, p.UndoCommands(out.Undo)),
 	}
 }
 

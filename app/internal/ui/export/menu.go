@@ -96,7 +96,9 @@ func (m *Menu) items(p *ui.Page) []any {
 	hints := map[string]string{
 		view.ExportCommand: "--alter", view.ExportStrimzi: "KafkaTopic", view.ExportTerraform: "kafka_topic", view.ExportMoves: "reassignment JSON",
 	}
-	if p.ShowsPlan() {
+	if c.scan != nil {
+		hints[view.ExportCommand] = "of your what-ifs"
+	} else if p.ShowsPlan() {
 		hints[view.ExportCommand] = "--create"
 		if view.HasToday(p.Plan) {
 			hints[view.ExportCommand] = "and kafka-configs.sh"
@@ -148,8 +150,7 @@ func (m *Menu) Handle(p *ui.Page, e ui.Event) bool {
 		p.AfterRender(browser.Print)
 	case actPicture:
 		if i, _ := strconv.Atoi(e.Key); i < len(c.pictures) {
-			svg := view.Picture(c.pictures[i].chart, c.pictures[i].title, c.caption(c.pictures[i], p.KafkaVersion()), browser.IsDark())
-			m.savePicture(p, "chart-"+ui.Int(i+1), e.Value, svg)
+			m.saveChart(p, i, e.Value)
 		}
 	case actCard:
 		if c.scan != nil {
@@ -210,6 +211,27 @@ func (m *Menu) download(p *ui.Page, suffix, text string) {
 	name := fileName(p, suffix)
 	browser.Download(name, cmp.Or(mediaTypes[extension], "text/plain"), text)
 	m.status = fmt.Sprintf("Downloaded %s.", name)
+}
+
+// saveChart saves one of the content's pictures with its caption.
+func (m *Menu) saveChart(p *ui.Page, i int, extension string) {
+	c := m.content
+	of := c.pictures[i]
+	caption := c.caption(of, p.KafkaVersion())
+	save := func(chart view.Chart) {
+		m.savePicture(p, "chart-"+ui.Int(i+1), extension, view.Picture(chart, of.title, caption, browser.IsDark()))
+	}
+	if of.chart.Height > 0 {
+		save(of.chart)
+		return
+	}
+	r := c.request
+	r.Item, m.status = view.ExportCurve, "Preparing the file…"
+	store.Ask(p.Store, view.PlanExportPanel, r, func(e *view.Export) {
+		if m.status = strings.Join(e.Warnings, " "); m.status == "" {
+			save(e.Curve)
+		}
+	})
 }
 
 func (m *Menu) savePicture(p *ui.Page, title, extension, svg string) {

@@ -1,0 +1,54 @@
+package answer
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/internal/question/scan"
+)
+
+// ExportWhatIfs returns the commands that carry out the what-ifs of a [Scan]. Moves need waiting and checking, so they are steps, and no part
+// of the script. It is incomplete if a what-if has no command. measured is the same scan without them.
+func ExportWhatIfs(a, measured *Answer) (e Exported, moves ScanMove) {
+	var deletes bool
+	for _, c := range scan.Changes(a.scanned, true) {
+		var settings []string
+		for _, p := range c.Settings {
+			settings = append(settings, p.Key+"="+p.Value)
+		}
+		title := strings.Join(settings, " ")
+		switch {
+		case c.Move.Steps != nil:
+			moves = c.Move
+			e.warn(c.Move.Note)
+		case c.Commands == nil:
+			e.fail(strings.TrimSpace(fmt.Sprintf("%s has no command. %s", title, c.Note)))
+		default:
+			e.Text += strings.Join(c.Commands, "\n") + "\n"
+			e.warn(c.Loss, c.Note)
+			deletes = deletes || c.Loss != ""
+			if c.Undo != nil {
+				e.Undo = append(e.Undo, Undo{Title: fmt.Sprintf("This undoes %s. Deleted records do not return.", title), Commands: c.Undo})
+			}
+		}
+	}
+	e.fillsDisk = firstFull(a.scanned) < firstFull(measured.scanned)
+	e.headFullDisk()
+	if deletes {
+		e.Text = advice.DeletesComment + e.Text
+	}
+	return e, moves
+}
+
+// firstFull returns the earliest time at which a log directory may be full, or Never.
+func firstFull(r *scan.Result) calc.Millis {
+	first := calc.Never
+	for i := range r.LogDirs {
+		if at := r.LogDirs[i].FullIn.Earliest; at != nil {
+			first = min(first, *at)
+		}
+	}
+	return first
+}
