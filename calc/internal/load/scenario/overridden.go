@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -137,4 +138,61 @@ func (s *Scenario) LeftOut(o Omissions) (topics []string) {
 		}
 	}
 	return topics
+}
+
+// Override is a broker config of a change that reaches no topic, because a key of higher precedence is set.
+type Override struct {
+	Changed string // the broker config
+	By      string // the key that wins
+	// Instead is the topic config with the value of the change. It is empty unless the user has typed By, because a file shows an
+	// override that somebody has chosen.
+	Instead calc.Pair
+	Deletes bool // Instead deletes records
+}
+
+// OverriddenChanges returns those of a change. isWhole reports that it changes nothing else.
+func (s *Scenario) OverriddenChanges() (all []Override, isWhole bool) {
+	today := s.BeforeChange()
+	if today == nil {
+		return nil, false
+	}
+	changes := s.SettingsSince(today)
+	for _, p := range changes {
+		if _, synonym, _ := calc.SettingOf(names.WithoutTopic(p.Key)); synonym == nil {
+			continue
+		}
+		o, isOverridden := s.overrideOf(p)
+		if isOverridden && !names.HasKey(changes, o.By, names.WithTopic(names.TopicOf(p.Key), o.By)) { // otherwise that key makes the change
+			all = append(all, o)
+		}
+	}
+	return all, len(all) == len(changes) && s.Factors() == nil && len(s.Files) == len(today.Files)
+}
+
+// overrideOf reports whether another key overrides a broker config for every topic that it is set for.
+func (s *Scenario) overrideOf(p calc.Pair) (o Override, isOverridden bool) {
+	topic, key := names.TopicOf(p.Key), names.WithoutTopic(p.Key)
+	row, _, _ := calc.SettingOf(key)
+	value, _ := link.Input(link.Pairs{{Key: key, Value: p.Value}}).KafkaValue(row.Key)
+	if ms, err := calc.ParseMillis(value); err == nil && row.Kind == calc.KindDuration {
+		value = ms.Text()
+	}
+	instead := calc.Pair{Key: names.WithTopic(topic, row.Key), Value: value}
+	d, only := s.Described(Plan{}), cmp.Or(topic, s.Selected)
+	for _, t := range withCreated(d) {
+		if !cluster.IsUserTopic(&t) || only != "" && t.Name != only {
+			continue
+		}
+		in := cluster.InputOf(d, &t)
+		by, shadowed := shadowOf(in, key)
+		if !shadowed {
+			return Override{}, false
+		}
+		o.Changed, o.By = p.Key, cmp.Or(o.By, by.Key)
+		o.Deletes = o.Deletes || effect.OfSettings(in, instead).Deletes()
+	}
+	if s.Given(o.By) != nil {
+		o.Instead = instead
+	}
+	return o, o.By != ""
 }
