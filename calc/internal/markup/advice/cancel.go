@@ -25,6 +25,7 @@ func (p Printer) CancelReassignment(partitions []Original) Advice {
 		},
 		Notes: []string{
 			"Kafka deletes the unfinished copies, and no record is lost. Partitions that have finished stay where they are.",
+			"Cancelling can change the preferred leaders, because Kafka keeps the move's order of the replicas.",
 			"Once --list shows no move, remove the throttle: repeat the second command with --verify in place of --cancel --preserve-throttles.",
 		},
 	}

@@ -35,7 +35,7 @@ const assumedRecordBytes = units.KiB
 // negligibleRate is the highest throughput of a partition for which a rough bound is good enough.
 const negligibleRate = PerDay(100 * units.MiB)
 
-// New returns the estimates for a snapshot. Unlike [Of], it approximates the throughput of slow compacted and tiered
+// New returns the estimates for a snapshot. Unlike [Topics], it approximates the throughput of slow compacted and tiered
 // topics, because nearly every cluster has one, and it would leave every forecast open.
 func New(s *snapshot.Snapshot) *Cluster {
 	c := &Cluster{Snapshot: s, Estimates: Topics(s), Volumes: volumesOf(s)}

@@ -43,7 +43,10 @@ func listed(t testing.TB, pattern string, edit func(string) string) *snapshot.Sn
 	return o.Cluster.Snapshot
 }
 
-func of(s *snapshot.Snapshot, name string) estimate.Topic { return estimate.Of(s, s.Topic(name)) }
+func of(s *snapshot.Snapshot, name string) estimate.Topic {
+	i, _ := s.TopicIndex(name)
+	return estimate.Topics(s)[i]
+}
 
 // assertMeasured compares the throughput with the bytes per second that were appended after the snapshot.
 func assertMeasured(t *testing.T, s *snapshot.Snapshot, run string, tolerance float64) {

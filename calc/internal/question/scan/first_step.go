@@ -117,12 +117,12 @@ func (a *adviser) firstStep() *FirstStep {
 	switch {
 	case own == nil && a.needsEvidence(a.d): // collect.sh would show the cause, so a disk size would be a guess
 		return a.buyTime()
-	case own == nil: // no fault is to blame, so the data needs more room
+	case own == nil && other == nil: // no fault is to blame, so the data needs more room
 		own = a.makeRoom()
 		if own.Kind == FirstEnlarge && a.awaitsRetention() {
 			return a.buyTime()
 		}
-	case other != nil && own.Kind == FirstEnlarge:
+	case other != nil && (own == nil || own.Kind == FirstEnlarge):
 		own, done = other, otherCause
 		own.Note = sentences(own.Note, a.whatRemains(own))
 	case other != nil && other.Kind != FirstBalance: // balancing that is not enough only postpones a larger disk

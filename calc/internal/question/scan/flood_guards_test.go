@@ -1,9 +1,12 @@
 package scan_test
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"slices"
+	"sort"
 	"strings"
 	"testing"
 	"time"
@@ -27,21 +30,43 @@ type movedTopic struct {
 	flood, floodFrom  float64 // further writes
 	fetches           float64 // the most that the follower fetches after the copy; 0 if it keeps up
 	isRebuilt         bool    // no move is running, because the broker has a new disk
+	isUnmoved         bool    // broker 1 has always had its replicas
+	addedLeads        bool    // the move also adds broker 3, which has caught up, and has become the leader
+	floodFor          float64 // 0 if the flood lasts
 
 	listedAt float64
 	free     float64 // bytes on the disk
 	script   float64 // the time until kafka-log-dirs.sh runs; 0 if it fails
+
+	others []float64 // the outputs of brokers 2 and up are scanned too, which were listed this much later
 }
 
 const weekInSeconds = 7 * 24 * 3600
 
+// onLeader returns the bytes that the leader has received until a time, since a week before the copy.
+func (m movedTopic) onLeader(at float64) float64 {
+	return m.writes*(weekInSeconds+at) + m.flood*min(max(at-m.floodFrom, 0), cmp.Or(m.floodFor, math.Inf(1)))
+}
+
+// rollsOfLeader returns when the leader has rolled until a time.
+func (m movedTopic) rollsOfLeader(until float64) (rolls []float64) {
+	for end := float64(1 << 30); end <= m.onLeader(until); end += 1 << 30 {
+		millis := sort.Search(int((weekInSeconds+until)*1000), func(ms int) bool { return m.onLeader(float64(ms)/1000-weekInSeconds) >= end })
+		rolls = append(rolls, float64(millis)/1000-weekInSeconds)
+	}
+	return rolls
+}
+
 // follow returns the size of the leader and of the follower at a time, the follower's rolls, and when it caught up, or else 0.
 func (m movedTopic) follow(until float64) (leader, follower float64, rolls []float64, caughtUp float64) {
+	if m.isUnmoved {
+		return m.onLeader(until), m.onLeader(until), m.rollsOfLeader(until), 1
+	}
 	stored := m.writes * weekInSeconds
 	for at := 0.0; at < until; {
 		step := min(5, until-at)
 		at += step
-		leader = stored + m.writes*at + m.flood*max(at-m.floodFrom, 0)
+		leader = m.onLeader(at)
 		speed := m.throttle
 		if caughtUp > 0 {
 			speed = max(m.fetches, m.writes)
@@ -71,14 +96,21 @@ func (m movedTopic) copyTime() float64 {
 	}
 }
 
-// output returns what collect.sh prints for broker 1.
-func (m movedTopic) output() inventory.Source {
-	leader, size, rolls, caughtUp := m.follow(m.listedAt)
-	row := func(size, at float64, name string) string {
-		date := scriptTime.Add(time.Duration((at-m.listedAt)*1e9) + 123456)
-		return fmt.Sprintf("-rw-r--r-- 1 k k %.0f %s +0000 %s\n", size, date.Format("2006-01-02 15:04:05.000000000"), name)
+// output returns what collect.sh prints for a broker. Only broker 1 is short of space.
+func (m movedTopic) output(id int, listedAt float64) inventory.Source {
+	leader, follower, rolls, caughtUp := m.follow(listedAt)
+	size, free, assigned := follower, m.free, 0.0
+	if id != 1 {
+		size, free, rolls = leader, 1e15, m.rollsOfLeader(listedAt)
 	}
-	first, expired, retention := 300, int(m.writes*m.listedAt/(1<<30)), weekInSeconds*1000
+	if id != 1 || m.isUnmoved {
+		assigned = -10 * weekInSeconds
+	}
+	dateOf := func(at float64) time.Time { return scriptTime.Add(time.Duration((at-m.listedAt)*1e9) + 123456) }
+	row := func(size, at float64, name string) string {
+		return fmt.Sprintf("-rw-r--r-- 1 k k %.0f %s +0000 %s\n", size, dateOf(at).Format("2006-01-02 15:04:05.000000000"), name)
+	}
+	first, expired, retention := 300, int(m.writes*listedAt/(1<<30)), weekInSeconds*1000
 	if m.fromZero {
 		first, expired, retention = 0, 0, -1
 	}
@@ -87,45 +119,56 @@ func (m movedTopic) output() inventory.Source {
 	for n := expired; n < len(rolls); n++ {
 		files += row(1<<30, rolls[n], fmt.Sprintf("%020d.log", (first+n)<<20))
 	}
-	files += row(size-float64(len(rolls))*(1<<30), m.listedAt, fmt.Sprintf("%020d.log", (first+len(rolls))<<20)) + row(43, 0, "partition.metadata")
+	files += row(size-float64(len(rolls))*(1<<30), listedAt, fmt.Sprintf("%020d.log", (first+len(rolls))<<20)) + row(43, assigned, "partition.metadata")
 	gone := float64(expired) * (1 << 30)
 
-	state := "Replicas: 2,1\tIsr: 2,1"
-	if caughtUp == 0 && !m.isRebuilt {
-		state = "Replicas: 2,1\tIsr: 2\tAdding Replicas: 1\tRemoving Replicas: "
-	} else if size < leader {
-		state = "Replicas: 2,1\tIsr: 2"
+	brokers, leads, inSync, adding := []string{"2", "1"}, "2", "2", "1"
+	if m.addedLeads {
+		brokers, leads, inSync, adding = []string{"3", "1", "2"}, "3", "2,3", "3,1"
 	}
-	laterLeader, later, _, _ := m.follow(m.listedAt + m.script)
+	if caughtUp == 0 && !m.isRebuilt {
+		inSync += "\tAdding Replicas: " + adding + "\tRemoving Replicas: "
+	} else if follower == leader {
+		inSync += ",1"
+	}
+	laterLeader, later, _, _ := m.follow(listedAt + m.script)
 	var dirs, listings, described string
-	sizes := map[int][]string{}
+	sizes := map[string][]string{}
 	for p := range m.partitions {
 		dirs += fmt.Sprintf("drwxr-xr-x 2 k k 4096 2026-10-13 11:00:00.123456789 +0000 orders-%d\n", p)
 		listings += fmt.Sprintf("/data/kafka/orders-%d:\ntotal %.0f\n%s\n", p, math.Ceil((size-gone)/1024), files)
-		described += fmt.Sprintf("\tTopic: orders\tPartition: %d\tLeader: 2\t%s\n", p, state)
-		for broker, size := range map[int]float64{1: later, 2: laterLeader} {
+		described += fmt.Sprintf("\tTopic: orders\tPartition: %d\tLeader: %s\tReplicas: %s\tIsr: %s\n", p, leads, strings.Join(brokers, ","), inSync)
+		for broker, size := range map[string]float64{"1": later, "2": laterLeader, "3": laterLeader} {
 			sizes[broker] = append(sizes[broker], fmt.Sprintf(`{"partition":"orders-%d","size":%.0f,"offsetLag":0,"isFuture":false}`, p, size-gone))
 		}
 	}
-	const broker = `{"broker":%d,"logDirs":[{"partitions":[%s],"error":null,"logDir":"/data/kafka"}]}`
-	reported := "\nQuerying brokers for log directories information\nReceived log directory information from brokers 1,2\n" +
-		fmt.Sprintf(`{"brokers":[`+broker+","+broker+`],"version":1}`, 1, strings.Join(sizes[1], ","), 2, strings.Join(sizes[2], ","))
+	var answers []string
+	slices.Sort(brokers)
+	for _, broker := range brokers {
+		answers = append(answers, fmt.Sprintf(`{"broker":%s,"logDirs":[{"partitions":[%s],"error":null,"logDir":"/data/kafka"}]}`, broker, strings.Join(sizes[broker], ",")))
+	}
+	reported := "\nQuerying brokers for log directories information\nReceived log directory information from brokers " + strings.Join(brokers, ",") +
+		"\n" + `{"brokers":[` + strings.Join(answers, ",") + `],"version":1}`
 	if m.script == 0 {
 		reported = "# failed: kafka-log-dirs: timed out"
 	}
 	used := math.Ceil((size-gone)/1024) * float64(m.partitions)
-	text := fmt.Sprintf("# partsize-collect/1\n== kafka-1\n# %s UTC\n", scriptTime.Format(time.DateTime)) +
+	text := fmt.Sprintf("# partsize-collect/1\n== kafka-%d\n# %s UTC\n", id, dateOf(listedAt).Format(time.DateTime)) +
 		fmt.Sprintf("Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sdb %.0f %.0f %.0f %.0f%% /data\n",
-			used+m.free/1024, used, m.free/1024, 100*used/(used+m.free/1024)) +
-		"node.id=1\n/data/kafka/:\ntotal 4\n" + dirs + "\n" + listings + "# From /etc/kafka/server.properties\nlog.dirs=/data/kafka\n\n" +
-		fmt.Sprintf("Topic: orders\tPartitionCount: %d\tReplicationFactor: 2\tConfigs: cleanup.policy=delete,retention.ms=%d\n", m.partitions, retention) +
+			used+free/1024+float64(id-1), used, free/1024, 100*used/(used+free/1024)) +
+		fmt.Sprintf("node.id=%d\n/data/kafka/:\ntotal 4\n", id) + dirs + "\n" + listings + "# From /etc/kafka/server.properties\nlog.dirs=/data/kafka\n\n" +
+		fmt.Sprintf("Topic: orders\tPartitionCount: %d\tReplicationFactor: %d\tConfigs: cleanup.policy=delete,retention.ms=%d\n", m.partitions, len(brokers), retention) +
 		described + reported + "\n# partsize-collect end\n"
-	return inventory.Source{Name: "kafka-1.txt", Data: []byte(text)}
+	return inventory.Source{Name: fmt.Sprintf("kafka-%d.txt", id), Data: []byte(text)}
 }
 
-// scan returns whether the output raises the alarm, the disk of broker 1, and the first screen on one line.
+// scan returns whether the outputs raise the alarm, the disk of broker 1, and the first screen on one line.
 func (m movedTopic) scan(t *testing.T) (alarms bool, disk answer.ScanLogDir, screen string) {
-	a, err := answer.Ask(t.Context(), answer.Load(answer.Input{Files: []inventory.Source{m.output()}}), answer.Scan{Remedy: true})
+	files := []inventory.Source{m.output(1, m.listedAt)}
+	for i, later := range m.others {
+		files = append(files, m.output(i+2, m.listedAt+later))
+	}
+	a, err := answer.Ask(t.Context(), answer.Load(answer.Input{Files: files}), answer.Scan{Remedy: true})
 	require.NoError(t, err)
 	var out strings.Builder
 	require.NoError(t, a.Write(&out, answer.Text))
@@ -135,6 +178,28 @@ func (m movedTopic) scan(t *testing.T) (alarms bool, disk answer.ScanLogDir, scr
 		}
 	}
 	return a.Status == answer.Fails, disk, fmt.Sprintf("%+v: %s", m, strings.Join(strings.Fields(out.String()), " "))
+}
+
+// withOthers draws the outputs of the other brokers, which were listed up to ten minutes apart.
+func (m movedTopic) withOthers(random *rand.Rand) movedTopic {
+	apart := func() float64 { return (2*random.Float64() - 1) * []float64{1, 30, 600}[random.IntN(3)] }
+	m.others = []float64{apart()}
+	if m.addedLeads = random.IntN(2) == 0; m.addedLeads {
+		m.others = append(m.others, apart())
+	}
+	return m
+}
+
+// keepsAlarm checks that further outputs neither remove nor delay the alarm of broker 1 beyond the true time.
+func (m movedTopic) keepsAlarm(t *testing.T, random *rand.Rand) {
+	_, alone, first := m.scan(t)
+	alarms, together, screen := m.withOthers(random).scan(t)
+	if assert.True(t, alarms, "%s\nalone: %s", screen, first) && alone.FullIn.Earliest != nil {
+		require.NotNil(t, together.FullIn.Earliest, screen)
+		// Alone, a copy can make the time too early. Retention may first delete a segment of each partition.
+		fullIn := (m.free/float64(m.partitions) + 1<<30) / cmp.Or(m.fetches, m.flood) * 1000
+		assert.LessOrEqual(t, float64(*together.FullIn.Earliest), 1.1*max(float64(*alone.FullIn.Earliest), fullIn), "%s\nalone: %s", screen, first)
+	}
 }
 
 func TestGuardsAFloodIntoACopyAlarmsAndItsQuietTwinDoesNot(t *testing.T) {
@@ -154,6 +219,9 @@ func TestGuardsAFloodIntoACopyAlarmsAndItsQuietTwinDoesNot(t *testing.T) {
 		twin.listedAt, twin.free = quiet.copyTime()+between(60, 3600), stored*between(0.6, 3)
 		alarms, _, screen := twin.scan(t)
 		assert.False(t, alarms, "seed %d, after the copy: %s", seed, screen)
+		others := rand.New(rand.NewPCG(uint64(seed), 185))
+		_, disk, screen := twin.withOthers(others).scan(t)
+		assert.EqualValues(t, "fits", disk.Verdict, "seed %d, after the copy: %s", seed, screen)
 
 		running := quiet
 		running.fromZero, running.isRebuilt = seed%3 == 0, seed%3 == 1
@@ -161,6 +229,10 @@ func TestGuardsAFloodIntoACopyAlarmsAndItsQuietTwinDoesNot(t *testing.T) {
 		if leader, follower, _, _ := running.follow(running.listedAt + running.script); follower < 0.89*leader { // from 90 % on, it counts as in sync
 			alarms, _, screen = running.scan(t)
 			assert.False(t, alarms, "seed %d, during the copy: %s", seed, screen)
+			if !running.fromZero { // one that is kept forever does fill the disk
+				alarms, _, screen = running.withOthers(others).scan(t)
+				assert.False(t, alarms, "seed %d, during the copy: %s", seed, screen)
+			}
 		}
 
 		flooded := quiet
@@ -181,6 +253,69 @@ func TestGuardsAFloodIntoACopyAlarmsAndItsQuietTwinDoesNot(t *testing.T) {
 		flooded.free = growth * float64(flooded.partitions) * between(600, 24*3600)
 		alarms, _, screen = flooded.scan(t)
 		assert.True(t, alarms, "seed %d, flood: %s", seed, screen)
+		flooded.keepsAlarm(t, others)
+	}
+}
+
+func TestGuardsAFloodWithoutAMoveGetsNoAllClear(t *testing.T) {
+	t.Parallel()
+	for seed := range testsize.Pick(30, 400) {
+		random := rand.New(rand.NewPCG(uint64(seed), 186))
+		between := func(low, high float64) float64 { return low * math.Pow(high/low, random.Float64()) }
+		quiet := movedTopic{isUnmoved: true, partitions: 1 + random.IntN(4), writes: between(2e4, 3e5), script: between(3, 20), listedAt: between(1e5, 2e5)}
+		quiet.free = quiet.writes * weekInSeconds * float64(quiet.partitions) * between(0.3, 3)
+		flooded := quiet
+		flooded.flood = quiet.writes * between(20, 1000)
+		flooded.floodFrom = quiet.listedAt - between(1, 6*3600)
+		fullIn := between(600, 24*3600)
+		flooded.free = flooded.flood * float64(flooded.partitions) * fullIn
+		burst := quiet // it has ended
+		burst.flood, burst.floodFor = flooded.flood, between(10, 120)
+		burst.floodFrom = quiet.listedAt - burst.floodFor - between(700, 3600)
+
+		for _, m := range []movedTopic{quiet, quiet.withOthers(random)} {
+			_, disk, screen := m.scan(t)
+			assert.EqualValues(t, "fits", disk.Verdict, screen)
+		}
+		_, _, screen := burst.scan(t)
+		assert.NotContains(t, screen, "/s now")
+
+		alarms, disk, screen := flooded.scan(t)
+		rolls := flooded.rollsOfLeader(flooded.listedAt - 10)
+		if rolls[len(rolls)-1] > flooded.floodFrom { // the active segment has only the flood, so its dates show the speed
+			require.True(t, alarms, screen)
+			assert.InDelta(t, 0.75, float64(*disk.FullIn.Earliest)/1000/fullIn, 0.45, screen)
+		}
+		if alarms {
+			assert.Regexp(t, `Check why the producers of orders write more`, screen)
+			flooded.keepsAlarm(t, random)
+			continue
+		}
+		for _, m := range []movedTopic{flooded, flooded.withOthers(random)} {
+			alarms, disk, screen = m.scan(t)
+			assert.NotEqualValues(t, "fits", disk.Verdict, screen)
+			if !alarms {
+				assert.Regexp(t, `orders grew by [\d.]+ .iB while the script ran.* partsize scan --bootstrap-server`, screen)
+			}
+		}
+	}
+}
+
+// The copy of a topic that is kept forever starts at offset 0, like a log that was written there.
+func TestGuardsAFinishedCopyFromOffsetZeroIsNoFlood(t *testing.T) {
+	t.Parallel()
+	for seed := range testsize.Pick(10, 100) {
+		random := rand.New(rand.NewPCG(uint64(seed), 187))
+		m := movedTopic{fromZero: true, partitions: 1 + random.IntN(3), writes: 2e4 + 1e5*random.Float64(), script: 3 + 9*random.Float64()}
+		m.throttle = m.writes * float64(200+random.IntN(800))
+		m.lowered, m.free = m.throttle, 10*m.writes*weekInSeconds*float64(m.partitions)
+		m.listedAt = m.copyTime() + 3*(1<<30)/m.throttle + 6*3600*random.Float64()
+		alarms, _, screen := m.scan(t)
+		assert.False(t, alarms, screen)
+
+		m.flood, m.floodFrom = m.throttle/2, m.listedAt-5
+		_, disk, screen := m.scan(t)
+		assert.NotEqualValues(t, "fits", disk.Verdict, "a flood at about the speed of the copy: %s", screen)
 	}
 }
 
@@ -197,6 +332,7 @@ func TestGuardsAFloodThatKeepsAMoveRunningAlarms(t *testing.T) {
 		m.free = m.throttle * float64(m.partitions) * 3600 * (3 + 18*random.Float64())
 		alarms, _, screen := m.scan(t)
 		assert.True(t, alarms, "seed %d: %s", seed, screen)
+		m.keepsAlarm(t, random)
 	}
 }
 

@@ -52,7 +52,8 @@ func (f *forecaster) lookFurther(v *volume) {
 		return
 	}
 	// The volume already has an alarm if its upper end fills it without any guess. The worst case then gives only the earliest time.
-	if f.reach(v.room(), func(i int) calc.Bytes { return v.usage[i].highest() - v.usage[i].guess }) != nil {
+	if full := f.reach(v.room(), func(i int) calc.Bytes { return v.usage[i].highest() - v.usage[i].guess }); full != nil {
+		v.doubtful = f.suddenTopics(v, *full)
 		v.lasting, _ = f.ifLasting(v, traffic.Worst, traffic.High, (*level).highest)
 		return
 	}

@@ -24,6 +24,8 @@ func RequestOf(r *Result) *Request {
 		return r.withBrokerChoice(nil)
 	case m.BootstrapServer != "": // a live scan has all that Kafka reports, and lacks only the files that Kafka does not know
 		return r.askForOtherFiles()
+	case r.unconfirmedSurge() != nil: // its gap names a live scan, which also shows all that the script would
+		return nil
 	case slices.ContainsFunc(m.in.Gaps, r.staysInView), len(r.LogDirs) == 0 && len(r.Findings) > 0: // without sizes, a finding is the answer
 		return nil
 	}

@@ -96,6 +96,40 @@ func (b *movedBytes) add(d *logDir) {
 	}
 }
 
+// addAwaitedReplicas adds an empty replica for each added one that has no log yet, as in the first moments of a move.
+func (m *model) addAwaitedReplicas() {
+	for _, t := range m.topics {
+		for i := range t.partitions {
+			p := &t.partitions[i]
+			for _, id := range p.Adding {
+				if dir := m.awaitingDir(p, id); dir != nil {
+					p.replicas = append(p.replicas, replica{Log: &snapshot.Log{Broker: id, Dir: dir.Index}, partition: p, dir: dir})
+					dir.replicas = append(dir.replicas, &p.replicas[len(p.replicas)-1])
+				}
+			}
+		}
+	}
+}
+
+// awaitingDir returns the log directory in which a broker is about to create an added replica. It is nil if the log exists, or if the
+// input may only omit it. Kafka: LogManager.nextLogDirs prefers the one with the fewest replicas.
+func (m *model) awaitingDir(p *partition, broker int32) (next *logDir) {
+	hasLog := slices.ContainsFunc(p.Logs, func(l snapshot.Log) bool { return l.Broker == broker })
+	if hasLog || slices.Contains(p.ISR, broker) || estimate.WholeLog(p.Partition) == 0 {
+		return nil
+	}
+	for _, d := range m.dirs {
+		switch {
+		case d.Broker.ID != broker || m.IsCordoned(d.Broker, d.LogDir):
+		case m.isPartial(d.volume):
+			return nil
+		case next == nil || len(d.replicas) < len(next.replicas):
+			next = d
+		}
+	}
+	return next
+}
+
 // isIncoming reports whether a running reassignment is copying a replica.
 func (r *replica) isIncoming() bool {
 	return slices.Contains(r.partition.Adding, r.Broker) && !slices.Contains(r.partition.ISR, r.Broker)
