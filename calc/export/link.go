@@ -1,7 +1,6 @@
 package export
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -9,15 +8,6 @@ import (
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 )
-
-// URL returns the address that opens a state on a site. It omits every key that is not a setting, because that may be a
-// pasted password.
-func URL(site string, state link.State) string {
-	if !strings.HasSuffix(site, "/") {
-		site += "/"
-	}
-	return site + "#" + cmp.Or(Sanitize(state).String(), "v=1") // without a fragment, the site shows its start page
-}
 
 // Sanitize returns a state without the keys that are not settings, also in its topic lists and its baseline.
 func Sanitize(state link.State) link.State {

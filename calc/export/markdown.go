@@ -1,7 +1,6 @@
 package export
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,8 +9,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/markup/quote"
-	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
 )
 
@@ -60,11 +57,11 @@ func (r *Report) Markdown() string {
 	}
 	m.List("Findings", findings)
 	for _, p := range r.Inputs {
-		inputs = append(inputs, markdownCode(p.Key+"="+textfmt.Clip(p.Value, maxInputLength)))
+		inputs = append(inputs, quote.MarkdownCode(p.Key+"="+textfmt.Clip(p.Value, maxInputLength)))
 	}
 	if inputs != nil {
 		m.Heading("Inputs")
-		m.Paragraph(markdownLine(strings.Join(inputs, ", ")))
+		m.Paragraph(quote.MarkdownLine(strings.Join(inputs, ", ")))
 	}
 	if len(r.Topics.Rows) > 0 {
 		m.Heading("Topics")
@@ -73,12 +70,12 @@ func (r *Report) Markdown() string {
 		m.Quoted = true
 	}
 	for _, a := range r.Assumed {
-		assumed = append(assumed, markdownLine(markdownCode(a.Key+"="+a.Value)+": "+quote.Markdown(a.Why)))
+		assumed = append(assumed, quote.MarkdownLine(quote.MarkdownCode(a.Key+"="+a.Value)+": "+quote.Markdown(a.Why)))
 	}
 	m.List("Assumptions", assumed)
 	footer := quote.Markdown(fmt.Sprintf("Simulated by Partsize for Apache Kafka %s.", r.Version))
 	if r.URL != "" {
-		footer += fmt.Sprintf(" [%s](%s)", quote.Markdown("Open this scenario"), markdownURL(r.URL))
+		footer += fmt.Sprintf(" [%s](%s)", quote.Markdown("Open this scenario"), quote.MarkdownURL(r.URL))
 	}
 	m.Paragraph(footer)
 	return m.String()
@@ -101,7 +98,7 @@ func markdownWords(words report.Words) string {
 	for _, w := range words {
 		switch text := strings.TrimSpace(w.Text); {
 		case w.Code:
-			b.WriteString(markdownCode(w.Text))
+			b.WriteString(quote.MarkdownCode(w.Text))
 		case w.Strong && text != "":
 			before, after, _ := strings.Cut(w.Text, text)
 			b.WriteString(quote.Markdown(before) + "**" + quote.Markdown(text) + "**" + quote.Markdown(after))
@@ -109,11 +106,8 @@ func markdownWords(words report.Words) string {
 			b.WriteString(quote.Markdown(w.Text))
 		}
 	}
-	return markdownLine(b.String())
+	return quote.MarkdownLine(b.String())
 }
-
-// Inputs returns the settings that an input specifies, without keys that are not settings.
-func Inputs(in calc.Input) []calc.Pair { return Sanitize(link.State{Settings: in}).Pairs() }
 
 // Finding returns a finding's title and text as one paragraph.
 func Finding(title string, text report.Words) report.Words {
@@ -121,59 +115,4 @@ func Finding(title string, text report.Words) report.Words {
 		return text
 	}
 	return slices.Concat(report.Words{{Text: strings.TrimSuffix(title, ".") + ".", Strong: true}, {Text: " "}}, text)
-}
-
-// mainFigures are the rows of a [report.Comparison] that a report shows.
-var mainFigures = []string{"peak", "steady_low", "worst_case", "topic", "fullest_broker", "disk_full_after", "remote", "oldest_record", "segments", "horizon"}
-
-// PartitionReport returns the report of a simulation, without a URL. baseline may be nil.
-func PartitionReport(a, baseline *calc.Answer) *Report {
-	r := &Report{
-		Title: "Kafka disk usage", Summary: report.Sentence(a), Inputs: Inputs(a.Scenario.Input()),
-		Assumed: outcome.StatedAssumptions(a), Version: a.Scenario.Version().String(),
-	}
-	if name, given := a.Scenario.Input().Given("topic.name"); given {
-		r.Title = fmt.Sprintf("Disk usage of topic %s", name)
-	}
-	c := report.Compare(cmp.Or(baseline, a), a)
-	figures := Table{Columns: []string{"Figure", "Value"}}
-	if len(c.Settings) > 0 {
-		r.Summary, figures.Columns = c.Sentence, []string{"Figure", "Baseline", "Changed", "Difference"}
-		settings := Table{Columns: []string{"Setting", "Baseline", "Changed"}}
-		for _, s := range c.Settings {
-			settings.Rows = append(settings.Rows, []string{s.Key, textfmt.Clip(cmp.Or(s.Before, "not set"), maxInputLength), textfmt.Clip(cmp.Or(s.After, "not set"), maxInputLength)})
-		}
-		r.Tables = append(r.Tables, settings)
-		for _, assumed := range outcome.StatedAssumptions(baseline) {
-			if !slices.Contains(r.Assumed, assumed) {
-				assumed.Why = fmt.Sprintf("Baseline only. %s", assumed.Why)
-				r.Assumed = append(r.Assumed, assumed)
-			}
-		}
-	}
-	for _, f := range c.Figures {
-		if f.ID == "fullest_broker" { // the headline may be about a failure
-			f.Label = "Fullest broker in normal operation"
-		}
-		switch {
-		case !slices.Contains(mainFigures, f.ID), outcome.IsExample(a), baseline != nil && outcome.IsExample(baseline):
-		case len(c.Settings) > 0:
-			figures.Rows = append(figures.Rows, []string{f.Label, f.Before, f.After, f.Difference})
-		default:
-			figures.Rows = append(figures.Rows, []string{f.Label, f.After})
-		}
-	}
-	r.Tables = append(r.Tables, figures)
-	for _, n := range a.NotFollowed {
-		r.Findings = append(r.Findings, report.Words{{Text: n.Key, Code: true}, {Text: fmt.Sprintf(" is not simulated: %s.", n.Why)}})
-	}
-	r.Findings = slices.Insert(r.Findings, 0, findingsOf(a)...)
-	return r
-}
-
-func findingsOf(a *calc.Answer) (all []report.Words) {
-	for _, f := range report.DetectFindings(a) {
-		all = append(all, Finding(f.Title, f.Words))
-	}
-	return all
 }

@@ -51,7 +51,7 @@ Services and options: ` + manualSite + `services.html
   --series FILE     The measured throughput of a topic, as in "simulate"
   --series-scope partition|topic
                     What the series measures (default: one partition)
-  --format FORMAT   text (default) or json
+  --format FORMAT   text (default), json, or md (a one-page report)
   --json            Same as --format json
 ` + screenHelp + `
 Exit codes: 0 no violation, 1 a violation, a full disk or an unsafe metadata
@@ -66,7 +66,7 @@ func check(t *terminal, args []string) (*inquiry, error) {
 	var before list
 	flags.Var(&before, "before", "")
 	service := selectionFlag(flags, new(string), "service")
-	formats := formatFlag(flags, "text", "json")
+	formats := formatFlag(flags, "text", "json", "md")
 	source := seriesFlags(flags)
 	others, err := t.folder.parseArguments(flags, args)
 	if err != nil {
@@ -96,7 +96,19 @@ func check(t *terminal, args []string) (*inquiry, error) {
 		old := answer.Input{Read: in.Read, Settings: slices.DeleteFunc(slices.Clone(in.Settings), func(p calc.Pair) bool { return p.Key != "kafka.version" })}
 		t.addFiles(&old, source, before)
 		q.Before = answer.Load(old)
-		return &inquiry{instead: func() error { return t.answer(answer.Load(in), q, format) }}, nil
+		return &inquiry{instead: func() error { return t.checkChange(in, q, format) }}, nil
 	}
 	return &inquiry{input: in, ask: asking(q), format: format, isCheck: true}, nil
+}
+
+// checkChange writes the check of a service that has the files of --before.
+func (t *terminal) checkChange(in answer.Input, q answer.Service, format string) error {
+	if format != "md" {
+		return t.answer(answer.Load(in), q, format)
+	}
+	a, err := t.ask(answer.Load(in), q, format)
+	if err != nil {
+		return err
+	}
+	return t.writeReport(a, answer.Report{NoLink: "a link cannot hold the files of --before", Inputs: inputsOf(in)}, a.Status == answer.Fails)
 }

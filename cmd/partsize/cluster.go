@@ -36,7 +36,8 @@ Topics with the same name are merged. Settings override the files:
   KEY=VALUE             a setting for every topic, such as throughput=5MB/s
   TOPIC:KEY=VALUE       a setting for one topic; without a file, it creates it
 
-  --format FORMAT   text, json, or csv (usage of each log directory over time)
+  --format FORMAT   text, json, md (a one-page report), or csv (usage of each
+                    log directory over time)
   --json            same as --format json
   --seeds N         show the worst of N random placements (0: only the first)
   --service NAME    apply a managed service's defaults and rules (default: the
@@ -55,7 +56,7 @@ Exit codes: 0 done, 1 a log directory fills up, 2 bad input.
 func cluster(t *terminal, args []string) (*inquiry, error) {
 	flags := flag.NewFlagSet("cluster", flag.ContinueOnError)
 	t.screenFlags(flags)
-	formatChoice := formatFlag(flags, "text", "json", "csv")
+	formatChoice := formatFlag(flags, "text", "json", "md", "csv")
 	seeds := flags.Int("seeds", -1, "")
 	source := seriesFlags(flags).withService()
 	others, err := t.folder.parseArguments(flags, args)
@@ -78,7 +79,7 @@ func cluster(t *terminal, args []string) (*inquiry, error) {
 	}
 	ask := func(s, _ *answer.Scenario) (*answer.Answer, error) {
 		q := savedFit(s, placements)
-		if _, isService := q.(answer.Service); isService && format != "text" { // the other formats are those of a cluster
+		if _, isService := q.(answer.Service); isService && format != "text" && format != "md" { // the other formats are those of a cluster
 			q = answer.Cluster{Seeds: placements}
 		}
 		return answer.Ask(context.Background(), s, q)

@@ -58,7 +58,8 @@ Flags of both:
   --horizon TIME    Simulated time (default: until each scenario's steady state,
                     at least 30d)
   --format text|json|md
-                    Output format; md needs --before
+                    md is a one-page report or, with --before, a comment for
+                    the pull request
   --json            Same as --format json
   --config FILE     A file for both scenarios
 ` + screenHelp + `
@@ -106,8 +107,6 @@ func compareScenarios(t *terminal, args []string) (*inquiry, error) {
 	switch {
 	case !hasWith && *target == "" && slices.ContainsFunc(in.Files, answer.IsTerraformPlan):
 		return &inquiry{instead: func() error { return t.comparePlans(in, *maxIncrease, format) }}, nil
-	case format == "md":
-		return nil, bad("use text or json, or --before", "unknown output format %q for --with", format)
 	case *maxIncrease != "":
 		return nil, bad("use: partsize compare NEW --before OLD --max-increase SIZE", "--max-increase needs --before")
 	}
@@ -115,7 +114,7 @@ func compareScenarios(t *terminal, args []string) (*inquiry, error) {
 		change := t.change(source, &in, second)
 		return t.solveChange(in, change, *target, format)
 	}
-	if _, files := t.folder.splitArguments(first); !hasWith && len(files) == 2 && format == "text" {
+	if _, files := t.folder.splitArguments(first); !hasWith && len(files) == 2 && format != "json" {
 		return nil, bad(fmt.Sprintf("if %[1]s is the old version, use: partsize compare %[2]s --before %[1]s", files[0], files[1]), "compare: --before or --with is missing")
 	}
 	if len(second) == 0 {
@@ -123,11 +122,16 @@ func compareScenarios(t *terminal, args []string) (*inquiry, error) {
 			Hint: "add the settings to change, such as --with retention.ms=3d, or the old files with --before"})
 	}
 	change := t.change(source, &in, second)
+	return comparing(in, change, format), nil
+}
+
+// comparing returns the inquiry for a change.
+func comparing(in answer.Input, change *answer.Input, format string) *inquiry {
 	q := &inquiry{input: in, change: change, format: format}
 	q.ask = func(changed, today *answer.Scenario) (*answer.Answer, error) {
 		return askCompare(today, changed, len(change.Files)+len(change.Problems) > 0, q.isOnlyText)
 	}
-	return q, nil
+	return q
 }
 
 // solveChange returns the inquiry for --for.

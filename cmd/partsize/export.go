@@ -58,8 +58,8 @@ Formats:
   strimzi           A Strimzi KafkaTopic
   terraform         A Terraform resource (a new one is for Mongey/kafka)
   json              The changed settings, with their old and new values
-  md                A Markdown report with figures, assumptions and a link
-  cluster-md        A Markdown report for the input of "partsize cluster"
+  md                The report of "compare", or without a change of "simulate"
+  cluster-md        The same, but without a change that of "cluster"
   reassignment      The moves of a change, or else those that "partsize cluster"
                     suggests, as the JSON for kafka-reassign-partitions.sh
 
@@ -124,18 +124,18 @@ func exportCommand(t *terminal, args []string) error {
 		return bad("remove the flag", "--from-defaults does not apply to --format %s", format)
 	case format == string(answer.KafkaTopics):
 		in := t.input(source, baseArgs)
-		_, plan := t.changedTopic(source, &in, changes)
+		_, plan := changedTopic(&in, t.change(source, &in, changes))
 		return t.exportTopics(plan, answer.KafkaTopics, line)
 	case format == "reassignment":
 		return t.exportMoves(source, baseArgs, changes, line)
-	case format == "cluster-md":
-		return t.exportCluster(source, baseArgs, len(changes) > 0)
+	case format == "md", format == "cluster-md":
+		in := t.input(source, baseArgs)
+		change := t.change(source, &in, changes)
+		return t.exportReport(source, newChangeExport(in, change, *fromDefaults), format, site)
 	}
-
-	if format != "md" {
-		return t.exportChange(source, baseArgs, changes, *fromDefaults, export.Format(format), line)
-	}
-	return t.exportReport(source, baseArgs, changes, *fromDefaults, site)
+	in := t.input(source, baseArgs)
+	change := t.change(source, &in, changes)
+	return t.exportChange(newChangeExport(in, change, *fromDefaults), export.Format(format), line)
 }
 
 // formatsWithoutBrokers have only configs, and lead to no moves.
@@ -178,56 +178,106 @@ func (t *terminal) exportTopics(plan *answer.Scenario, format export.Format, lin
 	return t.writeScript(e, line)
 }
 
-// exportChange writes a change of configs. Resources for new topics are no change, and have all their settings.
-func (t *terminal) exportChange(source *inputFlags, baseArgs, changes []string, fromDefaults bool, format export.Format, line exportLine) error {
-	in := t.input(source, baseArgs)
-	files := declaringFiles(source, slices.Concat(baseArgs, changes))
-	if isResource := format == export.Strimzi || format == export.Terraform; isResource && len(changes) == 0 {
-		if plan := answer.Load(in); createsTopics(plan, in.Topic, files) {
-			return t.exportTopics(plan, format, line)
-		}
-	}
+// changeExport is the export of a change of configs.
+type changeExport struct {
+	in           answer.Input
+	change       *answer.Input // the arguments after --with; it is empty without any
+	files        declaration.Files
+	fromDefaults bool
+
+	// [changeExport.write] sets these.
+	after     *answer.Scenario
+	unchanged bool // no topic has a text or a warning
+}
+
+func newChangeExport(in answer.Input, change *answer.Input, fromDefaults bool) *changeExport {
+	return &changeExport{in: in, change: change, files: declaringFiles(in, change), fromDefaults: fromDefaults}
+}
+
+func (e *changeExport) hasWith() bool {
+	return len(e.change.Settings)+len(e.change.Files)+len(e.change.Problems) > 0
+}
+
+// write returns the change in a format.
+func (e *changeExport) write(format export.Format) (answer.Exported, error) {
+	in, restated := &e.in, e.change.Settings
 	in.KafkaDefaults = true // a service's defaults are not a change
-	restated, _ := splitArguments(changes)
-	isCommand := format == export.KafkaConfigs || format == "text"
 	if name := onlyTopicOf(restated); in.Topic == "" && name != "" {
 		// Moves depend on all topics, and a saved plan may change the others too.
-		if today := answer.Load(in); needsTopic(today) && !(isCommand && (today.Question() != nil || today.With(nil, restated...).MovesReplicas())) {
+		if today := answer.Load(*in); needsTopic(today) && !(isScript(format) && (today.Question() != nil || today.With(nil, restated...).MovesReplicas())) {
 			in.Topic = name
 		}
 	}
-	before, after := t.changedTopic(source, &in, changes)
-	if len(changes) == 0 {
+	before, after := changedTopic(in, e.change)
+	if !e.hasWith() {
 		before = nil
 	}
-	unchanged, declared := true, sync.OnceValue(func() map[string]bool { return declaration.Topics(files) })
+	e.after, e.unchanged = after, true
+	declared := sync.OnceValue(func() map[string]bool { return declaration.Topics(e.files) })
 	write := func(topic *answer.TopicChange) export.Output {
-		o := (&configExport{topic, after.Inventory().Broker, files, fromDefaults, declared()}).write(format)
-		unchanged = unchanged && o.Text == "" && len(o.Warnings) == 0
+		o := (&configExport{topic, after.Inventory().Broker, e.files, e.fromDefaults, declared()}).write(format)
+		e.unchanged = e.unchanged && o.Text == "" && len(o.Warnings) == 0
 		return o
 	}
-	change := answer.Change{Before: before, After: after, Restated: restated, FromDefaults: fromDefaults, Write: write}
-	o, err := change.Export(context.Background(), format)
+	change := answer.Change{Before: before, After: after, Restated: restated, FromDefaults: e.fromDefaults, Write: write}
+	return change.Export(context.Background(), format)
+}
+
+func isScript(format export.Format) bool { return format == export.KafkaConfigs || format == "text" }
+
+// changedTopic returns the scenarios before and after the change of an export. Without topics to select from, --topic names the topic.
+func changedTopic(in, change *answer.Input) (before, after *answer.Scenario) {
+	load := func() {
+		before = answer.Load(*in)
+		after = before.With(change.Files, change.Settings...)
+	}
+	load()
+	hasDescription := slices.ContainsFunc(slices.Concat(in.Files, change.Files), isDescription)
+	if inv := after.Inventory(); in.Topic == "" || len(inv.Topics)+len(inv.Rates) > 0 || hasDescription {
+		return before, after
+	}
+	unselected := *in
+	unselected.Topic = ""
+	if needsTopic(answer.Load(unselected)) { // several topics were typed
+		return before, after
+	}
+	in.Settings = append([]calc.Pair{{Key: "topic.name", Value: in.Topic}}, in.Settings...)
+	in.Topic = ""
+	load()
+	return before, after
+}
+
+func isDescription(s inventory.Source) bool { return fleet.IsDescription(s.Data) }
+
+// exportChange writes a change of configs. Resources for new topics are no change, and have all their settings.
+func (t *terminal) exportChange(e *changeExport, format export.Format, line exportLine) error {
+	hasWith := e.hasWith()
+	if isResource := format == export.Strimzi || format == export.Terraform; isResource && !hasWith {
+		if plan := answer.Load(e.in); createsTopics(plan, e.in.Topic, e.files) {
+			return t.exportTopics(plan, format, line)
+		}
+	}
+	o, err := e.write(format)
 	t.endProgress()
 	invalid, _ := errors.AsType[*answer.Invalid](err)
 	switch {
-	case invalid != nil && invalid.NeedsTopic && len(changes) == 0 && createsTopics(after, "", files):
+	case invalid != nil && invalid.NeedsTopic && !hasWith && createsTopics(e.after, "", e.files):
 		return bad("use --format kafka-topics, strimzi or terraform to create them, or select one with --topic NAME to change it",
 			"export: the input has several topics, and --format %s changes only one", format)
 	case err != nil:
-		if invalid != nil && invalid.NeedsTopic && isCommand && len(changes) == 0 {
+		if invalid != nil && invalid.NeedsTopic && isScript(format) && !hasWith {
 			last := &invalid.Problems[len(invalid.Problems)-1]
 			last.Hint = strings.TrimPrefix(last.Hint+"; for several topics or the brokers, put the changes after --with", "; ")
 		}
 		return t.refuse(err, string(format))
 	case o.Text != "" || o.Incomplete:
-	case !unchanged:
+	case !e.unchanged:
 		o.Warnings = append(o.Warnings, "The export is empty, so nothing changes.")
-	case createsTopics(after, in.Topic, files) && len(changes) == 0:
+	case createsTopics(e.after, e.in.Topic, e.files) && !hasWith:
 		o.Warnings = append(o.Warnings, "No setting differs from the files. To create the topic, use --format kafka-topics.")
-	case len(changes) > 0:
+	case hasWith:
 		o.Warnings = append(o.Warnings, "No topic or broker setting differs from the baseline.")
-	case fromDefaults || len(changes)+len(in.Files) == 0:
+	case e.fromDefaults || len(e.in.Files) == 0:
 		o.Warnings = append(o.Warnings, "No topic or broker setting differs from Kafka's defaults.")
 	default:
 		o.Warnings = append(o.Warnings, "No topic or broker setting differs from the baseline. Add key=value changes, or use --from-defaults.")
@@ -260,15 +310,10 @@ func createsTopics(plan *answer.Scenario, selected string, files declaration.Fil
 	return slices.ContainsFunc(plan.NewTopics(), func(name string) bool { return (selected == "" || name == selected) && !declared[name] })
 }
 
-// declaringFiles returns the files of the command line that may declare a topic. They have been read.
-func declaringFiles(source *inputFlags, args []string) (files declaration.Files) {
-	pairs, names := splitArguments(args)
-	files.Options = inventoryOptions(pairs)
-	for _, name := range slices.Concat(source.configs, names) {
-		files.Sources = append(files.Sources, source.sourcesOf(name)...)
-	}
-	files.Sources = slices.DeleteFunc(files.Sources, func(s inventory.Source) bool { return fleet.IsDescription(s.Data) })
-	return files
+// declaringFiles returns the files of an input and its change that may declare a topic.
+func declaringFiles(in answer.Input, change *answer.Input) declaration.Files {
+	sources := slices.DeleteFunc(slices.Concat(in.Files, change.Files), isDescription)
+	return declaration.Files{Sources: sources, Options: inventoryOptions(slices.Concat(in.Settings, change.Settings))}
 }
 
 func (t *terminal) writeExport(o export.Output) error {

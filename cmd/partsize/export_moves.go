@@ -73,8 +73,9 @@ func (t *terminal) exportMoves(source *inputFlags, baseArgs, changes []string, l
 	var change answer.Change
 	change.Restated, _ = splitArguments(changes)
 	if len(changes) > 0 {
-		change.Before, change.After = t.changedTopic(source, &in, changes)
-		files := declaringFiles(source, slices.Concat(baseArgs, changes))
+		with := t.change(source, &in, changes)
+		change.Before, change.After = changedTopic(&in, with)
+		files := declaringFiles(in, with)
 		declared := declaration.Topics(files)
 		change.Write = func(topic *answer.TopicChange) export.Output { // it warns of a tool that reverts a command
 			return (&configExport{TopicChange: topic, files: files, declared: declared}).write(export.KafkaConfigs)

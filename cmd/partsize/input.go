@@ -3,14 +3,12 @@ package main
 import (
 	"errors"
 	"flag"
-	"maps"
 	"os"
 	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
-	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
@@ -174,19 +172,6 @@ func (t *terminal) addFiles(in *answer.Input, f *inputFlags, names []string) {
 	}
 }
 
-// sourcesOf returns the files of an argument that addFiles has read.
-func (f *inputFlags) sourcesOf(name string) []inventory.Source {
-	if i := slices.IndexFunc(f.dirs.all, func(d *directory) bool { return d.name == name }); i >= 0 {
-		return f.dirs.all[i].sources
-	}
-	return []inventory.Source{{Name: name, Data: f.contents[name]}}
-}
-
-// hasDescription reports whether addFiles has read a cluster description.
-func (f *inputFlags) hasDescription() bool {
-	return f.dirs.hasDescription() || slices.ContainsFunc(slices.Collect(maps.Values(f.contents)), fleet.IsDescription)
-}
-
 // unreadableArgument returns the problem of a file that cannot be read.
 func unreadableArgument(flag, name string, err error) *calc.FieldError {
 	problem := &calc.FieldError{Key: flag, Value: name, Problem: strings.TrimPrefix(err.Error(), name+": ")}
@@ -194,13 +179,6 @@ func unreadableArgument(flag, name string, err error) *calc.FieldError {
 		problem.Hint = usage.hint
 	}
 	return problem
-}
-
-// changed returns a scenario and its version with the files and settings after --with.
-func (t *terminal) changed(f *inputFlags, in answer.Input, changes []string) (before, after *answer.Scenario) {
-	change := t.change(f, &in, changes)
-	before = answer.Load(in)
-	return before, before.With(change.Files, change.Settings...)
 }
 
 // change reads the arguments after --with. Their problems are also added to today's input, which reports them.

@@ -59,8 +59,8 @@ Flags:
                     30d). Same as horizon=TIME.
   --events N        Number of events to list, or all (default: a few in text,
                     100,000 in JSON)
-  --format text|json|csv
-                    Output format. csv is disk usage over time.
+  --format text|json|md|csv
+                    md is a one-page report, and csv is disk usage over time.
   --json            Same as --format json
   --config FILE     Same as a FILE argument
 ` + screenHelp + `
@@ -76,7 +76,7 @@ func simulate(t *terminal, args []string) (*inquiry, error) {
 	flags := flag.NewFlagSet("simulate", flag.ContinueOnError)
 	t.screenFlags(flags)
 	source := topicFlags(flags).withService()
-	output := formatFlag(flags, "text", "json", "csv")
+	output := formatFlag(flags, "text", "json", "md", "csv")
 	eventsFlag := flags.String("events", "", "")
 	others, err := t.folder.parseArguments(flags, args)
 	if err != nil {
@@ -92,11 +92,14 @@ func simulate(t *terminal, args []string) (*inquiry, error) {
 		in.Problems = append(in.Problems, &calc.FieldError{Key: "--events", Value: *eventsFlag, Problem: "not a number of events", Hint: "use a number such as 20, or all"})
 	}
 	t.details = t.details || *eventsFlag != "" && events != 0
-	ask := func(s, _ *answer.Scenario) (*answer.Answer, error) {
-		// For several topics, the question is whether their disks fit.
+	return &inquiry{input: in, ask: simulating(events), format: format, listsAssumed: format == "csv"}, nil
+}
+
+// simulating returns [inquiry.ask] for the selected topic. For several topics, the question is whether their disks fit.
+func simulating(events int64) func(s, today *answer.Scenario) (*answer.Answer, error) {
+	return func(s, _ *answer.Scenario) (*answer.Answer, error) {
 		return askOr(s, answer.Partition{Events: events}, answer.Cluster{}, func(e *answer.Invalid) bool { return e.NeedsTopic })
 	}
-	return &inquiry{input: in, ask: ask, format: format, listsAssumed: format == "csv"}, nil
 }
 
 // eventLimit parses the value of --events.

@@ -156,20 +156,13 @@ func (r *Result) DetailedText() []byte {
 	return t.Bytes()
 }
 
-// Markdown formats the result for a ticket.
-func (r *Result) Markdown() []byte { return Markdown(r, nil) }
-
-// Markdown formats a result for a ticket, below a brief unless that is nil.
+// Markdown returns the report of a scan, whose details replace the table of its first screen.
 func Markdown(r *Result, top *brief.Brief) []byte {
-	var m layout.Markdown
-	m.WriteString("# Kafka disk usage\n")
-	if top == nil {
-		m.Paragraph(r.Summary)
-		r.writeBody(&m, MarkdownRows)
-		return m.Bytes()
+	b := *top
+	if !b.Figures.Remarks { // otherwise it is the effect of the what-ifs
+		b.Figures = layout.Table{}
 	}
-	top.Markdown(&m)
-	m.Heading("Details")
-	WriteDetails(&m, r, MarkdownRows)
-	return m.Bytes()
+	b.Assumed = nil
+	details := func(l layout.Writer) { WriteDetails(l, r, MarkdownRows) }
+	return b.Report(brief.Handover{Details: details, NoLink: "a link cannot hold a scan"})
 }

@@ -76,9 +76,7 @@ Input
 
 Add      audit:throughput=RATE
 `, d.Brief().Screen(brief.Style{}))
-	var m layout.Markdown
-	d.Brief().Markdown(&m)
-	assert.True(t, strings.HasPrefix(m.String(), "\n**With retention.ms=2d (what-if): The result is unknown"), m.String())
+	assert.Contains(t, string(d.Brief().Report(brief.Handover{})), "\n**With retention.ms=2d (what-if): The result is unknown")
 }
 
 func TestAnyDraftFitsTheWidthOfTheScreen(t *testing.T) {
