@@ -68,7 +68,8 @@ func TestOverdueAutoscalingLeadsWithTheDateWithoutAStep(t *testing.T) {
 func TestALongHeadlineKeepsItsDateAndItsPause(t *testing.T) {
 	t.Parallel()
 	q := asked{settings: "disk=1TB disk.used=55% disk.growth=300GB/day disk.max=16TB retention=7d ", with: "retention=5d"}
-	assert.Regexp(t, `deletes records.*full after 3 days.*, if autoscaling pauses for 24 hours between steps$`, headlineOfScaled(t, q))
+	// At this growth, the disk holds under two days of records, so the shorter retention frees nothing.
+	assert.Regexp(t, `deletes records.*full after 2 days.*, if autoscaling pauses for 24 hours between steps$`, headlineOfScaled(t, q))
 	assert.Contains(t, q.on(t, "brokers=3 ").Brief().Reading, "if all used space follows")
 }
 
