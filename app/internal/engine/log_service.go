@@ -29,6 +29,7 @@ func (j *job) judgeAtService(trial *view.Trial) {
 	}
 	trial.Instance = instanceChart(check)
 	if verdict := j.brief(check); verdict.Level == view.Error {
+		verdict.AssumedOptions = link.Override(verdict.AssumedOptions, j.logs.edition)
 		trial.Rejection = &verdict
 	}
 }

@@ -88,7 +88,7 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	}
 	if unknown := r.model.unknownRetentionToday(); unknown != "" {
 		d.Say(brief.Warning, unknown)
-		own.Next = append(own.Next, brief.Step{Type: r.model.in.Comparison, For: "its effect, from Kafka's default retention"})
+		own.Next = append(own.Next, brief.Step{Type: r.model.in.Comparison, For: "what it frees if it is new"})
 	}
 	d.Add(own)
 	return d

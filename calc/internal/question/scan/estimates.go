@@ -47,10 +47,12 @@ func (p *partition) size() calc.Bytes {
 func (m *model) estimateRates(r *resolver) {
 	var cache infer.Cache
 	for _, t := range m.topics {
+		settings, today := m.todaysSettingsOf(t.Name), t.today
+		today.markKnown(t, settings)
 		t.unexplained = m.needsAges(t) && t.exceedsSettings(r, m.settingsOf(t.Name), &cache)
 		// Only today's retention time turns a size into a throughput: 700 GB that are kept for 7 days imply about 100 GB per day. A tried
 		// one has not applied yet. The size of a topic with another product's tiered storage follows other rules.
-		mayInfer := m.BootstrapServer == "" && t.today.timeKnown
+		mayInfer := m.BootstrapServer == "" && today.timeKnown
 		if !mayInfer || !t.any((*partition).lacksRate) || m.UnmodeledTiering(t.Topic) != "" {
 			continue
 		}
@@ -58,7 +60,7 @@ func (m *model) estimateRates(r *resolver) {
 		for i := range t.partitions {
 			sizes = append(sizes, t.partitions[i].size())
 		}
-		size := cache.Explain(infer.Topic{Name: t.Name, Input: r.whenMeasured(t, m.settingsOf(t.Name)), Sizes: sizes})
+		size := cache.Explain(infer.Topic{Name: t.Name, Input: r.whenMeasured(t, settings), Sizes: sizes})
 		for i := 0; size != nil && i < len(sizes); i++ { // size is nil if the topic's settings are invalid
 			p := &t.partitions[i]
 			mean := estimate.PerDay(size.Rates[i])
@@ -140,9 +142,12 @@ func (r *resolver) whenMeasured(t *topic, settings []calc.Pair) (in calc.Input) 
 	return in
 }
 
-// unknownRetentionToday says that a tried retention has no visible effect, because the files show neither today's nor the throughput.
-// It is "" without such a topic.
+// unknownRetentionToday says why the scan cannot show the effect of a typed retention: no file shows today's, nor the throughput. It is ""
+// without such a topic.
 func (m *model) unknownRetentionToday() string {
+	if list := m.topicsWhere(func(t *topic) bool { return t.steady && !t.KnowsConfig("retention.ms") && !t.today.timeKnown }); list != "" {
+		return fmt.Sprintf("No file shows the retention of %s, so the scan takes the one that you set for all topics as today's.", list)
+	}
 	list := m.topicsWhere(func(t *topic) bool {
 		return t.planned.timeKnown && !t.today.timeKnown && t.planned.log.Delete && t.any((*partition).lacksRate)
 	})

@@ -158,6 +158,15 @@ func (w *whatIfs) settingsOf(topic string) []calc.Pair {
 	return slices.Concat(cluster.SharedWith(topic, w.shared), w.own[topic])
 }
 
+// todaysSettingsOf returns the settings that may describe a topic as it is, where no file does. A retention for all topics states the
+// brokers' default, but one for this topic is tried.
+func (w *whatIfs) todaysSettingsOf(topic string) []calc.Pair {
+	return slices.Concat(cluster.SharedWith(topic, w.shared), slices.DeleteFunc(slices.Clone(w.own[topic]), func(p calc.Pair) bool {
+		row, _, _ := calc.SettingOf(p.Key)
+		return strings.Contains(row.Key, "retention.")
+	}))
+}
+
 // The sources of a throughput that is not from the snapshot.
 const (
 	sourceSetting estimate.Source = "setting"
