@@ -11,7 +11,6 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/provider"
 )
 
 // This file converts what every answer has, its brief and its tables, to the data that the page draws.
@@ -21,21 +20,9 @@ var levels = map[string]view.Level{"ok": view.OK, "tight": view.Warning, "fails"
 func (j *job) brief(a *answer.Answer) view.Brief {
 	b := a.Brief()
 	j.check()
-	v := view.Brief{Status: b.Status, Level: levels[b.Status], Headline: headline(b), Question: view.Plain(b.Question), Bars: gauges(a, b.Bars)}
+	v := view.Brief{Status: b.Status, Level: levels[a.Sign()], Headline: headline(b), Question: view.Plain(b.Question), Bars: gauges(a, b.Bars)}
 	if b.Rows != nil {
 		v.Bars = gauges(a, b.Rows)
-	}
-	if _, isCheck := a.Detail.(*calc.MetadataFinding); b.Status == "ok" && !isCheck && a.Instance == nil &&
-		!slices.ContainsFunc(b.Bars, func(bar answer.Bar) bool { return bar.Size > 0 && !bar.Aside }) {
-		v.Level = "" // nothing was judged
-	}
-	isAccepted := func(row provider.Row) bool { return row.Verdict.Effect == provider.Accepted }
-	if rows, _ := a.Detail.([]provider.Row); slices.ContainsFunc(rows, isAccepted) {
-		v.Level = "" // each service has its own sign
-	}
-	isAboveLimit := func(bar answer.Bar) bool { return bar.Size > 0 && !bar.Aside && bar.Used > a.UsageLimit(bar.Size) }
-	if v.Level == view.Unknown && slices.ContainsFunc(b.Bars, isAboveLimit) { // that was measured, whatever else is missing
-		v.Level = view.Warning
 	}
 	for _, assumed := range a.Assumed {
 		if slices.Contains(link.InstanceKeys, assumed.Key) {
@@ -98,7 +85,7 @@ func gauges(a *answer.Answer, bars []answer.Bar) (all []view.Gauge) {
 		} else if peak > g.Limit {
 			g.Parts = []calc.Bytes{g.Limit, peak - g.Limit}
 		}
-		gauge := view.Gauge{Label: calc.Printable(label), Note: b.Note, Level: levels[b.Status], Chart: chart.Bar(g)}
+		gauge := view.Gauge{Label: calc.Printable(label), Note: b.Note, Level: levels[a.Sign()], Chart: chart.Bar(g)}
 		if isUnknown := peak == 0 && b.Aside && b.Note != ""; !isUnknown {
 			gauge.Amount, gauge.Share = b.Percent(), sizeText(a.Units(), peak)
 		}

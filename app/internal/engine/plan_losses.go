@@ -9,15 +9,12 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// addLosses takes the ticks from an answer that deletes records of running topics, and offers to keep them. today has their
+// addLosses takes the ticks from the cases of an answer that deletes records of running topics, and offers to keep them. today has their
 // settings as they are. It also warns of entered retentions that the answer would lower.
 func (j *job) addLosses(v *view.Plan, today view.Pairs) {
 	j.warnOfShortened(v)
 	if len(today) == 0 {
 		return
-	}
-	if v.Level != view.Error {
-		v.Level = view.Warning
 	}
 	for i := range v.Cases {
 		if v.Cases[i].Level == view.OK {
