@@ -29,8 +29,12 @@ func ExportWhatIfs(a, measured *Answer) (e Exported, moves ScanMove) {
 			e.Text += strings.Join(c.Commands, "\n") + "\n"
 			e.warn(c.Loss, c.Note)
 			deletes = deletes || c.Loss != ""
+			undo := fmt.Sprintf("This undoes %s, and deletes any records that only the new value keeps.", title)
+			if c.Loss != "" {
+				undo = fmt.Sprintf("This undoes %s. Deleted records do not return.", title)
+			}
 			if c.Undo != nil {
-				e.Undo = append(e.Undo, Undo{Title: fmt.Sprintf("This undoes %s. Deleted records do not return.", title), Commands: c.Undo})
+				e.Undo = append(e.Undo, Undo{Title: undo, Commands: c.Undo})
 			}
 		}
 	}
