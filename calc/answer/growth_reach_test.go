@@ -98,7 +98,7 @@ func TestAnAgeGivesOnlyTheLeastPace(t *testing.T) {
 			assert.InDelta(t, 30*g.daily, figureIn(t, b.Headline, levelInPercent), 2.5, today)
 			b = forecastOf(t, today)
 			assertDays(t, g.daysLeft(), b.Headline, fullAfterDays)
-			assert.NotContains(t, sentencesOfBrief(b), "oldest.record implies", today)
+			assert.NotContains(t, sentencesOfBrief(b), "record implies", today)
 		}
 	})
 }

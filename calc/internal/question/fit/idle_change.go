@@ -1,6 +1,7 @@
 package fit
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -56,6 +57,9 @@ func AddOverriddenChange(d *brief.Draft, changed *scenario.Scenario) {
 	for _, o := range overrides {
 		e.Alerts = append(e.Alerts, w.Say("the change of %s has no effect, because %s overrides it", o.Changed, o.By))
 		e.Covers = append(e.Covers, o.Changed)
+		d.Gaps = append(d.Gaps, gap.Gap{
+			Missing: fmt.Sprintf("the effect of %s", o.Changed), Next: gap.Do(fmt.Sprintf("remove %s from the change", o.Changed)), Aside: true, HasFix: true,
+		})
 		if o.Instead.Key == "" {
 			continue
 		}
@@ -66,5 +70,4 @@ func AddOverriddenChange(d *brief.Draft, changed *scenario.Scenario) {
 		e.Next = append(e.Next, step)
 	}
 	d.Add(e)
-	d.Gaps = append(d.Gaps, gap.Gap{Missing: "a change that reaches the topics", Aside: true, HasFix: true})
 }
