@@ -93,14 +93,21 @@ func TestLogOfAScannedTopicKeepsTheMetadataTopic(t *testing.T) {
 			{Name: "log-dirs.txt", Data: []byte(`{"version":1,"brokers":[{"broker":1,"logDirs":[{"logDir":"/data","error":null,"partitions":[` + strings.Join(replicas, ",") + "]}]}]}\n")},
 		})
 		v.render()
+		assertVerdict := func(from string) {
+			require.Equal(t, "orders", v.Topic.Name)
+			assert.Equal(t, isAtRisk, v.metadata().Brief.Level == view.Error, "%s, %s: %s", from, metadata, v.metadata().Brief.Headline)
+			assert.Equal(t, isAtRisk, strings.Contains(v.text("sentence"), "At risk"), "%s, %s", from, metadata)
+			assert.Equal(t, isAtRisk, strings.Contains(v.allText(), "Keep metadata for 92 days"), "%s, %s", from, metadata)
+		}
+		plan := store.Use(v.Store, view.ScanPlanPanel, v.RunningRequest()).Data.Document
 		v.Open(v.ScannedAddress(0))
 		v.render()
-		require.Equal(t, "orders", v.Topic.Name)
-		assert.Equal(t, isAtRisk, v.metadata().Brief.Level == view.Error, "%s: %s", metadata, v.metadata().Brief.Headline)
-		if isAtRisk {
-			assert.Contains(t, v.text("sentence"), "At risk", metadata)
-			assert.Contains(t, v.allText(), "Keep metadata for 92 days", metadata)
-		}
+		assertVerdict("the scan")
+
+		v.PlanRunning(plan)
+		v.render()
+		v.openLog(slices.IndexFunc(v.Plan.Topics, func(row view.Row) bool { return row.Name == "orders" }))
+		assertVerdict("its plan")
 	}
 }
 
@@ -118,6 +125,19 @@ func TestLogOfAPlanThatIsTooLongForALinkKeepsItsVerdict(t *testing.T) {
 	v.render()
 	assert.Equal(t, "orders", v.Topic.Name)
 	assert.Contains(t, v.text("sentence"), "At risk")
+}
+
+func TestEmbeddedPartsObeyTheCleanupOfApsaraMQ(t *testing.T) {
+	t.Parallel()
+	for _, parts := range []string{"answer,chart", "answer,film", "answer,table", "answer,lanes", "summary,details"} {
+		for disk, isCrowded := range map[string]bool{"900GB": true, "5TB": false} {
+			v := &visitor{t: t}
+			v.Shell = New(store.New(v), func(func()) {}, "#v=1&service=apsaramq&produce=3MB/s&retention.ms=72h&disk="+disk+"&view="+parts, true)
+			v.render()
+			assert.Equal(t, isCrowded, strings.Contains(v.allText(), "Sizes and ages per partition are not shown"), "%s with %s: %s", parts, disk, v.allText())
+			assert.Equal(t, isCrowded, !strings.Contains(v.allText(), "1.04 TB"), "%s with %s: %s", parts, disk, v.allText())
+		}
+	}
 }
 
 // drawSharedPlan returns a plan whose topics share an instance, or the metadata of tiered storage.
