@@ -73,35 +73,10 @@ func (j *job) scannedTopic() (v view.ScannedTopic) {
 		v.Settings = v.Settings.Without("log.retention.ms", "log.retention.minutes", "log.retention.hours")
 	}
 	if strings.EqualFold(v.Settings.Get(tiering), "true") {
-		j.addTieredTopics(&v)
+		state := sharedMetadataOf(j.scans.loaded.Inventory(), nil, []string{t.Name}).AddTo(link.State{Settings: link.Input(v.Settings), Options: v.Origins})
+		v.Settings, v.Origins = state.Entered(), state.Options
 	}
 	return v
-}
-
-const tiering = "remote.storage.enable"
-
-// addTieredTopics gives a tiered topic the configs of the metadata topic, and the other topics that share it.
-func (j *job) addTieredTopics(v *view.ScannedTopic) {
-	inv := *j.scans.loaded.Inventory()
-	inv.Topics = slices.DeleteFunc(slices.Clone(inv.Topics), func(t inventory.Topic) bool {
-		enabled, _ := t.Setting(tiering)
-		return !strings.EqualFold(enabled.Value, "true") && t.Name != calc.MetadataTopicName
-	})
-	inv.Sizes, inv.Rates, inv.Loads = nil, nil, nil                                         // the configs decide how long the metadata is needed
-	linked, _ := answer.Load(answer.Input{Inventory: &inv, ReadOnlyInventory: true}).Link() // the form shows invalid values
-	others := slices.DeleteFunc(linked.Topics, func(t link.FurtherTopic) bool { return t.Name == v.Name || t.Name == calc.MetadataTopicName })
-	if i := slices.IndexFunc(inv.Topics, func(t inventory.Topic) bool { return t.Name == calc.MetadataTopicName }); i >= 0 {
-		var configs view.Pairs
-		if inv.Topics[i].Live { // without an override, it has the brokers' default
-			configs = configs.With("retention.ms", link.Input(v.Settings.Without("retention.ms")).Get("retention.ms"))
-		}
-		for _, s := range inv.Topics[i].Settings {
-			configs = configs.With(s.Key, readable(view.Pair{Key: s.Key, Value: s.Value}))
-		}
-		settings, limits := view.WithMetadataTopic(link.Input(v.Settings), configs)
-		v.Settings, others = link.State{Settings: settings}.Entered(), append(others, limits...)
-	}
-	v.Origins = v.Origins.With(link.MoreTopics, view.MoreTopics(others))
 }
 
 // topicAlone returns the running cluster without its other topics, whose sizes would each take a simulation to explain.

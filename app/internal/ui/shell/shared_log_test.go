@@ -200,7 +200,7 @@ func assertSameMetadata(t *testing.T, v *visitor, plan view.Brief) {
 		return
 	}
 	fix := link.Decode(v.metadata().Brief.Fixes[0].Value)
-	assert.Contains(t, plain(fmt.Sprint(plan.Causes)), fix[0].Key+"="+fix[0].Value, "the plan has the same fix")
+	assert.Contains(t, plain(fmt.Sprint(plan.Causes)), "Set retention.ms="+fix[0].Value+" on", "the plan has the same fix")
 	v.Apply(fix...)
 	v.render()
 	assert.Equal(t, view.OK, v.metadata().Brief.Level)
@@ -213,7 +213,7 @@ func assertSameInstance(t *testing.T, v *visitor, plan view.Brief) {
 		return
 	}
 	if strings.Contains(plan.Headline.String(), "deletes records early") {
-		topic := regexp.MustCompile(`topic-\d`) // of two with the same age, a log names its own
+		topic := regexp.MustCompile(`topic-\d|, not [^,]+`) // of two that keep records equally long, a log names its own
 		assert.Equal(t, topic.ReplaceAllString(plan.Headline.String(), ""), topic.ReplaceAllString(log.Headline.String(), ""))
 		assert.Empty(t, *store.Use(v.Store, view.FixesPanel, v.Request()).Data, "no finding rests on Kafka's own deletion")
 		assert.Empty(t, store.Use(v.Store, view.AnswerPanel, v.Request(link.Baseline)).Data.Figures)
