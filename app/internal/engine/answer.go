@@ -158,8 +158,11 @@ func (j *job) breakdown() view.Breakdown {
 	b := view.Breakdown{Title: r.Title, Unit: r.Unit, Notes: r.Notes, Total: view.BreakdownLine{Label: betweenUnits.ReplaceAllString(milliseconds.ReplaceAllString(r.Total.What, "$1"), " $1"), Amount: r.Total.Amount, Note: r.Exactly()}}
 	in := j.input()
 	for _, l := range r.Lines {
-		b.Lines = append(b.Lines, view.BreakdownLine{Label: l.What, Note: l.Note, Amount: l.Amount,
-			Setting: view.Pair{Key: l.Key, Value: view.Clip(cmp.Or(l.Set, in.Get(l.Key)))}})
+		line := view.BreakdownLine{Label: l.What, Note: l.Note, Amount: l.Amount, Setting: view.Pair{Key: l.Key, Value: view.Clip(cmp.Or(l.Set, in.Get(l.Key)))}}
+		if l.Key == view.CheckInterval && view.InstanceOf(j.Options).Service.Cleans { // no setting changes the service's own interval
+			line.Note, line.Setting = l.Note+" "+line.Setting.Value, view.Pair{}
+		}
+		b.Lines = append(b.Lines, line)
 		if l.Rule == "" {
 			continue
 		}

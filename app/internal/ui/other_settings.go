@@ -43,7 +43,7 @@ func (p *Page) OtherSettings(shown []string, hint string, top func() any) Node {
 	if o.set = len(set); o.set > 0 {
 		hint = view.Count(o.set, "%s changed", "%s changed")
 	}
-	for _, key := range append([]string{"log.retention.check.interval.ms", "horizon", "kafka.version"}, set...) {
+	for _, key := range append([]string{view.CheckInterval, "horizon", "kafka.version"}, set...) {
 		o.reveal(key)
 	}
 	return p.Fold(OtherSettingsID, "All other settings", hint, func() any {
@@ -51,7 +51,10 @@ func (p *Page) OtherSettings(shown []string, hint string, top func() any) Node {
 		if top != nil {
 			first = top()
 		}
-		keys := slices.DeleteFunc(slices.Clone(o.keys), func(key string) bool { return slices.Contains(shown, key) })
+		keys := slices.DeleteFunc(slices.Clone(o.keys), func(key string) bool {
+			isIgnored := key == view.CheckInterval && view.InstanceOf(p.Options).Service.Cleans && !p.Settings.IsSet(key)
+			return isIgnored || slices.Contains(shown, key)
+		})
 		add := Cell(view.Field{ID: view.FieldID(Overrides), Key: Overrides, Label: "Add any setting", Text: o.text, Placeholder: OverridesHint, Problem: p.NoteProblem(Overrides, o.problem)})
 		return []any{first, El("div", Each(keys, func(key string) Node { return Field(p.Store.Field(key)) })),
 			El("div", add).On("keydown", p.finishOverrides).On("focusout", p.finishOverrides),

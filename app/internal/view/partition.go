@@ -21,6 +21,9 @@ var (
 // PeakBreakdown is the item of [BreakdownPanel] that is always shown.
 const PeakBreakdown = report.OfPeak
 
+// CheckInterval is the key of the interval of retention checks, which a service with its own cleanup ignores.
+const CheckInterval = "log.retention.check.interval.ms"
+
 // Answer is the result for one partition.
 type Answer struct {
 	Result // without the brief

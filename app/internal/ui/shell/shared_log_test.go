@@ -13,6 +13,7 @@ import (
 
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/testsize"
+	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/ui/tiered"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
@@ -225,4 +226,17 @@ func assertSameInstance(t *testing.T, v *visitor, plan view.Brief) {
 		fixed, _ := v.Page.TopicBrief(view.Result{}, link.Baseline)
 		assert.NotEqual(t, view.Error, fixed.Level, "%s: %s", fix.Label, fixed.Headline)
 	}
+}
+
+func TestApsaraMQHasOneAgeAndNoRetentionCheckInterval(t *testing.T) {
+	t.Parallel()
+	v := visit(t, "v=1&produce=20KiB/s&retention.ms=24h&service=apsaramq")
+	for _, fold := range []string{"all-findings", "detail", ui.OtherSettingsID} {
+		v.SetOpen(fold, true)
+	}
+	v.render()
+	assert.Contains(t, plain(v.text("sentence")), "up to 2 days 14 hours")
+	assert.Contains(t, plain(v.text("all-findings")), "up to 2 d 14 h")
+	assert.Contains(t, plain(v.text("receipt")), "checks run every 1d")
+	assert.NotContains(t, v.allText(), view.CheckInterval)
 }

@@ -320,6 +320,9 @@ func (o Outlives) Describe(w brief.Words) Description {
 	if o.Delay.Key == "" {
 		return describe(title, "", rule, MainCause{Kind: o.Delay.Kind})
 	}
+	if o.ByService { // it ignores that key
+		return describe(title, "", rule, o.Explain(w).Causes...)
+	}
 	return describe(title, o.Delay.Key, rule, o.Explain(w).Causes...)
 }
 
