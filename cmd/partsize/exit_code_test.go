@@ -19,16 +19,16 @@ func TestGuardsAFullDiskExitsWithOneInEveryFormat(t *testing.T) {
 	topic := manifest("a", 3, 3, "retention.ms=259200000")
 	pullRequest := "compare " + fileWith(t, "a.yaml", topic+manifest("b", 1, 1, oneDay)) + " --before " + fileWith(t, "a.yaml", topic)
 	for line, c := range map[string]struct{ formats, field string }{
-		"simulate" + planned: {formats: "text json csv"},
-		"cluster" + planned:  {formats: "text json csv"},
-		"cluster" + measured: {formats: "text json csv"},
-		"size" + planned:     {formats: "text json"},
-		"size" + measured:    {formats: "text json"},
-		"compare" + planned + " DISK --with retention=80h":          {formats: "text json"},
-		"compare" + measured + " DISK --with new:throughput=10kB/s": {formats: "text json"},
-		"check" + planned:                                                  {"text json", "unsafe"},
-		"check --service amazon-msk" + planned:                             {"text json", "breach"},
-		"check --service amazon-msk" + measured:                            {"text json", "breach"},
+		"simulate" + planned: {formats: "text json md csv"},
+		"cluster" + planned:  {formats: "text json md csv"},
+		"cluster" + measured: {formats: "text json md csv"},
+		"size" + planned:     {formats: "text json md"},
+		"size" + measured:    {formats: "text json md"},
+		"compare" + planned + " DISK --with retention=80h":          {formats: "text json md"},
+		"compare" + measured + " DISK --with new:throughput=10kB/s": {formats: "text json md"},
+		"check" + planned:                                                  {"text json md", "unsafe"},
+		"check --service amazon-msk" + planned:                             {"text json md", "breach"},
+		"check --service amazon-msk" + measured:                            {"text json md", "breach"},
 		pullRequest + " brokers=3 a:throughput=10MB/s b:throughput=10kB/s": {"text json md", "fails"},
 	} {
 		if !strings.Contains(line, "DISK") {

@@ -38,11 +38,7 @@ func (q *inquiry) commandsOf(a *answer.Answer) answer.Exported {
 	if plan := a.Plan(); plan != nil && !isSaved {
 		change.Settings = slices.Concat(change.Settings, plan.Solved)
 	}
-	e, err := newChangeExport(q.input, &change, false).write(export.KafkaConfigs)
-	if err != nil {
-		return answer.WithoutCommands(err)
-	}
-	return e
+	return answer.CommandsOf(newChangeExport(q.input, &change, false).write(export.KafkaConfigs))
 }
 
 // inputsOf lists the files, the service and the settings of a report as they were typed.

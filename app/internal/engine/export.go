@@ -2,6 +2,7 @@ package engine
 
 import (
 	"bytes"
+	"context"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
@@ -59,13 +60,19 @@ func (j *job) exportChange() view.Export {
 
 // exportFrom returns the change from a baseline, which may be nil, to some settings.
 func (j *job) exportFrom(before *answer.Scenario, settings view.Pairs, format string) view.Export {
+	ctx, change := j.changeFrom(before, settings)
+	return j.shownExport(change.Export(ctx, export.Format(format)))
+}
+
+// changeFrom returns the change that [job.exportFrom] writes, and a context that ends when the request is canceled.
+func (j *job) changeFrom(before *answer.Scenario, settings view.Pairs) (context.Context, answer.Change) {
 	ctx, after := j.load(settings, j.Options)
 	change := answer.Change{Before: before, After: after}
 	if j.Options.Get(view.RunningTopic) != "" {
 		j.measuredCluster() // loads its files
 		change.Running = j.scans.loaded
 	}
-	return j.shownExport(change.Export(ctx, export.Format(format)))
+	return ctx, change
 }
 
 func (j *job) shownExport(e answer.Exported, err error) view.Export {

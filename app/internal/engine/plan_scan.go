@@ -13,13 +13,11 @@ import (
 // keepScanForecast leaves a cluster that fills up with the headline and the chart of its scan, until something is tried. They have
 // the range of dates that the measured traffic allows, of which a plan follows only the middle.
 func (j *job) keepScanForecast(v *view.Plan, p *planned) {
-	ofScan := j.Plan.Cluster.Only("horizon", view.DiskGrowth)
-	isEdited := len(j.Plan.Cluster) > len(ofScan) || slices.ContainsFunc(j.Plan.Topics, func(r view.Row) bool { return len(r.Settings) > 0 })
-	if ofScan.Get("horizon") == "" || len(j.Plan.Today) == 0 || isEdited || p.target != "" || v.Course != nil || v.Level != view.Error {
+	if !j.mayKeepScanForecast() || p.target != "" || v.Course != nil || v.Level != view.Error {
 		return
 	}
 	defer func(r view.Request) { j.Request = r }(j.Request)
-	j.Settings, j.Options = ofScan, view.Pairs{{Key: view.RunningDirs, Value: "1"}}
+	j.Settings, j.Options = j.settingsOfScan(), view.Pairs{{Key: view.RunningDirs, Value: "1"}}
 	scan := j.running(answer.Scan{})
 	if scan.Level != view.Error || scan.Chart.Height == 0 {
 		return
@@ -33,6 +31,16 @@ func (j *job) keepScanForecast(v *view.Plan, p *planned) {
 	if s, invalid := j.scanned(answer.Scan{}); invalid == nil {
 		s.raiseDiskFix(v.Fixes)
 	}
+}
+
+// settingsOfScan returns the settings that a plan has taken from a scan.
+func (j *job) settingsOfScan() view.Pairs { return j.Plan.Cluster.Only("horizon", view.DiskGrowth) }
+
+// mayKeepScanForecast reports whether the plan was made from a scan, and has not been edited.
+func (j *job) mayKeepScanForecast() bool {
+	ofScan := j.settingsOfScan()
+	isEdited := len(j.Plan.Cluster) > len(ofScan) || slices.ContainsFunc(j.Plan.Topics, func(r view.Row) bool { return len(r.Settings) > 0 })
+	return ofScan.Get("horizon") != "" && len(j.Plan.Today) > 0 && !isEdited
 }
 
 // raiseDiskFix gives the fix with larger disks the size that the scan advises, which holds for the whole range of its headline.

@@ -64,16 +64,9 @@ type Undo struct {
 	Commands []string
 }
 
-// What the page exports from the data that it has already.
-type (
-	Report      = export.Report
-	ReportTable = export.Table
-)
-
 // Functions of package export that only format their arguments.
 var (
-	Picture       = export.Picture
-	Stack         = export.Stack
-	ReportFinding = export.Finding
-	Sanitize      = export.Sanitize
+	Picture  = export.Picture
+	Stack    = export.Stack
+	Sanitize = export.Sanitize
 )

@@ -58,9 +58,7 @@ type Trial struct {
 	Rejection *Brief `json:",omitempty"` // by the service
 	Instance  *Chart `json:",omitempty"` // as in [Log]
 
-	Command       Export
-	Before, After Pairs
-	Comparison    *Table
+	Command Export
 }
 
 // Frame is the row at one moment.

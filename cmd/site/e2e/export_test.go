@@ -63,7 +63,7 @@ func TestExportMenu(t *testing.T) {
 	p.waitFocus("#export")
 
 	p.click("#export")
-	assert.Regexp(t, `(?s)\| segment.bytes \| 1GiB \| 256MiB \|.*## Assumptions.*\(http://.*topic.name=orders`, p.export("#export-copy-report"))
+	assert.Regexp(t, `(?s)segment size 1 GiB → 256 MiB.*--entity-name orders.*## Inputs and assumptions.*\(http://.*topic.name=orders`, p.export("#export-copy-report"))
 	picture, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(p.export("#export-png-0"), "data:image/png;base64,"))
 	require.NoError(t, err)
 	image, err := png.Decode(bytes.NewReader(picture))

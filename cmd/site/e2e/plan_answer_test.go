@@ -82,7 +82,7 @@ func TestGrowthChartAndTableFollowTheCase(t *testing.T) {
 	assert.Equal(t, 1, p.count("#disk-detail table"))
 }
 
-func TestMarkdownListsEveryTopic(t *testing.T) {
+func TestMarkdownLinksToEveryTopic(t *testing.T) {
 	detail(t)
 	var rows []string
 	for i := range 25 {
@@ -92,5 +92,7 @@ func TestMarkdownListsEveryTopic(t *testing.T) {
 	p.waitFor(disks)
 	p.run(recordExports)
 	p.pressOn("#export", kb.Enter)
-	assert.Equal(t, 26, strings.Count(p.export("#export-report"), "| 1MB/s |"))
+	report := p.export("#export-report")
+	assert.Contains(t, report, "26 topics with 26 MB/s")
+	assert.Equal(t, 25, strings.Count(report, ",6,3,1MB/s"))
 }

@@ -24,12 +24,9 @@ type content struct {
 	dataNote     string // what the CSV holds; "" if there is none
 	data, config view.Panel[view.Export]
 
-	heading  string
 	result   *view.Result
-	tables   []view.Table
-	findings []view.Notice
-	inputs   view.Pairs
-	topics   view.ReportTable // of a plan
+	inputs   view.Pairs // for the caption of a picture
+	markdown string     // the report, once the open menu has it
 
 	scan *view.ScanExport // the report and the card of a running cluster; nil in other views
 }
@@ -53,11 +50,11 @@ var (
 const invalidInput = "Correct the input first. The result on screen is not for the current input."
 
 // collect returns the content of the view that was just rendered. result may be nil.
-func collect(p *ui.Page, heading string, result *view.Result) *content {
+func collect(p *ui.Page, result *view.Result) *content {
 	state := view.Sanitize(p.Scenario())
 	c := &content{
 		request: view.Request{Settings: p.Valid, Options: state.Options.With(link.Try, p.ValidTry())}, formats: configFormats, dataNote: "one partition",
-		heading: heading, result: result, inputs: state.Entered(), stale: result == nil, data: view.DataPanel, config: view.ConfigPanel,
+		result: result, inputs: state.Entered(), stale: result == nil, data: view.DataPanel, config: view.ConfigPanel,
 	}
 	switch p.ViewName() {
 	case view.RunningView:
@@ -71,7 +68,7 @@ func collect(p *ui.Page, heading string, result *view.Result) *content {
 		} else {
 			c.addPartition(p)
 		}
-		c.addTrial(p)
+		shown(c, p, view.LogPanel)
 	}
 	if shown(c, p, view.BriefPanel); !p.IsValid() || p.ShowsOneTopic() && len(p.Tried()) > 0 && p.ValidTry() == "" {
 		c.blocked = invalidInput
@@ -120,28 +117,9 @@ func (c *content) addTimeline(title string, t *view.Timeline, s *view.Segments) 
 }
 
 func (c *content) addPartition(p *ui.Page) {
-	a, r := shown(c, p, view.AnswerPanel), p.RangeRequest(append([]string{link.Baseline}, link.ServiceKeys...)...)
+	shown(c, p, view.AnswerPanel)
+	r := p.RangeRequest(append([]string{link.Baseline}, link.ServiceKeys...)...)
 	c.addTimeline("Disk usage per partition", needed(c, p, view.ChartPanel, r), needed(c, p, view.SegmentsPanel, r))
-	c.findings = *needed(c, p, view.FixesPanel, p.Request())
-	c.addComparison(a.Before, a.After, a.Comparison)
-}
-
-func (c *content) addTrial(p *ui.Page) {
-	if t := shown(c, p, view.LogPanel).Try; t != nil {
-		c.addComparison(t.Before, t.After, t.Comparison)
-	}
-}
-
-// addComparison adds the settings and the figures of two scenarios. figures may be nil.
-func (c *content) addComparison(before, after view.Pairs, figures *view.Table) {
-	if figures == nil {
-		return
-	}
-	settings := view.Table{Columns: view.Columns(0, 0, "Setting", figures.Columns[1].Label, figures.Columns[2].Label)}
-	for i, old := range before {
-		settings.Rows = append(settings.Rows, view.Cells(old.Key, old.Value, after[i].Value))
-	}
-	c.tables = append(c.tables, settings, *figures)
 }
 
 func (c *content) addTiered(p *ui.Page, options view.Pairs) {
@@ -157,10 +135,6 @@ func (c *content) addTiered(p *ui.Page, options view.Pairs) {
 	for i := first; i < len(c.pictures); i++ {
 		c.pictures[i].answer = m.Brief.Headline.String()
 	}
-	c.findings = append([]view.Notice{{Text: m.Brief.Headline}}, m.Findings...)
-	for _, problem := range m.Problems {
-		c.findings = append(c.findings, view.Noticef(view.Error, "%s", problem.Text))
-	}
 	c.inputs = append(c.inputs, options.Only(link.MoreTopics, link.TieredTopics)...)
 }
 
@@ -171,31 +145,21 @@ func (c *content) addPlan(p *ui.Page) {
 	if plan.Incomplete || c.result == nil && !p.Busy() {
 		c.blocked = "Complete the input first. There is no answer to export."
 	}
-	c.data, c.config, c.findings = view.PlanExportPanel, view.PlanExportPanel, plan.Findings
+	c.data, c.config = view.PlanExportPanel, view.PlanExportPanel
 	c.dataNote = map[string]string{link.SizingView: "fullest broker", link.ClusterView: "every log directory"}[p.ViewName()]
 	if p.ViewName() == link.ServiceView && len(plan.Cases) > 0 && view.HasBrokerDisks(p.Plan.Cluster) {
 		c.dataNote = "every log directory"
 	}
 	cluster, rows := onScreen(p.Plan, plan.Solved)
-	if c.inputs, c.topics = cluster, topicsTable(p.Plan, rows); len(rows) == 1 { // a picture's caption has room for one topic
+	if c.inputs = cluster; len(rows) == 1 { // a picture's caption has room for one topic
 		c.inputs = slices.Concat(rows[0], cluster)
 	}
-	c.findings = append(slices.Clip(c.findings), view.Notice{Text: plan.Placement})
 	c.addCurve(plan)
 	if plan.Usage != nil {
 		c.addPicture(plan.Usage.Title, plan.Usage.Chart)
 	}
-	sum := view.Table{Columns: view.Columns(1, 2, "How it adds up", "Value", "Note")}
-	for _, line := range plan.Breakdown {
-		sum.Rows = append(sum.Rows, view.Cells(line.Label, line.Figure, line.Note))
-	}
-	c.tables = []view.Table{sum}
-
 	if len(p.Plan.Topics) > 1 { // the brokers' defaults cannot hold the settings of several topics
 		c.formats = slices.DeleteFunc(slices.Clone(c.formats), func(f view.Choice) bool { return f.Value == view.ExportProperties })
-	}
-	if p.ShowsFiles() {
-		c.findings = append(slices.Clip(c.findings), view.Noticef(view.Info, "The result is for pasted files, which a link cannot hold."))
 	}
 	if p.ShowsFiles() && placesReplicas(p) {
 		c.formats = slices.Concat(stepFormats, c.formats)
@@ -233,7 +197,7 @@ func (c *content) addRunning(p *ui.Page) {
 			c.formats, c.config = whatIfFormats, view.WhatIfExportPanel
 		}
 		if scan := store.Use(p.Store, view.ScanExportPanel, c.request); scan.Data == nil || scan.Stale {
-			c.blocked = "The report is not ready yet."
+			c.blocked = notReady
 		} else {
 			c.scan = scan.Data
 		}
@@ -241,42 +205,6 @@ func (c *content) addRunning(p *ui.Page) {
 }
 
 func theme() string { return cmp.Or(ui.If(browser.IsDark(), "dark"), "light") }
-
-// report returns the view as Markdown. It has a link only if that leads to the same result.
-func (c *content) report(p *ui.Page) string {
-	if c.scan != nil {
-		return c.scan.Text
-	}
-	version, url := p.KafkaVersion(), ui.If(!p.ShowsFiles(), browser.SiteURL()+"#"+view.Fragment(view.Sanitize(p.Scenario())))
-	if len(url) > link.MaxSize { // it would not open
-		url = ""
-	}
-	r := view.Report{
-		Title: c.heading, Summary: slices.Concat(c.result.Headline, view.Plain(ui.If(!strings.HasSuffix(c.result.Headline.String(), "."), ".")+" "), c.result.Question),
-		Inputs: c.inputs, Topics: c.topics, Assumed: c.result.Assumptions, Version: version, URL: url,
-	}
-	figures := view.ReportTable{Columns: []string{"Figure", "Value", "Note"}}
-	for _, f := range c.result.Figures {
-		figures.Rows = append(figures.Rows, []string{f.Label, strings.TrimSpace(partsText(f.Value) + " " + f.Unit), partsText(f.Caption)})
-	}
-	r.Tables = append(r.Tables, figures)
-	for _, t := range c.tables {
-		r.Tables = append(r.Tables, reportTable(t))
-	}
-	for _, cause := range slices.Concat(c.result.Causes, c.result.Details) {
-		r.Findings = append(r.Findings, view.ReportFinding("", cause))
-	}
-	for _, fix := range c.result.Fixes {
-		r.Findings = append(r.Findings, view.ReportFinding("Fix", view.Sprintf("%s: %s", view.Code(fix.Label), fix.Effect)))
-	}
-	for _, n := range slices.Concat(c.result.Notices, c.findings) {
-		isPrompt := n.Title == "" && (n.Level == view.Progress || n.Level == view.Info && len(n.Actions) > 0)
-		if len(n.Text) > 0 && !isPrompt {
-			r.Findings = append(r.Findings, view.ReportFinding(n.Title, n.Text))
-		}
-	}
-	return r.Markdown()
-}
 
 // caption returns the paragraphs that let a picture stand alone.
 func (c *content) caption(of picture, version string) []string {
@@ -298,25 +226,4 @@ func (c *content) caption(of picture, version string) []string {
 		caption = append(caption, fmt.Sprintf("Assumed: %s", join(assumed...)))
 	}
 	return append(caption, fmt.Sprintf("Simulated by Partsize for Apache Kafka %s.", version))
-}
-
-func partsText(parts []view.Part) (text string) {
-	for _, part := range parts {
-		text += part.Text
-	}
-	return text
-}
-
-func reportTable(t view.Table) (r view.ReportTable) {
-	for _, column := range t.Columns {
-		r.Columns = append(r.Columns, column.Label)
-	}
-	for _, row := range t.Rows {
-		var cells []string
-		for _, cell := range row {
-			cells = append(cells, cell.Text+cell.Words.String())
-		}
-		r.Rows = append(r.Rows, cells)
-	}
-	return r
 }

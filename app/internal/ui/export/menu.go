@@ -38,11 +38,11 @@ type Menu struct {
 }
 
 // Render draws the menu's button, the menu and the dialog. Call it after the view has been rendered.
-// heading and result are the view's; result may be nil.
-func (m *Menu) Render(p *ui.Page, heading string, result *view.Result) []any {
+// result is the view's, and may be nil.
+func (m *Menu) Render(p *ui.Page, result *view.Result) []any {
 	var items any
 	if p.IsOpen(menuID) || p.IsOpen(dialogID) {
-		m.content = collect(p, heading, result)
+		m.content = collect(p, result)
 	} else {
 		m.content, m.status = nil, ""
 	}
@@ -72,9 +72,14 @@ func (m *Menu) items(p *ui.Page) []any {
 	c := m.content
 	// aria-disabled keeps the focus on a button while its view is simulated again.
 	disabled := ui.If(c.blocked != "", "true")
-	item := func(id, label, hint, act, value string) ui.Node {
+	entry := func(id, label, hint, act, value, disabled string) ui.Node {
 		return ui.El("li", ui.El("button#export-"+id, ui.Attrs{"type", "button", "data-act", act, "data-value", value, "aria-disabled", disabled}, label, " ", ui.El("span", hint)))
 	}
+	item := func(id, label, hint, act, value string) ui.Node { return entry(id, label, hint, act, value, disabled) }
+	if p.IsOpen(menuID) {
+		c.markdown, _ = c.report(p)
+	}
+	lacksReport := ui.If(c.markdown == "", "true")
 	group := func(id, title string, items ...any) any {
 		return []any{ui.El("p#export-h-"+id, title), ui.El("ul", ui.Attrs{"aria-labelledby", "export-h-" + id}, items)}
 	}
@@ -110,8 +115,8 @@ func (m *Menu) items(p *ui.Page) []any {
 			return item(f.Value, f.Label+"…", hints[f.Value], view.ActExport, f.Value)
 		}))),
 		group("report", "Report",
-			item("copy-report", "Copy as Markdown", cmp.Or(ui.If(p.ShowsFiles(), "figures, assumptions"), "figures, assumptions, link"), actCopyReport, ""),
-			item("report", "Download Markdown", "", actReport, ""),
+			entry("copy-report", "Copy as Markdown", "one page, for a ticket", actCopyReport, "", lacksReport),
+			entry("report", "Download Markdown", "", actReport, "", lacksReport),
 			item("print", "Print…", "", actPrint, "")),
 		ui.When(pictures != nil, group("charts", "Charts", pictures)),
 		group("data", "Data",
@@ -140,11 +145,15 @@ func (m *Menu) Handle(p *ui.Page, e ui.Event) bool {
 	if c == nil || c.blocked != "" {
 		return true
 	}
+	if (e.Act == actCopyReport || e.Act == actReport) && c.markdown == "" {
+		m.status = notReady
+		return true
+	}
 	switch e.Act {
 	case actCopyReport:
-		browser.Copy(c.report(p), func(ok bool) { m.finish(p, ok, "Copied.", "The browser blocked copying. Download the report instead.") })
+		browser.Copy(c.markdown, func(ok bool) { m.finish(p, ok, "Copied.", "The browser blocked copying. Download the report instead.") })
 	case actReport:
-		m.download(p, "report.md", c.report(p))
+		m.download(p, "report.md", c.markdown)
 	case actPrint:
 		browser.HidePopovers()
 		p.AfterRender(browser.Print)
@@ -185,19 +194,6 @@ func (m *Menu) Handle(p *ui.Page, e ui.Event) bool {
 // finish reports the outcome of something that the browser did in the background.
 func (m *Menu) finish(p *ui.Page, ok bool, success, failure string) {
 	p.Dispatch(func() { m.status = cmp.Or(ui.If(ok, success), failure) })
-}
-
-// Report returns the view that was just rendered as Markdown, and as a card if it is a running cluster. If there is no
-// current result, blocked says why.
-func Report(p *ui.Page, heading string, result *view.Result) (report string, card *view.Card, blocked string) {
-	c := collect(p, heading, result)
-	if c.blocked != "" {
-		return "", nil, c.blocked
-	}
-	if c.scan != nil {
-		card = &c.scan.Card
-	}
-	return c.report(p), card, ""
 }
 
 func fileName(p *ui.Page, suffix string) string {

@@ -1,9 +1,6 @@
 package export
 
 import (
-	"slices"
-	"strings"
-
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -23,21 +20,4 @@ func onScreen(d *view.Document, solved view.Pairs) (cluster view.Pairs, rows []v
 	}
 	// As a setting, disk is that of a whole broker.
 	return cluster.With("disk", view.ScaledSize(cluster.Get("disk"), d.DisksPerBroker(), 1)), rows
-}
-
-// topicsTable lists every topic of a plan with its values.
-func topicsTable(d *view.Document, values []view.Pairs) view.ReportTable {
-	columns := []string{"topic.produce", "retention.ms", "partitions", "replication.factor"}
-	t := view.ReportTable{Columns: []string{"Topic", "Write throughput", "Retention time", "Partitions", "Replication factor", "Other settings"}}
-	for i, row := range d.Topics {
-		var cells, others []string
-		for _, key := range columns {
-			cells = append(cells, values[i].Get(key))
-		}
-		for _, p := range values[i].Without(columns...) {
-			others = append(others, p.Key+"="+p.Value)
-		}
-		t.Rows = append(t.Rows, slices.Concat([]string{row.Label()}, cells, []string{strings.Join(others, ", ")}))
-	}
-	return t
 }

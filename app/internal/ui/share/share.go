@@ -41,11 +41,11 @@ var themes = []view.Choice{
 	{Value: "dark", Label: "Dark"},
 }
 
-// Render draws the dialog. heading and result are the current view's; result may be nil.
-func (d *Dialog) Render(p *ui.Page, heading string, result *view.Result) ui.Node {
+// Render draws the dialog. result is the current view's, and may be nil.
+func (d *Dialog) Render(p *ui.Page, result *view.Result) ui.Node {
 	return p.Dialog(dialogID, "Share", func() any {
 		if !p.HasLink() {
-			return d.withoutLink(p, heading, result)
+			return d.withoutLink(p, result)
 		}
 		frameURL, frame := liveCalculator(p.Link(), browser.SiteURL(), d.theme)
 		figure := d.figure(p)
@@ -78,8 +78,8 @@ func exampleNotice(p *ui.Page) any {
 }
 
 // withoutLink draws the dialog for a result that no link leads to.
-func (d *Dialog) withoutLink(p *ui.Page, heading string, result *view.Result) []any {
-	report, card, blocked := export.Report(p, heading, result)
+func (d *Dialog) withoutLink(p *ui.Page, result *view.Result) []any {
+	report, card, blocked := export.Report(p, result)
 	var notice view.Notice
 	var picture any
 	switch {

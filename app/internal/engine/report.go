@@ -1,0 +1,96 @@
+package engine
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/export"
+)
+
+func init() { handle(view.ReportPanel, (*job).report) }
+
+// report returns the CLI's report for the answer on screen.
+func (j *job) report() view.Export {
+	r := answer.Report{Link: j.Options.Get(view.ReportLink), NoLink: j.Options.Get(view.ReportNoLink)}
+	lead := j.Options.Get(view.ReportLead)
+	j.Options = j.Options.Without(view.ReportLink, view.ReportNoLink, view.ReportLead)
+	var a *answer.Answer
+	if j.Plan == nil {
+		a = j.reportTopic(&r, strings.Split(lead, "\n"))
+	} else if scan := j.reportOfScanForecast(); scan != "" {
+		return view.Export{Text: scan}
+	} else {
+		a = j.reportPlan(&r)
+	}
+	if a == nil {
+		return view.Export{Incomplete: true}
+	}
+	var text strings.Builder
+	err := a.WriteReport(&text, r)
+	j.check()
+	return exported([]byte(text.String()), err)
+}
+
+// reportPlan returns the answer of the Plan tab, which is nil for invalid input. It adds the tab's own warnings and commands to a report.
+func (j *job) reportPlan(r *answer.Report) *answer.Answer {
+	p, problems := j.askPlan()
+	if problems != nil {
+		return nil
+	}
+	shown := view.Plan{Solved: j.solvedFields(p)}
+	j.warnOfShortened(&shown)
+	for _, notice := range shown.Notices {
+		r.Notices = append(r.Notices, notice.Text.String())
+	}
+	if p.IsChange() {
+		ctx, scenario := j.loadPlan(*j.Plan)
+		r.Commands = answer.CommandsOf(answer.ExportTopics(ctx, scenario, p.Answer, export.KafkaConfigs))
+	}
+	return p.Answer
+}
+
+// reportTopic is [job.reportPlan] for the Partition tab. lead is as in [view.ReportLead].
+func (j *job) reportTopic(r *answer.Report, lead []string) *answer.Answer {
+	ctx, today, tried := j.scenarios()
+	var q answer.Question = answer.Partition{}
+	isTried := len(view.Tried(j.Options)) > 0
+	if isTried {
+		q = answer.Compare{With: tried}
+	}
+	a, _ := j.ask(ctx, today, q)
+	if a == nil {
+		return nil
+	}
+	if isTried {
+		ctx, change := j.changeFrom(answer.LoadLink(j.Settings, j.Options, nil), j.triedSettings())
+		r.Commands = answer.CommandsOf(change.Export(ctx, export.KafkaConfigs))
+	}
+	if lead[0] == "" || hasHeadline(a, lead[0]) {
+		return a
+	}
+	if check, _ := j.ask(ctx, today, answer.Metadata{}); !isTried && check != nil && check.Status == answer.Fails && hasHeadline(check, lead[0]) {
+		return check // the tab shows it in place of the topic's answer
+	}
+	r.Lead = lead
+	return a
+}
+
+// reportOfScanForecast returns the report of the scan whose headline the plan has kept, or "".
+func (j *job) reportOfScanForecast() string {
+	if !j.mayKeepScanForecast() {
+		return ""
+	}
+	if shown := j.plan(); shown.Course == nil || shown.Course.Scanned == nil {
+		return ""
+	}
+	j.Settings, j.Options = j.settingsOfScan(), nil
+	return j.exportScan().Text
+}
+
+// hasHeadline reports whether a headline on screen is one of an answer's.
+func hasHeadline(a *answer.Answer, shown string) bool {
+	isShown := func(own string) bool { return slices.Equal(strings.Fields(own), strings.Fields(shown)) }
+	return isShown(a.Brief().Headline) || isShown(a.AgeHeadline())
+}

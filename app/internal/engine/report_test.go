@@ -1,0 +1,44 @@
+package engine_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/partsize/partsize/app/internal/view"
+)
+
+// reportOf returns the report of a link. lead is as in [view.ReportLead].
+func reportOf(t *testing.T, fragment string, lead ...string) string {
+	p := open(t, fragment)
+	return get(p, view.ReportPanel, func(r *view.Request) {
+		if p.ShowsPlan() {
+			*r = p.PlanRequest()
+		}
+		r.Options = r.Options.With(view.ReportLead, strings.Join(lead, "\n"))
+	}).Text
+}
+
+func TestGuardsThePagesReportNamesEachLoss(t *testing.T) {
+	t.Parallel()
+	const topic = "topic.produce=50MB/s&retention.ms=3d&partitions=24&replication.factor=3&brokers=6&disk=4TB"
+	assert.Regexp(t, `Keeping the records for .*\*\*deletes records\*\*`, reportOf(t, "view=cluster&c-source=scenario&"+topic))
+	assert.Regexp(t, `(?s)The change deletes records.*--add-config retention.ms=86400000`, reportOf(t, topic+"&try=v%3D1%26retention.ms%3D1d"))
+
+	solved := func(disk string) string {
+		p := open(t, "view=sizing&for=retention&topic.name=a&more.topics=b,24,3,5MB/s,,retention.ms%3D3d&"+topic)
+		p.SetFields("", view.Pair{Key: view.RowField(0, "retention.ms"), Value: "3d"}, view.Pair{Key: "disk", Value: disk})
+		return get(p, view.ReportPanel, func(r *view.Request) { *r = p.PlanRequest() }).Text
+	}
+	assert.Contains(t, solved("4TB"), "shortens the retention of a (now 3d)")
+	assert.NotContains(t, solved("40TB"), "shortens the retention")
+}
+
+func TestThePagesReportLeadsWithTheHeadlineOfTheTab(t *testing.T) {
+	t.Parallel()
+	const topic = "topic.produce=5MB/s&retention.ms=3d"
+	own := get(open(t, topic), view.BriefPanel).Headline.String()
+	assert.Equal(t, reportOf(t, topic), reportOf(t, topic, own, "A cause."))
+	assert.Contains(t, reportOf(t, topic, "A future timestamp blocks retention", "A cause."), "\n\n**A future timestamp blocks retention.** A cause.\n\n**")
+}

@@ -1,0 +1,68 @@
+package export
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/app/internal/browser"
+	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/ui"
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
+)
+
+const notReady = "The report is not ready yet."
+
+// Report returns the view that was just rendered as Markdown, and as a card if it is a running cluster. If there is no
+// current result, blocked says why.
+func Report(p *ui.Page, result *view.Result) (report string, card *view.Card, blocked string) {
+	c := collect(p, result)
+	if report, blocked = c.report(p); blocked == "" && c.scan != nil {
+		card = &c.scan.Card
+	}
+	return report, card, blocked
+}
+
+// report returns the view as Markdown, or says why it cannot. Call it while rendering: a browser allows copying only during a click, so the
+// text must be there before.
+func (c *content) report(p *ui.Page) (text, blocked string) {
+	switch {
+	case c.blocked != "":
+		return "", c.blocked
+	case c.scan != nil:
+		return c.scan.Text, ""
+	}
+	switch report := store.Use(p.Store, view.ReportPanel, c.reportRequest(p)); {
+	case report.Data == nil || report.Stale:
+		return "", notReady
+	case report.Data.Incomplete:
+		return "", invalidInput
+	default:
+		return report.Data.Text, ""
+	}
+}
+
+// reportRequest asks for the answer on screen, with a link only if that opens it.
+func (c *content) reportRequest(p *ui.Page) view.Request {
+	r := c.request
+	if !p.ShowsPlan() {
+		lead := []string{c.result.Headline.String()}
+		for _, cause := range c.result.Causes {
+			lead = append(lead, cause.String())
+		}
+		r = p.Request(slices.Concat([]string{link.Try, link.TieredTopics, view.RunningTopic}, view.AskedKeys)...)
+		r.Options = r.Options.With(view.ReportLead, strings.Join(lead, "\n"))
+	}
+	fragment := view.Fragment(view.Sanitize(p.Scenario()))
+	switch {
+	case p.ShowsFiles():
+		r.Options = r.Options.With(view.ReportNoLink, "a link cannot hold the pasted files")
+	case p.ShowsScannedTopic():
+		r.Options = r.Options.With(view.ReportNoLink, "a link cannot hold a scan")
+	case len(fragment) > link.MaxSize:
+		r.Options = r.Options.With(view.ReportNoLink, "this plan is too large for a link")
+	default:
+		r.Options = r.Options.With(view.ReportLink, browser.SiteURL()+"#"+fragment)
+	}
+	return r
+}
