@@ -112,27 +112,3 @@ func HasKafkasLog(s *provider.Service) bool {
 
 // ActShowEffect moves the cursor to the end of [Log.Change].
 const ActShowEffect = "log-effect"
-
-// MoreTopics returns some topics as the value of [link.MoreTopics].
-func MoreTopics(topics []link.FurtherTopic) string {
-	var rows []link.Topic
-	for _, t := range topics {
-		rows = append(rows, link.MoreList.NewTopic(t.Name, slices.Concat(t.Settings, t.Origins)))
-	}
-	return link.MoreList.Format(rows)
-}
-
-// WithMetadataTopic gives a tiered topic the configs of __remote_log_metadata. Its retention time becomes [MetadataRetention], which has a
-// field. Only a size limit or compaction needs a further topic.
-func WithMetadataTopic(tiered calc.Input, configs Pairs) (_ calc.Input, further []link.FurtherTopic) {
-	if retention := configs.Get("retention.ms"); retention != "" {
-		_ = tiered.Set(MetadataRetention, retention) // the form reports an invalid one
-	}
-	limits := slices.DeleteFunc(configs.Only("retention.bytes", "cleanup.policy"), func(p Pair) bool {
-		return p.Value == "delete" || p.Value == "-1" && !tiered.IsSet("log.retention.bytes")
-	})
-	if len(limits) == 0 {
-		return tiered, nil
-	}
-	return tiered, []link.FurtherTopic{{Name: calc.MetadataTopicName, Settings: limits}}
-}
