@@ -388,9 +388,20 @@ func (c *changeChart) shareOf(used, size calc.Bytes) string {
 // hasOther reports whether the usage without the change has a curve of its own.
 func (c *changeChart) hasOther() bool { return c.unchanged != nil && !c.ChangesNothing }
 
+// returnsToToday reports whether the usage rises and then falls to today's level, as it does with a load that ends.
+func (c *changeChart) returnsToToday() bool {
+	isTodaysLevel := c.Today.Size == c.Size && max(c.Settled-c.Today.Used, c.Today.Used-c.Settled) <= c.Today.Swing+c.Today.Used/50
+	return c.Overshoots && c.PeakAt > 0 && c.SettlesAt != calc.Never && c.FullAt == calc.Never && !c.Undated && isTodaysLevel
+}
+
 // findAfter finds the level that the change itself leads to. Months of growth would squeeze it into the edge of the chart.
 func (c *changeChart) findAfter() {
 	if !c.hasOther() || c.Undated {
+		return
+	}
+	if c.returnsToToday() {
+		c.hasAfter, c.after = true, point{c.x(c.SettlesAt), c.y(c.Settled)}
+		c.afterText = fmt.Sprintf("Back to %s after %s", c.levelText(c.Settled), format.About(c.SettlesAt))
 		return
 	}
 	if c.Rises && c.Size > 0 && c.AfterAt <= calc.Day { // records are deleted or moved at once
@@ -420,7 +431,7 @@ func (c *changeChart) markAfter() {
 	}
 	start := point{max(c.after.x-6, 6), c.after.y}
 	own := mark{box: boxAt(c.after), others: []box{boxAt(point{0, c.y(c.Today.Used)})}, reach: 2 * labelHeight}
-	if c.placeAt(own, "strong.try-text", c.afterText, spot{start, "start", below}, spot{start, "start", above}) {
+	if c.placeAt(own, "strong.try-text", c.afterText, spot{start, "start", below}, spot{start, "start", above}, spot{c.after, "end", below}) {
 		c.dot("cursor-dot", c.after, 5)
 	}
 	c.summary = append(c.summary, c.afterText)
@@ -445,6 +456,9 @@ func (c *changeChart) markPeak() {
 	text := c.levelText(c.Peak)
 	if !c.Overshoots || c.PeakAt == 0 || c.PeakAt > c.end() || text == c.levelText(c.Today.Used) {
 		return
+	}
+	if c.returnsToToday() {
+		text = fmt.Sprintf("%s after %s", text, format.About(c.PeakAt))
 	}
 	peak := point{c.x(c.PeakAt), c.y(min(c.Peak, c.high))}
 	c.place("strong.try-text", text, spot{peak, "middle", above}, spot{peak, "start", above}, spot{peak, "middle", below})
@@ -506,7 +520,9 @@ func (c *changeChart) nameCurves() {
 		case level != "":
 			name += ": " + level
 		}
-		c.nameCurve("strong."+class, c.changed, isHigher, name)
+		if !c.returnsToToday() { // its mark has that level
+			c.nameCurve("strong."+class, c.changed, isHigher, name)
+		}
 		if hasOther {
 			c.nameCurve("today-text", c.unchanged, !isHigher, without, withoutIt)
 		}

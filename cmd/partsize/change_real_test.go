@@ -61,6 +61,34 @@ func TestRealBrokersFollowAChange(t *testing.T) {
 	}
 }
 
+// The load is shorter than the retention, so a prediction that ignored its end would be 60 % too high.
+func TestRealBrokersEndALoad(t *testing.T) {
+	const factor, lasts, retention = 4, time.Minute, 2 * time.Minute
+	c := kafkatest.Start(t, kafkatest.Options{
+		Brokers: 1, Properties: []string{"log.retention.check.interval.ms=1000", "log.segment.delete.delay.ms=1000"},
+	})
+	exit, stdout, stderr := runIn(t, strings.Fields(fmt.Sprintf(
+		"compare --json brokers=1 disk=1GB partitions=1 replicas=1 %s log.retention.check.interval.ms=1s file.delete.delay.ms=1s "+
+			"throughput=%dB/s retention.ms=%d --with throughput=%dx for=%dms",
+		smallSegments, oldThroughput, retention.Milliseconds(), factor, lasts.Milliseconds()))...)
+	require.Zero(t, exit, stderr)
+	var result struct{ Brief answer.Brief }
+	require.NoError(t, json.Unmarshal([]byte(stdout), &result))
+	predicted := result.Brief.Transition
+	require.NotNil(t, predicted.Settled)
+
+	sale := realChange{topic: "sale"}
+	kafkatest.CreateTopic(t, c.Client, sale.topic, [][]int32{{1}}, smallSegments, fmt.Sprint("retention.ms=", retention.Milliseconds()))
+	sale.write(t, c, oldThroughput, 1, retention+5*time.Second)
+	highest := max(sale.write(t, c, factor*oldThroughput, 1, lasts), sale.write(t, c, oldThroughput, 1, retention+10*time.Second))
+	settled := sale.write(t, c, oldThroughput, 1, 10*time.Second)
+
+	t.Logf("highest: %d bytes, predicted %d; settled: %d bytes, predicted %d", highest, predicted.Highest, settled, *predicted.Settled)
+	assert.LessOrEqual(t, highest, predicted.Highest)
+	assert.GreaterOrEqual(t, highest, predicted.Highest-predicted.Highest/10)
+	assert.InEpsilon(t, int64(*predicted.Settled), int64(settled), 0.1)
+}
+
 // predict asks for balanced replicas, because apply assigns the added partition to the empty broker. Kafka alone might choose either.
 func (change realChange) predict(t *testing.T) *answer.Transition {
 	exit, stdout, stderr := runIn(t, strings.Fields(fmt.Sprintf(

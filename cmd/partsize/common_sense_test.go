@@ -32,6 +32,7 @@ type crossed struct {
 	writes  float64 // what a disk receives per day from the throughput of all topics, or 0
 	days    float64 // the retention, or 0 if it is unlimited or not specified
 	others  map[string]string
+	sale    string // the value of for, beside a higher throughput
 }
 
 func oneOfThese[T any](r *rand.Rand, values ...T) T { return values[r.IntN(len(values))] }
@@ -84,6 +85,7 @@ func drawCrossed(r *rand.Rand) crossed {
 	if r.Float64() < 0.15 {
 		c.others["survive"] = "broker"
 	}
+	c.sale = oneOfThese(r, "", "6h", "2d", "10d")
 	return c
 }
 
@@ -265,6 +267,7 @@ func (c crossed) checkLaws(t *testing.T) {
 	}
 	c.checkMaximum(t)
 	c.checkFixes(t, size)
+	c.checkSale(t, size)
 	if c.growth == 0 || c.others["survive"] != "" {
 		return
 	}
@@ -311,6 +314,25 @@ func (c crossed) checkFasterGrowth(t *testing.T, size told) {
 	rank := map[string]int{"ok": 0, "tight": 1, "unknown": 1, "fails": 2}
 	a := c.ask(t, "size")
 	assert.True(t, !a.isAnswered() || isNoEarlier(size.date(), a.date()) && rank[a.Status] >= rank[size.Status], "%s\n%s", a, size)
+}
+
+// checkSale checks that a load that ends lies between no load and one that lasts.
+func (c crossed) checkSale(t *testing.T, size told) {
+	if c.sale == "" {
+		return
+	}
+	sale, lasting := c.ask(t, "compare", "--with", "throughput=2x", "for="+c.sale), c.ask(t, "compare", "--with", "throughput=2x")
+	require.Equal(t, lasting.isAnswered(), sale.isAnswered(), "%s\n%s", sale, lasting)
+	if !sale.isAnswered() {
+		return
+	}
+	assert.LessOrEqual(t, len(conditions.FindAllString(sale.Headline, -1)), 1, "a headline has one condition: %s", sale)
+	assert.True(t, sale.Status != "fails" || lasting.Status == "fails", "an end is no worse: %s\n%s", sale, lasting)
+	assert.True(t, size.Status != "fails" || sale.Status == "fails", "a load is no better: %s\n%s", sale, size)
+	if c.most == 0 { // a step of autoscaling starts a pause, so a higher usage can give a later date
+		assert.True(t, isNoEarlier(sale.dateOfRow(), lasting.dateOfRow()), "an end gives no earlier date: %s\n%s", sale, lasting)
+		assert.True(t, c.growth == 0 || isNoEarlier(size.date(), sale.dateOfRow()), "a load gives no later date: %s\n%s", sale, size)
+	}
 }
 
 // checkMaximum checks that the maximum of autoscaling is never called the disk.

@@ -212,6 +212,9 @@ func (j *job) fixInWords(setting, value string) (label, figure string) {
 	case key == "retention.ms" && err == nil && time > 0:
 		figure = spelledOut(time)
 		label = fmt.Sprintf("Keep %s for %s", name, figure)
+	case key == view.DurationSetting && err == nil && topic == "":
+		figure = spelledOut(time)
+		label = fmt.Sprintf("End the load after %s", figure)
 	case key == view.DurationSetting && err == nil:
 		figure = spelledOut(time)
 		label = fmt.Sprintf("End the load on %s after %s", name, figure)

@@ -38,6 +38,7 @@ var cardBlocks = []string{
 	"cluster *topic.size=5TB +retention=3d partitions=12 replicas=3 brokers=6 *disk=2TB",
 	"compare brokers=6 disk=4TB *disk.used=65% replicas=3 --with *new:throughput=3MB/s *new:retention=7d new:partitions=24",
 	"compare brokers=6 disk=4TB *disk.used=65% replicas=3 --with *disk=6TB throughput=1.2x",
+	"compare brokers=6 disk=4TB throughput=3MB/s retention=7d partitions=12 replicas=3 --with *throughput=5MB/s *for=2d",
 	"size *throughput=5MB/s *retention=3d partitions=12 replicas=3 *brokers=6",
 	"simulate *produce=1MB/s *retention=2d",
 	"check --service ibm *retention.bytes=50GB segment.bytes=512MB *partitions=12 storage=2TB",
@@ -59,7 +60,7 @@ var typedValues = map[string]struct {
 	unit, wrong string
 }{
 	"brokers": {10, 18, "", ""}, "partitions": {3, 11, "", "many"}, "disk": {5, 9, "TB", "3T"}, "disk.max": {3, 5, "TB", ""}, "storage": {4, 4, "TB", "3T"}, "topic.size": {6, 9, "TB", "5TB/day"},
-	"disk.used": {72, 90, "%", "120%"}, "disk.growth": {2, 11, "GB/day", "0.4%/day"},
+	"for": {3, 5, "d", "soon"}, "disk.used": {72, 90, "%", "120%"}, "disk.growth": {2, 11, "GB/day", "0.4%/day"},
 	"retention": {8, 12, "d", "soon"}, "retention.bytes": {10, 40, "GB", "20G"}, "throughput": {6, 9, "MB/s", "fast"}, "produce": {2, 4, "MB/s", "-1MB/s"},
 }
 

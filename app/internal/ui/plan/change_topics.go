@@ -86,7 +86,7 @@ func (v *View) allTopicsPairs() []pair {
 
 // durationPairs returns the line that ends the throughput of a topic or of all. It is nil until one is tried.
 func (v *View) durationPairs(row int) []pair {
-	p := v.pair(row, view.DurationKey, "Throughput lasts for", "")
+	p := v.pair(row, view.DurationKey, "Load lasts for", "")
 	if p.Entry.Try == "" && (!v.change.TriesRate(row) || v.plan.Question == "throughput") {
 		return nil
 	}

@@ -1,12 +1,14 @@
 package scenario
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/provider"
 )
 
 // The views of topics set the user's settings on merged topics, so that they report them as typed. This file keeps what the merge made of them.
@@ -47,6 +49,22 @@ func restoreRates(d *cluster.Description, t *cluster.Topic, in *calc.Input) {
 	for _, key := range append([]string{"topic.produce"}, cluster.RateKeys...) {
 		if value, given := merged.Given(key); given {
 			_ = in.Set(key, value) // calc.NewScenario reports one that is out of range
+		}
+	}
+}
+
+// restoreLoads gives the topics of a request the throughputs of a change. groups is as in [groupsOf].
+func restoreLoads(m *cluster.Merged, topics []provider.Topic, groups map[string]string) {
+	sources := map[string]*cluster.Topic{}
+	for i := range m.Topics {
+		t := &m.Topics[i]
+		if sources[t.Name] = t; i == m.Selected || cluster.Unnamed(t) {
+			sources[""] = t
+		}
+	}
+	for i := range topics {
+		if t := sources[cmp.Or(groups[topics[i].Name], topics[i].Name)]; t != nil {
+			cluster.SetChangedLoad(&topics[i].Config, m.Description, t)
 		}
 	}
 }

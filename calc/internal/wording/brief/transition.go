@@ -36,6 +36,7 @@ type EnoughLater struct {
 	Disk     string
 	After    calc.Millis // 0 if it is not known
 	Uploaded bool        // as in [OldRecordsStay]
+	OfLoad   bool        // the records are those of a load that ends
 }
 
 // Phrase returns the sentence.
@@ -43,6 +44,8 @@ func (e EnoughLater) Phrase(w Words) Phrase {
 	enough := w.Say("%s per broker is enough once today's records have expired", e.Disk)
 	if e.Uploaded {
 		enough = w.Say("%s per broker is enough once today's records are uploaded", e.Disk)
+	} else if e.OfLoad {
+		enough = w.Say("%s per broker is enough once the records of the load have expired", e.Disk)
 	}
 	if e.After == 0 {
 		return enough

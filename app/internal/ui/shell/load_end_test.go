@@ -1,0 +1,59 @@
+package shell
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/app/internal/view"
+)
+
+func (v *visitor) hasField(name string) bool {
+	return v.find(func(c control) bool { return c.attribute("name") == name }) != nil
+}
+
+// assertKept checks that the link and the saved file have the whole plan.
+func assertKept(t *testing.T, v *visitor) {
+	t.Helper()
+	linked := visit(t, v.Link())
+	assert.True(t, linked.Plan.Equal(*v.Plan), v.Link())
+	assert.Equal(t, v.text("sentence"), linked.text("sentence"))
+	saved, err := view.DecodeDocument("plan.json", view.EncodeDocument(*v.Plan))
+	require.NoError(t, err)
+	assert.True(t, saved.Equal(*v.Plan))
+}
+
+func TestASaleEndsUnderTry(t *testing.T) {
+	t.Parallel()
+	v := sixBrokers(t).fill("today:disk.used=50 today:retention.ms=5")
+	assert.False(t, v.hasField(view.DurationKey))
+	assert.Equal(t, "150 %", v.fill("throughput.factor=3").usage())
+	assert.Equal(t, "90 %", v.fill("throughput.for=2").usage())
+	assert.Equal(t, "2d", v.shows(view.DurationKey))
+	assert.Contains(t, v.text("picture"), "Back to 50 % after 7 d")
+	assertKept(t, v)
+
+	assert.Regexp(t, "^(79|80) %", v.click("End the load").usage())
+	assert.Regexp(t, "^3[56]h", v.shows(view.DurationKey))
+	assert.Contains(t, strings.Join(v.fill("throughput.for=soon").errors(), ""), "from 1 minute to 1 year")
+	v.fill("throughput.for=2d throughput.factor=")
+	assert.Equal(t, "true", v.field(view.DurationKey).attribute("aria-invalid"), "it ends nothing")
+	assert.False(t, v.fill("throughput.for=").hasField(view.DurationKey))
+}
+
+func TestEachTopicEndsItsOwnLoad(t *testing.T) {
+	t.Parallel()
+	v := withOrders(t).fill("throughput.factor=2 throughput.for=1")
+	assert.Regexp(t, "^4[34] %", v.usage())
+	assert.False(t, v.hasField("topics.0.throughput.for"))
+	assert.Equal(t, "65 %", v.fill("topics.0.topic.produce=20MB/s").usage(), "its own throughput lasts")
+	assert.Regexp(t, "^5[45] %", v.fill("topics.0.throughput.for=2").usage())
+	assertKept(t, v)
+
+	v = withOrders(t).click("Add a topic").fill("topics.1.topic.name=history topics.1.topic.produce=4TB/day topics.1.retention.ms=30 topics.1.throughput.for=2")
+	assert.Contains(t, v.text("sentence"), "full after")
+	assertKept(t, v)
+	assert.Regexp(t, "^(79|80) %", v.click("End the load on history").usage())
+}
