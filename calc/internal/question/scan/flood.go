@@ -22,10 +22,13 @@ type flood struct {
 
 // possibleFlood returns the writes of that kind to a replica. Its pace is 0 if there are none, or if the throughput is known otherwise.
 func (r *replica) possibleFlood() estimate.Copy {
-	if r.orphan || r.partition.rate.Known() {
+	p, found := r.partition, r.partition.estimate.CopyOf(r.Log)
+	// The dates of another replica do not refute a second size, so its listing must not remove this alarm.
+	isUndated := found.Sign == estimate.Slowed && p.topic.mayHaveSurged() && p.topic.estimate.Surge == 0 && p.rate.Source != sourceSetting
+	if r.orphan || p.rate.Known() && !isUndated {
 		return estimate.Copy{}
 	}
-	return r.partition.estimate.CopyOf(r.Log)
+	return found
 }
 
 // mayBeFlooded reports whether a replica has such writes. The size and the retention then say nothing about the throughput.
@@ -122,7 +125,9 @@ func (r *Result) aboutFlood(d *LogDir, s summary, isOld bool) statement {
 		st.Fact = brief.Due{Disk: r.subject(d), Outlook: s.state.Outlook}
 	}
 	st.Only = []brief.Part{w.Say("if the fast writes to %s last", name)}
-	st.next = []brief.Part{w.Say("the fast writes to %s are either a flood or a replica's copy, and this input does not show which", name)}
+	if r.unconfirmedSurge() != d.flood().topic { // otherwise its doubt says what was seen
+		st.next = []brief.Part{w.Say("the fast writes to %s are either a flood or a replica's copy, and this input does not show which", name)}
+	}
 	return st
 }
 

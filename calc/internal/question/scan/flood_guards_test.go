@@ -319,6 +319,30 @@ func TestGuardsAFinishedCopyFromOffsetZeroIsNoFlood(t *testing.T) {
 	}
 }
 
+func TestGuardsAFloodIntoACopyAlarmsBeforeASegmentRolls(t *testing.T) {
+	t.Parallel()
+	for _, fromZero := range []bool{false, true} {
+		// The copy ends after 3,040 s, in the middle of a segment.
+		m := movedTopic{fromZero: fromZero, partitions: 1, writes: 1e5, throttle: 2e7, lowered: 2e7, listedAt: 3400, script: 7, free: 2e10}
+		_, _, before, _ := m.follow(m.copyTime())
+		m.flood, m.floodFrom = 1e6, 3100
+		_, _, rolls, _ := m.follow(m.listedAt)
+		require.Len(t, rolls, len(before))
+		alarms, _, screen := m.scan(t)
+		assert.True(t, alarms, screen)
+		m.keepsAlarm(t, rand.New(rand.NewPCG(1, 185)))
+		m.others = []float64{0.5}
+		alarms, _, screen = m.scan(t)
+		assert.True(t, alarms, screen)
+
+		if m.flood, m.others = 0, nil; fromZero { // it is kept forever, so it needs room for a month
+			m.free = 1e12
+		}
+		alarms, _, screen = m.scan(t)
+		assert.False(t, alarms, screen)
+	}
+}
+
 // A flood just below the throttle keeps a move from ending, while the follower stays close to its leader.
 func TestGuardsAFloodThatKeepsAMoveRunningAlarms(t *testing.T) {
 	t.Parallel()
