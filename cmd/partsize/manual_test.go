@@ -168,17 +168,18 @@ func TestManualExitCodes(t *testing.T) {
 		change = "compare head --before base brokers=3 "
 	)
 	commands := map[string][]string{
-		"Everything fits":            {"cluster disk=8TB" + topic, "size" + topic, "simulate" + topic},
-		"A disk peaks above":         {"size disk=4TB" + topic, "check --service amazon-msk disk=4TB" + topic},
-		"Nothing is known to fail":   {change + "disk=3TB"},
-		"`compare --for`, `cluster`": {"compare disk=2TB" + topic + " --with retention.ms=2d --for brokers", "size disk=2TB" + topic, "cluster disk=2TB" + topic, "check disk=2TB" + topic, "scan snapshot.json"},
-		"`scan`: a broker":           {"scan stopped.json"},
-		"`check`: a service's limit": {"check --service oci-streaming retention.ms=30d", "check topics.txt __remote_log_metadata:retention.ms=7d"},
-		"Any other failure":          {"simulate disk=2TB" + topic, "compare disk=2TB" + topic + " --with segment.ms=1h", "cluster stopped.json"},
-		"the change fills a disk":    {change + "disk=1TB clicks:topic.produce=1MB/s", change + "--max-increase 1GB"},
-		"the change raises a disk":   {change + "disk=3TB clicks:topic.produce=1MB/s", change + "disk=300GiB"},
-		"`export` is":                {"export topics.txt --topic orders partitions=1"},
-		"The input is invalid":       {"simulate retention.ms=soon"},
+		"Everything fits":          {"cluster disk=8TB" + topic, "size" + topic, "simulate" + topic},
+		"A disk peaks above":       {"size disk=4TB" + topic, "check --service amazon-msk disk=4TB" + topic},
+		"Nothing is known to fail": {change + "disk=3TB"},
+		"A disk fills up": {
+			"compare disk=2TB" + topic + " --with retention.ms=2d --for brokers", "size disk=2TB" + topic, "cluster disk=2TB" + topic, "check disk=2TB" + topic,
+			"simulate disk=2TB" + topic, "compare disk=2TB" + topic + " --with segment.ms=1h", "scan snapshot.json", "scan stopped.json", "cluster stopped.json",
+			"check --service oci-streaming retention.ms=30d", "check topics.txt __remote_log_metadata:retention.ms=7d",
+			change + "disk=1TB clicks:topic.produce=1MB/s", change + "--max-increase 1GB",
+		},
+		"the change raises a disk": {change + "disk=3TB clicks:topic.produce=1MB/s", change + "disk=300GiB"},
+		"`export` is":              {"export topics.txt --topic orders partitions=1"},
+		"The input is invalid":     {"simulate retention.ms=soon"},
 	}
 	text, err := os.ReadFile(repository + "/docs/exit-codes.md")
 	require.NoError(t, err)
