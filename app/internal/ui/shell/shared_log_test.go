@@ -240,3 +240,29 @@ func TestApsaraMQHasOneAgeAndNoRetentionCheckInterval(t *testing.T) {
 	assert.Contains(t, plain(v.text("receipt")), "checks run every 1d")
 	assert.NotContains(t, v.allText(), view.CheckInterval)
 }
+
+func TestPlanAppliesAFixOfTheTotalStorage(t *testing.T) {
+	t.Parallel()
+	for _, service := range []string{"aiven", "tencent-ckafka"} {
+		v := planOf(t, "service="+service+" brokers=3 storage=600GB", "orders topic.produce=40GB/d retention.ms=7d partitions=6 replication.factor=3")
+		require.NotEmpty(t, v.fixes(), service)
+		require.Equal(t, "storage", v.fixes()[0].attribute("data-key"), service)
+		v.use(v.fixes()[0], "")
+		assert.Empty(t, v.Plan.Cluster.Get("disk"), service)
+		assert.Equal(t, view.OK, store.Use(v.Store, view.PlanPanel, v.PlanRequest()).Data.Level, "%s: %s", service, v.text("sentence"))
+	}
+}
+
+func TestLogOfAChangeHasThePlannedRetentionOfTheOtherTopics(t *testing.T) {
+	t.Parallel()
+	const orders, audit = "orders topic.produce=6KiB/s retention.ms=7d " + tieredConfigs, "audit topic.produce=6KiB/s " + tieredConfigs
+	const cluster = "brokers=3 disk=1TB " + view.MetadataRetention + "=30d"
+	for planned, isAtRisk := range map[string]bool{"90d": true, "14d": false} {
+		v := planOf(t, cluster, orders, audit+" retention.ms="+planned)
+		change := *v.Plan
+		change.Baseline = planOf(t, cluster, orders, audit+" retention.ms=7d").Plan
+		v.OpenPlan(change)
+		v.render()
+		assert.Equal(t, isAtRisk, strings.Contains(v.openLog(0).text("sentence"), "At risk"), planned)
+	}
+}
