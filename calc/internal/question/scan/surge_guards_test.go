@@ -171,7 +171,7 @@ func TestGuardsAMoveThatDoesNotFitIsFoundWhicheverReplicaLeads(t *testing.T) {
 			}
 			_, screen, r := c.lead(t)
 			what := fmt.Sprintf("seed %d: %s", seed, screen)
-			if assert.Equal(t, !fits, r.AtRisk, what); fits {
+			if require.Equal(t, !fits, r.AtRisk, what); fits {
 				continue
 			}
 			assert.Equal(t, scan.RunningMove, r.Cause.ID, what)
