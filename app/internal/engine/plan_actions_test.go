@@ -194,7 +194,7 @@ func (u *user) useAnotherTab() {
 
 func (u *user) openExample() {
 	fragment, partition := pickOne(u, []string{"view=sizing", pickOne(u, store.PlanExamples).Link()}), u.want.Partition
-	if fragment == store.ChangeExample.Link() { // TestAnActionOnAChangeKeepsBothColumns starts from it
+	if fragment == store.ChangeExample.Link() || fragment == store.SaleExample.Link() { // TestAnActionOnAChangeKeepsBothColumns has the changes
 		return
 	}
 	u.want = valuesOf(open(u.t, fragment).Store)

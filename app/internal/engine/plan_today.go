@@ -105,7 +105,7 @@ func (j *job) problemsOfToday() []view.Problem {
 
 // questionsAboutToday ask for a value of today, and say why.
 var questionsAboutToday = map[string]struct{ question, reason string }{
-	"retention.ms":       {"What is the retention time today?", "It decides whether the change adds or deletes data."},
+	"retention.ms":       {"What is the retention time today?", "It decides how much data the change adds or deletes."},
 	"replication.factor": {"What is the replication factor today?", "It decides whether the change adds or removes replicas."},
 	"partitions":         {"How many partitions are there today?", "The change applies to each partition."},
 }
