@@ -228,6 +228,7 @@ func TestGuardsAReportNamesALossWhereverItIsOffered(t *testing.T) {
 	const topic = "throughput=50MB/s retention=3d partitions=24 brokers=6 replicas=3 disk=4TB"
 	cut := outputIn(t, nil, "compare "+endlessCluster+" --with retention=45d --format md")
 	assert.Contains(t, rowWith(t, cut, "**This change"), "**deletes records**")
+	assert.Contains(t, cut, "Never shorten an internal")
 	assert.NotContains(t, rowWith(t, cut, "Instead: 15 brokers"), "deletes")
 	assert.Contains(t, rowWith(t, outputIn(t, nil, "simulate "+topic+" --format md"), "Keeping the records"), "**deletes records**")
 
