@@ -6,6 +6,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -123,7 +124,7 @@ func TestScanAndClusterGiveOneStatus(t *testing.T) {
 		}
 		planned, err := answer.Ask(t.Context(), s, answer.Cluster{})
 		// cluster starts from the end of a running move, so it refuses a move that does not fit.
-		if name == "overfill-a.json" || name == "one-way.json" {
+		if slices.Contains([]string{"overfill-a.json", "one-way.json", "added-leader-real.json"}, name) {
 			assert.Equal(t, "fails", scanned.Brief().Status, name)
 			assert.ErrorContains(t, err, "after the running move", name)
 			continue
