@@ -89,7 +89,7 @@ func TestServeStopsACanceledRequest(t *testing.T) {
 
 func TestOnlyChangedRowsAreSent(t *testing.T) {
 	t.Parallel()
-	require.Equal(t, 6, reflect.TypeFor[view.Row]().NumField(), "identical must compare every field")
+	require.Equal(t, 5, reflect.TypeFor[view.Row]().NumField(), "identical must compare every field")
 	pairs := view.Pairs{{Key: "partitions", Value: "3"}}
 	rows := map[rune]view.Row{'a': {}, 'b': {Name: "b"}, 'c': {Settings: pairs}, 'd': {Origins: pairs}, 'e': {Today: pairs}}
 	c := connect(t)

@@ -45,7 +45,7 @@ func (v *visitor) editsOf(c control) (edits []edit) {
 		add(choice, c.name() == "remote.storage.enable" && v.IsCompacted())
 	}
 	if c.Data == "button" {
-		add("", false)
+		add("", c.label() == "Throughput" && v.hasLoadThatEnds()) // a fix has that value instead
 	}
 	if c.Data != "input" {
 		return edits
@@ -103,6 +103,10 @@ func (v *visitor) contradicts(key, value string) bool {
 		return number > 100
 	case view.UsedKey: // the placeholder is what the topics alone use
 		return number > 100 || number < leadingNumber(v.field(view.TodayField(key)).attribute("placeholder"))
+	case "produce.growth":
+		return v.hasLoadThatEnds()
+	case view.FactorKey: // only a higher throughput can end
+		return v.hasLoadThatEnds() && number <= 1
 	case "compression.ratio":
 		return number < 1
 	case "min.cleanable.dirty.ratio":
@@ -127,6 +131,8 @@ func (v *visitor) contradicts(key, value string) bool {
 	}
 	return false
 }
+
+func (v *visitor) hasLoadThatEnds() bool { return v.Plan.Cluster.Get(view.DurationKey) != "" }
 
 func leadingNumber(text string) (number float64) {
 	if match := quantity.FindStringSubmatch(text); match != nil {

@@ -15,7 +15,7 @@ import (
 // This file has everything that the input lacks and that could make a disk fill up.
 
 const (
-	configsCommand = "kafka-configs.sh --describe --all --entity-type topics"
+	configsCommand = "kafka-configs.sh --describe --all --entity-type topics" //text:no
 	sizesCommand   = "kafka-log-dirs.sh --describe"
 	topicsCommand  = "kafka-topics.sh --describe"
 	notRead        = "configs that were not read"
