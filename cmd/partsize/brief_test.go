@@ -100,7 +100,7 @@ func TestScanLeadsWithItsVerdict(t *testing.T) {
 	assert.Equal(t, "tight", b.Status)
 	assert.Regexp(t, `^With audit:retention.bytes=27GiB`, text)
 	assert.Contains(t, text, "983.04")
-	assert.Regexp(t, `^# Kafka storage\n\n\*\*With audit`, outputIn(t, nil, scan+" audit:retention.bytes=27GiB --format md"))
+	assert.Regexp(t, `^# Kafka storage: scan of a running cluster\n\n\*\*With audit`, outputIn(t, nil, scan+" audit:retention.bytes=27GiB --format md"))
 	text, _ = screenOf(t, "scan "+caseFile(t, "scan/offline-directory-no-next-step", "offline-directory-no-next-step-a.json"))
 	assert.Regexp(t, `^.* is offline.*\n.*\n\nRecovery steps\n1\. `, text)
 }

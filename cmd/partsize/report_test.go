@@ -250,6 +250,17 @@ func TestAReportHasAlternativesOnlyIfTodaysDisksDoNotSuffice(t *testing.T) {
 	assert.NotRegexp(t, `## (Options|Commands)`, report)
 }
 
+func TestAReportSaysWhyALoadNeedsNewDisks(t *testing.T) {
+	t.Parallel()
+	const sale = "compare brokers=6 disk=4TB disk.used=2TB replicas=3 retention=7d disk.price=0.08 --format md --with disk=5.5TB throughput=3x "
+	report := outputIn(t, nil, sale+"for=4d") // 2 TB + 2 × 4/7 × 2 TB on each disk
+	assert.Contains(t, report, "Today's disks are too small for the rest of the change: it needs 107 %")
+	assert.Regexp(t, `\| (11\.9\d|12\.0\d) TB`, rowWith(t, report, "from the disk usage"))
+	assert.Contains(t, rowWith(t, report, "Temporary load"), "+ 2.2")
+	assert.Contains(t, rowWith(t, report, "Instead of the new disks: 9 brokers"), "+894.07")
+	assert.NotContains(t, outputIn(t, nil, sale+"for=1d"), "too small")
+}
+
 func TestAReportHasALinkOrSaysWhyNot(t *testing.T) {
 	const topic = "simulate throughput=5MB/s retention=3d --format md "
 	t.Setenv("PARTSIZE_SITE", "https://example.org/p")

@@ -41,7 +41,7 @@ func TestWrongVaryChangesNoFile(t *testing.T) {
 	for value, want := range map[string]string{
 		"": "a setting, a colon", "segment.ms": "a setting, a colon", "segment.ms:7d": "2 to 5 values", "at:1d,2d,3d,4d,5d,6d": "2 to 5 values",
 		"segment.ms:7d,": "is empty", "segment.ms:1d,1d": "twice", "segmnt.ms:7d,1d": "did you mean segment.ms", "view:log,sizing": "not a setting",
-		"segment.ms:7d,soon": "soon", "at:1d,400d": "at=400d", "disk.price:1,2": "ignores disk.price", "at:1d,2d vary=at:3d,4d": "set twice",
+		"segment.ms:7d,soon": "soon", "at:1d,400d": "at=400d", "c-seed:1,2": "ignores c-seed", "at:1d,2d vary=at:3d,4d": "set twice",
 		"clicks:retention:1d,2d": `unknown topic "clicks"`, "topic:brokers:1,2": "applies to all topics", "retention:1d,soon": "soon",
 	} {
 		dir := t.TempDir()

@@ -162,7 +162,7 @@ func Markdown(r *Result, top *brief.Brief) []byte {
 	if !b.Figures.Remarks { // otherwise it is the effect of the what-ifs
 		b.Figures = layout.Table{}
 	}
-	b.Assumed = nil
+	b.Assumed, b.Appendix.Subject = nil, "scan of a running cluster"
 	details := func(l layout.Writer) { WriteDetails(l, r, MarkdownRows) }
 	return b.Report(brief.Handover{Details: details, NoLink: "a link cannot hold a scan"})
 }
