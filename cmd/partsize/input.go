@@ -76,7 +76,7 @@ func (t *terminal) input(f *inputFlags, args []string) answer.Input {
 	f.folder = t.folder
 	args = f.takeService(args)
 	in := answer.Input{Read: f.dirs.readFiles, Topic: f.topic, Service: f.service, SeriesScope: f.seriesScope, Progress: t.showProgress}
-	in.ReadOnlyInventory = true
+	in.ReadOnlyInventory, in.InBlock = true, t.folder != nil
 	f.flags.Visit(func(set *flag.Flag) {
 		if set.Value.String() == "" && set.Name != "for" && set.Name != "service" { // typically an unset shell variable
 			in.Problems = append(in.Problems, &calc.FieldError{Key: "--" + set.Name, Problem: "the value is empty", Hint: "specify a value, or remove the flag"})

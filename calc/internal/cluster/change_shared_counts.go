@@ -33,7 +33,7 @@ func SharedCounts(before, after *Description) map[string]int {
 		switch {
 		case isShared && before.hasLoadPerPartition(t): // more partitions would receive more than today
 			counts[t.Name] = t.Partitions
-		case t.countAssumed && isMeasured && before.inflatesUsage(t, counts[t.Name]):
+		case t.divisible, t.countAssumed && isMeasured && before.inflatesUsage(t, counts[t.Name]):
 			delete(counts, t.Name) // each side divides that data among its own count
 		}
 	}

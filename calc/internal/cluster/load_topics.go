@@ -436,7 +436,7 @@ func (l *loader) checkTopicNames(own map[string][]calc.Pair, topicNames []string
 			if l.Select != nil && len(topicNames) > 1 && topicNames[l.Selected] == DefaultTopic { // it stands in for a selection that was not found
 				known = slices.Delete(slices.Clone(topicNames), l.Selected, l.Selected+1)
 			}
-			l.rejectUnknownTopic(name, known)
+			l.rejectUnknownTopic(name, known, names.HasKey(own[name], "topic.produce", "produce"))
 		}
 	}
 }
@@ -456,12 +456,12 @@ func (l *loader) overrideOwn(t *Topic, settings []calc.Pair) {
 	}
 }
 
-func (l *loader) rejectUnknownTopic(name string, known []string) {
-	l.problems.put(&Problem{Text: fmt.Sprintf("unknown topic %q; %s", name, unknownTopicHint(name, known)), Topic: name})
+func (l *loader) rejectUnknownTopic(name string, known []string, hasRate bool) {
+	l.problems.put(&Problem{Text: fmt.Sprintf("unknown topic %q; %s", name, unknownTopicHint(name, known, hasRate)), Topic: name})
 }
 
-// unknownTopicHint says what to write in place of a name that is not among the known ones.
-func unknownTopicHint(name string, known []string) string {
+// unknownTopicHint says what to write in place of a name that is not among the known ones. hasRate reports that it has a throughput.
+func unknownTopicHint(name string, known []string, hasRate bool) string {
 	switch meant := MeantInternal(name); {
 	case meant != "":
 		return fmt.Sprintf("did you mean %s?", meant)
@@ -472,6 +472,8 @@ func unknownTopicHint(name string, known []string) string {
 	case slices.Equal(known, []string{DefaultTopic}):
 		return fmt.Sprintf("the input has one topic, without a name; to add one, set %[1]s:throughput and %[1]s:partitions; "+
 			"if it exists today, a comparison needs them before --with", textfmt.Shown(name))
+	case hasRate:
+		return fmt.Sprintf("the input has %s; to add it, also set %[2]s:partitions and %[2]s:replicas", TopicList(known), textfmt.Shown(name))
 	}
 	return fmt.Sprintf("the input has %s; to add a topic, set %[2]s:throughput and %[2]s:partitions", TopicList(known), textfmt.Shown(name))
 }

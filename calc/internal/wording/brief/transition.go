@@ -12,6 +12,9 @@ import (
 type Transition struct {
 	*usage.Transition
 	Settles bool // otherwise the usage still grows at the end of the simulation
+	// GrownPeak is the peak of a load that ends with disk.growth, or 0.
+	GrownPeak   calc.Bytes
+	GrownPeakAt calc.Millis
 }
 
 // OldRecordsStay is the cause of a usage that is higher on the way than where it settles.
