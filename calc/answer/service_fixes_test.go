@@ -167,7 +167,7 @@ func TestTheFixesOfAServiceUseTheUsageLimitOnce(t *testing.T) {
 	const settings = "brokers=3 partitions=12 max.disk.usage=50% "
 	assert.Empty(t, checkAt(t, "msk", settings+"topic.produce=1MB/s retention.ms=-1 disk=1TB").Brief().Unused)
 	disks := slices.DeleteFunc(shownFixes(checkAt(t, "msk", settings+"topic.produce=10MB/s disk=10TB")), func(fix string) bool { return !strings.HasPrefix(fix, "disk=") })
-	assert.Equal(t, []string{"disk=12.2TB"}, disks)
+	assert.Equal(t, []string{"disk=11311GiB"}, disks)
 }
 
 // Amazon MSK's minimum of 3 days is for retention.ms. At 1 MB/s, 160 GB last for 44 hours.

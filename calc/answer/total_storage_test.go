@@ -66,7 +66,7 @@ func TestStorageIsDividedByTheBrokersThatItWasTypedFor(t *testing.T) {
 	assert.EqualValues(t, 200e9, askPlan(t, plan).Fullest.Size)
 
 	solved := ask(t, loadOnService("aiven", "storage=600GB"+threeFullBrokers), answer.Size{For: sizing.Disk})
-	assert.Regexp(t, `needs 3[89]\d.GB`, solved.Brief().Headline)
+	assert.Regexp(t, `needs 1\.1[4-9].TB of storage`, solved.Brief().Headline)
 }
 
 func TestFixesBesideTotalStorageWorkAsTyped(t *testing.T) {

@@ -25,7 +25,7 @@ func WriteText(w io.Writer, judged *fit.Topic, a *calc.Answer, o Options) error 
 	} else {
 		l.Paragraph(notShown(overruled))
 	}
-	writeSettings(l, o.Input, outcome.SizesOf(a))
+	writeSettings(l, judged.WithoutImitation(o.Input), outcome.SizesOf(a))
 	layout.Assumptions(l, append(outcome.StatedAssumptions(a), o.Assumed...))
 	findings, _ := withRemedies(judged, forDetails(judged))
 	writeFindings(l, findings)

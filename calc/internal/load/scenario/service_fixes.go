@@ -19,7 +19,11 @@ const mostRestated = 3
 // AsSettings returns the fixes as the user must enter them. It leaves out those that no short list of settings expresses.
 func (c *ServiceCheck) AsSettings(fixes []provider.Fix) (all []provider.Fix) {
 	for _, f := range fixes {
-		if c.paths != nil && (f.Key == "disk" || names.HasKey(f.Also, "disk")) {
+		changesDisks := f.Key == "disk" || names.HasKey(f.Also, "disk")
+		if changesDisks && c.keepsDisks {
+			continue
+		}
+		if changesDisks && c.paths != nil {
 			f.Also = slices.Concat(f.Also, c.paths)
 		}
 		switch topics := c.Request.Topics; {

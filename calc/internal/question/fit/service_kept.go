@@ -59,6 +59,28 @@ func KeptAfter(r provider.Request, f provider.Fix) (kept brief.Part, shorter boo
 	return nil, false
 }
 
+// StillCutAfter returns the shortest time that the service's default size limit still leaves to a topic after a fix, or nil if it cuts none.
+func StillCutAfter(r provider.Request, f provider.Fix) brief.Part {
+	if !IsCutByDefault(&r) || r.Apply(f) != nil {
+		return nil
+	}
+	var shortest *brief.CutShort
+	var name string
+	for i, t := range r.Topics {
+		if cut := cutByDefault(&r, i); cut != nil && (shortest == nil || cut.Kept < shortest.Kept) {
+			shortest, name = cut, t.Name
+		}
+	}
+	if shortest == nil {
+		return nil
+	}
+	kept := brief.KeptOnly{Kept: shortest.Kept, Wanted: shortest.Wanted}
+	if name == "" || len(r.Topics) == 1 {
+		return kept
+	}
+	return brief.Words{}.Say("in %s, %s", name, kept)
+}
+
 // KeepingFirst returns the fixes with those last that delete retained records, which includes fewer partitions under a size limit.
 func KeepingFirst(r provider.Request, fixes []provider.Fix) []provider.Fix {
 	var keeping, losing []provider.Fix
@@ -77,12 +99,20 @@ func KeepingFirst(r provider.Request, fixes []provider.Fix) []provider.Fix {
 
 // IsCutByDefault reports whether the service's default size limit ends the specified retention time of some topic.
 func IsCutByDefault(r *provider.Request) bool {
-	for i, t := range r.Topics {
-		if !t.Config.IsSet("retention.bytes") && keepOf(r, &t) == 0 && cutOf(r, i) != nil {
+	for i := range r.Topics {
+		if cutByDefault(r, i) != nil {
 			return true
 		}
 	}
 	return false
+}
+
+// cutByDefault is [cutOf] for the service's default size limit.
+func cutByDefault(r *provider.Request, topic int) *brief.CutShort {
+	if t := &r.Topics[topic]; t.Config.IsSet("retention.bytes") || keepOf(r, t) != 0 {
+		return nil
+	}
+	return cutOf(r, topic)
 }
 
 // SetsUnreachedLimit reports whether a fix only sets a size limit that no partition reaches at its throughput.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -21,6 +22,17 @@ func (t *Topic) Overruled() string {
 // OverruledBy returns the clause of [Topic.Overruled] for a service.
 func OverruledBy(service *provider.Service) string {
 	return fmt.Sprintf("the disk usage of the instance decides when %s deletes segments", service.Name)
+}
+
+// WithoutImitation returns the topic's settings without those that only imitate the cleanup of its service. No customer can set them.
+func (t *Topic) WithoutImitation(in calc.Input) calc.Input {
+	if t.Scenario == nil || t.Offer() == nil || !t.Offer().Cleans || t.KafkaDefaults || t.answer.Scenario.Log().Compact {
+		return in
+	}
+	for _, key := range []string{"segment.ms", "log.retention.check.interval.ms", "log.initial.task.delay.ms"} {
+		in.Reset(key)
+	}
+	return in
 }
 
 // Findings returns the findings that hold on the topic's service. For an overruled topic, those are the ones about its settings

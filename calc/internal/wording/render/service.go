@@ -36,6 +36,9 @@ type Service struct {
 
 	// PriceOf returns what a fix costs, such as a part of the retention time or many remote segments, or else nil. It may be nil.
 	PriceOf func(provider.Fix) brief.Part
+	// PeakWith is the effect of some settings on the brokers' disks in another question, or "". That question may know more than a check,
+	// such as the end of a load. It may be nil.
+	PeakWith func(settings []string) (effect string, isFull bool)
 	// IsUnreached reports whether a fix sets a size limit that no partition reaches at the specified throughput. It may be nil.
 	IsUnreached func(provider.Fix) bool
 }

@@ -16,7 +16,7 @@ func (c *Service) leadWithNeed(own *brief.Entry) {
 	}
 	for _, f := range c.Decides.Fixes {
 		changed, assumed := c.Request, c.assumptionsChangedBy(f)
-		if assumed == nil || changed.Apply(f) != nil || c.breachesOther(changed) {
+		if assumed == nil || changed.Apply(f) != nil || c.breachesOther(changed, false) {
 			continue
 		}
 		w := brief.Words{Units: c.Units()}

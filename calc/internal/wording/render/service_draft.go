@@ -344,8 +344,10 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 		}
 		fix := c.fix(f)
 		note := func(text string) { fix.Effect = strings.TrimPrefix(fix.Effect+"; "+text, "; ") }
+		peak, isFull := c.peakInQuestion(f, fix.Settings)
+		fix.Effect = cmp.Or(peak, fix.Effect)
 		if c.Decides.Breach() && !c.aboutDisk(c.Decides) {
-			if changed := c.Request; changed.Apply(f) == nil && c.breachesOther(changed) {
+			if changed := c.Request; isFull || changed.Apply(f) == nil && c.breachesOther(changed, peak != "") {
 				note("not enough by itself")
 			}
 		}
@@ -382,10 +384,21 @@ func (c *Service) removesPartitions(f provider.Fix) bool {
 	})
 }
 
-// breachesOther reports whether a request with a fix still breaks one of the other rules that the input breaks.
-func (c *Service) breachesOther(changed provider.Request) bool {
+// peakInQuestion is [Service.PeakWith] for a fix that changes the size of the brokers' disks.
+func (c *Service) peakInQuestion(f provider.Fix, settings []string) (effect string, isFull bool) {
+	if c.PeakWith == nil || f.Key != "disk" || c.Usage == nil || c.Usage.Scope != provider.BrokerStorage {
+		return "", false
+	}
+	return c.PeakWith(settings)
+}
+
+// breachesOther reports whether a request with a fix still breaks one of the other rules that the input breaks. The usage of the brokers'
+// disks does not count if the question has judged that.
+func (c *Service) breachesOther(changed provider.Request, disksAreJudged bool) bool {
 	several := slices.ContainsFunc(c.bySeverity(), func(v provider.Verdict) bool { return v.Breach() && !isSummary(v) && v.Sentence != c.Decides.Sentence })
-	return several && provider.Decide(provider.Check(changed)).Breach()
+	return several && slices.ContainsFunc(provider.Check(changed), func(v provider.Verdict) bool {
+		return v.Breach() && !isSummary(v) && !(disksAreJudged && c.aboutDisk(v))
+	})
 }
 
 // fix describes a fix that has been verified.
