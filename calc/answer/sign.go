@@ -10,8 +10,8 @@ import (
 // nothing. An answer that deletes records gets no tick, although its status may be [StatusOK].
 func (a *Answer) Sign() string {
 	b := a.Brief()
-	isJudged := func(bar Bar) bool { return bar.Size > 0 && !bar.Aside }
-	isAboveLimit := func(bar Bar) bool { return isJudged(bar) && bar.Used > a.UsageLimit(bar.Size) }
+	isJudged := func(bar Bar) bool { return bar.Size > 0 && (!bar.Aside || a.solution == nil) } // a service judges its reservation
+	isAboveLimit := func(bar Bar) bool { return bar.Size > 0 && !bar.Aside && bar.Used > a.UsageLimit(bar.Size) }
 	isAccepted := func(row provider.Row) bool { return row.Verdict.Effect == provider.Accepted }
 	switch {
 	case a.service != nil && slices.ContainsFunc(a.service.Rows, isAccepted): // each service has its own sign

@@ -145,7 +145,7 @@ func TestUnusualAnswers(t *testing.T) {
 		"produce=0/s":                    "An empty partition",
 		"retention.ms=-1&produce=1MiB/s": "never stops growing",
 		"retention.ms=-1":                "each 1",
-		"view=cluster&c-size=1GiB":       "is full within 1 h",
+		"view=cluster&c-size=1GiB":       "is full after 10 minutes",
 		"view=service&service=ibm-event-streams&produce=1MB/s&remote.storage.enable=true&local.retention.ms=6d": "rejects",
 		"retention.ms=72":           "retention.ms=72 (72 ms)",
 		"disk=10GiB&produce=1MiB/s": "full after",

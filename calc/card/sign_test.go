@@ -29,3 +29,17 @@ func TestADeletionGetsNoGreenTick(t *testing.T) {
 		assert.Equal(t, want, ofLink.Status, "the link of %s", change)
 	}
 }
+
+func TestAChangeWhoseReservationFitsGetsATick(t *testing.T) {
+	t.Parallel()
+	for change, want := range map[string]chart.Status{"retention.bytes=250GB": chart.OK, "retention.bytes=400GB": chart.Error} {
+		c := card.Command{Input: answer.InputOf("topic.size=300GB", "retention.bytes=200GB", "partitions=12", "storage=4TB"), Change: new(answer.InputOf(change))}
+		c.Input.Service = "ibm"
+		c.Ask = func(s, today *answer.Scenario) (*answer.Answer, error) {
+			return answer.Ask(t.Context(), today, answer.Compare{With: s})
+		}
+		f, err := c.Figure()
+		require.NoError(t, err)
+		assert.Equal(t, want, f.Cards[0].Status, change)
+	}
+}

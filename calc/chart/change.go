@@ -480,6 +480,9 @@ func (c *changeChart) outcome() (level, words string) {
 			return level, fmt.Sprintf("would reach %s", level)
 		}
 		return level, fmt.Sprintf("reaches %s", level)
+	case isFull && c.Overshoots && c.PeakAt > c.end(): // the curve still rises where the axis ends
+		level = c.levelText(c.Peak)
+		return level, fmt.Sprintf("would reach %s", level)
 	case isFull && c.Overshoots:
 		return level, fmt.Sprintf("would end at %s", level)
 	case isFull:

@@ -220,7 +220,7 @@ func (j *job) fixInWords(setting, value string) (label, figure string) {
 		label = fmt.Sprintf("End the load on %s after %s", name, figure)
 	case key == "retention.bytes" && strings.HasSuffix(value, "B"):
 		figure = withSpacedUnit(value)
-		label = fmt.Sprintf("Retention size of %s for %s", figure, name)
+		label = fmt.Sprintf("Retention size of %s per partition for %s", figure, name)
 	case key == "throughput" || key == "topic.produce":
 		figure = withSpacedUnit(value)
 		label = fmt.Sprintf("Limit %s to %s", name, figure)

@@ -52,7 +52,7 @@ func TestSnapshotPlanAboveItsLimitHasAFix(t *testing.T) {
 	shown := panelOf(t, view.PlanFixesPanel, examplePlan(t, ""))
 	require.Len(t, shown.Fixes, 2)
 	assert.Contains(t, shown.Fixes[0].Effect, "30 d only")
-	assert.Regexp(t, "^Retention size of .* for audit", shown.Fixes[1].Label)
+	assert.Regexp(t, "^Retention size of .* per partition for audit", shown.Fixes[1].Label)
 	assert.Equal(t, "Deletes records", shown.Fixes[1].Caution)
 
 	fixed := examplePlan(t, "")

@@ -28,7 +28,7 @@ func figureCLI(t *testing.T) func(line string) string {
 		cmd := exec.Command(program, strings.Fields(line)...)
 		cmd.Dir = dir
 		out, err := cmd.Output()
-		require.NoError(t, err, line)
+		require.Contains(t, []int{0, 1}, cmd.ProcessState.ExitCode(), "%s: %v", line, err) // 1 is a full disk
 		return string(out)
 	}
 }
