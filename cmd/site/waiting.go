@@ -16,8 +16,8 @@ const waitingBlock = `<progress max="100" value="0" aria-labelledby="app-wasm-lo
 	`<p class="cap">{{sketch}}</p></div>` +
 	`<p id="waits" role="alert"></p>` // web/waiting.js says there what has to wait
 
-// disableUntilStart disables a control of the prerendered page, unless it works without the program. The browser opens popovers, and
-// web/host.js leads to fields and repeats what was typed or chosen under "Solve for". The program replaces the whole page.
+// disableUntilStart disables a control of the prerendered page, unless it works without the program. The browser opens popovers
+// and pauses the animation. web/host.js leads to fields, and repeats what was typed or chosen when the program replaces the whole page.
 func disableUntilStart(n *html.Node) {
 	switch n.DataAtom {
 	case atom.Button:
@@ -26,7 +26,7 @@ func disableUntilStart(n *html.Node) {
 			return
 		}
 	case atom.Input:
-		if attr(n, "type") == "text" {
+		if attr(n, "type") == "text" || attr(n, "id") == "loop-pause" {
 			return
 		}
 	case atom.Select:

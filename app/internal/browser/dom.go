@@ -217,6 +217,13 @@ func ShowDialog(id string) {
 // CloseDialog closes a dialog.
 func CloseDialog(id string) { with(id, func(dialog app.Value) { dialog.Call("close") }) }
 
+// CloseAnyDialog closes the open dialog, if there is one.
+func CloseAnyDialog() {
+	if dialog := document().Call("querySelector", "dialog[open]"); dialog.Truthy() {
+		dialog.Call("close")
+	}
+}
+
 // Point is a pointer's position in an element.
 type Point struct {
 	X     float64 // from 0 at the left edge to 1 at the right edge

@@ -222,7 +222,7 @@ func TestEveryEarlyControlWorksOrIsDisabled(t *testing.T) {
 					document.activeElement.blur();
 					typed.clear();
 					if (control.matches("textarea, [type=text]")) control.dispatchEvent(new Event("change", {bubbles: true}));
-					else if (control.matches("button")) control.click();
+					else if (control.matches("button, [type=checkbox]")) control.click();
 					return typed.size > 0 || document.activeElement.matches("[type=text]");
 				};
 				return $$(":is(button, input, select, textarea):enabled").filter((control) => !works(control)).map((control) => control.outerHTML);`))

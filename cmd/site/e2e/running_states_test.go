@@ -140,7 +140,7 @@ func TestDefaultRetentionGetsFromAPasteToItsCommand(t *testing.T) {
 	p.click("#findings .cmd button")
 	p.waitText("#findings .cmd", "Copied.")
 	p.typeOver(whatIf("clicks:retention.ms"), "3d")
-	p.waitText("#sentence", "retention.ms=3d")
+	p.waitText("#sentence", "Before clicks:retention.ms=3d")
 	assert.NotContains(t, p.text("#findings"), "Copied.", "that was for earlier input")
 	assert.Contains(t, p.text("#findings .cmd"), "--describe --all --entity-type topics")
 	assert.NotContains(t, p.text("#running-topics"), "B/s", "no throughput follows from a tried retention")
@@ -150,6 +150,7 @@ func TestDefaultRetentionGetsFromAPasteToItsCommand(t *testing.T) {
 
 	p.click("#plan-what-if")
 	today := `[name="today:topics.0.retention.ms"]`
+	p.waitFor(today + ":focus")
 	p.waitValue(today, "")
 	p.waitText("#sentence", "retention")
 	p.typeOver(today, "7d")
@@ -158,9 +159,9 @@ func TestDefaultRetentionGetsFromAPasteToItsCommand(t *testing.T) {
 	p.click("[data-act=export-open][data-value=kafka-configs]")
 	p.wait(`$("#export-text")?.value.includes("--add-config retention.ms=259200000")`)
 	assert.Contains(t, p.text("#exporting"), "--delete-config retention.ms")
-	p.press(kb.Escape)
 
 	p.run(`history.back()`)
+	p.waitGone("dialog[open]")
 	p.waitValue(whatIf("clicks:retention.ms"), "3d")
 	assert.Equal(t, text, p.value("#input textarea"))
 }

@@ -88,7 +88,7 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	}
 	if unknown := r.model.unknownRetentionToday(); unknown != "" {
 		d.Say(brief.Warning, unknown)
-		own.Next = append(own.Next, brief.Step{Type: r.model.in.Comparison, For: "what it frees if it is new"})
+		own.Next = append(own.Next, brief.Step{Type: r.model.in.Comparison, For: "the effect of the new retention"})
 	}
 	d.Add(own)
 	return d
@@ -99,7 +99,7 @@ func (r *Result) addWhatIfs(d *brief.Draft) (deleted string) {
 	if len(r.WhatIf) == 0 {
 		return ""
 	}
-	d.WhatIf = r.WhatIf
+	d.WhatIf, d.PrecedesWhatIf = r.WhatIf, r.hidesEffect()
 	d.Tried = r.effect()
 	deleted, _ = r.model.whatIfDeletion()
 	if r.Failure == nil {

@@ -148,13 +148,15 @@ func (m *model) unknownRetentionToday() string {
 	if list := m.topicsWhere(func(t *topic) bool { return t.steady && !t.KnowsConfig("retention.ms") && !t.today.timeKnown }); list != "" {
 		return fmt.Sprintf("No file shows the retention of %s, so the scan takes the one that you set for all topics as today's.", list)
 	}
-	list := m.topicsWhere(func(t *topic) bool {
-		return t.planned.timeKnown && !t.today.timeKnown && t.planned.log.Delete && t.any((*partition).lacksRate)
-	})
+	list := m.topicsWhere((*topic).replacesUnknownRetention)
 	if list == "" {
 		return ""
 	}
 	return fmt.Sprintf("No file shows today's retention of %s, so the effect of a new one is unknown.", list)
+}
+
+func (t *topic) replacesUnknownRetention() bool {
+	return t.planned.timeKnown && !t.today.timeKnown && t.planned.log.Delete && t.any((*partition).lacksRate)
 }
 
 func (t *topic) partitionCount() estimate.PerDay {

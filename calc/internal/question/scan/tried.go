@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -166,6 +168,14 @@ func (r *Result) effect() *brief.Tried {
 		e.Text = "Frees nothing now"
 	}
 	return e
+}
+
+// hidesEffect reports whether only retentions are tried, and the input does not show what they free. The levels are then today's.
+func (r *Result) hidesEffect() bool {
+	m := r.model
+	isOtherSetting := func(setting string) bool { return !strings.Contains(names.WithoutTopic(setting), "retention.") }
+	return r.HasForecast() && m.tried.total == 0 && !slices.ContainsFunc(r.WhatIf, isOtherSetting) &&
+		(m.tried.unknown || m.topicsWhere((*topic).replacesUnknownRetention) != "")
 }
 
 // unfreed returns the sentences about what a lower retention does not free, or "".
