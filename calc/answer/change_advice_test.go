@@ -208,3 +208,14 @@ func TestAnUnlimitedTopicIsOnlyTheCauseIfItFillsTheDisk(t *testing.T) {
 		assert.NotContains(t, comparedClusters(t, today, ledger+"10kB/s orders:throughput=5x").Headline, "ledger", form)
 	}
 }
+
+func TestOnlyANewClusterIsToldToCreateItsTopics(t *testing.T) {
+	t.Parallel()
+	today := load("brokers=6 replicas=3 partitions=24 retention=3d throughput=20MB/s")
+	changed := today.With(nil, pairs("throughput=3x brokers=18 placement=balanced")...)
+	for baseline, isNew := range map[*answer.Scenario]bool{nil: true, today: false} {
+		placements := ask(t, changed, answer.Size{For: sizing.Disk, Baseline: baseline}).Plan().Placements
+		require.Len(t, placements, 2)
+		assert.Equal(t, isNew, strings.Contains(placements[0].Note, "create the topics"), placements[0].Note)
+	}
+}

@@ -109,3 +109,39 @@ func TestStoredLinksWithARefusedLoadStillOpen(t *testing.T) {
 		assert.Regexp(t, says, strings.Join(strings.Fields(b.Headline), " "))
 	}
 }
+
+// A horizon ends the simulation, and later dates continue its last level.
+func TestAHorizonNeverKeepsTheRecordsOfALoad(t *testing.T) {
+	t.Parallel()
+	fullAfter := regexp.MustCompile(`full after (\d+)\sdays`)
+	for seed := range uint64(12) {
+		r := rand.New(rand.NewPCG(seed, 2))
+		kept, lasts, used := 3+r.IntN(6), 1+r.IntN(3), 40+r.IntN(15)
+		today := fmt.Sprintf("brokers=6 disk=4TB replicas=3 disk.used=%d%% retention=%dd disk.growth=12GB/day", used, kept)
+		sale := fmt.Sprintf("throughput=1.4x for=%dd horizon=%dd", lasts, kept+lasts+r.IntN(4))
+		b := changed(t, today, sale)
+
+		found := fullAfter.FindStringSubmatch(strings.Join(b.Findings, " "))
+		require.NotNil(t, found, "%s --with %s: %v", today, sale, b.Findings)
+		days, _ := strconv.Atoi(found[1])
+		assert.InDelta(t, float64(100-used)*40/12, days, 3, "%s --with %s", today, sale)
+	}
+}
+
+func TestALoadIsNotBlamedForTheGrowth(t *testing.T) {
+	t.Parallel()
+	const today = "brokers=6 disk=4TB replicas=3 disk.used=58% retention=7d disk.growth="
+	for change, isSaid := range map[[2]string]bool{{"12GB/day", "1.2x"}: true, {"12GB/day", "3x"}: false, {"1GB/day", "1.2x"}: false} {
+		b := changed(t, today+change[0], "for=2d throughput="+change[1])
+		assert.Equal(t, isSaid, strings.Contains(b.Cause+strings.Join(b.Findings, " "), "the growth adds the rest"), change)
+	}
+}
+
+func TestMoreBrokersHoldALoadAndALaterGrowthInTheSameRoom(t *testing.T) {
+	t.Parallel()
+	const today, sale = "brokers=6 disk=4TB replicas=3 disk.used=58% retention=7d disk.growth=12GB/day", "throughput=4x for=18h"
+	fixes := changed(t, today, sale).Fixes
+	i := slices.IndexFunc(fixes, func(fix answer.Fix) bool { return strings.HasPrefix(fix.Settings[0], "brokers=") })
+	require.GreaterOrEqual(t, i, 0)
+	assert.Equal(t, []string{"brokers=13"}, fixes[i].Settings) // 6 × (2.32 TB + 365 × 12 GB) ÷ 3.2 TB is 12.6
+}
