@@ -261,6 +261,7 @@ func (c scannedCluster) offsets(t *testing.T, topics, at string) map[string]int6
 func (c scannedCluster) testStalledMove(t *testing.T) {
 	kafkatest.CreateTopic(t, c.Client, "slow", [][]int32{{2}}, smallSegments)
 	kafkatest.CreateTopic(t, c.Client, "views", [][]int32{{1}}, smallSegments)
+	kafkatest.CreateTopic(t, c.Client, "stays", [][]int32{{2}}) // a broker that a move empties receives no replica
 	c.fill(t, "slow", 0, 30, 7*20*time.Hour)
 	c.fill(t, "views", 0, 20, 7*20*time.Hour)
 	const plan = `printf '{"version":1,"partitions":[{"topic":"slow","partition":0,"replicas":[1]}]}' > slow.json; `
@@ -274,6 +275,7 @@ func (c scannedCluster) testStalledMove(t *testing.T) {
 	assert.Equal(t, before, c.Shell(t, throttles))
 	c.Shell(t, reassign+"--cancel")
 	c.remove(t, "slow")
+	c.remove(t, "stays")
 	c.remove(t, "views")
 }
 

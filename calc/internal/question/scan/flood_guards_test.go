@@ -27,6 +27,7 @@ type movedTopic struct {
 	fromZero   bool // it is kept forever, so its logs start at offset 0
 
 	throttle, lowered float64 // for the first and the second half of the copy
+	stalls            float64 // for how long a far lower throttle holds the copy at first
 	flood, floodFrom  float64 // further writes
 	fetches           float64 // the most that the follower fetches after the copy; 0 if it keeps up
 	isRebuilt         bool    // no move is running, because the broker has a new disk
@@ -70,6 +71,8 @@ func (m movedTopic) follow(until float64) (leader, follower float64, rolls []flo
 		speed := m.throttle
 		if caughtUp > 0 {
 			speed = max(m.fetches, m.writes)
+		} else if at <= m.stalls {
+			speed = 1000
 		} else if follower > stored/2 {
 			speed = m.lowered
 		}
@@ -316,6 +319,24 @@ func TestGuardsAFinishedCopyFromOffsetZeroIsNoFlood(t *testing.T) {
 		m.flood, m.floodFrom = m.throttle/2, m.listedAt-5
 		_, disk, screen := m.scan(t)
 		assert.NotEqualValues(t, "fits", disk.Verdict, "a flood at about the speed of the copy: %s", screen)
+	}
+}
+
+// The oldest segment of such a copy is written late, like that of a log that has deleted its own records.
+func TestGuardsAFinishedCopyThatHadStalledIsNoFlood(t *testing.T) {
+	t.Parallel()
+	for seed := range testsize.Pick(10, 100) {
+		random := rand.New(rand.NewPCG(uint64(seed), 188))
+		m := movedTopic{partitions: 1 + random.IntN(3), writes: 2e4 + 1e5*random.Float64(), script: 3 + 9*random.Float64()}
+		m.throttle, m.stalls = m.writes*float64(200+random.IntN(800)), 3600*(2+6*random.Float64())
+		m.lowered, m.free = m.throttle, 3*m.writes*weekInSeconds*float64(m.partitions)
+		m.listedAt = m.copyTime() + 3*(1<<30)/m.throttle + 3600*random.Float64()
+		alarms, _, screen := m.scan(t)
+		assert.False(t, alarms, screen)
+
+		m.flood, m.floodFrom = m.throttle/2, m.listedAt-300
+		alarms, _, screen = m.scan(t)
+		assert.True(t, alarms, "with a flood: %s", screen)
 	}
 }
 

@@ -137,6 +137,9 @@ func (p *partition) mayCancelMove() bool {
 
 // writeCancellations writes the cancellation for each volume that a move overfills. The ways to free space have that of their own.
 func (r *Result) writeCancellations(l layout.Writer) {
+	if r.model == nil { // the result was read from JSON
+		return
+	}
 	for _, v := range r.model.volumes {
 		isTarget := r.Target != nil && len(r.Target.First) > 0 && slices.ContainsFunc(v.dirs, func(d *logDir) bool { return d.name() == r.Target.Name })
 		if r.model.lackedByMove(v, v.usage) > 0 && !isTarget {
