@@ -6,6 +6,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 )
 
 func TestSentence(t *testing.T) {
@@ -20,7 +24,7 @@ func TestSentence(t *testing.T) {
 		"disk=100GiB":                "The data does not fit: the disk is full after 1 day 4 hours.",
 		"disk=1B":                    "The data does not fit: the disk is full from the start.",
 	} {
-		assert.Contains(t, plainSpaces(Sentence(simulated(t, scenario)).String()), want, scenario)
+		assert.Contains(t, plainSpaces(sentenceOf(simulated(t, scenario)).String()), want, scenario)
 	}
 }
 
@@ -46,3 +50,6 @@ func TestFullestBrokerWithSkew(t *testing.T) {
 	assert.Equal(t, simulated(t, scenario+" disk=9TB").Disk.Most.Bytes, BrokerPeak(a))
 	assert.Less(t, BrokerPeak(a), 2*a.Timeline.Peak().Allocated.Bytes)
 }
+
+// sentenceOf returns the headline of a simulation, and its cause.
+func sentenceOf(a *calc.Answer) Words { return summaryOf(fit.OfAnswer(a, outcome.RunToEnd), nil) }

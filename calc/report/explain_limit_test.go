@@ -69,9 +69,9 @@ func TestSummarySaysWhatAChangeFrees(t *testing.T) {
 		"remote.storage.enable=true local.retention.ms=2d|8d local.retention.ms=1d": `change at 8 days frees 8\d.\d GiB`,
 		"remote.storage.enable=true local.retention.ms=1h|8d retention.ms=1d":       `In remote storage, it frees 50\d GiB`,
 	} {
-		assert.Regexp(t, want, plainSpaces(Sentence(simulated(t, scenario)).String()), scenario)
+		assert.Regexp(t, want, plainSpaces(sentenceOf(simulated(t, scenario)).String()), scenario)
 	}
-	assert.NotContains(t, Sentence(simulated(t, "|8d retention.ms=9d; 9d restart 1min")).String(), "frees")
+	assert.NotContains(t, sentenceOf(simulated(t, "|8d retention.ms=9d; 9d restart 1min")).String(), "frees")
 }
 
 func TestOldSegmentsOfALongCleaningDoNotAllWait(t *testing.T) {
