@@ -176,7 +176,7 @@ func TestPlanExamplesAreAccessibleAndPrintOnOneSheet(t *testing.T) {
 	exhaustive(t)
 	axe, p := axeSource(t), visit(t, planLink)
 	examples := eval[[]string](p, `$$("#examples-menu a").map((a) => a.hash)`)
-	require.Len(t, examples, 8)
+	require.Len(t, examples, 9)
 	for _, example := range examples {
 		p.follow(example)
 		p.waitFor(disks + ", " + curve)

@@ -275,7 +275,7 @@ func (v *View) goToColumn(name string) {
 		t.otherKeys[row] = append(t.otherKeys[row], key)
 	}
 	v.page.AfterRender(func() {
-		_ = browser.Focus(columnID(name)) || browser.Focus(ui.ElementID(key))
+		_ = browser.Focus(view.ColumnID(name)) || browser.Focus(ui.ElementID(key))
 	})
 }
 
@@ -292,12 +292,12 @@ func (v *View) handleChange(e ui.Event) bool {
 		p.ClearExample()
 		p.AfterRender(func() {
 			if !browser.IsInField() { // after a click before the program ran, the user may have gone on to type
-				browser.Focus(columnID(view.TodayField("brokers")))
+				browser.Focus(view.ColumnID(view.TodayField("brokers")))
 			}
 		})
 	case e.Act == actRestore:
 		p.Enter(e.Key, "")
-		p.Focus(columnID(e.Key))
+		p.Focus(view.ColumnID(e.Key))
 	case key == anotherSetting:
 		if e.Act == ui.ActInput && e.Value != "" {
 			v.goToColumn(v.columnOf(view.FieldName(row, e.Value)))

@@ -76,7 +76,7 @@ func (v *View) pair(row int, key, label, fallback string) pair {
 
 func (v *View) columnField(name, text, label string) field {
 	_, key := view.ParseField(name)
-	f := field{Field: view.Field{ID: columnID(name), Key: name, Label: label, Text: text, Locked: v.page.IsLocked(key)}}
+	f := field{Field: view.Field{ID: view.ColumnID(name), Key: name, Label: label, Text: text, Locked: v.page.IsLocked(key)}}
 	f.Problem = cmp.Or(v.misplacedGrowth(key, text), textProblem(key, text), view.WithoutKey(v.problemOf(name), key))
 	v.noteProblem(&f)
 	f.Look = ui.If(text != "", "given") + ui.If(v.example.Get(name) != "", " "+sampled) //text:no

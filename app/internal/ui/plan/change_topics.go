@@ -334,7 +334,7 @@ func (v *View) handleChangedTopics(e ui.Event) bool {
 		if v.change.IsTyped() && row == 0 && p.Text(view.UsedKey) == "" {
 			field = view.TodayField(field)
 		}
-		p.Focus(columnID(field))
+		p.Focus(view.ColumnID(field))
 	case e.Act == actExpandTopic:
 		t.expanded[index] = !t.expanded[index]
 	case e.Act == actRestoreTopic && slices.Contains(v.removedRows(), index):

@@ -63,9 +63,6 @@ func fieldID(row int, key string) string {
 	return view.FieldID(view.FieldName(row, key))
 }
 
-// columnID returns the ID of a field of a change, whose first topic cannot share those of the settings for all topics.
-func columnID(name string) string { return view.FieldID(strings.ReplaceAll(name, ":", "-")) }
-
 // valueAbove returns the nearest typed value of a setting in the topics above one, or "".
 func (v *View) valueAbove(row int, key string) string {
 	for _, topic := range slices.Backward(v.plan.Topics[max(row-firstRows, 0):max(row, 0)]) {
@@ -95,7 +92,7 @@ func (v *View) field(row int, key, label, fallback string) field {
 	p, name, setting := v.page, view.FieldName(row, key), store.SettingOfField(key)
 	f := field{Field: view.Field{ID: fieldID(row, key), Key: name, Label: label, Placeholder: fallback, Locked: p.IsLocked(setting)}}
 	if v.change != nil {
-		f.ID = columnID(name)
+		f.ID = view.ColumnID(name)
 	}
 	entered, today := v.plan.Cluster, v.plan.Today
 	if f.Text = entered.Get(key); row != view.ClusterRow {
