@@ -38,6 +38,7 @@ type movedTopic struct {
 	listedAt float64
 	free     float64 // bytes on the disk
 	script   float64 // the time until kafka-log-dirs.sh runs; 0 if it fails
+	expires  float64 // the bytes that retention deletes meanwhile
 
 	others []float64 // the outputs of brokers 2 and up are scanned too, which were listed this much later
 }
@@ -142,7 +143,7 @@ func (m movedTopic) output(id int, listedAt float64) inventory.Source {
 		listings += fmt.Sprintf("/data/kafka/orders-%d:\ntotal %.0f\n%s\n", p, math.Ceil((size-gone)/1024), files)
 		described += fmt.Sprintf("\tTopic: orders\tPartition: %d\tLeader: %s\tReplicas: %s\tIsr: %s\n", p, leads, strings.Join(brokers, ","), inSync)
 		for broker, size := range map[string]float64{"1": later, "2": laterLeader, "3": laterLeader} {
-			sizes[broker] = append(sizes[broker], fmt.Sprintf(`{"partition":"orders-%d","size":%.0f,"offsetLag":0,"isFuture":false}`, p, size-gone))
+			sizes[broker] = append(sizes[broker], fmt.Sprintf(`{"partition":"orders-%d","size":%.0f,"offsetLag":0,"isFuture":false}`, p, size-gone-m.expires))
 		}
 	}
 	var answers []string
@@ -330,7 +331,7 @@ func TestGuardsAFinishedCopyThatHadStalledIsNoFlood(t *testing.T) {
 		m := movedTopic{partitions: 1 + random.IntN(3), writes: 2e4 + 1e5*random.Float64(), script: 3 + 9*random.Float64()}
 		m.throttle, m.stalls = m.writes*float64(200+random.IntN(800)), 3600*(2+6*random.Float64())
 		m.lowered, m.free = m.throttle, 3*m.writes*weekInSeconds*float64(m.partitions)
-		m.listedAt = m.copyTime() + 3*(1<<30)/m.throttle + 3600*random.Float64()
+		m.listedAt, m.expires = m.copyTime()+3*(1<<30)/m.throttle+3600*random.Float64(), float64(seed%2<<30)
 		alarms, _, screen := m.scan(t)
 		assert.False(t, alarms, screen)
 
