@@ -86,7 +86,7 @@ func (c continuation) handOver(d *Description) {
 
 	// Retention may be blocked for a topic that keeps more than it explains, so its data stays as it was measured. A scan's forecast, and
 	// a simulation of shifted timestamps, find out what is deleted.
-	keepsTooMuch := c.past.size != nil && isUnexplained(c.past.size)
+	keepsTooMuch := c.past.size != nil && mayBeStuck(c.past.size)
 	isForecast := ContinuerOf(d, t) != nil
 	kept := stored
 	if !keepsTooMuch && !isForecast && !HasSetting(d, t, "timestamp.shift") {

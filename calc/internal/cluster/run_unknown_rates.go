@@ -381,7 +381,7 @@ func MismatchText(d *Description, units format.Units) string {
 		switch {
 		case s.MaxAge > 0:
 			older = append(older, s.Topic)
-		case s.Agreement == measured.Larger || s.Limit > 0:
+		case s.Agreement == measured.Larger && !s.HasRest() || s.Limit > 0:
 			larger = append(larger, s.Topic)
 		case s.Agreement == measured.Smaller:
 			smaller = append(smaller, s.Topic)

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"maps"
 	"slices"
 	"sync"
 
@@ -50,6 +51,12 @@ func (s *Scenario) explainSizes(oneTopic bool) map[string]*measured.Size {
 		sizes[size.Topic] = size
 	}
 	return sizes
+}
+
+// HasRest reports whether [measured.Size.HasRest] holds for some topic on disks of a known size.
+func (s *Scenario) HasRest() bool {
+	sizes := slices.Collect(maps.Values(s.measuredSizes(false)))
+	return slices.ContainsFunc(sizes, (*measured.Size).HasRest) && cluster.BrokersOf(s.mergeAll(false).Description).Disk() > 0
 }
 
 // HasMeasuredSizes reports whether a listing, a table or a setting has a measured size.

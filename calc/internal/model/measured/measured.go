@@ -126,6 +126,8 @@ type Size struct {
 	Bursts PerDay
 	// Written is the throughput that has written the data, without bursts. It is specified or inferred, and 0 if it is unknown.
 	Written PerDay
+	// Sustains is the throughput that keeps the size in the steady state, if the specified one is too low for that. Otherwise it is 0.
+	Sustains PerDay
 	// Settings identifies the settings that state the size and its age. It is "" if only a listing does.
 	Settings string
 	// Config has written the data. It is nil if it is unknown, or does not explain that much data.
@@ -167,6 +169,14 @@ func (t *Throughput) Known() bool { return t.High != Unbounded }
 
 // Applies reports whether the answer uses the inferred throughput. s may be nil.
 func (s *Size) Applies() bool { return s != nil && !s.Specified && s.Known() }
+
+// HasRest reports whether the specified throughput explains only a part of the size. s may be nil.
+func (s *Size) HasRest() bool { return s != nil && s.Sustains > 0 }
+
+// RestOf returns the part of some data that the specified throughput does not explain, for a size that [Size.HasRest].
+func (s *Size) RestOf(data units.Bytes) units.Bytes {
+	return data - units.Bytes(intmath.MulDiv(int64(data), int64(s.Written), int64(s.Sustains)))
+}
 
 // Inferred returns the list for JSON: the throughputs that nobody specified and that the sizes at least bound. It is never nil.
 func Inferred(sizes ...*Size) []Throughput {
@@ -231,7 +241,7 @@ func (s *Size) SteadyAge() units.Millis {
 // DataAge returns the age of the oldest record: the measured one, or else the time in which the data was written. It is 0 if neither is known.
 func (s *Size) DataAge() units.Millis {
 	const oldest = 50 * 365 * units.Day // so that all timestamps are after 1970
-	rate := intmath.Add(s.Written, s.Bursts)
+	rate := intmath.Add(max(s.Written, s.Sustains), s.Bursts)
 	if s.Age > 0 || rate == 0 {
 		return min(s.Age, oldest)
 	}

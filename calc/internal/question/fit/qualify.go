@@ -22,8 +22,9 @@ import (
 )
 
 // Qualify adds to the draft of any planning question what its topics say about the future and the present, and returns the
-// gaps that follow. judged reports that the draft is about the disks of the input as they are.
-func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, judged bool) (gaps []gap.Gap) {
+// gaps that follow. judged reports that the draft is about the disks of the input as they are. The simulation of one log
+// keeps the specified throughput.
+func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, judged, isOneLog bool) (gaps []gap.Gap) {
 	var highPeak string
 	for i := range all.Topics {
 		t := &all.Topics[i]
@@ -40,7 +41,15 @@ func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, jud
 		d.Say(brief.Doubt, "cluster.produce is shared only among topics with a measured size and no throughput. "+
 			"Add the output of kafka-log-dirs.sh, or set throughput, which applies to each topic.")
 	}
-	if stuck := cluster.Unexplained(all); stuck != nil {
+	stuck, rest := cluster.Unexplained(all), cluster.WithRest(all)
+	switch {
+	case rest == nil || isOneLog:
+	case stuck != nil && judged && !s.IsCompared(): // without a change, today's usage leads
+		d.Say(brief.Doubt, restGap(all, rest).Says)
+	default:
+		gaps, stuck = append(gaps, restGap(all, rest)), nil
+	}
+	if stuck != nil {
 		gaps = append(gaps, UnexplainedGap(stuck[0]))
 		if disks := (Disks{Scenario: s, Cluster: cluster.BrokersOf(all), Units: d.Units}); judged && disks.Cluster.Disk() > 0 {
 			disks.addUnexplained(d, stuck[0], cluster.AsMeasured(all))
