@@ -134,12 +134,14 @@ func (s *Scenario) automaticHorizons(settles Millis) []Millis {
 }
 
 // grows reports whether the throughput rises without end.
-func (w *workload) grows() bool { return w.growth > 0 && w.stop == Never && !w.rate.Zero() }
+func (w *workload) grows() bool {
+	return w.growth > 0 && w.stop == Never && !w.load.Rest(w.rate).Zero()
+}
 
 // lastChange is the time from which on neither the configuration nor the pattern of the traffic changes.
 func (s *Scenario) lastChange() Millis {
 	w := s.work
-	last := max(w.start, w.backlog.end) // when the producers begin
+	last := max(w.start, w.backlog.end, w.load.To) // when the producers begin, or a load ends
 	if w.stop != Never {
 		last = max(last, w.stop)
 	}
@@ -211,7 +213,7 @@ func (s *Scenario) settlingTime(cycle func(*LogConfig, Rate) Millis) Millis {
 	if !w.burst.Zero() && w.every != Never {
 		from = max(from, w.first)
 	}
-	from = max(from, w.cycle.from)
+	from = max(from, w.cycle.from, w.load.To)
 	for i := 1; i < len(w.series) && !w.cycle.repeats(); i++ { // the period below covers the rises within a cycle
 		if w.series[i].rate.Above(w.series[i-1].rate) {
 			from = max(from, w.series[i].at)
@@ -301,7 +303,7 @@ func (w *workload) finalByteRate() Rate {
 	} else if n := len(w.series); n > 0 {
 		rate = w.series[n-1].rate
 	}
-	rate = rate.Plus(w.burstAverage())
+	rate = w.load.Rest(rate.Plus(w.burstAverage()))
 	if rate.Records() { // the bytes per record depend on how full the batches are at this rate
 		b := w.batching.at(rate)
 		rate = rate.Scaled(int64(b.bytes), b.records)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // workload resolves the traffic of the simulated partition: its throughput over time, its records and their batches.
@@ -26,6 +27,8 @@ func (r *resolver) workload(s *Scenario) *workload {
 	_, text = r.usable("produce.series")
 	points, _ := parseSeries(text)
 	w.setSeries(points)
+	_, text = r.usable(usage.LoadKey)
+	w.load = usage.ParseLoad(text)
 	_, text = r.usable("record.headers")
 	headers, _ := parseHeaders(text)
 	_, text = r.usable("compression.ratio")

@@ -110,7 +110,7 @@ type Synonym struct {
 }
 
 // Settings returns all settings, in display order.
-func Settings() []Setting { return slices.Clone(settings) }
+func Settings() []Setting { return slices.Clone(settings[:len(settings)-1]) }
 
 // SettingOf looks up a key. For a broker synonym such as log.retention.hours, it returns the topic setting and the
 // synonym. For any other key, synonym is nil.

@@ -1,6 +1,10 @@
 package calc
 
-import "math"
+import (
+	"math"
+
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
 
 const (
 	maxInt  = math.MaxInt32
@@ -286,4 +290,8 @@ var settings = []Setting{
 		Doc: "Kafka version whose message format is written.", Source: "LogConfig"},
 	{Key: "message.downconversion.enable", Label: "Down-conversion", Group: NoEffect, Kind: KindFlag, Default: "true", Until: V4_0, Why: whyNoEffect,
 		Doc: "Whether the broker converts records for old consumers.", Source: "LogConfig"},
+
+	// This row must be the last, because [Settings] leaves it out.
+	{Key: usage.LoadKey, Label: "Load that ends", Group: Traffic, Kind: KindText, Own: true, Followed: true,
+		Doc: "The time for which the throughput of a change lasts.", Source: "model"},
 }

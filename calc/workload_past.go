@@ -99,6 +99,7 @@ func (w *workload) pastTraffic(age Millis) (parts []backlogPart, written []int64
 // recurringBefore returns the recurring traffic with its time 0 moved to now, because a workload has no negative times. now must be whole
 // weeks, so that the daily and weekly weights keep their places.
 func (w *workload) recurringBefore(now Millis) *workload {
+	w = w.withoutLoad()
 	past := &workload{stop: Never, unit: w.unit, rate: w.rate, daily: w.daily, weekly: w.weekly, peakTime: w.peakTime}
 	if len(w.series) > 0 {
 		past.rate = w.rateBeforeSeries()

@@ -134,7 +134,6 @@ func TestALoadThatCannotEndIsRefused(t *testing.T) {
 	for _, c := range []struct{ today, change, says string }{
 		{halfFull, "for=2d", "throughput=3x"},
 		{halfFull, "retention=3d for=2d", "a changed config stays"},
-		{halfFull, "history:throughput=1MB/s for=2d", "use history:for=2d"},
 		{halfFull, "throughput=2x history:for=2d", "use for=2d"},
 		{halfFull, "throughput=2x for=0", "from 1 minute"},
 		{halfFull, "throughput=0.5x for=2d", "below today's"},
@@ -142,8 +141,8 @@ func TestALoadThatCannotEndIsRefused(t *testing.T) {
 		{halfFull, "throughput=2x burst.for=2d", "use for=2d"},
 		{halfFull, "burst.rate=1MB/s", "number of partitions"},
 		{"brokers=6 disk=2TB disk.used=50% retention=forever", "throughput=5MB/s for=2d", "today's is not known"},
-		{typedRate + " peak=30MB/s", "throughput=2x for=2d", "horizon=2d"},
-		{typedRate + " growth=5%/month", "throughput=2x for=2d", "horizon=2d"},
+		{typedRate + " peak=30MB/s", "throughput=20MB/s for=2d", "use a multiple"},
+		{typedRate, "throughput=2x for=2d in=2y", "horizon=732d"},
 	} {
 		today := load(c.today)
 		_, err := answer.Ask(t.Context(), today, answer.Compare{With: today.With(nil, pairs(c.change)...)})

@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/infer"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // This file defines the case "the throughput doubles" for every answer: it doubles in the steady state, and the time to a
@@ -17,7 +18,7 @@ import (
 // CurveKeys are the settings that make the throughput vary over time.
 var CurveKeys = []string{
 	"produce.daily", "produce.weekly", "produce.growth", "produce.series", "produce.start", "produce.stop",
-	"burst.rate", "burst.every", "burst.for", "burst.start", "topic.peak", "topic.peak.hours",
+	"burst.rate", "burst.every", "burst.for", "burst.start", "topic.peak", "topic.peak.hours", usage.LoadKey,
 }
 
 // IsAveraged reports whether [BusiestRate] stands for a setting. Producers that stop must not write at that rate forever.
@@ -43,10 +44,7 @@ func DoublingTime(settled calc.Millis) (at, horizon calc.Millis) {
 // BusiestRate returns the average throughput of a partition in its busiest retention period. settles is when it reaches
 // its steady state.
 func BusiestRate(s calc.Scenario, settles calc.Millis) calc.Rate {
-	window := max(calc.Minute, min(settles, s.Horizon()))
-	if stop, err := calc.ParseMillis(s.Input().Get("produce.stop")); err == nil && stop > 0 { // the default, "never", is no time
-		window = max(calc.Minute, min(window, stop))
-	}
+	window := max(calc.Minute, min(settles, s.Horizon(), s.WritesUntil()))
 	if ms, _ := s.Log().LocalRetention(); ms >= 0 {
 		window = max(calc.Minute, min(window, ms))
 	}

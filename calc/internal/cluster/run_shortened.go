@@ -54,7 +54,7 @@ func Varies(d *Description) bool {
 		if cleanup.Has(policy, "compact") && (cleanup.Has(policy, "delete") || HasSetting(d, &t, CurveKeys...)) {
 			return true
 		}
-		return t.Present != nil || t.load.at > 0 || HasSetting(d, &t, varyingKeys...)
+		return t.Present != nil || HasSetting(d, &t, varyingKeys...)
 	})
 }
 

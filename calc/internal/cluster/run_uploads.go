@@ -101,7 +101,7 @@ func (r *runner) uploadsOf(c *class) (lasting, busiest upload.Load) {
 	if slices.ContainsFunc(CurveKeys, in.IsSet) {
 		busiest = upload.Of(log, remote.CopyQuota, calc.ByteRate(BusiestRate(s, c.settles).PerSecond()))
 	}
-	if in.IsSet("produce.stop") || in.IsSet("produce.series") || GrowthOf(in) < 0 { // the throughput may end, or drop for good
+	if in.IsSet("produce.stop") || in.IsSet("produce.series") || in.IsSet(usage.LoadKey) || GrowthOf(in) < 0 { // the throughput may end, or drop for good
 		return lasting, busiest
 	}
 	return mean, busiest

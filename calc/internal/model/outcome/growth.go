@@ -83,7 +83,7 @@ func producesAfter(a *calc.Answer, at calc.Millis) bool {
 	if _, deleted := s.TopicDeleted(); deleted || a.Timeline.Peak().Log.Bytes == 0 {
 		return false
 	}
-	if stop, err := calc.ParseMillis(in.Get("produce.stop")); err == nil && stop <= at {
+	if s.WritesUntil() <= at {
 		return false
 	}
 	burst, _ := calc.ParseRate(in.Get("burst.rate")) // the scenario is valid

@@ -139,7 +139,7 @@ func (o *Outcome) FullLater() (at calc.Millis, estimated bool) {
 func (o *Outcome) KeepsItsPace() bool {
 	s := o.Simulated.Scenario
 	in := s.Input()
-	irregular := []string{"steps", "produce.series", "produce.stop", "backlog", "burst.rate"}
+	irregular := []string{"steps", "produce.series", "produce.stop", "backlog", "burst.rate", usage.LoadKey}
 	if o.Log.Compact || o.Growth == GrowthSlowUpload || slices.ContainsFunc(irregular, in.IsSet) {
 		return false
 	}

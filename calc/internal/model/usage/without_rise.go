@@ -52,8 +52,5 @@ func (t *Transition) Without(rising []int) (*Transition, error) {
 	e := Evaluate(w, from.Placement)
 	e.Alive = from.Alive
 	_, still, err := e.Transition(t.Today, t.goals)
-	if err == nil {
-		still.LoadEnds = t.LoadEnds
-	}
 	return still, err
 }

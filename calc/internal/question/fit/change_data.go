@@ -42,12 +42,13 @@ func (f FromToday) addData(d *brief.Draft, before, after usage.Cluster) {
 	}
 }
 
-// cutRetention says how long records stay if a size limit ends a retention time that the change sets. Otherwise it returns nil. Of several
-// topics, it names the one that misses most.
+// cutRetention says how long records stay if a size limit ends a retention time that the change sets, or if a load makes it delete
+// them sooner than today. Otherwise it returns nil. Of several topics, it names the one that misses most.
 func (f FromToday) cutRetention() (fact brief.Part) {
 	var most calc.Millis
 	for _, t := range f.Topics() {
-		if t.Was != nil && t.Log.RetentionMs == t.Old.RetentionMs || t.Log.RetentionBytes < 0 || t.Log.Compact || !t.HasThroughput() {
+		keepsTime := t.Was != nil && t.Log.RetentionMs == t.Old.RetentionMs
+		if keepsTime && !t.Load().Ends() || t.Log.RetentionBytes < 0 || t.Log.Compact || !t.HasThroughput() {
 			continue
 		}
 		s, err := t.Scenario()

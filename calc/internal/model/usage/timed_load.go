@@ -1,0 +1,66 @@
+package usage
+
+import (
+	"fmt"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// LoadKey is the setting that carries a [Load] with the other settings of a topic. Only a change writes it, and no list of settings has it.
+const LoadKey = "produce.load"
+
+// TimedLoad is the time for which a topic has the throughput that a change gives it. Before and after, it has Num/Den of that, which is today's.
+// That share is 0 for a new topic. It applies to the whole course: the daily peak, the growth, a series and the bursts.
+// The zero value is a throughput that stays.
+type TimedLoad struct {
+	From, To units.Millis
+	Num, Den int64
+}
+
+const loadFormat = "%d-%d:%d/%d" //text:no
+
+// Text returns the value of [LoadKey].
+func (l TimedLoad) Text() string {
+	return fmt.Sprintf(loadFormat, int64(l.From), int64(l.To), l.Num, l.Den)
+}
+
+// ParseLoad is the inverse of [Load.Text]. It returns the zero value for any other text.
+func ParseLoad(text string) (l TimedLoad) {
+	if text == "" {
+		return l
+	}
+	if _, err := fmt.Sscanf(text, loadFormat, &l.From, &l.To, &l.Num, &l.Den); err != nil || l.From < 0 || l.To <= l.From || l.Num < 0 || l.Den <= l.Num {
+		return TimedLoad{}
+	}
+	return l
+}
+
+// Ends reports whether there is a load.
+func (l TimedLoad) Ends() bool { return l.To > 0 }
+
+// Rest returns what is left of a rate outside the load.
+func (l TimedLoad) Rest(rate units.Rate) units.Rate {
+	if !l.Ends() {
+		return rate
+	}
+	return rate.Scaled(l.Num, l.Den)
+}
+
+// At returns what is left of an amount at a time, and until when.
+func (l TimedLoad) At(t units.Millis, amount int64) (left int64, until units.Millis) {
+	switch {
+	case !l.Ends():
+		return amount, units.Never
+	case t < l.From:
+		return intmath.MulDiv(amount, l.Num, l.Den), l.From
+	case t < l.To:
+		return amount, l.To
+	}
+	return intmath.MulDiv(amount, l.Num, l.Den), units.Never
+}
+
+// Within returns how much of the load is between two times.
+func (l TimedLoad) Within(from, to units.Millis) units.Millis {
+	return max(min(to, l.To)-max(from, l.From), 0)
+}
