@@ -191,11 +191,19 @@ func (a *Account) Needed() calc.Bytes {
 }
 
 // Fit returns how many more partitions of the given size fit.
-func (a *Account) Fit(each calc.Bytes) int64 {
+func (a *Account) Fit(each calc.Bytes) int64 { return a.FitInPlaceOf(Reserved{}, each) }
+
+// FitInPlaceOf returns how many partitions of the given size fit without one of the topics.
+func (a *Account) FitInPlaceOf(topic Reserved, each calc.Bytes) int64 {
 	if each <= 0 {
 		return 0
 	}
-	return int64(a.Free() / each)
+	fit := int64(max(a.Limit-(a.Reserved-topic.Total), 0) / each)
+	if most := a.req.Limits().MaxPartitions; most > 0 {
+		existing, _ := a.req.fact(nil, "partitions.total")
+		fit = min(fit, max(most-existing+topic.Partitions, 0))
+	}
+	return fit
 }
 
 // verdict describes a reservation above the limit.

@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 var (
@@ -50,7 +51,7 @@ var apsaraMQ = Service{
 			Pass: "segment.bytes=1GiB", Break: "segment.bytes=1500MiB"},
 		{ID: "cloud", Says: "Below 75 % disk usage, expired messages are deleted daily at 04:00. At 75 %, they are deleted periodically until usage is below 75 %. At 85 %, the oldest messages are deleted even if they have not expired. At 90 %, writes are blocked. The recommended maximum is 70 %. Three replicas count towards the disk on the Standard Edition, and one on the Professional Edition.",
 			Plans: []string{"cloud-storage"}, Error: "Queue full",
-			Ladder: &Ladder{Whose: "instance", Rungs: []Rung{
+			Ladder: &Ladder{Whose: "instance", Acts: usage.Ceiling{Action: usage.MayDeleteRecords}, Rungs: []Rung{ // it deletes expired records sooner before that
 				{Percent: 70, Effect: Advised, Action: "the service recommends a larger disk"},
 				{Percent: 75, Effect: Advised, Action: "expired messages are deleted until usage is below 75 %", Beat: "The cleanup is periodic, and the source does not state the interval"},
 				{Percent: 85, Effect: Lost, Action: "the oldest messages are deleted even if they have not expired", Beat: "The cleanup starts immediately"},

@@ -276,7 +276,7 @@ func (r *Request) single(rule *Rule, t *Topic) *Verdict {
 		return r.keptLonger(rule, t)
 	case rule.key() == "traffic.broker":
 		return r.brokerWrites(rule)
-	case rule.key() == "brokers":
+	case rule.key() == "brokers" && rule.Bound != nil:
 		return r.brokerCount(rule)
 	case rule.Bound != nil:
 		for _, stage := range r.stages(t) {

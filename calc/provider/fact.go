@@ -74,7 +74,7 @@ func (r *Request) amountOf(t *Topic, key string) amount {
 		if text == "" {
 			text = show(o.Kind, n) // the default
 		}
-		given := r.text(key) != "" || key == "disk" && known // disk has no default, so its value is that of storage
+		given := r.text(key) != "" || (key == "disk" || key == "storage" && r.SharedStorage > 0) && known // disk has no default, so its value is that of storage
 		return amount{n: n, text: text, given: given, known: known, kind: o.Kind}
 	}
 	if f, ok := factOf(key); ok {

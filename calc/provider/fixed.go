@@ -58,6 +58,8 @@ func (r *Request) fixed(rule *Rule, t *Topic) *Verdict {
 	switch {
 	case unchanged || allowedRise:
 		return nil
+	case f.Sale != nil:
+		return r.sold(rule, was, a)
 	case f.From != "" && sorted(was.text) == sorted(f.From) && sorted(a.text) == sorted(f.To):
 		// The rule is about one particular change, such as cleanup.policy from delete to compact on Confluent Cloud.
 		return &Verdict{Sentence: rule.Says}

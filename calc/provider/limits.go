@@ -1,11 +1,13 @@
 package provider
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // StorageScope says which storage a customer of a service chooses.
@@ -30,12 +32,15 @@ type Limits struct {
 	Thresholds []Rung
 	// UsagePercent is the lowest threshold with an effect of [Advised] or worse. Usage must stay below it.
 	UsagePercent int64
-	MinFree      calc.Bytes // space that must stay free on each disk
-	Overhead     calc.Bytes // space on each disk that the service uses itself
+	// Ceiling is the first threshold at which the service blocks writes or deletes unexpired records, if there is one.
+	Ceiling  usage.Ceiling `json:"-"`
+	MinFree  calc.Bytes    // space that must stay free on each disk
+	Overhead calc.Bytes    // space on each disk that the service uses itself
 
 	MinRetention, MaxRetention calc.Millis // of retention.ms, for all topics of the request
 	RetentionStep              calc.Millis // retention.ms is a multiple of this time
 	MaxReplicasPerBroker       int64
+	MaxPartitions              int64 // of all topics
 
 	Zones int // the usual number of availability zones, if the broker count must be a multiple of it
 }
@@ -57,6 +62,9 @@ func (r *Request) Limits() Limits {
 		switch {
 		case rule.Bound != nil:
 			r.addBound(&l, rule.Bound)
+			if rule.key() == "partitions.total" && rule.Effect == Refused {
+				l.MaxPartitions = rule.Bound.Most
+			}
 		case rule.Reservation != nil && rule.Reservation.Of == "storage": // reserved from the instance's storage, as on IBM Event Streams
 			l.Scope = ReservedStorage
 		case rule.Reservation != nil: // reserved from the brokers' disks, of which the service uses Less itself
@@ -124,6 +132,14 @@ func (l *Limits) addLadder(ladder *Ladder) {
 	l.Scope, l.Thresholds = BrokerStorage, ladder.Rungs
 	if ladder.Whose == "instance" {
 		l.Scope = InstanceStorage
+	}
+	l.Ceiling = ladder.Acts
+	if i := slices.IndexFunc(ladder.Rungs, func(g Rung) bool { return g.Effect == Blocked || g.Effect == Lost }); i < 0 {
+		l.Ceiling.Action = usage.Fills
+	} else {
+		g := ladder.Rungs[i]
+		l.Ceiling.Percent, l.Ceiling.Free = g.Percent, g.Free
+		l.Ceiling.Action = cmp.Or(l.Ceiling.Action, map[Effect]usage.Action{Blocked: usage.BlocksWrites, Lost: usage.DeletesRecords}[g.Effect])
 	}
 	for _, g := range ladder.Rungs {
 		switch {

@@ -30,12 +30,6 @@ type Service struct {
 	AlwaysTiered bool
 	// Zoned reports that a cluster spans two or three availability zones, with the same number of brokers in each.
 	Zoned bool
-	// BrokerCounts are the numbers of brokers in the service's plans, ascending. Any number above the last can be ordered too.
-	BrokerCounts []int
-	// ChoosesBrokers reports that an order has no number of brokers, although each broker has its own disk.
-	ChoosesBrokers bool
-	// StorageStep is the unit in which the total storage is sold, or 0.
-	StorageStep calc.Bytes
 }
 
 // Plan is a pricing plan or tier of a service.

@@ -144,6 +144,16 @@ func TestAnAppliedFixKeepsTheThroughputOfAMeasuredSize(t *testing.T) {
 	}
 }
 
+func TestPartitionHasTheLimitsOfItsService(t *testing.T) {
+	t.Parallel()
+	p := open(t, "v=1&service=yandex&partitions=12&brokers=3&replication.factor=3&disk=3.2TB&produce=1MB/s&retention.ms=72h")
+	assert.Contains(t, p.top(), "blocks writes")
+	assert.Contains(t, p.finding("disk-nearly-full").Title, "threshold")
+
+	p = open(t, "v=1&service=ibm-event-streams&plan=gen2&storage=2TB&partitions=10&topic.produce=1MB/s&retention.bytes=100MiB&segment.bytes=100MiB")
+	assert.Equal(t, "3000", strings.ReplaceAll(strings.TrimSpace(figureText(get(p, view.LogPanel).Today, "admitted")), ",", ""))
+}
+
 func TestOtherTopicsLeaveRoomForFewerPartitions(t *testing.T) {
 	t.Parallel()
 	p := open(t, "v=1&service=ibm-event-streams&storage=2TB&partitions=3&topic.produce=1MB/s&retention.bytes=10GB&more.topics=b,100,3,1MB/s,,retention.bytes%3D10GB")

@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"maps"
+
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -48,4 +50,11 @@ func (l *loader) noteOtherData(dir inventory.LogDir, share volumeShare) {
 		l.other = usage.OtherData{}
 	}
 	l.other[usage.DirID{Broker: dir.Broker, Path: dir.Path}] = share.other
+}
+
+// UseOnEachDisk gives every log directory at least some other data.
+func UseOnEachDisk(d *Description, size calc.Bytes) {
+	other := usage.OtherData{usage.EveryDir: size}
+	maps.Copy(other, d.other)
+	d.other = other
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	output "github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // maxRows limits the tables. JSON and CSV are complete.
@@ -158,6 +159,9 @@ func sumByDir(r *Result, sizesOf func(*Topic) []calc.Bytes) []calc.Bytes {
 			if sizes := sizesOf(r.layout.topics[ref.topic]); int(ref.number) < len(sizes) {
 				present[i] = intmath.Add(present[i], sizes[ref.number])
 			}
+		}
+		if present[i] == r.layout.d.other[usage.EveryDir] { // nothing was measured
+			present[i] = 0
 		}
 	}
 	return present

@@ -13,44 +13,22 @@ import (
 
 // This file finds the usage that ends a disk's time on each service.
 
-// ceilingsByRule has what the effect of a threshold does not say, by the IDs of its service and its rule.
-var ceilingsByRule = map[[2]string]usage.Ceiling{
-	{"aiven", "disk.use"}:          {Action: usage.BlocksWrites, Proviso: usage.UnlessAutoscaler},
-	{"apsaramq", "cloud"}:          {Action: usage.MayDeleteRecords}, // it deletes expired records sooner before that
-	{"doublecloud", "disk.use"}:    {Action: usage.Fills, Proviso: usage.UnlessEnlarged},
-	{"huawei-dms", "disk.use"}:     {Action: usage.DeletesOrBlocks, Proviso: usage.UnlessAutoscaler},
-	{"strimzi", "quotas"}:          {Action: usage.StopsProducers},
-	{"tencent-ckafka", "disk.use"}: {Action: usage.CutsRetention, Proviso: usage.IfDynamicRetention},
-	{"yandex", "disk.use"}:         {Action: usage.BlocksWrites, Proviso: usage.UnlessAutoscaler},
-}
-
 // Ceiling returns the first threshold at which the service blocks writes or deletes unexpired records, or else the maximum of its autoscaling,
 // or else the full disk.
-func (c *Cluster) Ceiling() (ceiling usage.Ceiling) {
-	svc := &c.Service
+func (c *Cluster) Ceiling() usage.Ceiling { return c.Service.ceiling(c.Description) }
+
+func (svc *Service) ceiling(d *cluster.Description) (ceiling usage.Ceiling) {
 	if svc.Offer == nil || !svc.HasDisks() {
 		return ceiling
 	}
-	if rule := svc.UsageRule(); rule != nil {
-		ceiling = ceilingsByRule[[2]string{svc.Offer.ID, rule.ID}]
-	}
+	ceiling = svc.Limits.Ceiling
 	ceiling.Service, _, _ = strings.Cut(svc.Offer.Name, " ")
-	rungs := svc.Limits.Thresholds
-	first := slices.IndexFunc(rungs, func(g provider.Rung) bool { return g.Effect == provider.Blocked || g.Effect == provider.Lost })
-	if first < 0 {
-		ceiling.Action = usage.Fills
-		if a := cluster.AutoscalingOf(c.Description); a != nil {
-			ceiling.Action, ceiling.Largest = usage.Outgrows, a.Most
-		}
-		return ceiling
+	ceiling.Advised = svc.Limits.UsagePercent
+	if a := cluster.AutoscalingOf(d); a != nil && !ceiling.IsThreshold() {
+		ceiling.Action, ceiling.Largest = usage.Outgrows, a.Most
 	}
-	ceiling.Percent, ceiling.Free, ceiling.Own = rungs[first].Percent, rungs[first].Free, svc.Limits.Overhead
-	if rungs[first].Effect == provider.Lost {
-		ceiling.Action = cmp.Or(ceiling.Action, usage.DeletesRecords)
-	}
-	ceiling.Action = cmp.Or(ceiling.Action, usage.BlocksWrites)
-	isTiered := func(t cluster.Topic) bool { return cluster.LogOf(c.Description, &t).RemoteStorage }
-	if slices.ContainsFunc(rungs, func(g provider.Rung) bool { return g.Trims }) && slices.ContainsFunc(c.Topics, isTiered) {
+	isTiered := func(t cluster.Topic) bool { return cluster.LogOf(d, &t).RemoteStorage }
+	if slices.ContainsFunc(svc.Limits.Thresholds, func(g provider.Rung) bool { return g.Trims }) && slices.ContainsFunc(d.Topics, isTiered) {
 		ceiling.Proviso = usage.UnlessTrimmed
 	}
 	return ceiling
@@ -68,16 +46,20 @@ func (svc *Service) AutoscalingRule() *provider.Rule {
 
 // Resizes reports whether a running cluster can get larger disks.
 func (svc *Service) Resizes() bool {
-	forbids := func(r *provider.Rule) bool {
-		return r.Fixed != nil && r.Fixed.Key == "disk" && r.Fixed.May == provider.NoChange && r.Effect == provider.Refused
-	}
-	return svc.Offer == nil || svc.rule(forbids) == nil
+	_, changes := svc.onPlan().SaleOf("disk")
+	return changes
+}
+
+// onPlan returns a request that has only the service and its plan.
+func (svc *Service) onPlan() *provider.Request {
+	r := provider.Request{Service: svc.Offer}
+	_ = r.Set("plan", svc.Option("plan")) // an empty one is the first, and the question reports an invalid one
+	return &r
 }
 
 // rule returns the first of the plan's rules that matches, or nil.
 func (svc *Service) rule(matches func(*provider.Rule) bool) *provider.Rule {
-	r := provider.Request{Service: svc.Offer}
-	_ = r.Set("plan", svc.Option("plan")) // an empty one is the first, and the question reports an invalid one
+	r := svc.onPlan()
 	for i := range svc.Offer.Rules {
 		if rule := &svc.Offer.Rules[i]; matches(rule) && (rule.Plans == nil || slices.Contains(rule.Plans, r.Plan().ID)) {
 			return rule

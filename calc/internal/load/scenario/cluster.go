@@ -123,6 +123,7 @@ func (c *Cluster) completeFiles(dirSize, feed string) error {
 // ShareStorage adapts the brokers to a service that does not sell a disk per broker, for a question about each broker.
 func (c *Cluster) ShareStorage() {
 	svc := &c.Service
+	svc.useOwnSpace(c.source, c.Description)
 	switch {
 	case svc.Limits.Scope == provider.InstanceStorage && names.HasKey(c.Typed, "disk") && len(c.Brokers) > 0:
 		brokers := cluster.BrokersOf(c.Description)
@@ -131,6 +132,14 @@ func (c *Cluster) ShareStorage() {
 	case svc.Offer != nil && (!svc.PerBroker() || svc.Offer.AlwaysTiered):
 		c.Warnings = append(c.Warnings, fmt.Sprintf("%s manages the brokers' disks itself; the sizes are those that Apache Kafka would need", svc.Offer.Name))
 	}
+}
+
+// useOwnSpace puts the space that the service uses itself on each disk, as other data. A measured usage includes it.
+func (svc *Service) useOwnSpace(s *Scenario, d *cluster.Description) {
+	if own := svc.Limits.Overhead; own > 0 && s.DiskUsed() == "" {
+		cluster.UseOnEachDisk(d, own)
+	}
+	svc.Limits.Overhead = 0
 }
 
 // ArgumentText formats a problem with a flag or a file, without its hint.

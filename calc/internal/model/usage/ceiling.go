@@ -14,7 +14,7 @@ type Ceiling struct {
 	// A threshold of a service is a Percent of the disk, or else an amount of Free space.
 	Percent int64
 	Free    units.Bytes
-	Own     units.Bytes // space that the service uses itself, and that the simulated usage lacks
+	Advised int64       // the percentage that the service advises to stay below, or 0
 	Largest units.Bytes // the maximum size of autoscaling, or 0
 }
 
@@ -49,11 +49,16 @@ const (
 // IsThreshold reports whether the service acts before the disk is full.
 func (c Ceiling) IsThreshold() bool { return c.Percent > 0 || c.Free > 0 }
 
+// IsReached reports whether a usage reaches the threshold on a disk of known size.
+func (c Ceiling) IsReached(used, disk units.Bytes) bool {
+	return c.IsThreshold() && disk > 0 && used >= c.Of(disk)
+}
+
 // Of returns the usage at which a disk reaches the ceiling.
 func (c Ceiling) Of(disk units.Bytes) units.Bytes {
 	level := disk - c.Free
 	if c.Percent > 0 {
 		level = units.Bytes(intmath.MulDivUp(int64(disk), c.Percent, 100))
 	}
-	return max(level-c.Own, 1)
+	return max(level, 1)
 }

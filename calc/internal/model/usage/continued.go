@@ -59,9 +59,12 @@ type DirID struct {
 // OtherData is the space in each log directory that is neither free nor in replicas.
 type OtherData map[DirID]units.Bytes
 
+// EveryDir is the key of the least other data in any log directory.
+var EveryDir = DirID{Broker: -1}
+
 // In returns the other data of a log directory with some size. One that is too small for it stands for another disk.
 func (o OtherData) In(broker int32, path string, size units.Bytes) units.Bytes {
-	if other := o[DirID{broker, path}]; size == 0 || other <= size {
+	if other := max(o[DirID{broker, path}], o[EveryDir]); size == 0 || other <= size {
 		return other
 	}
 	return 0

@@ -39,7 +39,11 @@ func (s *solver) judgeLimits(r *Solution, solved *attempt) error {
 	if l.attempt, err = s.try(s.topics, w, solved.placement, false); err != nil {
 		return err
 	}
-	l.status = brief.Limit(s.maxUsage()).Status(l.limiting.Scaled, l.disk)
+	_, own := s.reservedByService()
+	l.status = brief.Limit(s.maxUsage()).Status(l.limiting.Scaled+own, l.disk)
+	if s.service.PerBroker() && s.service.Limits.Ceiling.IsReached(l.limiting.Scaled+own, l.disk) {
+		l.status = brief.Fails
+	}
 	// Limits above max.disk.usage (Tight) explain why no throughput fits, so they count as holding only if one does.
 	limitsHold := l.status == brief.OK || (l.status == brief.Tight && solved.fits)
 	if !r.Fits && limitsHold { // something else fails, such as a rule of the service, and must stay the verdict

@@ -43,13 +43,16 @@ func (t *Topic) diskFull() *Finding {
 
 func (t *Topic) diskTight() *Finding {
 	u, worst := t.Simulated.Disk, t.placed().Worst
-	most := brief.Limit(t.placed().Limit())
+	most := t.Limit
 	if u == nil || u.Full.At != calc.Never || most.Status(worst.Peak, worst.Size) == brief.OK {
 		return nil
 	}
 	fact := explain.DiskTight{Disk: t.sizedDisk(worst.Size), Peak: worst.Peak, Limit: most, Lost: worst.Failure != usage.NoFailure}
 	fact.Reserve = max(outcome.ReserveOf(t.Simulated), u.Size-most.Of(u.Size))
-	return warningIf(fact.Lost, fact).withoutNote()
+	if t.Ceiling.IsReached(worst.Peak, worst.Size) {
+		fact.Reached = t.Ceiling
+	}
+	return warningIf(fact.Lost || fact.Reached.IsThreshold(), fact).withoutNote()
 }
 
 // FillsLater reports whether the disk fills up after the simulated time.

@@ -20,7 +20,7 @@ func (c Changed) AddTo(d *brief.Draft) {
 		key := s[0]
 		change := w.Say("%s %s → %s", brief.SettingInWords(key), brief.ValueInWords(key, s[1]), brief.ValueInWords(key, s[2]))
 		d.Appendix.Changes, d.Appendix.ChangedKeys = append(d.Appendix.Changes, change), append(d.Appendix.ChangedKeys, key)
-		if (key == "disk" || key == "brokers") && s[1] != "" {
+		if (key == "disk" || key == "storage" || key == "brokers") && s[1] != "" {
 			d.Appendix.TodaysDisks = append(d.Appendix.TodaysDisks, calc.Pair{Key: key, Value: s[1]})
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -63,6 +64,7 @@ type DiskTight struct {
 	Limit   brief.Limit
 	Lost    bool // after a failure
 	Reserve calc.Bytes
+	Reached usage.Ceiling // the threshold of a service, if the peak reaches it
 }
 
 // Phrase implements [brief.Part].
@@ -78,6 +80,9 @@ func (f DiskTight) Phrase(w brief.Words) brief.Phrase {
 func (f DiskTight) Describe(w brief.Words) Description {
 	if f.Lost {
 		return describeOS("The disk is too small for the lost replicas", RuleOffline)
+	}
+	if c := f.Reached; c.IsThreshold() {
+		return describeOS("The disk reaches the threshold of the service", RuleOffline, w.Say("%s acts before the disk is full", c.Service), brief.AtThreshold{Ceiling: c})
 	}
 	return describeOS("The disk is nearly full", RuleOffline,
 		w.Say("keep %s free for broker restarts, partition reassignments and replicas that catch up", f.Reserve))

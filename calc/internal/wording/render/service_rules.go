@@ -18,7 +18,7 @@ func (c *Service) AddVerdicts(d *brief.Draft, topic string) {
 	for _, v := range c.bySeverity() {
 		rule, ok := c.Request.Service.RuleOf(v.Rule)
 		switch {
-		case !ok || v.Effect >= provider.Noted || c.aboutSteps(v) || c.aboutDisk(v):
+		case !ok || v.Effect >= provider.Noted || c.aboutSteps(v) || c.aboutDisk(v) && !c.onlyRulesSee(v, d):
 		case topic != "" && v.Topic != "" && v.Topic != topic:
 		case d.ReachesCeiling && c.aboutInstance(v): // the date says more
 		case d.ReachesCeiling && v.Breach() && rule.Fixed == nil: // a change that the service rejects has no date
@@ -32,6 +32,13 @@ func (c *Service) AddVerdicts(d *brief.Draft, topic string) {
 			d.Add(c.advice(v, brief.Entry{Rank: brief.Warning, Says: brief.OfTopic{Name: v.Effect.Label(), Fact: statementOf(v)}}))
 		}
 	}
+}
+
+// onlyRulesSee reports whether a question's own figure reaches a threshold without a date, as at the size limits or after a failure.
+func (c *Service) onlyRulesSee(v provider.Verdict, d *brief.Draft) bool {
+	ceiling := c.Request.Limits().Ceiling
+	reaches := func(bar brief.Bar) bool { return !bar.Aside && ceiling.IsReached(bar.Peak, bar.Size) }
+	return v.Breach() && c.Usage.Used < c.Usage.Size && !d.ReachesCeiling && slices.ContainsFunc(d.Bars, reaches)
 }
 
 // advice returns the entry for a verdict that does not lead. In a comparison, it has the status of the check, and the headline names it.
