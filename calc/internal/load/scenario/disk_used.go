@@ -27,10 +27,11 @@ const UsedKey = "disk.used"
 // diskUsage is what [UsedKey] has become. It is read once, so the data stays the same if a change has other disks.
 type diskUsage struct {
 	cluster.DiskUsage
-	share int64      // its value, of [Whole]
-	bytes calc.Bytes // its value, if that is a size
-	disk  calc.Bytes // see [sizeOfEachDisk], or the storage of an instance
-	size  calc.Pair  // the setting with the size of the remainder
+	share  int64      // its value, of [Whole]
+	bytes  calc.Bytes // its value, if that is a size
+	levels Levels     // its value, if that is a list; share is then the highest
+	disk   calc.Bytes // see [sizeOfEachDisk], or the storage of an instance
+	size   calc.Pair  // the setting with the size of the remainder
 	// isOfStartingSize reports that the value is a share, and that disk may be outdated; see [Scenario.startingSize].
 	isOfStartingSize bool
 	// joined is the number of disks that each log directory of today has, if its size is a product such as 4x1TB.
@@ -145,7 +146,8 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 	d.Brokers = s.WithoutAddedDir(cluster.BrokersOf(d)).Brokers // that starts empty
 	brokers, scope := cluster.BrokersOf(d), s.usedScope()
 	disks, problem := s.disksOfUsage(typed, bytes, d)
-	if problem != nil {
+	levels := parseLevels(typed.Value)
+	if problem = cmp.Or(problem, levels.check(typed, disks)); problem != nil {
 		return problem
 	}
 	units, disk := format.Choose(s.written).For(disks.Disk(), format.Decimal), sizeOfEachDisk(disks)
@@ -166,7 +168,7 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 		share = intmath.MulDivUp(int64(bytes), Whole, int64(disk))
 		total = calc.Bytes(intmath.Mul(int64(bytes), int64(disks.DirCount())))
 	}
-	read := diskUsage{DiskUsage: cluster.DiskUsage{Typed: typed}, share: share, bytes: bytes, disk: disk, scope: scope}
+	read := diskUsage{DiskUsage: cluster.DiskUsage{Typed: typed}, share: share, bytes: bytes, levels: levels, disk: disk, scope: scope}
 	read.isOfStartingSize = mayHaveGrown && bytes == 0
 	if p := cmp.Or(s.diskProduct(), s.planned); p.Count > 0 {
 		if total, _ := calc.ParseBytes(p.Total); total == disk { // the product is valid

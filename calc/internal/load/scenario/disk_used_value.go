@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -23,6 +24,9 @@ const (
 func (s *Scenario) parseUsed(typed calc.Pair) (share int64, bytes calc.Bytes, problem *calc.FieldError) {
 	if notation.NamesFreeSpace(typed.Value) {
 		return 0, 0, invalid(typed, "names the free space", useUsedSize)
+	}
+	if levels := parseLevels(typed.Value); levels != nil {
+		return slices.Max(levels), 0, nil
 	}
 	share, problem = parseUsage(typed, strings.ToLower(strings.TrimSpace(typed.Value)))
 	size, err := figure.Parse(typed.Value, figure.Context{Want: figure.Size, Scoped: true})
@@ -72,6 +76,9 @@ func (s *Scenario) warnOfPlainUsed(typed calc.Pair, share int64, disk calc.Bytes
 // UsedText returns the value of [UsedKey] as it was read. A size is followed by its share, and a plain number by its size.
 func (in *Input) UsedText(units format.Units) string {
 	u := in.used
+	if u.levels != nil {
+		return fmt.Sprintf("%s to %s", shareText(slices.Min(u.levels)), shareText(u.share))
+	}
 	if u.bytes > 0 && u.disk == 0 {
 		return units.Size(u.bytes)
 	}

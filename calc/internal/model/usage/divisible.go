@@ -30,7 +30,7 @@ func (c Cluster) placesDivisible(replication int) bool {
 	if c.Divisible.Topic == "" || slices.ContainsFunc(c.Brokers, isSpecial) {
 		return false
 	}
-	if c.hasUnequalRacks() {
+	if c.HasUnequalRacks() {
 		return true
 	}
 	// Kafka can also fill equal racks unevenly: if each has one broker, or if only some get a further replica of a partition.
@@ -39,7 +39,8 @@ func (c Cluster) placesDivisible(replication int) bool {
 	return isUneven || c.DirCount() > len(c.Brokers)
 }
 
-func (c Cluster) hasUnequalRacks() bool {
+// HasUnequalRacks reports whether the racks differ in their number of brokers.
+func (c Cluster) HasUnequalRacks() bool {
 	racks := c.Racks()
 	return slices.ContainsFunc(racks, func(rack []int32) bool { return len(rack) != len(racks[0]) })
 }
@@ -52,7 +53,7 @@ func (c Cluster) hasUnequalBrokers() bool {
 // sharesDivisibleByRack reports whether a change has left racks of different sizes. Each rack then keeps the same share of
 // [Cluster.Divisible], so the brokers of a small one have more.
 func (c Cluster) sharesDivisibleByRack() bool {
-	return c.hasUnequalRacks() && len(c.Brokers) != c.Divisible.Brokers
+	return c.HasUnequalRacks() && len(c.Brokers) != c.Divisible.Brokers
 }
 
 // DivisibleStep returns a number of partitions whose multiples fill the fullest disks of [Cluster.DivisiblePlaces] equally.

@@ -122,7 +122,7 @@ func (p *Placement) newOccupancy(topics []Topic) *occupancy {
 	switch {
 	case isDivisible && len(u.Topics) == 0 && (isReassigned || !u.Disks.hasUnequalBrokers()): // it has the same share of every disk anyway
 		return nil
-	case isReassigned && !isDivisible, len(p.Brokers) != len(u.Disks.Brokers) && p.hasUnequalRacks(): // the disks cannot be equally full
+	case isReassigned && !isDivisible, len(p.Brokers) != len(u.Disks.Brokers) && p.HasUnequalRacks(): // the disks cannot be equally full
 		return nil
 	}
 

@@ -1,0 +1,64 @@
+package answer
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file says what evening out can gain, if disk.used lists every disk. Nobody knows the partitions, so that is only a best case.
+// It is no fix, and never changes the status.
+
+// leastUnevenness is the distance from the fullest disk to the average that is worth a reassignment.
+const leastUnevenness = 5 * scenario.Whole / 100
+
+// addUnevenDisks adds that best case and the step that confirms it, unless the disks suffice as they are.
+func addUnevenDisks(d *brief.Draft, j *job) {
+	levels := j.in.UsedLevels()
+	if levels == nil {
+		return
+	}
+	d.HasUnevenDisks = true
+	if j.in.IsRetry || j.in.UsedShare()-levels.Average() < leastUnevenness {
+		return
+	}
+	own, entry := d.Brief(), brief.Entry{Rank: brief.Risk}
+	if !own.ExceedsLimit() {
+		return
+	}
+	if !slices.ContainsFunc(own.Next, func(s brief.Step) bool { return s.Type == "scan" }) {
+		entry.Next = []brief.Step{{Type: "scan", For: "to find why the disks differ, and plan moves"}}
+	}
+	if best, ok := j.evened(); ok {
+		d.Evened = &brief.Evened{Best: best, Copies: j.in.AboveAverage()}
+		entry.Says = *d.Evened
+	}
+	d.Add(entry)
+}
+
+// evened returns the fullest disk of the same question, if today's disks were equally full.
+func (j *job) evened() (best brief.Bar, ok bool) {
+	even := j.in.Evened()
+	if even == nil || !canEvenOut(j.in.Described(scenario.Plan{})) {
+		return best, false
+	}
+	_, b := j.askWithReading(reading{apply: func(*scenario.Scenario) *scenario.Scenario { return even }}, Cluster{})
+	if b == nil {
+		return best, false
+	}
+	return b.DecidingBar()
+}
+
+// canEvenOut reports whether the input leaves room for moves between today's brokers. A broker that is alone in its rack, or a cluster
+// with no more brokers than replicas, keeps its data.
+func canEvenOut(d *cluster.Description) bool {
+	const usualReplicas = 3
+	on := cluster.BrokersOf(d)
+	fillsAll := func(t cluster.Topic) bool {
+		return t.Replication >= len(on.Brokers) || t.Replication == 1 && len(on.Brokers) <= usualReplicas
+	}
+	isPlain := on.Used != nil && on.Used.IsOn(on) && on.DirCount() == len(on.Brokers) && on.Autoscaling == nil
+	return isPlain && !on.HasUnequalRacks() && len(on.Racks()) < len(on.Brokers) && !slices.ContainsFunc(d.Topics, fillsAll)
+}
