@@ -1,5 +1,3 @@
-// Package engine turns a [view.Request] into the data of a panel. It is the only part of the page
-// that simulates. It knows no browser: it runs in a Web Worker, in the site generator, and in tests.
 package engine
 
 import (

@@ -1,4 +1,3 @@
-// Package plan is the Plan tab: a table of topics, a form for the cluster, and one answer with its picture and its breakdown.
 package plan
 
 import (
