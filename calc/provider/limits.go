@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -74,6 +75,7 @@ func (r *Request) Limits() Limits {
 			}
 		case rule.Ladder != nil: // thresholds of disk usage
 			l.addLadder(r.resolved(rule.Ladder))
+			l.Ceiling.Service, _, _ = strings.Cut(r.service().Name, " ")
 		}
 	}
 	return l
@@ -139,7 +141,10 @@ func (l *Limits) addLadder(ladder *Ladder) {
 	} else {
 		g := ladder.Rungs[i]
 		l.Ceiling.Percent, l.Ceiling.Free = g.Percent, g.Free
-		l.Ceiling.Action = cmp.Or(l.Ceiling.Action, map[Effect]usage.Action{Blocked: usage.BlocksWrites, Lost: usage.DeletesRecords}[g.Effect])
+		if g.Effect == Lost {
+			l.Ceiling.Action = cmp.Or(l.Ceiling.Action, usage.DeletesRecords)
+		}
+		l.Ceiling.Action = cmp.Or(l.Ceiling.Action, usage.BlocksWrites)
 	}
 	for _, g := range ladder.Rungs {
 		switch {
@@ -150,6 +155,7 @@ func (l *Limits) addLadder(ladder *Ladder) {
 			l.UsagePercent = g.Percent
 		}
 	}
+	l.Ceiling.Advised = l.UsagePercent
 }
 
 // Purchasable returns the smallest size on offer that is at least b. It returns false if the service has none.

@@ -3,7 +3,6 @@ package scenario
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -17,13 +16,14 @@ import (
 // or else the full disk.
 func (c *Cluster) Ceiling() usage.Ceiling { return c.Service.ceiling(c.Description) }
 
+// ServiceCeiling returns the threshold of the scenario's service, or the zero value.
+func (s *Scenario) ServiceCeiling() usage.Ceiling { return s.diskLimits().Ceiling }
+
 func (svc *Service) ceiling(d *cluster.Description) (ceiling usage.Ceiling) {
 	if svc.Offer == nil || !svc.HasDisks() {
 		return ceiling
 	}
 	ceiling = svc.Limits.Ceiling
-	ceiling.Service, _, _ = strings.Cut(svc.Offer.Name, " ")
-	ceiling.Advised = svc.Limits.UsagePercent
 	if a := cluster.AutoscalingOf(d); a != nil && !ceiling.IsThreshold() {
 		ceiling.Action, ceiling.Largest = usage.Outgrows, a.Most
 	}
