@@ -143,7 +143,7 @@ func clusterSettings() (infos []settingInfo) {
 		sizing.Option{Key: "remove_broker", Label: "Brokers to remove",
 			Doc: "IDs of the brokers that a change empties, such as 2,5. It needs a snapshot or listings, and follows --with."},
 		sizing.Option{Key: "today", Label: "State of today's usage",
-			Doc: "Set it to steady-state to confirm that the measured topics have stopped growing. It changes no figure."},
+			Doc: "Set it to steady-state to confirm that the measured topics have stopped growing. A solved size limit can then be larger."},
 		sizing.Option{Key: "disk.growth", Label: "Disk growth",
 			Doc: "How fast the used space of each disk grows, such as 40GB/day. With measured sizes, it gives the time until a disk is full, " +
 				"and every future level includes it. Outside a scan, 0 means today=steady-state."}) {

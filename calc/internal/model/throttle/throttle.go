@@ -92,7 +92,8 @@ func plus[T ~int64](sum, term T, times int) T {
 }
 
 // Takes returns the time until the slowest broker has finished, at the average of the writes, or [units.Never]. Both kinds of copy have
-// the throttle.
+// the throttle. A leader needs size × new replicas ÷ (throttle − writes × (new replicas + in-sync followers)). A broker that receives
+// replicas, or moves them between its log directories, needs size ÷ (throttle − writes).
 func (l Load) Takes(throttle units.ByteRate) units.Millis { return l.takes(throttle, throttle) }
 
 // TakesWith is [Load.Takes] for a throttle that limits only the copies between brokers.
