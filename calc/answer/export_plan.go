@@ -145,6 +145,7 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	r.newTopics = p.created
 	r.weigh(ctx)
 	p.review()
+	r.addRestore(ctx, &p.Exported, format)
 	p.warn(warnings...) // what the commands do matters more than how the files were read
 	p.Warnings = slices.Concat(s.risks(ctx, p.losing), p.Warnings)
 	return p.Exported, nil

@@ -33,6 +33,8 @@ type Change struct {
 	FillsInTime bool
 	// CutShort is a new retention time that a size limit ends. Frees and Copies are the data that is deleted and moved. Each may be nil.
 	CutShort, Frees, Copies Part
+	// Restore simulates when a retention that is shortened beside a load may return. It is nil without a load, and returns nil without such a retention.
+	Restore func() *Restore
 
 	isEnlarged bool // see [Draft.enlargesDisks]
 }
