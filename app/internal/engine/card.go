@@ -36,6 +36,9 @@ func (j *job) card() (v view.Card) {
 	}
 	p := card.Placement{Site: j.Options.Get(view.CardSite), Theme: cmp.Or(chart.Theme(j.Options.Get(link.Theme)), chart.Auto)}
 	c := figure.Cards[0]
+	if shown := j.answerOf(j.Plan); shown != nil && !c.AgreesWith(shown) {
+		return view.Card{Problems: []string{"The card would show another answer than this page."}}
+	}
 	v.SVG, v.Picture, v.Text, v.Alt = c.SVG(p.Theme), c.DataURL(p.Theme), c.Text(), c.Alt()
 	chosen, offered := c.Fields()
 	v.Link, v.Fields = c.Fragment, cardFields(chosen)

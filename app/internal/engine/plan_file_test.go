@@ -87,7 +87,9 @@ func TestLinkRestoresAPlan(t *testing.T) {
 
 func TestSharedLinkHasNoUnknownKey(t *testing.T) {
 	d := documentOf("disk", "", "a ssl.key.password=hunter2", "b ssl.key.password=two hunter2")
-	assert.NotContains(t, view.Fragment(view.Sanitize(view.LinkOfDocument(d))), "hunter2")
+	d.Baseline = new(documentOf(view.Fit, "sasl.password=hunter2", "a ssl.key.password=hunter2", "b ssl.key.password=two hunter2"))
+	require.Contains(t, view.Fragment(view.LinkOfDocument(d)), "hunter2")
+	assert.NotContains(t, withPlan(t, d).SharedLink().Fragment, "hunter2")
 }
 
 func planFrom(t *testing.T, text string) view.Document {

@@ -66,7 +66,6 @@ type Undo struct {
 
 // Functions of package export that only format their arguments.
 var (
-	Picture  = export.Picture
-	Stack    = export.Stack
-	Sanitize = export.Sanitize
+	Picture = export.Picture
+	Stack   = export.Stack
 )

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -15,6 +16,12 @@ const DefaultLink = "v=1"
 func Fragment(s link.State) string {
 	return cmp.Or(link.Encode(slices.Concat(s.Options, s.Entered())), DefaultLink)
 }
+
+// Sanitize returns a state without the keys that Partsize does not know, whose values may be secrets.
+func Sanitize(s link.State) link.State { return export.Sanitize(s) }
+
+// LinkCheckPanel reports whether the request's Reopened, which is the plan that a link opens, has the answer of its Plan.
+var LinkCheckPanel = Panel[bool]{Name: "link-check", Background: true}
 
 // WrittenPlanPanel calls [WritePlan] for the request's plan.
 var WrittenPlanPanel = Panel[WrittenPlan]{Name: "plan-written", Background: true, Quiet: true}

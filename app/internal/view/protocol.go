@@ -50,6 +50,7 @@ type Request struct {
 	Settings Pairs     // the scenario; always valid
 	Options  Pairs     // the link's options that the panel depends on
 	Plan     *Document `json:",omitempty"` // the input of the Plan tab's panels, in place of Settings and Options; it may be invalid
+	Reopened *Document `json:",omitempty"` // see [LinkCheckPanel]
 	Range    TimeRange
 	Cursor   Millis // or [AutoCursor]
 	Index    int64  // the panel's argument: a segment, an outage, or a number of events

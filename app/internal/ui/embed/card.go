@@ -13,12 +13,6 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// CardRequest returns the request for a card. name is empty for that of the current view.
-func CardRequest(p *ui.Page, name, theme string) view.Request {
-	state := p.Scenario()
-	return view.Request{Item: name, Settings: state.Entered(), Options: state.Options.With(link.Theme, theme)}
-}
-
 // Picture draws a card's image.
 func Picture(id string, c *view.Card) ui.Node {
 	return app.ElemSelfClosing("img").Attr("id", id).Attr("src", c.Picture).Attr("alt", c.Alt)
@@ -35,7 +29,8 @@ type Card struct {
 // request returns the request for the card with the reader's edits. Another address discards them.
 func (c *Card) request(p *ui.Page) view.Request {
 	name := cmp.Or(ui.If(p.Embed.Has(link.PartMetadata), link.PartMetadata), ui.If(p.Embed.Has(link.PartLog), link.PartLog))
-	r := CardRequest(p, name, p.Embed.Theme)
+	state := p.Scenario()
+	r := view.Request{Item: name, Settings: state.Entered(), Options: state.Options.With(link.Theme, p.Embed.Theme)}
 	r.Options = r.Options.With(view.CardFields, chosenFields(p))
 	if name == link.PartLog && p.Cursor != view.AutoCursor {
 		r.Options = r.Options.With(link.At, p.Cursor.Text())

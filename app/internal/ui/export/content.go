@@ -24,6 +24,7 @@ type content struct {
 	dataNote     string // what the CSV holds; "" if there is none
 	data, config view.Panel[view.Export]
 
+	link     store.SharedLink
 	result   *view.Result
 	inputs   view.Pairs // for the caption of a picture
 	markdown string     // the report, once the open menu has it
@@ -51,10 +52,11 @@ const invalidInput = "Correct the input first. The result on screen is not for t
 
 // collect returns the content of the view that was just rendered. result may be nil.
 func collect(p *ui.Page, result *view.Result) *content {
-	state := view.Sanitize(p.Scenario())
+	shared := p.SharedLink()
+	state := shared.With(link.At, "")
 	c := &content{
 		request: view.Request{Settings: p.Valid, Options: state.Options.With(link.Try, p.ValidTry())}, formats: configFormats, dataNote: "one partition",
-		result: result, inputs: state.Entered(), stale: result == nil, data: view.DataPanel, config: view.ConfigPanel,
+		link: shared, result: result, inputs: state.Entered(), stale: result == nil || shared.IsPending(), data: view.DataPanel, config: view.ConfigPanel,
 	}
 	switch p.ViewName() {
 	case view.RunningView:

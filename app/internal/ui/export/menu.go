@@ -12,7 +12,6 @@ import (
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc/link"
 )
 
 const (
@@ -166,13 +165,12 @@ func (m *Menu) Handle(p *ui.Page, e ui.Event) bool {
 			m.savePicture(p, "card", e.Value, c.scan.Card.SVG)
 			break
 		}
-		r := view.Request{Settings: p.Valid, Options: c.request.Options.With(link.Theme, theme())}
-		if state := view.Sanitize(p.Scenario()); p.ShowsPlan() {
-			r.Settings, r.Options = state.Entered(), state.Options.With(link.Theme, theme())
+		if c.link.Differs {
+			m.status = fmt.Sprintf("There is no card, because %s.", c.link.NoLink)
+			break
 		}
-		r.Item = ui.If(p.ShowsOneTopic(), link.PartLog)
 		m.status = "Preparing the file…"
-		store.Ask(p.Store, view.CardPanel, r, func(card *view.Card) {
+		store.Ask(p.Store, view.CardPanel, p.CardRequest(c.link, theme()), func(card *view.Card) {
 			if m.status = strings.Join(card.Problems, " "); m.status == "" {
 				m.savePicture(p, "card", e.Value, card.SVG)
 			}

@@ -53,16 +53,13 @@ func (c *content) reportRequest(p *ui.Page) view.Request {
 		r = p.Request(slices.Concat([]string{link.Try, link.TieredTopics, view.RunningTopic}, view.AskedKeys)...)
 		r.Options = r.Options.With(view.ReportLead, strings.Join(lead, "\n"))
 	}
-	fragment := view.Fragment(view.Sanitize(p.Scenario()))
 	switch {
-	case p.ShowsFiles():
-		r.Options = r.Options.With(view.ReportNoLink, "a link cannot hold the pasted files")
 	case p.ShowsScannedTopic():
 		r.Options = r.Options.With(view.ReportNoLink, "a link cannot hold a scan")
-	case len(fragment) > link.MaxSize:
-		r.Options = r.Options.With(view.ReportNoLink, "this plan is too large for a link")
+	case c.link.NoLink != "":
+		r.Options = r.Options.With(view.ReportNoLink, c.link.NoLink)
 	default:
-		r.Options = r.Options.With(view.ReportLink, browser.SiteURL()+"#"+fragment)
+		r.Options = r.Options.With(view.ReportLink, browser.SiteURL()+"#"+c.link.Fragment)
 	}
 	return r
 }

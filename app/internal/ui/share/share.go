@@ -44,19 +44,24 @@ var themes = []view.Choice{
 // Render draws the dialog. result is the current view's, and may be nil.
 func (d *Dialog) Render(p *ui.Page, result *view.Result) ui.Node {
 	return p.Dialog(dialogID, "Share", func() any {
-		if !p.HasLink() {
-			return d.withoutLink(p, result)
+		shared := p.SharedLink()
+		if shared.NoLink != "" {
+			return d.withoutLink(p, result, shared)
 		}
-		frameURL, frame := liveCalculator(p.Link(), browser.SiteURL(), d.theme)
-		figure := d.figure(p)
+		var address, frameURL, frame string // empty while the link is checked
+		var figure store.Result[view.Card]
+		if !shared.IsPending() {
+			address, figure = browser.SiteURL()+"#"+shared.Fragment, d.figure(p, shared)
+			frameURL, frame = liveCalculator(shared.Fragment, browser.SiteURL(), d.theme)
+		}
 		return []any{
 			problemNotice(p),
 			ui.When(p.ShowsScannedTopic(), ui.Notice(view.Noticef(view.Info, "A link holds the name and the settings of this topic, and of any that share its metadata. It does not hold the scanned log."))),
 			exampleNotice(p),
-			snippet(linkID, "Link", "The scenario is in the part after the #, which is never sent to a server.", browser.SiteURL()+"#"+p.Link(), 2),
+			snippet(linkID, "Link", "The scenario is in the part after the #, which is never sent to a server.", address, 2),
 			ui.El("div.choices", ui.El("h3", "Figure for your documentation"), d.themeChoices()),
 			d.fieldChoices(figure.Data), figureSection(figure),
-			ui.El("div.choices", ui.El("h3", "Live calculator"), ui.El("p.cap", ui.Anchor(frameURL, "Preview in a new tab"))),
+			ui.El("div.choices", ui.El("h3", "Live calculator"), ui.El("p.cap", ui.When(frameURL != "", ui.Anchor(frameURL, "Preview in a new tab")))),
 			snippet("share-frame", "Web component", "Readers can enter their own values. It adapts its height, and loads the simulator (10 MB).", frame, 3),
 			ui.El("p.small#share-said", ui.Attrs{"role", "status"}, d.status),
 		}
@@ -78,7 +83,7 @@ func exampleNotice(p *ui.Page) any {
 }
 
 // withoutLink draws the dialog for a result that no link leads to.
-func (d *Dialog) withoutLink(p *ui.Page, result *view.Result) []any {
+func (d *Dialog) withoutLink(p *ui.Page, result *view.Result, shared store.SharedLink) []any {
 	report, card, blocked := export.Report(p, result)
 	var notice view.Notice
 	var picture any
@@ -86,6 +91,8 @@ func (d *Dialog) withoutLink(p *ui.Page, result *view.Result) []any {
 	case p.ShowsRunning():
 		notice = view.Noticef(view.Warning, "%s Its reader would see an empty page. Send the report or the card, or the files themselves.",
 			view.Strong("A link cannot hold a snapshot or pasted files."))
+	case shared.Differs:
+		notice = view.Noticef(view.Warning, "%s Send the plan's file, or this report.", view.Strong("A link would open another answer."))
 	case !p.ShowsFiles():
 		notice = view.Noticef(view.Warning, "%s Send its file, or this report.", view.Strong("This plan is too large for a link."))
 	default:
@@ -114,11 +121,11 @@ func downloads(files []view.Download) ui.Node {
 }
 
 // figure returns the figure of what the page draws.
-func (d *Dialog) figure(p *ui.Page) store.Result[view.Card] {
-	if d.link != p.Link() {
-		d.link, d.fields = p.Link(), nil
+func (d *Dialog) figure(p *ui.Page, shared store.SharedLink) store.Result[view.Card] {
+	if d.link != shared.Fragment {
+		d.link, d.fields = shared.Fragment, nil
 	}
-	r := embed.CardRequest(p, ui.If(p.ShowsOneTopic(), link.PartLog), d.theme)
+	r := p.CardRequest(shared, d.theme)
 	if p.Cursor != view.AutoCursor && !p.ShowsScannedTopic() {
 		r.Options = r.Options.With(link.At, p.Cursor.Text())
 	}

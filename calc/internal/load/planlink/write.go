@@ -18,8 +18,7 @@ func Write(d planfile.Document) link.State {
 	}
 	forAll := slices.DeleteFunc(slices.Clone(d.Cluster), func(p calc.Pair) bool { return !isTopicSetting(p) })
 	rates, _ := planfile.WithoutFactors(d) // the views about one topic read these keys too
-	lasting, _ := planfile.WithoutDurations(rates)
-	rates.Topics = lasting.Topics
+	rates.Topics = withoutOptions(rates.Topics)
 	if d.Baseline != nil {
 		rates.Cluster = rates.Cluster.Without(planfile.UsedKey) // they do not know it
 	}
@@ -40,6 +39,19 @@ func Write(d planfile.Document) link.State {
 	}
 	return state.With(typedOption, link.Encode(typed)).With(BaselineOption, baselineOf(d))
 }
+
+// withoutOptions returns rows without the keys that a link would read as options of the whole plan. [typedOption] restores them.
+func withoutOptions(rows []planfile.Row) []planfile.Row {
+	rows = slices.Clone(rows)
+	for i, row := range rows {
+		if slices.ContainsFunc(row.Settings, isOption) {
+			rows[i].Settings = slices.DeleteFunc(slices.Clone(row.Settings), isOption)
+		}
+	}
+	return rows
+}
+
+func isOption(p calc.Pair) bool { return link.IsOption(p.Key) }
 
 // baselineOf returns the value of [BaselineOption], or "".
 func baselineOf(d planfile.Document) string {
@@ -76,7 +88,7 @@ func meaningOf(d planfile.Document, spread string) link.State {
 		}
 		further = append(further, link.MoreList.NewTopic(row.Label(), slices.Concat(row.Settings, row.Origins)))
 	}
-	shared := slices.DeleteFunc(slices.Clone(d.Cluster), func(p calc.Pair) bool { return link.IsOption(p.Key) })
+	shared := slices.DeleteFunc(slices.Clone(d.Cluster), isOption)
 	settings := slices.Concat(shared.With("disk", ScaledSize(disk, sharingDirs(options), 1)), first.Settings.With(nameKey, first.Name))
 	options = slices.Concat(link.Pairs{{Key: link.View, Value: d.View()}}, options).With(link.MoreTopics, link.MoreList.Format(further))
 	return link.State{Settings: link.Input(settings), Options: options}
