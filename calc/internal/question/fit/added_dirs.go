@@ -51,7 +51,7 @@ func (c *Cluster) fixAddedDir(all *diskFixes) {
 	fixes := disks.reassignment(disks.Again(pairsOf([]string{balancedSetting})))
 	if larger := c.largerDirs(); larger != nil {
 		if worst, ok := c.fits(disks.Again(pairsOf(larger))); ok {
-			fixes = append(fixes, brief.Fix{Settings: larger, Effect: c.peaksAt(worst)})
+			fixes = append(fixes, c.fixWith(worst, larger...))
 		}
 	}
 	for _, fix := range fixes {

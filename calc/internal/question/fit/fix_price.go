@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
 )
 
@@ -15,8 +16,13 @@ import (
 
 // WithRemoteSegments returns the effect of some settings, followed by the number of remote segments if they multiply it.
 func WithRemoteSegments(effect string, d *cluster.Description, settings []calc.Pair) string {
+	return brief.Fix{Effect: effect}.WithRemark("; ", remoteSegments(d, settings)).Effect
+}
+
+// remoteSegments returns that number as a clause, or "".
+func remoteSegments(d *cluster.Description, settings []calc.Pair) string {
 	if !slices.ContainsFunc(settings, func(p calc.Pair) bool { return strings.HasPrefix(names.WithoutTopic(p.Key), "segment.") }) {
-		return effect
+		return ""
 	}
 	var remote outcome.RemoteSegments
 	for i := range d.Topics {
@@ -24,7 +30,7 @@ func WithRemoteSegments(effect string, d *cluster.Description, settings []calc.P
 			remote.Add(cluster.InputOf(d, t), max(t.Count, 1), reaching(t.Name, settings))
 		}
 	}
-	return withClause(effect, remote.Clause())
+	return remote.Clause()
 }
 
 // RemoteSegmentsAfter returns the number of remote segments if the fix for a service multiplies it, or else "".
@@ -44,12 +50,4 @@ func reaching(topic string, settings []calc.Pair) (own []calc.Pair) {
 		}
 	}
 	return own
-}
-
-// withClause returns an effect with a further clause, which may be "".
-func withClause(effect, clause string) string {
-	if effect == "" || clause == "" {
-		return effect + clause
-	}
-	return effect + "; " + clause
 }

@@ -132,5 +132,6 @@ func (c *Cluster) largerInstance(growth calc.Bytes) []brief.Fix {
 	if !c.canBuy(size) {
 		return nil
 	}
-	return []brief.Fix{{Settings: []string{"disk=" + c.Units.SettingUp(size)}, Effect: fmt.Sprintf("peaks at %s", format.Share(peak, size))}}
+	effect := fmt.Sprintf("peaks at %s", format.Share(peak, size))
+	return []brief.Fix{{Settings: []string{"disk=" + c.Units.SettingUp(size)}, Effect: effect, Peak: brief.Amount{Bytes: peak, Size: size}}}
 }

@@ -114,7 +114,11 @@ type Fix struct {
 
 	// Guaranteed is the size limit that fits even if every partition reaches it, or "" unless Settings has a larger one.
 	Guaranteed string
-	OfExisting string // as in [brief.Fix]
+
+	// These are as in [brief.Fix], and only the hardware has them.
+	OfExisting string
+	Peak       brief.Amount
+	Remarks    []string
 }
 
 // WorstAfter returns the worst case with a fix of settings. It is empty for the hardware and for a bound.

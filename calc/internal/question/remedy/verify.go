@@ -62,7 +62,7 @@ func hardwareFixes(propose Hardware, t *Trial) (all []Fix) {
 		return nil
 	}
 	for _, found := range propose(t.Largest) {
-		fix := Fix{Effect: brief.Text(found.Effect), Change: found.Change, OfExisting: found.OfExisting}
+		fix := Fix{Effect: brief.Text(found.Effect), Change: found.Change, OfExisting: found.OfExisting, Peak: found.Peak, Remarks: found.Remarks}
 		if t.Largest.Horizon <= t.GrowsAfter { // no longer simulation has found the peak
 			fix.Until = t.GrowsAfter
 		}
