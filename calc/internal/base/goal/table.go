@@ -20,6 +20,8 @@ const (
 	Price    = "disk.price"
 	Today    = "today"
 	Growth   = "disk.growth"
+
+	BrokerPrice = "broker.price"
 )
 
 // TodayOption is the name of [Today] in a link, where "today" has the configs of a pasted topic.
@@ -56,7 +58,9 @@ var table = []Setting{
 	{Key: Survive, Traits: Asked | Decides,
 		Label: "Must survive the loss of", Default: "none", Doc: "none, broker or rack. The lost replicas are moved to the remaining brokers and must fit."},
 	{Key: Price, Quantity: figure.Decimal, Traits: Asked | NeedsSize | Costs,
-		Label: "Disk price per GiB-month", Doc: "Price of one GiB of broker disk for a month, in any currency."},
+		Label: "Disk price per GiB-month", Doc: "Price of one GiB of broker disk for a month. It may name a currency, as in 0.08USD."},
+	{Key: BrokerPrice, Quantity: figure.Decimal, Traits: Asked | NeedsSize | Costs,
+		Label: "Broker price per month", Doc: "Price of one broker for a month, without its disks, such as 400USD. It needs disk.price."},
 	{Key: Today, Option: TodayOption, Traits: Observed},
 	{Key: Growth, Quantity: figure.Rate, Traits: Observed},
 }

@@ -31,7 +31,7 @@ func (r *Result) Draft(s *scenario.Scenario, again fit.Again) brief.Draft {
 	d.Question = r.question()
 	d.ShrinksUsedSpace = cluster.ShrinksUsedSpace(r.change.Before.Description, r.change.After.Description)
 	total := r.totalParts()
-	if s.Goals.Price > 0 && r.topicParts(q) != nil {
+	if s.Goals.Prices.PerGiB > 0 && r.topicParts(q) != nil {
 		total = nil // to make room for the cost
 	}
 	own := brief.Entry{Rank: brief.Answer, Alerts: r.alerts(q), Headline: r.finding(q, total)}
@@ -75,7 +75,7 @@ func (r *Result) Draft(s *scenario.Scenario, again fit.Again) brief.Draft {
 		own.Fixes = r.fixes(disks)
 	}
 	d.Price = disks.Price()
-	if price := s.Goals.Price; price > 0 && (r.Increase() != 0 || r.comparableBefore.Remote.Bytes+r.comparableAfter.Remote.Bytes > 0) {
+	if price := s.Goals.Prices; price.PerGiB > 0 && (r.Increase() != 0 || r.comparableBefore.Remote.Bytes+r.comparableAfter.Remote.Bytes > 0) {
 		d.Price = changes.DataCost{Before: r.comparableBefore.Total(price, s.Offer()), After: r.comparableAfter.Total(price, s.Offer())}
 		d.Unused = slices.DeleteFunc(d.Unused, func(key string) bool { return key == "disk.price" })
 	}

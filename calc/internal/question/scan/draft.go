@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/money"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -62,7 +63,7 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	}
 	own.Alerts = slices.Concat(own.Alerts, r.processAlerts())
 	aboutReading := r.addReading(&own)
-	r.addBars(&d, &own, goals.Price)
+	r.addBars(&d, &own, goals.Prices)
 	if request := RequestOf(r); request != nil {
 		own.Request = request.forScreen()
 	}
@@ -303,7 +304,7 @@ func (r *Result) estimate() brief.Part {
 }
 
 // addBars adds a bar per volume, the cost of the volumes, and a larger disk if no finding is to blame.
-func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
+func (r *Result) addBars(d *brief.Draft, own *brief.Entry, prices money.Prices) {
 	var capacity calc.Bytes
 	seen := map[int]bool{} // the volumes that have a bar
 	for _, dir := range r.LogDirs {
@@ -363,7 +364,7 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 		return 0
 	}
 	stable.Sort(d.Bars, func(a, b brief.Bar) int { return lacksCapacity(a) - lacksCapacity(b) })
-	d.Price = fit.Storage{Disks: capacity}.Price(price, nil)
+	d.Price = fit.Storage{Disks: capacity, Brokers: r.brokerCount()}.Price(prices, nil)
 	if len(d.Bars) > 0 {
 		d.BarsTitle = "Broker, log directory, and usage now"
 	}
@@ -377,4 +378,16 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 	if needsLargerDisk && !hasOtherAdvice {
 		own.Fixes = []brief.Fix{{Settings: []string{r.diskFix()}, Effect: fmt.Sprintf("per broker; stays within %s for %s", d.Limit, format.Horizon(r.Horizon))}}
 	}
+}
+
+// brokerCount returns the number of brokers that have a log directory. It is 0 if one of them is unknown.
+func (r *Result) brokerCount() int {
+	ids := map[int32]bool{}
+	for _, dir := range r.LogDirs {
+		if dir.Broker == nil {
+			return 0
+		}
+		ids[*dir.Broker] = true
+	}
+	return len(ids)
 }

@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/money"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -20,7 +20,7 @@ import (
 
 // This file prices a solution, and writes its line about remote storage.
 
-// shownCost is the cost on a screen. That in the JSON always includes remote storage.
+// shownCost is the cost on a screen. That in the JSON has no brokers, and remote storage also at a price that is not the service's.
 type shownCost struct {
 	brief.Cost
 	sentence string
@@ -40,31 +40,58 @@ func (s *solver) addCost(r *Solution, a *attempt) {
 	} else if s.target == Disk { // the placement has no disk sizes, because they are solved for
 		storage.Disks = a.placement.WithDisk(s.printedDisk(a.disk)).Capacity()
 	} else if policy := a.placement.Autoscaling; policy != nil {
-		storage.Disks = a.placement.WithDisk(cmp.Or(r.deciding().Fullest.SizeAtPeak, policy.Holding(r.diskCases[0].level()))).Capacity()
+		storage.Disks = a.placement.WithDisk(policy.Start).Capacity()
+		storage.Enlarged = a.placement.WithDisk(cmp.Or(r.deciding().Fullest.SizeAtPeak, policy.Holding(r.diskCases[0].level()))).Capacity()
 	} else if s.finalDirs != nil { // steps add or remove disks
 		storage.Disks = s.disksOf(a).capacity
 	}
-	if s.price == 0 || storage.Disks == 0 { // no disk.price, or no disk size
+	if s.prices.PerGiB == 0 || storage.Disks == 0 { // no disk.price, or no disk size
 		return
 	}
-	disks, remote := storage.Cents(s.price)
-	number := func(cents int64) json.Number { return json.Number(textfmt.Fixed(cents, 2)) }
-	sentence := fmt.Sprintf("The disks cost %s per month.", format.Money(disks))
-	if storage.Remote.Bytes > 0 {
-		sentence += " " + fmt.Sprintf("Remote storage adds %s.", format.Money(remote))
-		if in := storage.Settings; !in.IsSet("remote.price") {
-			why := "No price per GiB-month was specified for remote storage."
-			if storage.LacksRemotePrice(s.billedBy) {
-				why = "Only the JSON uses this price. It is not that of the service."
-			}
-			r.Assumed = append(r.Assumed, calc.Assumption{Key: "remote.price", Value: in.Get("remote.price"), Why: why})
+	total := storage.Total(s.prices, s.billedBy)
+	r.Cost, r.cost = costForPrograms(storage, total), shownCost{total, itemize(total)}
+	if in := storage.Settings; storage.Remote.Bytes > 0 && !in.IsSet("remote.price") {
+		why := "No price per GiB-month was specified for remote storage. This one is in US dollars."
+		if storage.LacksRemotePrice(s.billedBy) {
+			why = "Only the JSON uses this price. It is not that of the service."
 		}
+		r.Assumed = append(r.Assumed, calc.Assumption{Key: "remote.price", Value: in.Get("remote.price"), Why: why})
 	}
-	r.Cost = &Cost{number(disks), number(remote), number(disks + remote), sentence}
-	r.cost = shownCost{storage.Total(s.price, s.billedBy), sentence}
-	if r.cost.WithoutRemote {
-		r.cost.sentence = fmt.Sprintf("The disks cost %s. Set remote.price to include it.", r.cost.Monthly())
+}
+
+// costForPrograms returns the cost of the storage alone, with the disks that autoscaling reaches. Its sum adds up only one currency.
+func costForPrograms(storage fit.Storage, total brief.Cost) *Cost {
+	disks, remote := money.OfSize(max(storage.Disks, storage.Enlarged), total.PerGiB), storage.RemoteCents()
+	sum, remoteIn := intmath.Add(disks, remote), total.Currency
+	if total.Apart > 0 {
+		sum, remoteIn = disks, total.ApartIn
 	}
+	sentence := fmt.Sprintf("The disks cost %s per month.", total.Money(money.Total(disks)))
+	if storage.Remote.Bytes > 0 {
+		sentence += " " + fmt.Sprintf("Remote storage adds %s.", money.Text(money.Total(remote), remoteIn))
+	}
+	number := func(cents int64) json.Number { return json.Number(textfmt.Fixed(cents, 2)) }
+	return &Cost{number(disks), number(remote), number(sum), sentence}
+}
+
+// itemize returns the sentences that name the parts of a cost.
+func itemize(c brief.Cost) string {
+	sentences := []string{fmt.Sprintf("The disks cost %s per month.", c.Money(max(c.Cents-c.Servers-c.Remote, 0)))}
+	if c.Servers > 0 {
+		sentences = append(sentences, fmt.Sprintf("The brokers add %s.", c.Money(c.Servers)))
+	}
+	switch {
+	case c.Apart > 0:
+		sentences = append(sentences, brief.Words{}.Sentences(c.RemoteApart()))
+	case c.WithoutRemote:
+		sentences = append(sentences, "Set remote.price to include remote storage.")
+	case c.Remote > 0:
+		sentences = append(sentences, fmt.Sprintf("Remote storage adds %s.", c.Money(c.Remote)))
+	}
+	if c.Enlarged > 0 {
+		sentences = append(sentences, fmt.Sprintf("After autoscaling, the total is %s.", c.Money(c.Enlarged)))
+	}
+	return textfmt.Sentences(sentences...)
 }
 
 // printedDisk returns the size of a solved disk as [solver.diskText] rounds it, which is the one that is bought.
@@ -84,11 +111,11 @@ func (s *solver) remoteLine(w *workload) Line {
 	if storage.Remote.Until > 0 && !storage.Remote.Expires {
 		note = s.remoteGrowth(w)
 	}
-	_, cents := storage.Cents(0)
-	cost, price := format.Money(cents), storage.Settings.Get("remote.price")
-	if !storage.Settings.IsSet("remote.price") { // the default is in dollars, and is only a guess; the user's own may be in any currency
-		cost = roughDollars(cents)
-		price = "$" + price
+	perGiB, in := storage.RemotePrice()
+	in = cmp.Or(in, s.prices.Currency)
+	cost, price := money.Text(money.Total(storage.RemoteCents()), in), money.Price(perGiB, in)
+	if !storage.Settings.IsSet("remote.price") { // the default is only a guess
+		cost, price = roughDollars(storage.RemoteCents()), "$"+textfmt.Decimal(perGiB, 9)
 	}
 	if !storage.LacksRemotePrice(s.billedBy) {
 		note = fmt.Sprintf("%s; %s per month at %s per GiB", note, cost, price)

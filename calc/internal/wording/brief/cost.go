@@ -3,56 +3,92 @@ package brief
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/figure"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/money"
 )
 
-// Cost is the monthly cost of the storage, in cents.
+// Cost is the monthly cost of the storage, and of the brokers if they have a price. Amounts are in cents, and rounded as by [money.Total].
+// The fields that end in Before are those of today's cluster in a comparison, or 0.
 type Cost struct {
-	Cents  int64
-	Before int64 // that of the baseline of a comparison, or 0
-	// WithoutRemote reports that remote storage is left out, because its price is unknown.
-	WithoutRemote bool
-	Brokers       int // 0 if unknown; no cost includes the servers
-	BrokersBefore int
+	money.Prices
+	Cents, Before int64
+	// Enlarged is the total once autoscaling has enlarged the disks, or 0 if it does not. Cents has the disks as they are bought.
+	Enlarged, EnlargedBefore int64
 
-	Remote int64 // the part of Cents that is for remote storage
-	PerGiB int64 // disk.price, in billionths
+	Disks, DisksBefore     calc.Bytes // the size of all disks
+	Brokers, BrokersBefore int        // 0 if unknown
+
+	Servers, Remote int64 // the parts of Cents that are for brokers and for remote storage
+	// WithoutRemote reports that remote storage is left out, because its price is unknown or in another currency.
+	WithoutRemote bool
+	// Apart is the cost of remote storage if that is in another currency, ApartIn. Otherwise it is 0.
+	Apart, ApartBefore int64
+	ApartIn            figure.Currency
 }
 
 // Since returns the cost of a change to a cluster that has another cost, which may be empty.
 func (c Cost) Since(today Cost) Cost {
-	c.Before, c.BrokersBefore = today.Cents, today.Brokers
+	c.Before, c.EnlargedBefore, c.DisksBefore, c.BrokersBefore, c.ApartBefore = today.Cents, today.Enlarged, today.Disks, today.Brokers, today.Apart
 	c.WithoutRemote = c.WithoutRemote || today.WithoutRemote
+	if c.Apart == 0 {
+		c.ApartIn = today.ApartIn
+	}
 	return c
 }
 
-// changesServers reports whether the difference from the baseline lacks the cost of brokers that are added or removed.
+// Money writes an amount in the currency of the prices, such as "5,082 USD".
+func (c Cost) Money(cents int64) string { return money.Text(cents, c.Currency) }
+
+// difference returns the monthly cost minus today's, such as "+894 USD" or "0".
+func (c Cost) difference() string { return money.Signed(c.Cents-c.Before, c.Currency) }
+
+// YearlyDifference returns twelve times that.
+func (c Cost) YearlyDifference() string { return money.Signed(12*(c.Cents-c.Before), c.Currency) }
+
+// Yearly returns the total per year, such as "60,984 USD".
+func (c Cost) Yearly() string { return c.Money(intmath.Mul(12, c.Cents)) }
+
+// changesServers reports whether the difference from today lacks the cost of brokers that are added or removed.
 func (c Cost) changesServers() bool {
-	return c.Brokers > 0 && c.BrokersBefore > 0 && c.Brokers != c.BrokersBefore
+	return c.Servers == 0 && c.Brokers > 0 && c.BrokersBefore > 0 && c.Brokers != c.BrokersBefore
 }
 
-// difference returns the cost minus that of the baseline, with its sign.
-func (c Cost) difference() string {
-	switch {
-	case c.Cents > c.Before:
-		return "+" + format.Money(c.Cents-c.Before)
-	case c.Cents < c.Before:
-		return "−" + format.Money(c.Before-c.Cents)
-	}
-	return format.Money(0)
-}
-
-// Phrase returns words such as "the storage costs 3,638.00 per month".
+// Phrase returns words such as "the storage costs 3,638 USD per month". It is empty for a change that costs nothing.
 func (c Cost) Phrase(w Words) Phrase {
+	total := w.Say("the storage costs %s", c.Monthly())
+	if c.Servers > 0 {
+		total = w.Say("brokers and storage cost %s", c.Monthly())
+	}
 	switch {
 	case c.Before == 0:
-		return w.Say("the storage costs %s", c.Monthly())
 	case c.changesServers():
-		return w.Say("the storage costs %s, not %s (%s, servers not priced)", c.Monthly(), format.Money(c.Before), c.difference())
-	case c.Before == c.Cents:
-		return w.Say("the storage still costs %s", c.Monthly())
+		total = w.Say("%s, not %s (%s, brokers not priced)", total, c.Money(c.Before), c.difference())
+	case c.Before != c.Cents:
+		total = w.Say("%s, not %s (%s)", total, c.Money(c.Before), c.difference())
+	case c.Enlarged == c.EnlargedBefore:
+		return Phrase{}
 	}
-	return w.Say("the storage costs %s, not %s (%s)", c.Monthly(), format.Money(c.Before), c.difference())
+	switch {
+	case c.Before > 0 && c.EnlargedBefore > 0 && c.Enlarged != c.EnlargedBefore:
+		return w.Say("%s; after autoscaling %s, not %s", total, c.Money(max(c.Enlarged, c.Cents)), c.Money(c.EnlargedBefore))
+	case c.Enlarged > 0:
+		return w.Say("%s, and %s after autoscaling", total, c.Money(c.Enlarged))
+	}
+	return total
+}
+
+// RemoteApart returns the sentence about remote storage whose price is in another currency, or nil.
+func (c Cost) RemoteApart() Part {
+	now, before := money.Text(c.Apart, c.ApartIn), money.Text(c.ApartBefore, c.ApartIn)
+	switch {
+	case c.Apart == 0 && c.ApartBefore == 0:
+		return nil
+	case c.Before > 0 && c.Apart != c.ApartBefore:
+		return Words{}.Say("remote storage adds %s per month, not %s; set remote.price in %s to include it", now, before, c.Currency.Name)
+	}
+	return Words{}.Say("remote storage adds %s per month; set remote.price in %s to include it", now, c.Currency.Name)
 }
 
 // Cost returns the cost of the answer, wherever a screen states it. It is empty without one.
@@ -63,18 +99,22 @@ func (d *Draft) Cost() Cost {
 	return d.SolvedCost
 }
 
-// Monthly returns words such as "3,638.00 per month", and says what that leaves out.
+// Monthly returns words such as "3,638 USD per month", and says what that leaves out.
 func (c Cost) Monthly() string {
 	if c.WithoutRemote {
-		return fmt.Sprintf("%s per month without remote storage", format.Money(c.Cents))
+		return fmt.Sprintf("%s per month without remote storage", c.Money(c.Cents))
 	}
-	return fmt.Sprintf("%s per month", format.Money(c.Cents))
+	return fmt.Sprintf("%s per month", c.Money(c.Cents))
 }
 
 // InTotal is [Cost.Monthly] beside a figure for one broker.
 func (c Cost) InTotal() string {
+	total := fmt.Sprintf("%s per month in total", c.Money(c.Cents))
 	if c.WithoutRemote {
-		return fmt.Sprintf("%s per month for all disks, without remote storage", format.Money(c.Cents))
+		total = fmt.Sprintf("%s per month in total, without remote storage", c.Money(c.Cents))
 	}
-	return fmt.Sprintf("%s per month in total", format.Money(c.Cents))
+	if c.Enlarged > 0 {
+		return fmt.Sprintf("%s; %s after autoscaling", total, c.Money(c.Enlarged))
+	}
+	return total
 }

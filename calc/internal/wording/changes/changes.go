@@ -334,10 +334,10 @@ func (AlsoBefore) Phrase(w brief.Words) brief.Phrase { return w.Say("also withou
 // DataCost is the monthly cost of the data on both sides, in cents.
 type DataCost struct{ Before, After brief.Cost }
 
-// Phrase returns words such as "the data costs 10.00 → 20.00 per month".
+// Phrase returns words such as "the data costs 10 → 20 per month".
 func (c DataCost) Phrase(w brief.Words) brief.Phrase {
 	c.After.WithoutRemote = c.After.WithoutRemote || c.Before.WithoutRemote
-	return w.Say("the data costs %s → %s", format.Money(c.Before.Cents), c.After.Monthly())
+	return w.Say("the data costs %s → %s", c.After.Money(c.Before.Cents), c.After.Monthly())
 }
 
 // Share returns a usage as a percentage.

@@ -1,0 +1,72 @@
+package figure
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/regexp"
+)
+
+// Currency is a symbol or a code of three letters, as it was typed. The zero Currency is that of a plain number.
+type Currency struct {
+	Name  string
+	Leads bool // it stands before the number
+}
+
+// Dollars is the currency of our default prices.
+var Dollars = Currency{Name: "USD"} //text:no
+
+//text:no
+var (
+	leadingCurrency  = regexp.MustCompile(`^([A-Z]{0,2}\p{Sc}|[A-Za-z]{3})\s*([-.,\d].*)$`)
+	trailingCurrency = regexp.MustCompile(`^(.*\d[.,]?[kKM]??)\s*(\p{Sc}|[A-Za-z]{3})$`)
+	codeOfSymbol     = map[string]string{"$": "USD", "US$": "USD", "€": "EUR", "£": "GBP"}
+)
+
+// CutCurrency splits a price such as 400USD, €0.08 or "0,08 €". A unit of three letters, such as GiB, is no currency.
+func CutCurrency(text string) (number string, _ Currency) {
+	text = strings.TrimSpace(text)
+	if m := leadingCurrency.FindStringSubmatch(text); m != nil && Lookup(m[1]).Class == 0 {
+		return m[2], Currency{Name: m[1], Leads: true}
+	}
+	if m := trailingCurrency.FindStringSubmatch(text); m != nil && Lookup(m[2]).Class == 0 {
+		return m[1], Currency{Name: m[2]}
+	}
+	return text, Currency{}
+}
+
+// CurrencyOf returns the currency of a price as [Parse] accepts it, also with markup or a remark.
+func CurrencyOf(text string) Currency {
+	text, _ = CutRemark(TrimMarkup(strings.Map(toASCII, text)))
+	_, currency := CutCurrency(TrimEstimate(text))
+	return currency
+}
+
+// Differs reports whether prices in two currencies cannot be added. A plain number is in any currency.
+func (c Currency) Differs(other Currency) bool {
+	return c.Name != "" && other.Name != "" && c.code() != other.code()
+}
+
+func (c Currency) code() string { return cmp.Or(codeOfSymbol[c.Name], strings.ToUpper(c.Name)) }
+
+// Setting returns a number with the currency, without a space.
+func (c Currency) Setting(number string) string {
+	if c.Leads {
+		return c.Name + number
+	}
+	return number + c.Name
+}
+
+// Text returns a number with the currency, such as "400 USD" or "€400".
+func (c Currency) Text(number string) string {
+	isCode := len(c.Name) == 3 && isLetter(c.Name[2])
+	switch {
+	case c.Name == "" || c.Leads && !isCode:
+		return c.Setting(number)
+	case c.Leads:
+		return c.Name + " " + number
+	}
+	return number + " " + c.Name
+}
+
+func isLetter(b byte) bool { return 'a' <= b|0x20 && b|0x20 <= 'z' }

@@ -1,0 +1,79 @@
+package scenario
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/figure"
+	"github.com/partsize/partsize/calc/internal/base/goal"
+	"github.com/partsize/partsize/calc/internal/base/money"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file reads the prices, and checks that they can be added up.
+
+// setPrice parses disk.price or broker.price.
+func (g *Goals) setPrice(p calc.Pair) *calc.FieldError {
+	field, most, hint := &g.Prices.PerGiB, int64(1000), "use a number above 0 and up to 1000, such as 0.08 or 0.08USD"
+	if p.Key == goal.BrokerPrice {
+		field, most, hint = &g.Prices.PerBroker, 1_000_000_000, "use the monthly price of one broker, such as 400 or 400USD"
+	}
+	price, err := units.ParseScaled(p.Value, money.Scale, false)
+	if err != nil || price == 0 || price > most*money.Scale {
+		return invalid(p, "is not a valid price", hint)
+	}
+	*field = price
+	g.Prices.Currency = cmp.Or(g.Prices.Currency, figure.CurrencyOf(p.Value))
+	return nil
+}
+
+// checkPrices refuses prices in two currencies, and a broker's price without that of its disks.
+func (s *Scenario) checkPrices() {
+	if price := valueOf(s.Settings, goal.BrokerPrice); price != "" && !names.HasKey(s.Settings, goal.Price) {
+		s.InvalidGoals = append(s.InvalidGoals, invalid(calc.Pair{Key: goal.BrokerPrice, Value: price}, "needs the price of the disks",
+			"add disk.price, such as disk.price=0.08"))
+	}
+	if problem := secondCurrency(s.Settings, s.Settings); problem != nil {
+		s.InvalidGoals = append(s.InvalidGoals, problem)
+	}
+}
+
+// rejectOtherCurrency refuses a change whose price cannot be compared with today's.
+func (in *Input) rejectOtherCurrency(settings []calc.Pair) {
+	problem := secondCurrency(in.Settings, settings)
+	if problem != nil && names.HasKey(settings, firstCurrency(in.Settings).Key) { // otherwise the changed scenario has both prices
+		problem.Problem = fmt.Sprintf("is in %s, but today's price is in %s", figure.CurrencyOf(problem.Value).Name, figure.CurrencyOf(firstCurrency(in.Settings).Value).Name)
+		in.unreadable = append(slices.Clip(in.unreadable), problem)
+	}
+}
+
+// secondCurrency returns the problem of the first price among some settings that is not in the currency of the known ones, or nil.
+func secondCurrency(known, settings []calc.Pair) *calc.FieldError {
+	first := firstCurrency(known)
+	for _, p := range settings {
+		if !isPrice(p) {
+			continue
+		}
+		if one, other := figure.CurrencyOf(first.Value), figure.CurrencyOf(p.Value); one.Differs(other) {
+			return invalid(p, fmt.Sprintf("is in %s, but %s is in %s", other.Name, first.Key, one.Name), "use one currency")
+		}
+	}
+	return nil
+}
+
+// firstCurrency returns the first price that names a currency. It is empty without one.
+func firstCurrency(settings []calc.Pair) calc.Pair {
+	for _, p := range settings {
+		if isPrice(p) && figure.CurrencyOf(p.Value).Name != "" {
+			return p
+		}
+	}
+	return calc.Pair{}
+}
+
+func isPrice(p calc.Pair) bool {
+	return p.Key == goal.Price || p.Key == goal.BrokerPrice || names.WithoutTopic(p.Key) == "remote.price"
+}
