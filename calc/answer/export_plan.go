@@ -75,6 +75,7 @@ func (r *resolvedPlan) export(ctx context.Context, format export.Format) (Export
 	r.warnOfBrokers(&e)
 	r.warnOfDisks(&e.Output)
 	r.warnOfUnbalanced(ctx, &e, format)
+	e.warnOfThroughput(ctx, r.solved(), r.today, format)
 	if format == KafkaTopics {
 		e.headFullDisk()
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 )
@@ -97,6 +98,19 @@ func (s *Scenario) SettingsSince(today *Scenario) []calc.Pair {
 		had[p.Key] = append(had[p.Key], p)
 	}
 	return without(s.Settings, func(p calc.Pair) bool { return HasValue(had[p.Key], p) })
+}
+
+// SettingsBesideWrites is [Scenario.SettingsSince] without what the producers of today's topics write. changesWrites reports that the
+// scenario changes that too.
+func (s *Scenario) SettingsBesideWrites(today *Scenario) (rest []calc.Pair, changesWrites bool) {
+	changed, added := s.SettingsSince(today), s.AddedTopics()
+	rest = without(changed, func(p calc.Pair) bool {
+		key := names.WithoutTopic(p.Key)
+		row, _, isKnown := calc.SettingOf(key)
+		isOfWrites := key == cluster.TotalKey || isKnown && (row.Group == calc.Traffic || row.Own && row.Group == calc.Records)
+		return isOfWrites && !slices.Contains(added, names.TopicOf(p.Key))
+	})
+	return rest, len(rest) < len(changed) || !maps.Equal(s.factors, today.factors)
 }
 
 // HasValue reports whether some settings include another, in any spelling of its value.

@@ -229,3 +229,6 @@ const DeletesComment = "# This script can delete records permanently.\n"
 
 // FillsComment is like [DeletesComment], for a script whose change fills a disk.
 const FillsComment = "# This change can fill a disk.\n"
+
+// ThroughputFirstComment is like [DeletesComment], for a change that counts on a lower throughput.
+const ThroughputFirstComment = "# Lower the throughput first. This change does not fit until the producers write less.\n"

@@ -54,6 +54,16 @@ func (f *Filling) WithoutTheRest() string {
 	return fmt.Sprintf("If you apply this export without the rest of the change, %s.", f.clause())
 }
 
+// AtTodaysThroughput is the warning of a change that fills a disk until its producers write less.
+func (f *Filling) AtTodaysThroughput() string {
+	return fmt.Sprintf("Lower the throughput first. If you apply this export at today's throughput, %s.", f.clause())
+}
+
+// AboveLimitAtTodaysThroughput is [Filling.AtTodaysThroughput] for a disk that only exceeds the usage limit.
+func AboveLimitAtTodaysThroughput(peak string) string {
+	return fmt.Sprintf("Lower the throughput first. If you apply this export at today's throughput, the fullest disk reaches %s.", peak)
+}
+
 func (f *Filling) afterStep() string { return fmt.Sprintf("After this step, %s.", f.clause()) }
 
 // before starts a step with the warning. The filling may be nil.
