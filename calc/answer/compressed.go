@@ -29,6 +29,9 @@ func addCompressed(d *brief.Draft, j *job, q Question, all *cluster.Description)
 	// Without the ratio, the answer does not propose to divide the throughput once more.
 	step := append(first.OnDisk(prefix), calc.Pair{Key: prefix + "compression.ratio", Value: "1"})
 	entry := brief.Entry{Rank: brief.Doubt, Covers: []string{"compression.ratio"}}
+	if all.WithRest() != nil { // a lower throughput would only leave more of today's data unexplained
+		q = nil
+	}
 	if result := j.resultWith(q, settings...); result != nil {
 		entry.Clause = d.Words().Say("if %s is before compression, %s", subject, result)
 	} else if first.SizesRecords {

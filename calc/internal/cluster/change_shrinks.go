@@ -11,11 +11,14 @@ import (
 
 // This file finds the topics that a change shrinks. It goes by the settings, because a change may shrink data in one way and grow it in another.
 
-// ShrinksUsedSpace reports whether a description counts on less of the data that only disk.used shows. today is the description that it
-// varies, unless it has a baseline.
+// ShrinksUsedSpace reports whether a description counts on less of the data that only disk.used shows, or that no throughput explains.
+// today is the description that it varies, unless it has a baseline.
 func ShrinksUsedSpace(today, d *Description) bool {
+	if d.restReading == RestFollows {
+		return true
+	}
 	t := DiskUsageOf(d)
-	if t == nil {
+	if t == nil || t.size.Rest() > 0 { // the figures keep what its throughput does not explain
 		return false
 	}
 	today = baselineOr(today, d)

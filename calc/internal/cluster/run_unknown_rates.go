@@ -381,7 +381,8 @@ func MismatchText(d *Description, units format.Units) string {
 		switch {
 		case s.MaxAge > 0:
 			older = append(older, s.Topic)
-		case s.Agreement == measured.Larger && !s.HasRest() || s.Limit > 0:
+		case s.Rest() > 0: // the answer says how much
+		case s.Agreement == measured.Larger || s.Limit > 0:
 			larger = append(larger, s.Topic)
 		case s.Agreement == measured.Smaller:
 			smaller = append(smaller, s.Topic)
@@ -398,7 +399,7 @@ func MismatchText(d *Description, units format.Units) string {
 		all = append(all, fmt.Sprintf("The oldest record of %s is older than the settings explain.", InWords(d, older...)))
 	}
 	if larger != nil || older != nil {
-		all = append(all, "The figures assume that retention works; \"partsize simulate\" lists the possible causes.")
+		all = append(all, "\"partsize simulate\" lists the possible causes.")
 	}
 	return textfmt.Sentences(all...)
 }

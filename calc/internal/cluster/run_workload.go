@@ -42,6 +42,8 @@ type Profile struct {
 	Rate     calc.ByteRate // initial write throughput
 	Settles  calc.Millis   // when the log has been through a cycle of retention; Never
 	Growing  bool          // there is no steady state at the horizon
+	// AddedRest is the part of Peak that is unexplained data beside the simulated log.
+	AddedRest calc.Bytes
 
 	remoteSize usage.RemoteSize
 }
@@ -94,7 +96,7 @@ func (r *runner) workload() *Workload {
 		Horizon: r.horizon, Span: r.span(), Preallocated: r.preallocated(), Assumed: r.topicAssumptions(), Warnings: r.warnings(),
 		Topics: convert(topics, func(t *Topic) WorkloadTopic { return WorkloadTopic{t.Name, t.Replication, t.classes} }),
 		Profiles: convert(r.classes, func(c class) Profile {
-			return Profile{c.scenario, nil, c.load.Bytes, c.atPeak, c.remoteSize.Bytes, c.load.Rate, c.settles, c.growing, c.remoteSize}
+			return Profile{c.scenario, nil, c.load.Bytes, c.atPeak, c.remoteSize.Bytes, c.load.Rate, c.settles, c.growing, c.addedRest, c.remoteSize}
 		}),
 	}
 	for _, t := range topics {

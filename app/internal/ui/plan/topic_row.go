@@ -27,7 +27,7 @@ var labels = map[string]string{
 	"retention.ms": "Retention time", "retention.bytes": "Retention size", "partitions": "Partitions", "replication.factor": "Replication factor",
 	store.Messages: "Messages", "record.value": "Message size", "compression.ratio": "Compression",
 	peak: "Daily peak", peakHours: "Hours per day", policy: "Cleanup", keyCount: "Keys in the topic", tiering: "Tiered storage", localRetention: "Local retention",
-	store.TopicSize: "Measured size", store.PartitionSize: "Measured size", view.MeasuredRetention: "At retention",
+	store.TopicSize: "Measured size", store.PartitionSize: "Measured size", view.MeasuredRetention: "At retention", store.OldestRecord: "Age of the oldest record",
 	"brokers": "Brokers", link.Racks: "Racks or zones", view.LogDirs: "Disks per broker", "disk": "Size of each disk",
 	view.UsedKey: "Fullest disk usage", view.DiskGrowth: "Disk growth", growthKey: "Growth per month",
 	view.PlacementKey: "Placement", view.RemoveBrokerKey: "Brokers to remove", link.Service: "Service",

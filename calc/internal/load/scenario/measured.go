@@ -1,7 +1,6 @@
 package scenario
 
 import (
-	"maps"
 	"slices"
 	"sync"
 
@@ -53,10 +52,14 @@ func (s *Scenario) explainSizes(oneTopic bool) map[string]*measured.Size {
 	return sizes
 }
 
-// HasRest reports whether [measured.Size.HasRest] holds for some topic on disks of a known size.
+// HasRest reports whether some topic on disks of a known size keeps more than its throughput and its settings explain.
 func (s *Scenario) HasRest() bool {
-	sizes := slices.Collect(maps.Values(s.measuredSizes(false)))
-	return slices.ContainsFunc(sizes, (*measured.Size).HasRest) && cluster.BrokersOf(s.mergeAll(false).Description).Disk() > 0
+	for _, size := range s.measuredSizes(false) {
+		if size.IsScaled() || size.Rest() > 0 {
+			return cluster.BrokersOf(s.mergeAll(false).Description).Disk() > 0
+		}
+	}
+	return false
 }
 
 // HasMeasuredSizes reports whether a listing, a table or a setting has a measured size.

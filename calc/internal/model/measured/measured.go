@@ -126,8 +126,10 @@ type Size struct {
 	Bursts PerDay
 	// Written is the throughput that has written the data, without bursts. It is specified or inferred, and 0 if it is unknown.
 	Written PerDay
-	// Sustains is the throughput that keeps the size in the steady state, if the specified one is too low for that. Otherwise it is 0.
-	Sustains PerDay
+	// Sustains is the throughput that the size implies, if the specified one, Explains, is too low for that. Otherwise both are 0.
+	Sustains, Explains PerDay
+	// Excess is the part of Bytes that no throughput explains with these settings.
+	Excess units.Bytes
 	// Settings identifies the settings that state the size and its age. It is "" if only a listing does.
 	Settings string
 	// Config has written the data. It is nil if it is unknown, or does not explain that much data.
@@ -170,12 +172,22 @@ func (t *Throughput) Known() bool { return t.High != Unbounded }
 // Applies reports whether the answer uses the inferred throughput. s may be nil.
 func (s *Size) Applies() bool { return s != nil && !s.Specified && s.Known() }
 
-// HasRest reports whether the specified throughput explains only a part of the size. s may be nil.
-func (s *Size) HasRest() bool { return s != nil && s.Sustains > 0 }
+// IsScaled reports whether the logs are simulated with a higher throughput than the specified one. s may be nil.
+func (s *Size) IsScaled() bool { return s != nil && s.Sustains > 0 }
 
-// RestOf returns the part of some data that the specified throughput does not explain, for a size that [Size.HasRest].
-func (s *Size) RestOf(data units.Bytes) units.Bytes {
-	return data - units.Bytes(intmath.MulDiv(int64(data), int64(s.Written), int64(s.Sustains)))
+// Rest returns the part of Bytes that the throughput and the settings do not explain, or 0 if that is within a tenth. s may be nil.
+func (s *Size) Rest() units.Bytes {
+	if s == nil {
+		return 0
+	}
+	rest := s.Excess
+	if s.IsScaled() {
+		rest = units.Bytes(intmath.MulDiv(int64(s.Bytes), int64(s.Sustains-s.Explains), int64(intmath.Add(s.Sustains, s.Bursts))))
+	}
+	if rest <= s.Bytes/11 {
+		return 0
+	}
+	return rest
 }
 
 // Inferred returns the list for JSON: the throughputs that nobody specified and that the sizes at least bound. It is never nil.
@@ -242,7 +254,7 @@ func (s *Size) SteadyAge() units.Millis {
 func (s *Size) DataAge() units.Millis {
 	const oldest = 50 * 365 * units.Day // so that all timestamps are after 1970
 	rate := intmath.Add(max(s.Written, s.Sustains), s.Bursts)
-	if s.Age > 0 || rate == 0 {
+	if s.Age > 0 && !(s.IsScaled() && s.MaxAge > 0) || rate == 0 {
 		return min(s.Age, oldest)
 	}
 	return min(units.Millis(intmath.MulDiv(int64(s.Bytes), int64(units.Day), int64(rate))), oldest)

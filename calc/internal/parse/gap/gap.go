@@ -30,6 +30,8 @@ type Gap struct {
 	// Small reports that the gap is about a small part of the data, or about data that counts at its measured size. It withholds an
 	// all-clear, but the figure leads as it is.
 	Small bool
+	// OnlyNarrows reports that the answer is for the worst that the input can show, so the gap never turns the verdict.
+	OnlyNarrows bool
 	// IfSteady reports that the answer holds if today's usage is steady. The headline then has that condition, and only the details ask
 	// for the input.
 	IfSteady bool

@@ -35,6 +35,9 @@ func (n Next) CommandLine() string {
 	return n.Text
 }
 
+// SomeTopic stands for the name of a topic that the user has yet to add.
+const SomeTopic = "NAME"
+
 // Set returns the step of entering settings, such as "topic.produce=RATE", for one topic or, if it is empty, for all.
 func Set(topic string, settings ...string) Next {
 	key, _, _ := strings.Cut(settings[0], "=")

@@ -41,7 +41,7 @@ func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, jud
 		d.Say(brief.Doubt, "cluster.produce is shared only among topics with a measured size and no throughput. "+
 			"Add the output of kafka-log-dirs.sh, or set throughput, which applies to each topic.")
 	}
-	stuck, rest := cluster.Unexplained(all), cluster.WithRest(all)
+	stuck, rest := cluster.Unexplained(all), all.WithRest()
 	switch {
 	case rest == nil || isOneLog:
 	case stuck != nil && judged && !s.IsCompared(): // without a change, today's usage leads

@@ -1,14 +1,10 @@
 package fit
 
 import (
-	"fmt"
-
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -17,43 +13,19 @@ import (
 // AddShrunkSpace gives such an answer its condition and, beside named topics, the level if only they shrink. today is as in
 // [cluster.ShrinksUsedSpace]. worst is the level of the answer, and e has its logs.
 func AddShrunkSpace(d *brief.Draft, today, changed *cluster.Description, e *usage.Evaluation, worst usage.Case) {
-	if d.ShrinksUsedSpace = cluster.ShrinksUsedSpace(today, changed); worst.Size == 0 {
+	d.ShrinksUsedSpace = cluster.ShrinksUsedSpace(today, changed)
+	if !d.ShrinksUsedSpace || worst.Size == 0 || cluster.DiskUsageOf(changed) == nil {
 		return
 	}
-	onFullest := func(all calc.Bytes) calc.Bytes {
-		return calc.Bytes(intmath.MulDiv(int64(all), int64(worst.Size), int64(max(capacityAfter(worst.Failure, e.Cluster, worst.Size), 1))))
-	}
-	var rest, moved calc.Bytes
-	for _, t := range cluster.WithRest(changed) {
-		size := cluster.SizeOf(t)
-		rest, moved = rest+size.RestOf(size.AllReplicas()), moved+size.RestOf(peakOf(e.Workload, t.Name))
-	}
-	if max(rest-moved, moved-rest) > rest/20 {
-		level := format.Share(worst.Peak+onFullest(rest)-onFullest(moved), worst.ShownSize())
-		d.Add(brief.Entry{Rank: brief.Failure, Says: d.Words().Say("if the unexplained data stays as it is, the fullest disk needs %s", level)})
-	}
 	named := cluster.ShrunkTopics(today, changed)
-	if !d.ShrinksUsedSpace || named == nil {
+	if named == nil || changed.RestReading() == cluster.RestFollows {
 		return
 	}
 	if freed := cluster.UsedSpaceToday(today, changed) - peakOf(e.Workload, cluster.DiskUsageOf(changed).Name); freed > 0 { // or the change grows that data
-		level := brief.Amount{Bytes: intmath.Add(worst.Peak, onFullest(freed)), Size: worst.ShownSize()}
+		share := calc.Bytes(intmath.MulDiv(int64(freed), int64(worst.Size), int64(max(capacityAfter(worst.Failure, e.Cluster, worst.Size), 1))))
+		level := brief.Amount{Bytes: intmath.Add(worst.Peak, share), Size: worst.ShownSize()}
 		d.Add(brief.Entry{Rank: brief.Failure, Says: brief.IfOnlyNamed{Topics: cluster.TopicList(named), Several: len(named) > 1, Amount: level}})
 	}
-}
-
-// restGap is the gap of an answer that carries the data which the throughput of some topics does not explain.
-func restGap(d *cluster.Description, topics []*cluster.Topic) gap.Gap {
-	var rest, stored calc.Bytes
-	for _, t := range topics {
-		size := cluster.SizeOf(t)
-		rest, stored = rest+size.RestOf(size.AllReplicas()), stored+size.AllReplicas()
-	}
-	g := UnexplainedGap(topics[0].Name)
-	g.Missing, g.Small, g.If = "the source of the unexplained data", true, "if the retention works"
-	g.Says = fmt.Sprintf("The throughput explains only %s of %s. The figures use the higher throughput that the size implies.",
-		format.Share(stored-rest, stored), cluster.InWords(d, cluster.NamesOf(topics)...))
-	return g
 }
 
 // peakOf returns the peaks of all replicas of a topic.

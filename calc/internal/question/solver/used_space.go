@@ -11,7 +11,7 @@ import (
 // This file names the condition of a solved value or a fix that shrinks the data of disk.used.
 
 func (s *solver) addShrunkSpace(d *brief.Draft, r *Solution, a *attempt) {
-	if cluster.DiskUsageOf(a.topics) == nil && cluster.WithRest(a.topics) == nil {
+	if cluster.DiskUsageOf(a.topics) == nil {
 		return
 	}
 	deciding := r.deciding()

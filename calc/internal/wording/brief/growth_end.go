@@ -24,6 +24,27 @@ func (l LevelsOff) Phrase(w Words) Phrase {
 	return w.Say("%s, above the %s limit", level, l.Above)
 }
 
+// IfGrowthEnds is the most that the disks need if the growth lasts for only one retention time.
+type IfGrowthEnds struct {
+	Retention calc.Millis
+	Disk      Fullest
+	Amount
+	Enough     calc.Bytes // the disk size to name in place of the level, or 0
+	IsInstance bool       // that size is the storage of a whole instance
+}
+
+// Phrase returns the sentence.
+func (e IfGrowthEnds) Phrase(w Words) Phrase {
+	ends := w.Say("if the topics are only filling their %s of retention, the growth ends", e.Retention)
+	switch {
+	case e.Enough == 0:
+		return w.Say("%s, and %s reaches at most %s", ends, e.Disk, format.Share(e.Bytes, e.Size))
+	case e.IsInstance:
+		return w.Say("%s, and %s of storage is enough", ends, format.Disk(w.Units, e.Enough))
+	}
+	return w.Say("%s, and disks of %s are enough", ends, format.Disk(w.Units, e.Enough))
+}
+
 // OtherSource is the date that holds if the growth does not end.
 type OtherSource struct {
 	Disk Fullest

@@ -20,6 +20,17 @@ func (g ifAssumed) Phrase(w Words) Phrase { return Text(g.If).Phrase(w) }
 // confirmSteady is the step that closes those gaps.
 var confirmSteady = Step{Type: "today=steady-state", For: "confirm that no topic is still filling up"}
 
+// measureGrowth replaces the condition with an observation.
+var measureGrowth = Step{Type: "disk.growth=RATE", For: "or today=steady-state, to remove the condition"}
+
+// stepIfSteady returns the step that removes the condition of the headline.
+func (b *Brief) stepIfSteady() Step {
+	if slices.Contains(b.Unused, "disk.growth") {
+		return confirmSteady
+	}
+	return measureGrowth
+}
+
 func holdsIfSteady(g gap.Gap) bool { return g.IfSteady }
 
 // withoutSteady returns the gaps that the condition does not stand for.

@@ -1,0 +1,42 @@
+package answer
+
+import (
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file weighs the two readings of today's data that the user's throughput does not explain. Every question, fix and export counts on the
+// higher one. Only a comparison that fits under both leads with the level at which all data follows the change.
+
+// restReading returns the variation that simulates one of them.
+func restReading(r cluster.RestReading) variation {
+	return func(s *Scenario) *Scenario {
+		return &Scenario{s.in.WithRules(func(rules *cluster.Rules) { rules.Rest = r }), s.link, s.progress}
+	}
+}
+
+// compareReadings is [change.compare] for the reading that leads, with the level of the other.
+func (c change) compareReadings(changed *Scenario, q Cluster) (*Answer, func() *usage.Course, error) {
+	a, course, err := c.compare(changed, q)
+	if err == nil && a.Status != Fails && a.disks.FitsAlthoughRestStays() {
+		a, course, err = c.compare(restReading(cluster.RestFollows)(changed), q)
+	}
+	if err == nil {
+		a.amend(func(d *brief.Draft) { c.addOtherReading(d, a, q.Seeds) })
+	}
+	return a, course, err
+}
+
+// addOtherReading adds to a draft the level of a comparison under the reading that its figures are not for.
+func (c change) addOtherReading(d *brief.Draft, compared *Answer, seeds int) {
+	in := compared.disks.Scenario
+	r, ok := compared.disks.OtherReading()
+	if !ok || in.IsRetry || in.IsProbe {
+		return
+	}
+	j := &job{c.ctx, &Scenario{in: in, progress: c.after.progress}}
+	if other, err := j.again(Cluster{Seeds: seeds}, restReading(r)).ask(); err == nil { // otherwise the question was canceled
+		compared.disks.AddOtherReading(d, other.disks)
+	}
+}

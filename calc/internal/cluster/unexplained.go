@@ -1,0 +1,203 @@
+package cluster
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// This file keeps the rest in every simulation: the part of a measured size that the throughput and the settings do not explain.
+//
+// If a higher throughput would explain the size, the logs are simulated with that one, so the rest follows every change. The sizes if the rest
+// stays as it is are calculated from the same logs. A rest that no throughput explains, such as data above a size limit, always stays.
+
+// RestReading says what a change does to the rest.
+type RestReading uint8
+
+// The readings.
+const (
+	HigherReading RestReading = iota // at each time, the one that uses more space
+	RestFollows
+	RestStays
+)
+
+// WithRest returns the topics that have a rest of more than a tenth of their size.
+func (d *Description) WithRest() (topics []*Topic) {
+	for i := range d.Topics {
+		if t := &d.Topics[i]; t.size.Rest() > 0 {
+			topics = append(topics, t)
+		}
+	}
+	return topics
+}
+
+// RestReading returns the reading that the description is simulated with.
+func (d *Description) RestReading() RestReading { return d.restReading }
+
+// mayBeStuck reports whether a topic keeps more than any throughput explains.
+func mayBeStuck(s *measured.Size) bool { return isUnexplained(s) && !s.IsScaled() }
+
+// fillingRate returns [infer.Topic.Filling]. A series says nothing about the past, so its first day stands for that.
+func (d *Description) fillingRate(t *Topic) measured.PerDay {
+	window := 7 * calc.Day
+	switch {
+	case HasSetting(d, t, "produce.series"):
+		window = calc.Day
+	case !HasSetting(d, t, "topic.peak"):
+		return 0
+	}
+	horizon := window
+	if log := LogOf(d, t); limit.Expires(log) {
+		retention, _ := log.LocalRetention()
+		window = min(window, max(retention, calc.Second))
+	}
+	in := InputOf(d, t)
+	for _, key := range slices.Concat(SizeKeys, []string{"skew", "burst.rate", "produce.growth", "backlog", usage.LoadKey}) {
+		in.Reset(key)
+	}
+	s, err := scenarioFor(in, horizon)
+	if err != nil { // the run reports it
+		return 0
+	}
+	return measured.Over(bytesTimes(s.MostBytes(window), int64(t.Partitions)), window)
+}
+
+// addRestOfShares notes where today's total throughput explains less than the measured sizes. A change inherits that with them.
+func (l *loader) addRestOfShares() {
+	for i := range l.Topics {
+		t := &l.Topics[i]
+		if !t.shared || l.Earlier[t.Name] != nil || t.observed != nil || !t.size.Known() || mayBeStuck(t.size) {
+			continue
+		}
+		if share := measured.PerDay(l.dailyBytes(t)); 0 < share && share < t.size.Low {
+			t.size = new(*t.size)
+			t.size.Written, t.size.Explains, t.size.Sustains = share, share, t.size.Rate
+		}
+	}
+}
+
+// simulatedRate returns a throughput of the topic as it is simulated. Only the simulation has that rate, so that every throughput in an
+// answer compares with the user's.
+func (t *Topic) simulatedRate(rate calc.Rate) calc.Rate {
+	if !t.size.IsScaled() {
+		return rate
+	}
+	return rate.Scaled(int64(t.size.Sustains), int64(t.size.Explains))
+}
+
+// simulatedLoads is [Topic.simulatedRate] for the daily peak and the series among some settings. Bursts stay as they are.
+func (t *Topic) simulatedLoads(settings []calc.Pair) (loads []calc.Pair) {
+	for _, key := range []string{"topic.peak", "produce.series"} {
+		if value, given := lastValue(settings, key); given && t.size.IsScaled() {
+			loads = append(loads, scaledRate(calc.Pair{Key: key, Value: value}, int64(t.size.Sustains), int64(t.size.Explains)))
+		}
+	}
+	return loads
+}
+
+// replicaRest is the rest in one replica.
+type replicaRest struct {
+	bytes calc.Bytes
+	// explained is the share of the simulated log that the user's throughput has written. It is zero if the log is simulated without the rest.
+	explained Factor
+}
+
+// divideRest gives the partitions of a topic their shares of its rest.
+func (t *Topic) divideRest(partitions []partition) {
+	rest := t.size.Rest()
+	if rest == 0 {
+		return
+	}
+	all := total(t.Present)
+	for i := range partitions {
+		p := &partitions[i]
+		share := rest / calc.Bytes(len(partitions))
+		if all > 0 && len(t.Present) == len(partitions) {
+			share = calc.Bytes(intmath.MulDiv(int64(rest), int64(t.Present[i]), int64(all)))
+		}
+		if t.size.IsScaled() {
+			p.rest.explained = Factor{int64(t.size.Bytes - rest), int64(t.size.Bytes)}
+		} else {
+			p.present, p.stored.Bytes = max(p.present-share, 0), max(p.stored.Bytes-share, 0)
+		}
+		// With another replication factor, the rest still has the same bytes in total.
+		p.rest.bytes = calc.Bytes(intmath.MulDiv(int64(share), t.size.Replicas, int64(max(t.Replication, 1))))
+	}
+}
+
+// keepRest adds the rest to the simulated classes.
+func (r *runner) keepRest() {
+	for i := range r.classes {
+		c := &r.classes[i]
+		if c.rest.bytes == 0 || c.high == nil || c.rest.explained.Den > 0 && r.d.restReading == RestFollows {
+			continue
+		}
+		withRest := c.sizeWithRest(r.d.restReading, r.horizon)
+		c.simulated.resize(withRest)
+		if c.settled != nil {
+			c.settled.resize(withRest)
+		}
+	}
+}
+
+// sizeWithRest returns the function that turns a simulated size of the class into the size under a reading.
+func (c *class) sizeWithRest(reading RestReading, horizon calc.Millis) func(calc.Bytes) calc.Bytes {
+	overhead, part := usage.OverheadOf(c.input.Given), c.rest.explained
+	rest := overhead.On(c.rest.bytes)
+	if part.Den == 0 {
+		return func(size calc.Bytes) calc.Bytes { return intmath.Add(size, rest) }
+	}
+	explained := func(size calc.Bytes) calc.Bytes { return calc.Bytes(intmath.MulDiv(int64(size), part.Num, part.Den)) }
+
+	// A size limit does not shrink with the throughput. The user's throughput fills such a log as far as it can.
+	log := c.scenario.Log()
+	retention, sizeLimit := log.LocalRetention()
+	var atLimit calc.Bytes
+	if allowed, isLimited := limit.OnDisk(c.scenario, log); isLimited {
+		if !limit.Expires(log) {
+			retention = horizon
+		}
+		atLimit = overhead.On(min(allowed, explained(MostBytes(c.scenario, retention))))
+	}
+	return func(size calc.Bytes) calc.Bytes {
+		own := explained(size)
+		if size >= overhead.On(sizeLimit) {
+			own = max(own, min(size, atLimit))
+		}
+		if reading == RestStays {
+			return intmath.Add(own, rest)
+		}
+		return max(size, intmath.Add(own, rest))
+	}
+}
+
+// resize applies a rising function to all sizes. Its series may be remembered ones, so they are copied.
+func (s *simulated) resize(to func(calc.Bytes) calc.Bytes) {
+	s.low, s.high, s.cleaning = convert(s.low, to), convert(s.high, to), nil
+	peak := to(s.load.Bytes)
+	s.load.Bytes, s.addedRest = peak, peak-s.load.Bytes
+}
+
+// KeepsRest reports whether the answer is clearly higher than if the rest of every topic followed the change.
+func (r *Result) KeepsRest() bool {
+	var rest, added calc.Bytes
+	run := r.layout.runner
+	for _, t := range run.topics {
+		if !t.size.IsScaled() {
+			continue
+		}
+		for _, class := range t.classes {
+			if class == internalClass {
+				continue
+			}
+			c := &run.classes[class]
+			rest, added = intmath.Add(rest, c.rest.bytes), intmath.Add(added, cmp.Or(c.settled, &c.simulated).addedRest)
+		}
+	}
+	return added > rest/20
+}

@@ -1,0 +1,84 @@
+package fit
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file says what an answer makes of the rest: today's data that the throughput and the settings do not explain.
+
+// restGap is the gap of an answer that includes the rest of some topics.
+func restGap(d *cluster.Description, topics []*cluster.Topic) gap.Gap {
+	var rest, stored calc.Bytes
+	for _, t := range topics {
+		size := cluster.SizeOf(t)
+		rest = intmath.Add(rest, calc.Bytes(intmath.Mul(int64(size.Rest()), size.Replicas)))
+		stored = intmath.Add(stored, size.AllReplicas())
+	}
+	share, subject := format.Share(stored-rest, stored), cluster.InWords(d, cluster.NamesOf(topics)...)
+	g := UnexplainedGap(topics[0].Name)
+	g.Missing, g.Small, g.If = "the source of the unexplained data", true, "if the retention works"
+	g.Says = fmt.Sprintf("The throughput explains only %s of %s. The figures include the rest.", share, subject)
+	if slices.ContainsFunc(topics, lacksName) {
+		g.Next = throughputOfTopic
+	} else if !slices.ContainsFunc(topics, hasTwoReadings) {
+		g.If = "if the unexplained data does not grow"
+		g.Says = fmt.Sprintf("The settings explain only %s of %s. The figures keep the rest as it is.", share, subject)
+	}
+	return g
+}
+
+func hasTwoReadings(t *cluster.Topic) bool { return cluster.SizeOf(t).IsScaled() }
+
+// throughputOfTopic settles the readings of a throughput beside disk.used. The remainder then has a throughput of its own.
+var throughputOfTopic = gap.Set(gap.SomeTopic, "topic.produce=RATE")
+
+// lacksName reports whether [throughputOfTopic] settles the readings of a topic.
+func lacksName(t *cluster.Topic) bool { return hasTwoReadings(t) && cluster.IsDiskUsage(t) }
+
+// OtherReading returns the reading of the rest that the figures are not for. ok is false if there is none.
+func (c *Cluster) OtherReading() (_ cluster.RestReading, ok bool) {
+	ok = c.Worst.Size > 0 && slices.ContainsFunc(c.input.WithRest(), hasTwoReadings)
+	if ok && c.result.KeepsRest() {
+		return cluster.RestFollows, true
+	}
+	return cluster.RestStays, ok
+}
+
+// FitsAlthoughRestStays reports whether the figures are for a rest that stays, and no disk exceeds a limit even then.
+func (c *Cluster) FitsAlthoughRestStays() bool {
+	return c.result.KeepsRest() && c.Worst.Size > 0 && c.statusOfLevel() == brief.OK && !c.Fails() && !c.ExceedsLimit() && !c.ReachesCeiling()
+}
+
+func (c *Cluster) statusOfLevel() string { return c.limit().Status(c.level().Peak, c.level().Size) }
+
+// AddOtherReading adds the level under [Cluster.OtherReading], for which other is the answer. If the verdicts differ, the headline has both.
+func (c *Cluster) AddOtherReading(d *brief.Draft, other *Cluster) {
+	stays := other.input.RestReading() == cluster.RestStays
+	own := brief.RestLevel{Amount: brief.Amount{Bytes: c.level().Peak, Size: c.level().ShownSize()}, Stays: !stays}
+	second := brief.RestLevel{Amount: brief.Amount{Bytes: other.level().Peak, Size: other.level().ShownSize()}, Stays: stays}
+	if max(own.Bytes-second.Bytes, second.Bytes-own.Bytes) <= own.Size/100 {
+		return
+	}
+	entry := brief.Entry{Rank: brief.Failure}
+	switch status := c.statusOfLevel(); {
+	case status == other.statusOfLevel() || own.Bytes < second.Bytes:
+		d.Add(brief.Entry{Rank: brief.Failure, Says: second})
+		return
+	case d.UsesGrowth || d.ReachesCeiling || d.UsesAutoscaling: // their date leads
+		entry.Clause = second
+	default:
+		entry.Status, entry.Headline.Fact = status, brief.RestLevels{Higher: own, Lower: second}
+	}
+	if c.statusOfLevel() == brief.Fails && slices.ContainsFunc(c.input.WithRest(), lacksName) { // a failure asks for no gap
+		entry.Wants = []brief.Step{{Type: throughputOfTopic.Text, For: "in place of today's throughput, to decide"}}
+	}
+	d.Add(entry)
+}
