@@ -229,8 +229,12 @@ func (t *trial) verify(f Fix, repairs int) (Fix, bool) {
 	}
 	if repairs > 0 && after[i].Effect != Unknown { // no fix can supply missing input
 		for _, repair := range after[i].proposals() {
-			// A repair must not overwrite a key of the fix, and must not reduce the retention either.
-			if both, ok := f.with(repair); ok && !shortensRetention(repair) {
+			// A repair must not reduce the retention, and usually must not overwrite a key of the fix either.
+			both, ok := f.with(repair)
+			if repair.Key == f.Key && f.Also == nil && t.correctsPurchase() { // a larger size on sale takes the place of the nearest
+				both, ok = repair, true
+			}
+			if ok && !shortensRetention(repair) {
 				if both, ok = t.verify(both, repairs-1); ok {
 					return both, true
 				}
@@ -252,12 +256,21 @@ func (t *trial) remains(v Verdict) bool {
 	return v.sameFinding(t.finding) && (v.Effect != Noted || t.finding.Effect == Noted)
 }
 
+// correctsPurchase reports whether the finding is about a size or a count that the service does not sell.
+func (t *trial) correctsPurchase() bool {
+	rule, ok := t.request.service().RuleOf(t.finding.Rule)
+	return ok && rule.isOnPurchase()
+}
+
 // caused reports whether v is a side effect that rules a fix out.
 func (t *trial) caused(v Verdict) bool {
 	if v.kind == kindKafka && (v.topic == t.finding.topic || len(t.request.Topics) == 1) {
 		// Kafka rejects the topic that the fix is for, so the fix cannot be applied, even if that problem is not new. A finding on the
 		// instance names no topic, but with a single topic it is about that one.
 		return true
+	}
+	if rule, ok := t.request.service().RuleOf(v.Rule); v.Effect < Noted && (v.kind == kindFull || ok && rule.Ladder != nil) && t.correctsPurchase() {
+		return true // the purchase was meant to make room, so today's size is no fix if that is too full
 	}
 	if slices.ContainsFunc(t.before, func(old Verdict) bool { return old.sameFinding(&v) && old.Effect <= v.Effect }) {
 		return false // the finding was there before, and is no worse: a lower Effect is more severe

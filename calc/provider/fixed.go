@@ -14,6 +14,9 @@ import (
 // how an existing value may change. It returns nil if the rule is satisfied.
 func (r *Request) fixed(rule *Rule, t *Topic) *Verdict {
 	f := rule.Fixed
+	if f.Sale != nil {
+		return r.sold(rule)
+	}
 	a := r.amountOf(t, f.Key)
 	a.given = a.given && !slices.Contains(t.Inherited, f.Key) // a broker default is not the topic's override
 	switch {
@@ -58,8 +61,6 @@ func (r *Request) fixed(rule *Rule, t *Topic) *Verdict {
 	switch {
 	case unchanged || allowedRise:
 		return nil
-	case f.Sale != nil:
-		return r.sold(rule, was, a)
 	case f.From != "" && sorted(was.text) == sorted(f.From) && sorted(a.text) == sorted(f.To):
 		// The rule is about one particular change, such as cleanup.policy from delete to compact on Confluent Cloud.
 		return &Verdict{Sentence: rule.Says}

@@ -12,6 +12,7 @@ import (
 var (
 	mskStorage    = Source{Title: "AWS: managing Amazon MSK, storage (agent-toolkit-for-aws)", URL: "https://github.com/aws/agent-toolkit-for-aws", Edition: "managing-amazon-msk/references/manage-storage.md", Read: ReadOn, Confidence: PageRead}
 	mskIncrease   = Source{Title: "Terraform provider issue with the error of Amazon MSK", URL: "https://github.com/hashicorp/terraform-provider-aws/issues/20327", Edition: "2021", Read: "2027-01-05", Confidence: ExcerptRead}
+	mskManual     = Source{Title: "AWS: manual scaling of an MSK cluster's storage", URL: "https://docs.aws.amazon.com/msk/latest/developerguide/manually-expand-storage.html", Edition: "amazon-msk-developer-guide 4342322a", Read: "2027-01-05", Confidence: Unverified}
 	mskExpand     = Source{Title: "AWS: automatic scaling of an MSK cluster's storage", URL: "https://docs.aws.amazon.com/msk/latest/developerguide/msk-autoexpand-details.html", Read: ReadOn, Confidence: ExcerptRead}
 	mskTiered     = Source{Title: "AWS: tiered storage, topic-level configuration", URL: "https://docs.aws.amazon.com/msk/latest/developerguide/msk-guidelines-tiered-storage-topic-level-config.html", Read: ReadOn, Confidence: ExcerptRead}
 	mskTieredOff  = Source{Title: "AWS: enable and disable tiered storage on a topic", URL: "https://docs.aws.amazon.com/msk/latest/developerguide/msk-enable-disable-topic-tiered-storage-cli.html", Read: "2027-01-01", Confidence: ExcerptRead}
@@ -110,6 +111,9 @@ var amazonMSK = Service{
 		{ID: "disk.increase", Says: "The smallest increase of a disk is 10 GiB.", Plans: []string{"provisioned"}, Effect: Refused,
 			Fixed: &Fixed{Key: "disk", Sale: &Sale{Least: 10 * calc.GiB}}, Source: mskIncrease,
 			Pass: "was:disk=1000GiB disk=1010GiB partitions=1", Break: "was:disk=1000GiB disk=1004GiB partitions=1"},
+		{ID: "disk.target", Says: "A disk that you enlarge must have more than 100 GiB afterwards.", Plans: []string{"provisioned"}, Effect: Advised,
+			Fixed: &Fixed{Key: "disk", Sale: &Sale{Smallest: 101 * calc.GiB}}, Source: mskManual, Doubt: "the page states it only for the AWS CLI, and the error of the API asks only for 10 GiB more",
+			Pass: "was:disk=20GiB disk=101GiB partitions=1", Break: "was:disk=20GiB disk=100GiB partitions=1"},
 		{ID: "growth", Says: "Storage autoscaling adds 10 % or 10 GiB, whichever is larger, up to 16 TiB. It pauses for 6 to over 24 hours after each step. Usage is checked every minute. The target must be between 10 and 80 %, and 50 to 60 % is recommended.",
 			Plans: []string{"provisioned"}, Effect: Outgrown,
 			Staircase: &Staircase{Least: 10 * calc.GiB, Percent: 10, CoolDown: 6 * calc.Hour, Look: calc.Minute, From: 10, To: 80, Target: 60, Most: 16 * calc.TiB}, Source: mskExpand,

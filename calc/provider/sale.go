@@ -1,6 +1,7 @@
 package provider
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -13,20 +14,33 @@ import (
 // rounding. Today's value is always valid, because autoscaling or an older price list may have set it. The zero Sale has all values.
 type Sale struct {
 	Least     calc.Bytes // the smallest increase
+	Smallest  calc.Bytes // the smallest size after an increase
 	Step      calc.Bytes // a size is a multiple of it
 	FromToday bool       // the steps start at today's size
 	Counts    []int      // ascending; any count above the last is on sale too
+	Times     int64      // a size above this multiple of today's belongs to another plan
+}
+
+// and returns the values that both sales have. Each field must be set in only one of them.
+func (s Sale) and(other Sale) Sale {
+	s.Least, s.Smallest = cmp.Or(s.Least, other.Least), cmp.Or(s.Smallest, other.Smallest)
+	s.Step, s.FromToday = cmp.Or(s.Step, other.Step), s.FromToday || other.FromToday
+	s.Counts, s.Times = slices.Concat(s.Counts, other.Counts), cmp.Or(s.Times, other.Times)
+	return s
 }
 
 // Next returns the smallest value on sale that is at least wanted. today is 0 for a new cluster.
 func (s Sale) Next(today, wanted int64) int64 {
-	if i := slices.IndexFunc(s.Counts, func(n int) bool { return int64(n) >= wanted }); i >= 0 && wanted != today {
+	if wanted == today {
+		return wanted
+	}
+	if i := slices.IndexFunc(s.Counts, func(n int) bool { return int64(n) >= wanted }); i >= 0 {
 		return int64(s.Counts[i])
 	}
 	if 0 < today && today < wanted {
-		wanted = max(wanted, intmath.Add(today, inUnitOf(today, s.Least)))
+		wanted = max(wanted, intmath.Add(today, inUnitOf(today, s.Least)), inUnitOf(today, s.Smallest))
 	}
-	if !s.hasSteps(today) || wanted == today {
+	if !s.hasSteps(today) {
 		return wanted
 	}
 	step, start := int64(s.Step), int64(0)
@@ -45,6 +59,11 @@ func (s Sale) Text(today, wanted int64, units format.Units) string {
 	return SizeText(calc.Bytes(s.Next(today, wanted)))
 }
 
+// NeedsOtherPlan reports whether a size is more than today's plan can have.
+func (s Sale) NeedsOtherPlan(today, wanted int64) bool {
+	return s.Times > 0 && today > 0 && wanted > intmath.Mul(today, s.Times)
+}
+
 func (s Sale) hasSteps(today int64) bool { return s.Step > 0 && (today > 0 || !s.FromToday) }
 
 // inUnitOf returns a number of gigabytes in the unit of a typed size, because consoles show GiB as GB.
@@ -59,16 +78,50 @@ func inUnitOf(typed int64, size calc.Bytes) int64 {
 	return int64(size)
 }
 
+// ordered returns the value that an order has for an option. If only the disks of a total storage are specified, that is their sum.
+func (r *Request) ordered(key string) amount {
+	if !r.sumsDisks(key) {
+		return r.amountOf(&Topic{}, key)
+	}
+	a := r.amountOf(&Topic{}, "disk")
+	a.n = intmath.Mul(a.n, r.disks())
+	a.text = SizeText(calc.Bytes(a.n))
+	return a
+}
+
+// sumsDisks reports whether [Request.ordered] is a sum.
+func (r *Request) sumsDisks(key string) bool {
+	return key == "storage" && SellsTotalStorage(r.service().ID) && !r.ordersStorage()
+}
+
 // sold checks a change against what is on sale.
-func (r *Request) sold(rule *Rule, was, now amount) *Verdict {
-	key, s := rule.Fixed.Key, rule.Fixed.Sale
-	next := s.Next(was.n, now.n)
-	isOtherPlan := key == "storage" && r.brokers() != r.Before.brokers() // it has its own size
-	if next == now.n || isOtherPlan || s.Step > 0 && now.n%inUnitOf(now.n, s.Step) == 0 {
+func (r *Request) sold(rule *Rule) *Verdict {
+	if r.Before == nil {
 		return nil
 	}
+	key, s := rule.Fixed.Key, rule.Fixed.Sale
+	was, now := r.Before.ordered(key), r.ordered(key)
+	if !was.known || !now.known || !was.given && r.Before.onlyStated || key == "storage" && r.brokers() != r.Before.brokers() {
+		return nil // an assumed value is no evidence of a change, and a plan with other brokers has its own size
+	}
 	v := stating(rule.Says, fmt.Sprintf("%s changes from %s to %s.", key, was.text, now.text))
-	v.Fixes = []Fix{set(key, show(now.kind, next))}
+	if s.NeedsOtherPlan(was.n, now.n) {
+		return v
+	}
+	all, _ := r.SaleOf(key)
+	next := s.Next(was.n, now.n)
+	if next == now.n || all.NeedsOtherPlan(was.n, now.n) || s.Step > 0 && now.n%inUnitOf(now.n, s.Step) == 0 {
+		return nil
+	}
+	fix := set(key, show(now.kind, all.Next(was.n, now.n)))
+	if r.sumsDisks(key) {
+		fix = set("disk", ShareOfStorage(calc.Bytes(next), r.disks(), r.units()))
+		if share, _ := calc.ParseBytes(fix.Value); intmath.Mul(int64(share), r.disks()) <= now.n { // a share is rounded down
+			return nil
+		}
+		v.Effect = Advised // the total is only derived
+	}
+	v.Fixes = []Fix{fix}
 	return v
 }
 
@@ -78,7 +131,7 @@ func (r *Request) SaleOf(key string) (s Sale, changes bool) {
 		switch f := rule.Fixed; {
 		case f == nil || f.Key != key:
 		case f.Sale != nil:
-			s = *f.Sale
+			s = s.and(*f.Sale)
 		case f.May == NoChange && rule.Effect == Refused:
 			return s, false
 		}
@@ -90,10 +143,15 @@ func (r *Request) SaleOf(key string) (s Sale, changes bool) {
 func (r *Request) saleFrom(key string) (s Sale, today int64) {
 	s, _ = r.SaleOf(key)
 	if r.Before != nil {
-		today, _ = r.Before.option(key)
+		today = r.Before.ordered(key).n
 	}
 	if today == 0 && s.Least == 0 { // a new cluster needs no least increase
-		today, _ = r.option(key)
+		today = r.ordered(key).n
 	}
 	return s, today
+}
+
+// isOnPurchase reports whether a rule restricts a change of the disks, the storage or the brokers.
+func (r *Rule) isOnPurchase() bool {
+	return r.Fixed != nil && slices.Contains([]string{"disk", "storage", "brokers"}, r.Fixed.Key)
 }

@@ -127,5 +127,8 @@ func Questions(cluster view.Pairs) []string {
 	case scope == provider.InstanceStorage: // the service deletes by disk usage, and not by retention.bytes
 		return []string{"disk", "retention", "throughput", view.Fit}
 	}
+	if _, changes := instance.SaleOf("brokers"); !changes { // the service chooses them
+		return []string{"disk", "retention", "retention.bytes", "throughput", view.Fit}
+	}
 	return []string{"disk", "brokers", "retention", "retention.bytes", "throughput", view.Fit}
 }

@@ -97,6 +97,10 @@ func (c *Cluster) addInstance(d *brief.Draft) {
 		bar.Used = 0
 	}
 	c.growBar(&bar, 0, calc.Never)
+	highest := intmath.Add(max(slices.Max(c.sumOfDirs()), today), bar.Peak-disk.Peak) // with the growth
+	if c.differsFromToday() {
+		bar.Peak = max(bar.Peak, min(highest, c.earlyCleanup(bar.Size)))
+	}
 	c.markThreshold(&bar, 0)
 	e := brief.Entry{Rank: brief.Failure, Bars: []brief.Bar{bar}, Refutes: brief.ItsCause | brief.ItsFindings | brief.ItsFixes | brief.ItsFigures}
 	e.Rows = c.rowsOfInstance(bar)
@@ -114,7 +118,7 @@ func (c *Cluster) addInstance(d *brief.Draft) {
 		e.Holds.Verdict = nil
 	}
 	if e.Status != brief.OK && !c.AnswerOnly {
-		e.Fixes = c.growth.dated(c.largerInstance(bar.Peak - disk.Peak))
+		e.Fixes = c.growth.dated(c.largerInstance(highest))
 	}
 	if deadline := c.Deadline(); deadline != nil { // a comparison has it in a bar of the brokers
 		d.AddDeadline(deadline)
@@ -123,10 +127,18 @@ func (c *Cluster) addInstance(d *brief.Draft) {
 	d.Add(e)
 }
 
-// largerInstance returns the fix that keeps the simulated peak and some growth below the limit that the service recommends, or nil.
-func (c *Cluster) largerInstance(growth calc.Bytes) []brief.Fix {
-	_, today := c.instance()
-	peak := intmath.Add(max(slices.Max(c.sumOfDirs()), today), growth)
+// earlyCleanup returns the usage up to which expired records wait for the daily cleanup. That is the last threshold below the ceiling.
+func (c *Cluster) earlyCleanup(size calc.Bytes) (level calc.Bytes) {
+	for _, g := range c.input.Service.Limits.Thresholds {
+		if g.Percent < c.outlook.ceiling.Percent {
+			level = usage.Ceiling{Percent: g.Percent}.Of(size)
+		}
+	}
+	return level
+}
+
+// largerInstance returns the fix that keeps a peak below the limit that the service recommends, or nil.
+func (c *Cluster) largerInstance(peak calc.Bytes) []brief.Fix {
 	limit := min(c.limit(), brief.Limit(c.input.Service.Limits.UsagePercent*100))
 	size := c.Units.Up(limit.Disk(peak) + 1)
 	if !c.canBuy(size) {

@@ -3,6 +3,7 @@ package solver
 import (
 	"fmt"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -28,16 +29,21 @@ func (s *solver) instanceLines(r *Solution, a *attempt, topics int) []Line {
 	if overhead := c.additions["stated_overhead"]; overhead != 0 {
 		lines = append(lines, termLine(sum, "Overhead", "the share that you specified", overhead))
 	}
-	used, _ := r.request.DiskUsage() // every topic has been simulated
+	peak := s.peakOfInstance(a, r.request)
 	// The service's own simulation gives the usage. Cleanup is all of it that the lines above do not explain.
-	lines = append(lines, termLine(sum, "Cleanup", "the service deletes data by its own rules", used.Used-sum.Bytes))
+	lines = append(lines, termLine(sum, "Cleanup", "the service deletes data by its own rules", peak-sum.Bytes))
 	if a.growth > 0 {
 		lines = append(lines, termLine(sum, growthLabel, fmt.Sprintf("within %s", format.Horizon(s.diskGrowth(a).Time)), a.growthOfInstance()))
 	}
 	note := fmt.Sprintf("to stay below %s", brief.Limit(s.maxUsage()))
-	if usage.Differ(storage, brief.Limit(s.maxUsage()).Disk(used.Used+a.growthOfInstance())) {
+	if usage.Differ(storage, brief.Limit(s.maxUsage()).Disk(peak+a.growthOfInstance())) {
 		note = serviceReserve
 	}
 	lines = append(lines, termLine(sum, "Headroom", note, storage-sum.Bytes))
 	return append(lines, Line{"disk", "=", "Storage needed", "", sum.String(), storage})
+}
+
+// ownSpaceOfService returns what the service itself uses on each disk, or 0.
+func (s *solver) ownSpaceOfService() calc.Bytes {
+	return (&provider.Request{Service: s.billedBy}).Limits().Overhead
 }

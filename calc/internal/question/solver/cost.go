@@ -37,6 +37,10 @@ func (s *solver) addCost(r *Solution, a *attempt) {
 		}
 	} else if s.service.Offer != nil && s.service.Limits.Scope == provider.NoStorage { // it bills what is stored, and no free space
 		storage.Disks, storage.Brokers = slices.Max(s.evaluate(a).Total()), 0
+	} else if s.ordersTotal() {
+		storage.Disks, _ = calc.ParseBytes(s.totalStorage(a)) // 0 if it is too large to be a setting
+	} else if total, err := calc.ParseBytes(s.total); err == nil {
+		storage.Disks = total
 	} else if s.target == Disk { // the placement has no disk sizes, because they are solved for
 		storage.Disks = a.placement.WithDisk(s.printedDisk(a.disk)).Capacity()
 	} else if policy := a.placement.Autoscaling; policy != nil {

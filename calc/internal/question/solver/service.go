@@ -2,6 +2,7 @@ package solver
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
@@ -13,16 +14,19 @@ import (
 	"github.com/partsize/partsize/calc/provider"
 )
 
-// checkLocalStorage rejects topics of which the service keeps an unknown part on the brokers.
-func checkLocalStorage(svc *scenario.Service, d *cluster.Description) error {
-	for i := range d.Topics {
-		t := &d.Topics[i]
-		// An AlwaysTiered service keeps only compacted topics entirely on the brokers.
-		if svc.Offer != nil && svc.Offer.AlwaysTiered && !cleanup.Has(d.TopicInput(t).Get("cleanup.policy"), "compact") {
-			return scenario.InputError("service", "%s decides how much of topic %q stays on local disk, so only compacted topics can be sized for it; "+
-				"select no service to size self-managed brokers", svc.Offer.Name, t.Name)
-		}
+// checkLocalStorage handles topics of which the service keeps an unknown part on the brokers. The answer is then how much it stores, and a
+// question about given disks is rejected.
+func (s *solver) checkLocalStorage() error {
+	// An AlwaysTiered service keeps only compacted topics entirely on the brokers.
+	isTiered := func(t cluster.Topic) bool { return !cleanup.Has(s.topics.TopicInput(&t).Get("cleanup.policy"), "compact") }
+	if s.service.Offer == nil || !s.service.Offer.AlwaysTiered || !slices.ContainsFunc(s.topics.Topics, isTiered) {
+		return nil
 	}
+	if _, hasDisk := typedValue(s.typed, string(Disk)); s.target != Disk && (s.target != "" || hasDisk) {
+		return scenario.InputError("service", "%s decides how much data stays on local disk, so only compacted topics can be sized for its disks; "+
+			"solve for disk to see how much it stores", s.service.Offer.Name)
+	}
+	s.target, s.service.Limits.Scope = Disk, provider.NoStorage
 	return nil
 }
 
@@ -40,6 +44,10 @@ func (s *solver) assumeServiceBrokers() {
 // checkService rejects questions that have no meaning for a service that sells no disk per broker. If the service sells one disk for the
 // whole instance, it also divides the given disk among the brokers.
 func (s *solver) checkService() error {
+	// The brokers of a new plan with disks only stand for a total, which the answer names.
+	if in := s.scenario; s.question.For == Brokers && in.ChoosesBrokers() && (!in.IsNew() || in.HasTotalStorage()) {
+		return scenario.InputError("for", "%s chooses the number of brokers; solve for disk to get the storage that the topics need", in.Offer().Name)
+	}
 	if s.service.PerBroker() {
 		return nil
 	}

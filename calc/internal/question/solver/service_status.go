@@ -29,6 +29,9 @@ func (s *solver) withServiceStatus(d brief.Draft, r *Solution, a *attempt) brief
 	if s.ordersNothing() {
 		d.Add(brief.Entry{Rank: brief.Detail, Covers: []string{"max.disk.usage"}})
 	}
+	if s.ordersNothing() && s.service.Offer.AlwaysTiered {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: brief.DecidesLocalData{Service: s.service.Offer.Name}})
+	}
 	if r.lacksKeys {
 		keys := brief.Open{Gap: fit.KeysGap(false), Tells: "to check whether the data fits"}
 		d.Add(brief.Entry{Rank: brief.Risk, Holds: d.Answer().Holds, Despite: []brief.Open{keys}, Causes: []brief.Part{brief.MayExceedReservation{}}})

@@ -18,6 +18,8 @@ func (c *Service) AddVerdicts(d *brief.Draft, topic string) {
 	for _, v := range c.bySeverity() {
 		rule, ok := c.Request.Service.RuleOf(v.Rule)
 		switch {
+		case ok && !v.Breach() && rule.Fixed != nil && rule.Fixed.Sale != nil:
+			c.addDoubtfulOrder(d, v)
 		case !ok || v.Effect >= provider.Noted || c.aboutSteps(v) || c.aboutDisk(v) && !c.onlyRulesSee(v, d):
 		case topic != "" && v.Topic != "" && v.Topic != topic:
 		case d.ReachesCeiling && c.aboutInstance(v): // the date says more
@@ -32,6 +34,20 @@ func (c *Service) AddVerdicts(d *brief.Draft, topic string) {
 			d.Add(c.advice(v, brief.Entry{Rank: brief.Warning, Says: brief.OfTopic{Name: v.Effect.Label(), Fact: statementOf(v)}}))
 		}
 	}
+}
+
+// addDoubtfulOrder adds a change that the service may not sell, with the nearest size that it does.
+func (c *Service) addDoubtfulOrder(d *brief.Draft, v provider.Verdict) {
+	e := brief.Entry{Rank: brief.Warning, Says: brief.OfTopic{Name: c.Request.Service.Name, Fact: statementOf(v)}}
+	if v.Effect < provider.Noted {
+		alone := *c
+		alone.Decides = v
+		e.Status, e.Clause = brief.Tight, d.Words().Say("%s may not sell this size", c.Request.Service.Name)
+		if d.Proposed("disk") == nil && d.Proposed("storage") == nil { // those are on sale too
+			e.Fixes = alone.fixes(d)
+		}
+	}
+	d.Add(e)
 }
 
 // onlyRulesSee reports whether a question's own figure reaches a threshold without a date, as at the size limits or after a failure.
@@ -70,6 +86,9 @@ func (o objection) Phrase(w brief.Words) brief.Phrase {
 func (c *Service) addLeading(d *brief.Draft, v provider.Verdict) {
 	alone := *c
 	alone.Decides = v
+	if d.JudgesInstance && d.Proposed("disk") != nil { // that size holds the higher peak
+		alone.Decides.Fixes = slices.DeleteFunc(slices.Clone(v.Fixes), func(f provider.Fix) bool { return f.Key == "disk" })
+	}
 	e := brief.Entry{Rank: brief.Failure, Fixes: alone.fixes(d)}
 	if v.Breach() {
 		e.Status = brief.Fails

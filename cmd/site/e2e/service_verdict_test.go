@@ -1,0 +1,27 @@
+package e2e
+
+import (
+	"os"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestPartitionHasTheVerdictOfItsService(t *testing.T) {
+	detail(t)
+	p := visit(t, "#v=1&service=yandex&partitions=12&brokers=3&replication.factor=3&disk=3.2TB&produce=1MB/s&retention.ms=72h")
+	p.waitText("#sentence", "blocks writes")
+	p.waitText("#sentence", "98")
+	assert.NotContains(t, p.text("#sentence"), "fits")
+	if os.Getenv("PARTSIZE_SHOTS") != "" {
+		p.saveScreenshots("threshold of Yandex")
+	}
+	p.fill("disk", "4.2TB")
+	p.waitText("#sentence", "fits")
+}
+
+func TestPartitionOffersNoMorePartitionsThanThePlanAllows(t *testing.T) {
+	detail(t)
+	p := visit(t, "#v=1&service=ibm-event-streams&plan=gen2&storage=2TB&partitions=10&topic.produce=1MB/s&retention.bytes=100MiB&segment.bytes=100MiB")
+	p.waitText("#admitted", "3,000")
+}
