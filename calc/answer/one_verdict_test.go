@@ -53,8 +53,10 @@ func TestEveryQuestionHasTheVerdictOfAService(t *testing.T) {
 			plans = append(plans, "min.free.ratio=10%", "min.free.ratio=30%")
 		}
 		for _, plan := range plans {
-			request, err := provider.Parse(service, plan)
-			require.NoError(t, err)
+			request := provider.Request{Service: service}
+			for _, option := range pairs(plan) {
+				require.NoError(t, request.Set(option.Key, option.Value))
+			}
 			if limits := request.Limits(); limits.Scope == provider.BrokerStorage && !service.AlwaysTiered {
 				tried++
 				t.Run(service.ID+" "+plan, func(t *testing.T) {
