@@ -28,7 +28,9 @@ func (r *resolver) workload(s *Scenario) *workload {
 	points, _ := parseSeries(text)
 	w.setSeries(points)
 	_, text = r.usable(usage.LoadKey)
-	w.load = usage.ParseLoad(text)
+	if w.load = usage.ParseLoad(text); len(w.series) == 0 { // a series does not grow
+		w.load, w.rate = w.load.BeforeGrowth(w.rate, usage.Growth(w.growth))
+	}
 	_, text = r.usable("record.headers")
 	headers, _ := parseHeaders(text)
 	_, text = r.usable("compression.ratio")

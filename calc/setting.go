@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // Kind is the syntax of a setting's value.
@@ -134,7 +135,7 @@ func NearestKey(key string) string {
 	// The key may be a known one in another notation, such as KAFKA_LOG_RETENTION_HOURS, or have a missing or extra "log.".
 	dotted := names.Dotted(key)
 	for _, same := range [...]string{key, dotted, "log." + dotted, strings.TrimPrefix(dotted, "log.")} {
-		if _, ok := slotOf[same]; ok {
+		if _, ok := slotOf[same]; ok && same != usage.LoadKey {
 			return same
 		}
 	}
@@ -215,7 +216,7 @@ var slotOf = func() map[string]int {
 func allKeys() iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for _, s := range slots {
-			if !yield(s.key) {
+			if s.key != usage.LoadKey && !yield(s.key) {
 				return
 			}
 		}

@@ -87,6 +87,7 @@ func (o Outlook) drawChange(units format.Units) *changeChart {
 		c.markToday()
 	}
 	c.markPeak()
+	c.markLoad()
 	c.nameCurves()
 	c.nameLevels()
 	c.markAfter()

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
 )
 
@@ -100,6 +101,7 @@ func settingsJSON(pairs []calc.Pair) map[string]string {
 	for _, p := range pairs {
 		settings[p.Key] = p.Value
 	}
+	delete(settings, usage.LoadKey)
 	return settings
 }
 

@@ -52,12 +52,15 @@ func Split(name string) (topic, key string) {
 // Named returns the field of a name, without a value.
 func Named(name string) Field {
 	topic, key := Split(name)
-	if key == cluster.ForKey {
+	switch key {
+	case cluster.ForKey:
 		key = planfile.DurationKey
+	case cluster.InKey:
+		key = planfile.StartKey
 	}
 	meanings := notation.FieldsOf(key)
 	i := slices.IndexFunc(meanings, func(f notation.Field) bool { return f.Use >= names.IfReadable })
-	if i >= 0 && (key == names.Throughput || !scenario.IsStorageKey(key) && key != planfile.DurationKey) {
+	if i >= 0 && (key == names.Throughput || !scenario.IsStorageKey(key) && key != planfile.DurationKey && key != planfile.StartKey) {
 		key = meanings[i].Key
 	}
 	return Field{Name: name, Topic: topic, Key: key}
@@ -115,7 +118,7 @@ func (form Form) validNames(wrong Field) string {
 //text:no
 var usualNames = map[string]string{
 	throughput: names.Throughput, "retention.ms": "retention", "replication.factor": "replicas", MetadataRetention: calc.MetadataTopicName + ":retention",
-	planfile.DurationKey: cluster.ForKey,
+	planfile.DurationKey: cluster.ForKey, planfile.StartKey: cluster.InKey,
 }
 
 // Offered returns the inputs that have been entered: those of new topics, of the cluster, and of the other topics.
@@ -156,7 +159,7 @@ func (form Form) valueOf(f Field) string {
 	d, row := form.Plan, rowFor(form.Plan, f)
 	if f.Key == planfile.DurationKey && row >= 0 { // a row never inherits it
 		return d.Topics[row].Settings.Get(f.Key)
-	} else if f.Key == planfile.DurationKey && f.Topic == "" {
+	} else if (f.Key == planfile.DurationKey || f.Key == planfile.StartKey) && f.Topic == "" {
 		return d.Cluster.Get(f.Key)
 	}
 	isInput := scenario.IsStorageKey(f.Key) && f.Key != scenario.TodayKey && f.Key != "topic.name" && !slices.Contains(form.Unused, f.Key)

@@ -16,6 +16,9 @@ import (
 // all topics. In a row, it ends the row's own.
 const DurationKey = "throughput.for"
 
+// StartKey is [cluster.InKey] in a plan. Only the cluster has it.
+const StartKey = "throughput.in"
+
 // WithoutDurations returns a plan without [DurationKey], and its values as the settings of a command.
 func WithoutDurations(d Document) (_ Document, durations []calc.Pair) {
 	cut := func(topic string, settings link.Pairs) link.Pairs {

@@ -12,6 +12,10 @@ func ReadChange(p calc.Pair) (value string, problem *calc.FieldError) {
 		lasts, problem := ReadDuration(p)
 		return lasts.Text(), problem
 	}
+	if isStart(p) {
+		starts, problem := readStart(p)
+		return StartText(starts), problem
+	}
 	var in Input
 	settings, _ := cutFactors([]calc.Pair{p})
 	in.rejectIncrements(settings)

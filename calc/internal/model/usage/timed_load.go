@@ -7,7 +7,7 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// LoadKey is the setting that carries a [Load] with the other settings of a topic. Only a change writes it, and no list of settings has it.
+// LoadKey is the setting that carries a [TimedLoad] with the other settings of a topic. Only a change writes it, and no output or hint has it.
 const LoadKey = "produce.load"
 
 // TimedLoad is the time for which a topic has the throughput that a change gives it. Before and after, it has Num/Den of that, which is today's.
@@ -16,21 +16,23 @@ const LoadKey = "produce.load"
 type TimedLoad struct {
 	From, To units.Millis
 	Num, Den int64
+	// IsRate reports that the throughput was typed as a rate. That is the rate at From, whereas a factor follows the growth until then.
+	IsRate bool
 }
 
-const loadFormat = "%d-%d:%d/%d" //text:no
+const loadFormat = "%d-%d:%d/%d:%t" //text:no
 
 // Text returns the value of [LoadKey].
 func (l TimedLoad) Text() string {
-	return fmt.Sprintf(loadFormat, int64(l.From), int64(l.To), l.Num, l.Den)
+	return fmt.Sprintf(loadFormat, int64(l.From), int64(l.To), l.Num, l.Den, l.IsRate)
 }
 
-// ParseLoad is the inverse of [Load.Text]. It returns the zero value for any other text.
+// ParseLoad is the inverse of [TimedLoad.Text]. It returns the zero value for any other text.
 func ParseLoad(text string) (l TimedLoad) {
 	if text == "" {
 		return l
 	}
-	if _, err := fmt.Sscanf(text, loadFormat, &l.From, &l.To, &l.Num, &l.Den); err != nil || l.From < 0 || l.To <= l.From || l.Num < 0 || l.Den <= l.Num {
+	if _, err := fmt.Sscanf(text, loadFormat, &l.From, &l.To, &l.Num, &l.Den, &l.IsRate); err != nil || l.From < 0 || l.To <= l.From || l.Num < 0 || l.Den <= l.Num {
 		return TimedLoad{}
 	}
 	return l
@@ -38,6 +40,22 @@ func ParseLoad(text string) (l TimedLoad) {
 
 // Ends reports whether there is a load.
 func (l TimedLoad) Ends() bool { return l.To > 0 }
+
+// BeforeGrowth returns the load and the rate that a growth turns into a typed rate by the start of the load. If today's throughput has passed
+// that rate by then, the load adds nothing.
+func (l TimedLoad) BeforeGrowth(rate units.Rate, g Growth) (TimedLoad, units.Rate) {
+	const one = 1_000_000
+	if !l.IsRate || l.From == 0 || g == 0 {
+		return l, rate
+	}
+	grown := max(g.After(one, l.From), 1)
+	rest := intmath.MulDiv(grown, l.Num, l.Den)
+	if rest >= one {
+		return TimedLoad{}, l.Rest(rate)
+	}
+	l.Num, l.Den = rest, one
+	return l, rate.Scaled(one, grown)
+}
 
 // Rest returns what is left of a rate outside the load.
 func (l TimedLoad) Rest(rate units.Rate) units.Rate {

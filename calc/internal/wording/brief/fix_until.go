@@ -2,6 +2,7 @@ package brief
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 )
@@ -12,6 +13,13 @@ func (f Fix) OnlyUntil(end calc.Millis) Fix {
 		f.Until = end
 		f.Effect = untilPrefix(end) + f.Effect
 	}
+	return f
+}
+
+// OnlyThroughLoad is [Fix.OnlyUntil] for a fix that holds until the peak of a load has passed. It replaces an earlier limit.
+func (f Fix) OnlyThroughLoad(end calc.Millis) Fix {
+	f.Effect = Words{}.Say("through the load only: %s", strings.TrimPrefix(f.Effect, untilPrefix(f.Until))).String()
+	f.Until, f.Remarks = end, append(slices.Clip(f.Remarks), Words{}.Say("holds through the load").String())
 	return f
 }
 

@@ -1,0 +1,108 @@
+package fit
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file has the fixes for a load that ends.
+
+// addLoadFixes adds a shorter retention of a loaded topic, unless keepsRetention rules that out. If a later rise takes the disks above the
+// limit anyway, it adds the fixes that hold through the load.
+func (c *Cluster) addLoadFixes(all *diskFixes, change changeSearch, keepsRetention bool) {
+	var loaded *cluster.TopicChange
+	if !keepsRetention {
+		loaded = c.largestLoaded(change.Topics())
+	}
+	all.forLoad = change.shorterRetention(loaded)
+	peak := c.levelOfLoad()
+	if all.ofChange != nil || peak.Size == 0 {
+		return
+	}
+	until := (peak.until + calc.Day - 1) / calc.Day * calc.Day
+	change.Disks, change.worst = c.Until(until), peak.Case
+	change.today.Peak, change.today.Size = change.Delta.Start.Used, change.Delta.Start.Size
+	fixes, _ := change.fixes()
+	if fixes != nil && peak.Peak >= peak.Size && c.placed != nil {
+		hardware := c.hardwareFor(until.Text())
+		fixes = append(fixes, hardware[:min(len(hardware), 1)]...)
+	}
+	all.ofChange = throughLoad(fixes, until)
+	if all.forLoad == nil {
+		all.forLoad = throughLoad(change.shorterRetention(loaded), until)
+	}
+}
+
+func throughLoad(fixes []brief.Fix, until calc.Millis) []brief.Fix {
+	for i := range fixes {
+		fixes[i] = fixes[i].OnlyThroughLoad(until)
+	}
+	return fixes
+}
+
+// largestLoaded returns the existing topic with a load that uses most of the fullest log directory, or nil.
+func (c *Cluster) largestLoaded(topics []cluster.TopicChange) *cluster.TopicChange {
+	loaded := slices.DeleteFunc(slices.Clone(topics), func(t cluster.TopicChange) bool { return t.Was == nil || !t.Load().Ends() })
+	if len(loaded) == 0 {
+		return nil
+	}
+	dir, _ := cluster.FullestDir(c.result)
+	for _, share := range dir.Filling {
+		if i := slices.IndexFunc(loaded, func(t cluster.TopicChange) bool { return includes(t.Topic, share.Topic) }); i >= 0 {
+			return &loaded[i]
+		}
+	}
+	return &loaded[0]
+}
+
+// sparesForLoad reports whether a topic must not lose records to the load of others, because the disks fit today and the change leaves it alone.
+func (c changeSearch) sparesForLoad(name string) bool {
+	isLeftAlone := func(t cluster.TopicChange) bool { return t.Name == name && !t.IsTouched && !t.Load().Ends() }
+	start := c.Delta.Start
+	return c.limit().Status(start.Used, start.Size) == brief.OK && slices.ContainsFunc(c.Topics(), isLeftAlone)
+}
+
+// shorterRetention returns the longest retention time of a topic with which a load fits, or nil. The topic may be nil.
+func (c changeSearch) shorterRetention(t *cluster.TopicChange) []brief.Fix {
+	if t == nil || c.Again == nil || c.keepsRetentionOf(t.Name) || c.limit().Status(c.worst.Peak, c.worst.Size) == brief.OK {
+		return nil
+	}
+	key, _ := t.Log.LocalRetentionKeys()
+	kept, _ := t.Log.LocalRetention()
+	isUnnamed := cluster.IsDiskUsage(t.Topic) && len(c.Topics()) > 1
+	if isUnnamed || t.Log.Compact || !limit.Expires(t.Log) || !effect.MayCut(t.Name, t.Input()) {
+		return nil
+	}
+	// The peak bends where the retention equals the time of the load, so interpolation would miss it.
+	const deepestCut, steps = 8, 6
+	var fixes []brief.Fix
+	low, high := int64(kept/deepestCut), int64(kept)
+	for range steps {
+		middle, text := roundTime((low + high) / 2)
+		if middle <= low {
+			break
+		}
+		settings := []calc.Pair{{Key: c.prefixOf(t.Topic) + key, Value: text}}
+		retry := c.Again(settings)
+		if worst, fits := c.fits(retry); !fits {
+			high = middle
+		} else if low = middle; !c.isRefused(settings) {
+			fixes = []brief.Fix{c.describeMost(settings, worst).OnlyUntil(retry.GrowsAfter)}
+		}
+	}
+	if fixes == nil {
+		return nil
+	}
+	today := effect.Config{"cleanup.policy": "delete", key: strconv.FormatInt(int64(kept), 10)}
+	fixes[0].Change = effect.Of(today, effect.Config{key: strconv.FormatInt(low, 10)})
+	if cluster.IsDiskUsage(t.Topic) {
+		fixes[0] = fixes[0].WithRemark(" ", brief.IfAllFollows{}.Phrase(brief.Words{}).String())
+	}
+	return fixes
+}
