@@ -139,6 +139,8 @@ func flagError(flags *flag.FlagSet, err error) error {
 			hint = `only "partsize scan" connects to a cluster; its --save writes a snapshot that every command reads`
 		} else if name == "for" && flags.Name() == "export" {
 			hint = `"partsize compare" solves for a value; to export it, write it after --with`
+		} else if name == "or" && flags.Name() == "compare" {
+			hint = "put one option after --with; --format md lists the others with their costs"
 		} else if near := closest("--"+name, names); near != "" {
 			hint = "did you mean " + near + "?"
 		} else if key := answer.NearestName(name); key != "" {

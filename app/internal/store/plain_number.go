@@ -223,7 +223,11 @@ func unitIn(key, text string) string {
 		_, err := calc.ParseRate("1" + unit)
 		isValid = err == nil || key == Peak && unit == "x"
 	case calc.KindPercent:
-		isValid = strings.HasPrefix(strings.TrimSpace(unit), "%") || key == view.UsedKey && sizeOf(unit) > 0
+		isShare := strings.HasPrefix(strings.TrimSpace(unit), "%")
+		if isShare && key == view.UsedKey { // the rest of a list is no unit
+			return "%"
+		}
+		isValid = isShare || key == view.UsedKey && sizeOf(unit) > 0
 	}
 	const longestSymbol = 3
 	switch symbol := strings.TrimSpace(unit); {

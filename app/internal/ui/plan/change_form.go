@@ -129,6 +129,10 @@ func (v *View) usagePair(disk pair) pair {
 		usage.Hint = "from the topics below"
 	case v.change.IsTyped() && usage.Entry.Today == "":
 		usage.Hint = "size minus available, or add topics"
+	case v.change.IsTyped() && v.hasBrokers() && strings.Count(usage.Entry.Today, "%") > 1:
+		usage.Hint = "the highest value counts"
+	case v.change.IsTyped() && v.hasBrokers():
+		usage.Hint = "size minus available, or the % of each disk"
 	case v.change.IsTyped():
 		usage.Hint = "size minus available"
 	}
@@ -185,7 +189,7 @@ func (v *View) foldedPairs() []pair {
 // goalFields returns the fields that apply to both sides of a change.
 func (v *View) goalFields() []field {
 	ofDisks := slices.DeleteFunc([]field{v.maxUsage(), v.survive()}, func(f field) bool { return !v.hasBrokers() && f.Text == "" })
-	fields := slices.Concat(v.runsOn()[1:], ofDisks, []field{v.horizon(), v.price()})
+	fields := slices.Concat(v.runsOn()[1:], ofDisks, []field{v.horizon()}, v.prices())
 	for _, key := range []string{link.ClusterSeed, link.ClusterFiles, link.ClusterMaps} {
 		if v.page.Text(key) != "" {
 			fields = append(fields, v.option(key, key, ""))

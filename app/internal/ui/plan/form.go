@@ -128,7 +128,15 @@ func (v *View) horizon() field {
 	return v.option("horizon", "Forecast for", cmp.Or(ui.If(v.grows, "1y"), "auto"))
 }
 
-func (v *View) price() field { return v.option(link.DiskPrice, "Price, GiB-month", none) }
+// prices returns the fields for the monthly prices of the disks and of a broker.
+func (v *View) prices() []field {
+	disk, broker := v.option(link.DiskPrice, "Price, GiB-month", none), v.option(link.BrokerPrice, "Broker price", none)
+	disk.Hint, broker.Hint = "such as 0.08 USD", "per month, without its disks"
+	if v.scope() != view.BrokerStorage && broker.Text == "" {
+		return []field{disk}
+	}
+	return []field{disk, broker}
+}
 
 // maxUsage returns the field for the usage limit. It names a service's threshold that overrides the default.
 func (v *View) maxUsage() field {
@@ -161,9 +169,10 @@ func (v *View) otherFields() (fields []field) {
 		fields = append(fields, f)
 	}
 	setting := func(key, label string) field { return v.option(key, label, v.defaults(key)) }
-	fields = append(fields,
-		v.horizon(), v.price(), setting("remote.price", "Remote price"),
-		setting("segment.bytes", "Segment size"), setting("segment.ms", "Segment roll time"), setting("skew", "Partition skew"))
+	fields = slices.Concat(fields, []field{v.horizon()}, v.prices(), []field{
+		setting("remote.price", "Remote price"),
+		setting("segment.bytes", "Segment size"), setting("segment.ms", "Segment roll time"), setting("skew", "Partition skew"),
+	})
 	if v.scope() == view.BrokerStorage {
 		fields = append(fields, v.option("placement", "Placement", cmp.Or(ui.If(v.plan.Question == view.Fit, view.KafkaPlaces), automatic)).withChoices(placements))
 	}

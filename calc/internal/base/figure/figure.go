@@ -63,6 +63,7 @@ type Figure struct {
 	negative  bool
 	magnified bool
 	over      Number // the 1 of 4:1, or 0
+	inPeriod  int64  // a growth before it was converted to a month
 }
 
 // Reading is one meaning of an ambiguous text.
@@ -177,6 +178,9 @@ func (f Figure) String() string {
 //text:no
 func (f Figure) parts() (n Number, suffix string) {
 	switch {
+	case f.want == Growth && f.Period != 0 && f.Period != month:
+		growth, period := f.GrowthAsTyped()
+		return Number{uint64(max(growth, -growth)), -2}, "%/" + period
 	case f.want == Share || f.want == Growth:
 		return Number{uint64(max(f.Value, -f.Value)), -2}, "%"
 	case f.want == Rate && f.CountsRecords():
@@ -194,6 +198,21 @@ func (f Figure) parts() (n Number, suffix string) {
 		return f.Number, f.Unit.Symbol
 	}
 	return f.Number, ""
+}
+
+// GrowthAsTyped returns a [Growth] in hundredths of a percent per its own period, such as "year" or "90d".
+//
+//text:no
+func (f Figure) GrowthAsTyped() (growth int64, period string) {
+	if f.Period == 0 {
+		return f.Value, "month"
+	}
+	for _, name := range [...]string{"day", "week", "month", "quarter", "year"} {
+		if Lookup(name).Size == f.Period {
+			return f.inPeriod, name
+		}
+	}
+	return f.inPeriod, PeriodText(f.Period)
 }
 
 // PeriodText returns what follows the slash of a rate, such as s or 30d.

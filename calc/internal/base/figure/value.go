@@ -207,6 +207,7 @@ func (p *parser) evaluateGrowth() *Error {
 		if p.Period%day != 0 || p.Period > 10*year {
 			return &Error{Problem: "needs a period from one day to ten years", Hint: "write the growth as 2%/month or 30%/year"}
 		}
+		p.inPeriod = growth
 		growth, p.Plain = monthlyGrowth(growth, p.Period/day), false
 	}
 	p.Value, p.negative = max(growth, -growth), growth < 0

@@ -110,6 +110,7 @@ var usualNames = []struct {
 	{"oldest.record", "", Suggested, "oldest record"},
 	{"remote.outage.tolerated", "", Suggested, "remote outage"},
 	{"disk.price", "", Suggested, "price, storage price"},
+	{"broker.price", "", Suggested, "server price, instance price"},
 	{"placement", "", Suggested, "balance, balanced"},
 	{"role", "", Suggested, "leader, follower"},
 }

@@ -189,7 +189,7 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 		return invalid(typed, "cannot be combined with one throughput for several topics", "use NAME:throughput for each topic, or remove disk.used")
 	}
 	if hasSharedLoad && s.changes == nil {
-		s.warn("beside %s, the throughput is that of the existing data; add new traffic with: partsize compare … --with NAME:throughput=RATE", UsedKey)
+		s.warn(throughputOfToday)
 	}
 
 	s.used = read
@@ -214,10 +214,13 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 		s.used.Topic, s.used.Brokers, s.used.IsCounted = name, len(brokers.Brokers), isCounted || isOfInstance
 		i := slices.IndexFunc(d.Topics, func(t cluster.Topic) bool { return t.Name == name })
 		s.used.IsOneTopic = isCounted && i >= 0 && cluster.HasRealPartitions(d, &d.Topics[i])
+		held := levels.held(rest, total)
 		if s.used.IsOneTopic && stored == 0 && !isOfInstance {
 			rest = inWholeReplicas(rest, &d.Topics[i], brokers)
 		}
-		rest -= usage.OverheadOf(link.Input(s.Settings).Given).In(rest) // the simulation adds it again
+		overhead := usage.OverheadOf(link.Input(s.Settings).Given) // the simulation adds it again
+		rest, held = rest-overhead.In(rest), held-overhead.In(held)
+		s.used.Held = min(held, rest)
 		s.addRemainder(rest.ShortText(), len(others.Topics) == 0 && s.Document == nil)
 	}
 	return nil
@@ -323,13 +326,19 @@ func (in *Input) addRemainder(size string, isAlone bool) {
 	in.Settings = append(slices.Clip(in.Settings), in.used.size)
 }
 
+// throughputOfToday is a warning for a question that is no comparison.
+const throughputOfToday = "beside disk.used, the throughput is that of the existing data; add new traffic with: partsize compare … --with NAME:throughput=RATE" //text:yes
+
 // AsToday returns the scenario as a side of a comparison. Its disks then keep their sizes. Its topics exist, so [UsedKey] includes them.
 func (s *Scenario) AsToday() *Scenario {
 	s = s.KeepingDisks()
-	if s.used.mayBeNew == nil && !s.used.StartsSteady {
+	if s.used.mayBeNew == nil && !s.used.StartsSteady && !slices.Contains(s.Warnings, throughputOfToday) {
 		return s
 	}
-	return s.Edited(func(in *Input) { in.used.mayBeNew, in.used.StartsSteady = nil, false })
+	return s.Edited(func(in *Input) {
+		in.used.mayBeNew, in.used.StartsSteady = nil, false
+		in.Warnings = without(in.Warnings, func(warning string) bool { return warning == throughputOfToday })
+	})
 }
 
 // readUsageOfPlan reads [UsedKey] in a plan's baseline, and returns the plan without it. Both the input and that of the baseline, plain, get

@@ -18,9 +18,14 @@ type Levels []int64
 
 // parseLevels returns nil unless a text has several percentages, each with its sign. That keeps "62,5%" a single one.
 func parseLevels(text string) (levels Levels) {
-	for item := range strings.SplitSeq(text, ",") {
-		f, err := figure.Parse(item, figure.Context{Want: figure.Share})
-		if err != nil || f.Value < 0 || f.Value > Whole || !strings.HasSuffix(strings.TrimSpace(item), "%") {
+	const separators = ",; \t\r\n"
+	items, isComplete := strings.CutSuffix(strings.TrimRight(text, separators), "%")
+	if !isComplete {
+		return nil
+	}
+	for item := range strings.SplitSeq(items, "%") {
+		f, err := figure.Parse(strings.TrimLeft(item, separators)+"%", figure.Context{Want: figure.Share})
+		if err != nil || f.Value < 0 || f.Value > Whole {
 			return nil
 		}
 		levels = append(levels, f.Value) // an added broker has 0 %
@@ -39,13 +44,20 @@ func (l Levels) check(typed calc.Pair, disks usage.Cluster) *calc.FieldError {
 	return invalid(typed, fmt.Sprintf("has %d values, but the number of disks is %d", len(l), disks.DirCount()), "list every disk, or only the fullest")
 }
 
-// Average returns the mean, rounded up to a whole percent.
-func (l Levels) Average() int64 {
-	var sum int64
-	for _, share := range l {
-		sum += share
+// Average returns the mean, rounded up.
+func (l Levels) Average() int64 { return intmath.MulDivUp(intmath.Sum(l), 1, int64(len(l))) }
+
+// held returns [cluster.DiskUsage.Held] for the remainder of some total, in which every disk counts as the fullest. It is 0 without a list, and
+// if the topics leave too little other data to take the difference from.
+func (l Levels) held(remainder, total calc.Bytes) calc.Bytes {
+	if l == nil {
+		return 0
 	}
-	return min(intmath.MulDivUp(sum, 1, int64(len(l))*100)*100, slices.Max(l))
+	absent := total - calc.Bytes(intmath.MulDiv(int64(total), l.Average(), slices.Max(l)))
+	if absent > remainder+remainder/10 {
+		return 0
+	}
+	return max(remainder-absent, remainder/100)
 }
 
 // UsedLevels returns the list in [UsedKey], or nil.
@@ -60,17 +72,10 @@ func (in *Input) AboveAverage() calc.Bytes {
 	return calc.Bytes(intmath.MulDiv(int64(in.used.disk), above, Whole))
 }
 
-// Evened returns the scenario as if each of today's disks held their average. It is nil without a list, for disks that differ in size, and
-// if the topics leave too little other data to take the difference from.
+// Evened returns the scenario as if each of today's disks held their average. It is nil if that is not known, or if the disks differ in size.
 func (s *Scenario) Evened() *Scenario {
-	u := s.used
-	rest, err := calc.ParseBytes(u.size.Value)
-	if u.levels == nil || u.disk == 0 || err != nil {
+	if s.used.Held == 0 || s.used.disk == 0 {
 		return nil
 	}
-	counted := calc.Bytes(intmath.MulDiv(int64(u.disk), (u.share-u.levels.Average())*int64(len(u.levels)), Whole)) // but not there
-	if counted > rest+rest/10 {
-		return nil
-	}
-	return s.Supposing([]calc.Pair{{Key: u.size.Key, Value: max(rest-counted, rest/100).ShortText()}})
+	return s.Supposing([]calc.Pair{{Key: s.used.size.Key, Value: s.used.Held.ShortText()}})
 }

@@ -63,7 +63,7 @@ func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, jud
 // CompleteQuestion adds the growth, the usage limit, the overhead and the steps to the words that repeat an input. In a comparison,
 // those words are about the baseline.
 func CompleteQuestion(d *brief.Draft, s *scenario.Scenario, all *cluster.Description) {
-	var steps string
+	var steps, fastest string
 	var overhead usage.Overhead
 	var growths []int64 // in hundredths of a percent per month
 	for i := range all.Topics {
@@ -71,12 +71,18 @@ func CompleteQuestion(d *brief.Draft, s *scenario.Scenario, all *cluster.Descrip
 		overhead = max(overhead, usage.OverheadOf(in.Given))
 		text, _ := in.Given("steps")
 		steps = cmp.Or(steps, text)
-		growths = append(growths, int64(cluster.GrowthOf(in)))
+		growth := int64(cluster.GrowthOf(in))
+		if growth > 0 && (growths == nil || growth > slices.Max(growths)) {
+			fastest = typedGrowth(in)
+		}
+		growths = append(growths, growth)
 	}
 	if added := cluster.NewTopics(all); added != nil && s.AddDir == "" { // it may be a misspelling
 		d.Question += "; " + fmt.Sprintf("new %s", cluster.TopicList(added))
 	}
-	if s.DiskUsed() != "" {
+	if s.DiskUsed() != "" && s.IsCompared() { // the words are about today anyway
+		d.Question += "; " + fmt.Sprintf("%s used", s.UsedText(d.Units))
+	} else if s.DiskUsed() != "" {
 		d.Question += "; " + fmt.Sprintf("%s used today", s.UsedText(d.Units))
 	}
 	if s.UsedLevels() != nil {
@@ -89,12 +95,11 @@ func CompleteQuestion(d *brief.Draft, s *scenario.Scenario, all *cluster.Descrip
 		}
 		d.Question += "; " + grows
 	}
-	if len(growths) > 0 && slices.Max(growths) > 0 {
-		growth := textfmt.Decimal(slices.Max(growths), 2) + "%"
+	if fastest != "" {
 		if slices.Min(growths) < slices.Max(growths) {
-			growth = fmt.Sprintf("up to %s", growth)
+			fastest = fmt.Sprintf("up to %s", fastest)
 		}
-		d.Question += "; " + fmt.Sprintf("growing by %s per month for %s", growth, format.Horizon(horizonOf(d, all.Horizon)))
+		d.Question += "; " + fmt.Sprintf("growing by %s for %s", fastest, format.Horizon(horizonOf(d, all.Horizon)))
 	}
 	if s.Goals.MaxUsage > 0 && !slices.Contains(d.Unused, "max.disk.usage") {
 		d.Question += "; " + fmt.Sprintf("disks at most %s full", brief.Limit(s.Goals.MaxUsage))

@@ -20,10 +20,13 @@ func (s *solver) topicFormula(c *clusterSum, t topicSum, unit format.Unit) strin
 	l, replicas := c.first(t), textfmt.Count(t.Replication, "replica", "replicas")
 	p := &format.Product{Unit: unit, Bytes: t.product}
 	if used := cluster.DiskUsageOf(s.topics); used != nil && used.Name == t.Name && cluster.SizeOf(used).Applies() {
-		return "from the disk usage, with all replicas"
+		if s.topics.HasUnevenDisks() {
+			return "as if every disk were as full as the fullest"
+		}
+		return "from today's usage, with all replicas"
 	}
 	if t.basis == byMeasuredSize && slices.Contains(cluster.InUsedSpace(s.topics), t.Name) {
-		return "counted with the existing data"
+		return "counted with the stored data"
 	}
 	switch t.basis {
 	case byMeasuredSize:
