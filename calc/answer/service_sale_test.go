@@ -83,13 +83,13 @@ func TestFiveTimesTheStorageNeedsAnotherPlan(t *testing.T) {
 func TestATotalStorageCostsItsSize(t *testing.T) {
 	t.Parallel()
 	const price = " disk.price=1"
-	changed := compareOn(t, "tencent-ckafka", "storage=500GiB disk.used=70%"+runningFor3Days+price, "storage=1000GiB").Brief().Cost()
-	assert.Equal(t, []int64{500_00, 1000_00}, []int64{changed.Before, changed.Cents})
-	instance := compareOn(t, "apsaramq", "disk=18TiB partitions=24 throughput=1MB/s retention=7d"+price, "disk=24TiB").Brief().Cost()
-	assert.Equal(t, []int64{18 * 1024_00, 24 * 1024_00}, []int64{instance.Before, instance.Cents})
-	solved := ask(t, loadOnService("tencent-ckafka", "brokers=3 throughput=1MB/s retention=3d"+price), answer.Size{}).Brief()
-	assert.Contains(t, spaced(strings.Join(solved.Findings, " ")), "storage=800GB")
-	assert.InDelta(t, 800e9/(1<<30)*100, solved.Cost().Cents, 1)
+	total := compareOn(t, "tencent-ckafka", "storage=500GiB disk.used=70%"+runningFor3Days+price, "storage=1000GiB")
+	assert.Equal(t, int64(1000_00), total.Cost())
+	instance := compareOn(t, "apsaramq", "disk=18TiB partitions=24 throughput=1MB/s retention=7d"+price, "disk=24TiB")
+	assert.Equal(t, int64(24*1024_00), instance.Cost())
+	solved := ask(t, loadOnService("tencent-ckafka", "brokers=3 throughput=1MB/s retention=3d"+price), answer.Size{})
+	assert.Contains(t, solved.Summary+findingsOf(solved), "storage=800GB")
+	assert.InDelta(t, 800e9/(1<<30)*100, solved.Cost(), 1)
 }
 
 func TestSizeOnGoogleSaysHowMuchIsStored(t *testing.T) {

@@ -167,8 +167,9 @@ func TestServiceOfFilesSuppliesDefaults(t *testing.T) {
 		}
 		named := answer.Load(answer.Input{Read: read, Settings: pairs("produce=100kB/s brokers=3")})
 		plain := answer.Load(answer.Input{Settings: explicit})
-		for _, q := range []answer.Question{answer.Partition{}, answer.Cluster{}, answer.Size{For: "disk"}} {
-			assert.Equal(t, ask(t, plain, q).Fullest.Peak, ask(t, named, q).Fullest.Peak, "%T", q)
+		own := request.Limits().Overhead // a solved disk has it in its headroom
+		for q, more := range map[answer.Question]calc.Bytes{answer.Partition{}: own, answer.Cluster{}: own, answer.Size{For: "disk"}: 0} {
+			assert.Equal(t, ask(t, plain, q).Fullest.Peak+more, ask(t, named, q).Fullest.Peak, "%T", q)
 		}
 	})
 }

@@ -14,20 +14,11 @@ import (
 	"github.com/partsize/partsize/calc/provider"
 )
 
-// checkLocalStorage handles topics of which the service keeps an unknown part on the brokers. The answer is then how much it stores, and a
-// question about given disks is rejected.
-func (s *solver) checkLocalStorage() error {
+// tiersUnknownPart reports whether the service keeps an unknown part of some topic on the brokers.
+func (s *solver) tiersUnknownPart() bool {
 	// An AlwaysTiered service keeps only compacted topics entirely on the brokers.
 	isTiered := func(t cluster.Topic) bool { return !cleanup.Has(s.topics.TopicInput(&t).Get("cleanup.policy"), "compact") }
-	if s.service.Offer == nil || !s.service.Offer.AlwaysTiered || !slices.ContainsFunc(s.topics.Topics, isTiered) {
-		return nil
-	}
-	if _, hasDisk := typedValue(s.typed, string(Disk)); s.target != Disk && (s.target != "" || hasDisk) {
-		return scenario.InputError("service", "%s decides how much data stays on local disk, so only compacted topics can be sized for its disks; "+
-			"solve for disk to see how much it stores", s.service.Offer.Name)
-	}
-	s.target, s.service.Limits.Scope = Disk, provider.NoStorage
-	return nil
+	return s.service.Offer != nil && s.service.Offer.AlwaysTiered && slices.ContainsFunc(s.topics.Topics, isTiered)
 }
 
 // assumeServiceBrokers supplies a broker count for services whose customers do not choose one.
@@ -53,6 +44,9 @@ func (s *solver) checkService() error {
 	}
 	name, scope := s.service.Offer.Name, s.service.Limits.Scope
 	switch {
+	case s.target != Disk && s.tiersUnknownPart():
+		return scenario.InputError("service", "%s decides how much data stays on local disk, so only compacted topics can be sized for its disks; "+
+			"solve for disk to see how much it stores", name)
 	case s.limitsReservation(), s.limitsByTime() && !s.service.Offer.Cleans:
 		// retention.bytes can be solved for if it must fit reserved storage, or if it only has to keep the retention time. The latter
 		// does not hold on a service that deletes data by disk usage (Cleans).
