@@ -8,7 +8,7 @@ type Goal struct {
 	Ceiling usage.Ceiling
 }
 
-// Phrase returns words such as "the goal is at most 80 %, because Aiven blocks writes at 95 %".
+// Phrase returns words such as "the limit is 80 %, because Aiven blocks writes at 95 %".
 func (g Goal) Phrase(w Words) Phrase {
 	c := g.Ceiling
 	reason := w.Say("Kafka cannot write to a full disk")
@@ -20,5 +20,5 @@ func (g Goal) Phrase(w Words) Phrase {
 	case Limit(100*c.Advised) == g.Limit && g.Limit < usage.DefaultMaxUsage:
 		reason = w.Say("%s alerts above that", c.Service)
 	}
-	return w.Say("the goal is at most %s, because %s", g.Limit, reason)
+	return w.Say("the limit is %s, because %s", g.Limit, reason)
 }

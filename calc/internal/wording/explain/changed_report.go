@@ -1,7 +1,8 @@
 package explain
 
 import (
-	"github.com/partsize/partsize/calc"
+	"strings"
+
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -9,19 +10,17 @@ import (
 func (c Changed) AddTo(d *brief.Draft) {
 	w := d.Words()
 	d.Question = c.Phrase(w).Capital()
-	d.Appendix.Changes, d.Appendix.ChangedKeys, d.Appendix.TodaysDisks = nil, nil, nil
+	var edits []brief.Edit
 	if c.Added != "" {
-		d.Appendix.Changes = append(d.Appendix.Changes, w.Say("new %s", c.Added))
+		edits = append(edits, brief.Edit{Words: w.Say("new %s", c.Added)})
 	}
 	for _, load := range c.Loads {
-		d.Appendix.Changes = append(d.Appendix.Changes, load)
+		edits = append(edits, brief.Edit{Words: load, IsLoad: true, Starts: load.Starts})
 	}
 	for _, s := range c.Settings {
 		key := s[0]
-		change := w.Say("%s %s → %s", brief.SettingInWords(key), brief.ValueInWords(key, s[1]), brief.ValueInWords(key, s[2]))
-		d.Appendix.Changes, d.Appendix.ChangedKeys = append(d.Appendix.Changes, change), append(d.Appendix.ChangedKeys, key)
-		if (key == "disk" || key == "storage" || key == "brokers") && s[1] != "" {
-			d.Appendix.TodaysDisks = append(d.Appendix.TodaysDisks, calc.Pair{Key: key, Value: s[1]})
-		}
+		words := w.Say("%s %s → %s", brief.SettingInWords(key), brief.ValueInWords(key, s[1]), brief.ValueInWords(key, s[2]))
+		edits = append(edits, brief.Edit{Words: words, Key: key, Before: s[1], After: s[2]})
 	}
+	d.Appendix.Changes, d.Appendix.Lead = edits, strings.TrimSuffix(d.Question, c.Baseline.Phrase(w).String())
 }

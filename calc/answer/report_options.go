@@ -1,0 +1,185 @@
+package answer
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file calculates the options of a report. A fix keeps the peak that its search has simulated.
+
+// decide sets a change beside what happens without it, and selects the options: its own fixes if it has any or needs some, and otherwise
+// those of the cluster without it.
+func (o origin) decide(b *brief.Brief, h *brief.Handover) {
+	d, cost := &h.Decision, b.Cost()
+	d.With = prospectOf(b)
+	if b.Change.Restore != nil {
+		d.Restore = b.Change.Restore()
+	}
+	if without := b.Appendix.Without; without != nil {
+		d.First, d.FirstCost = new(*without), cost.Today()
+		if deadline := b.Change.Deadline; deadline != nil {
+			d.First.Full = &deadline.FullAt
+		}
+	}
+	if a := o.cluster(); a != nil && a.disks.Baseline != nil {
+		d.Today = hardwareOf(a.disks.Baseline)
+		if d.First != nil {
+			d.First.Dates = a.disks.DatesWithoutChange()
+		}
+	}
+	first := o.withoutRemedy(b, d)
+	if b.Status == brief.Fails || b.ExceedsLimit() || first == nil && !isCrowded(d.First, b.Limit) {
+		h.Options = optionsOf(b, b.Fixes)
+		return
+	}
+	if first == nil && o.today != nil {
+		first = o.today()
+	}
+	if first != nil && first.ExceedsLimit() {
+		d.IsInstead = true
+		h.Options = optionsOf(first, slices.DeleteFunc(slices.Clone(first.Fixes), func(f brief.Fix) bool { return variesChange(f, b) }))
+	}
+}
+
+func isCrowded(p *brief.Prospect, limit brief.Limit) bool {
+	return p != nil && (limit.Status(p.Peak.Bytes, p.Peak.Size) != brief.OK || p.Full != nil && p.Full.At <= p.Within)
+}
+
+// prospectOf returns the fullest disk with a change. Its peak is that of the screen, if that has one.
+func prospectOf(b *brief.Brief) (p brief.Prospect) {
+	p.Within = b.Change.Growth
+	if a := originOf(&b.Draft).cluster(); a != nil && a.disks.Baseline != nil {
+		p = a.disks.Prospect()
+	}
+	bars := slices.DeleteFunc(slices.Clone(b.Bars), func(bar brief.Bar) bool { return bar.Aside })
+	if len(bars) > 0 {
+		share := func(bar brief.Bar) int64 {
+			return intmath.MulDiv(int64(bar.Peak), 1_000_000, int64(max(bar.SizeAtPeak(), 1)))
+		}
+		fullest := slices.MaxFunc(bars, func(x, y brief.Bar) int { return cmp.Compare(share(x), share(y)) })
+		p.Peak = brief.Amount{Bytes: fullest.Peak, Size: fullest.SizeAtPeak()}
+	} else if b.Appendix.Without == nil { // nothing is known, or the figures are refuted
+		return brief.Prospect{}
+	}
+	return p
+}
+
+// withoutRemedy returns the answer about the rest of a change that also makes room, and makes that the first row of a decision. It is nil
+// unless the rest needs that room.
+func (o origin) withoutRemedy(b *brief.Brief, d *brief.Decision) *brief.Brief {
+	var remedy brief.Remedies
+	var undo []calc.Pair
+	hasRest := false
+	for _, e := range b.Appendix.Changes {
+		isShortened := func(p calc.Pair) bool { return p.Key == e.Key || names.WithoutTopic(p.Key) == e.Key }
+		switch {
+		case e.Key == "brokers" && isRaised(e):
+			remedy, undo = remedy|brief.MoreBrokers, append(undo, calc.Pair{Key: e.Key, Value: e.Before})
+		case (e.Key == "disk" || e.Key == "storage") && isRaised(e):
+			remedy, undo = remedy|brief.LargerDisks, append(undo, calc.Pair{Key: e.Key, Value: e.Before})
+		case strings.Contains(names.WithoutTopic(e.Key), "retention.") && slices.ContainsFunc(b.Shortened, isShortened):
+			remedy |= brief.ShorterRetention
+		default:
+			hasRest = true
+		}
+	}
+	if remedy == 0 || !hasRest || o.adjusted == nil || d.First == nil {
+		return nil
+	}
+	if remedy&brief.ShorterRetention != 0 {
+		undo = append(undo, b.Shortened...)
+	}
+	rest := o.adjusted(undo)
+	if rest == nil || !rest.IsChange() || !rest.ExceedsLimit() {
+		return nil
+	}
+	today := d.First
+	d.First, d.Remedy, d.FirstCost = new(prospectOf(rest)), remedy, rest.Cost()
+	d.First.Today, d.First.Daily = today.Today, today.Daily
+	return rest
+}
+
+// isRaised reports whether an edit raises a size or a count.
+func isRaised(e brief.Edit) bool {
+	before, err := calc.ParseBytes(e.Before)
+	after, _ := calc.ParseBytes(e.After) // 0 if it is not set
+	return err == nil && after > before
+}
+
+// variesChange reports whether a fix is only more or less of a change, and so no alternative to it.
+func variesChange(f brief.Fix, change *brief.Brief) bool {
+	return f.CutsTraffic() || slices.ContainsFunc(settingsOf(f), func(p calc.Pair) bool {
+		return link.Pairs(change.Shortened).Get(p.Key) != "" || slices.ContainsFunc(change.Appendix.Changes, func(e brief.Edit) bool {
+			return p.Key != "horizon" && (p.Key == e.Key || names.WithoutTopic(p.Key) == e.Key && !f.Change.Deletes())
+		})
+	})
+}
+
+// optionsOf prices some fixes of an answer.
+func optionsOf(b *brief.Brief, fixes []brief.Fix) brief.Options {
+	o := originOf(&b.Draft)
+	options := brief.Options{Evened: b.Evened, Cost: b.Cost(), Deletes: b.Change != nil && b.DeletesRecords()}
+	if a := o.cluster(); a != nil {
+		options.On = hardwareOf(a.disks)
+	}
+	for _, fix := range fixes {
+		option, settings := brief.Option{Fix: fix}, link.Pairs(settingsOf(fix))
+		if size, err := calc.ParseBytes(settings.Get("disk")); err == nil && options.On.Disks > 0 && !b.JudgesInstance {
+			option.Each = size
+			if shares := int64(options.On.Disks) / o.job.in.Volumes(); shares > 1 { // each disk is bought in a round size
+				option.Each = b.Units.Up(calc.Bytes(intmath.MulDivUp(int64(size), 1, shares)))
+				settings = settings.With("disk", (option.Each * calc.Bytes(shares)).Text())
+				option.Peak.Size = calc.Bytes(intmath.MulDiv(int64(option.Peak.Size), int64(option.Each)*shares, int64(size)))
+			}
+		}
+		if options.Cost.Cents > 0 && o.job != nil {
+			option.Cost = o.job.again(o.question, changing(o.job.forMainTopic(settings)...)).cost()
+		}
+		options.Fixes = append(options.Fixes, option)
+	}
+	return options
+}
+
+// cost returns the monthly cost in the answer. It is empty if the input is invalid, or if the question was canceled.
+func (r retry) cost() brief.Cost {
+	if _, isCluster := r.question.(Cluster); isCluster {
+		if c, err := r.job.cluster(); err == nil {
+			if cost, isKnown := fit.CostOfHardware(r.job.in, c.Description); isKnown {
+				return cost
+			}
+		}
+	}
+	fixed, err := r.ask()
+	if err != nil {
+		return brief.Cost{}
+	}
+	draft := fixed.draft()
+	return draft.Cost()
+}
+
+func settingsOf(fix brief.Fix) (settings []calc.Pair) {
+	for _, setting := range fix.Settings {
+		key, value, _ := strings.Cut(setting, "=")
+		settings = append(settings, calc.Pair{Key: key, Value: value})
+	}
+	return settings
+}
+
+// hardwareOf returns the brokers of a cluster as they are bought.
+func hardwareOf(c *fit.Cluster) brief.Hardware {
+	bought := c.Cluster.AsBought()
+	h := brief.Hardware{Brokers: len(bought.Brokers), Disks: bought.FewestDirs(), Storage: c.StorageText()}
+	each, all := bought.SmallestDir(), bought.Capacity()
+	if all-each*calc.Bytes(h.Brokers*h.Disks) <= all/1000 { // dividing a total loses a little
+		h.Each = each
+	}
+	return h
+}

@@ -1,0 +1,272 @@
+package brief
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// This file has the report of a change. It leads with the decision: the verdict, the cost, the deadline, and one table of options.
+
+func (r *report) ofChange() {
+	edits := r.edits()
+	r.title(r.listOfEdits(edits, ", ", mostInTitle))
+	var warning string
+	if r.DeletesRecords() {
+		warning = "Deleted records cannot be restored."
+	}
+	r.headline(warning)
+	deadline, isDated := r.deadline()
+	r.list(r.costOfChange(), deadline)
+	r.optionsOfChange()
+	r.figures()
+	r.paragraph(r.glossary(r.Decision.With.Peak.Size > 0))
+	r.paragraph(r.lostBroker())
+	findings := r.AllFindings()
+	if isDated {
+		findings = r.withoutRepeatedBars(findings)
+	}
+	r.remarks(findings, func(p Part) bool { return is[FreesInTotal](p) && r.DeletesRecords() && r.hasOptions() })
+	r.sum()
+	if old := r.Change.Deadline; isDated && old != nil { // an export starts with it
+		r.Commands.Warnings = slices.DeleteFunc(slices.Clone(r.Commands.Warnings), func(warning string) bool { return text(warning) == r.say(*old) })
+	}
+	r.commands(r.order())
+	var all string
+	if len(edits) > mostInTitle {
+		all = text(format.SpellOut(fmt.Sprintf("All changes: %s.", r.listOfEdits(edits, "; ", mostInList))))
+	}
+	r.inputs(r.today(), all)
+	r.footer()
+}
+
+// mostInTitle is the number of changes that a title names.
+const mostInTitle = 2
+
+// edits returns the parts of the change. Several disks per broker are named as they are bought.
+func (r *report) edits() (all []Part) {
+	w, old, now := r.Words(), r.Decision.Today, r.Hardware
+	for _, e := range r.Appendix.Changes {
+		switch {
+		case e.Key != "disk" || old.Each == 0 || now.Each == 0 || max(old.Disks, now.Disks) == 1:
+			all = append(all, e.Words)
+		case old.Disks == now.Disks:
+			all = append(all, w.Say("%d disks of %s → %s", old.Disks, r.disk(old.Each), r.disk(now.Each)))
+		default:
+			all = append(all, w.Say("%s of %s → %d of %s", textfmt.Count(old.Disks, "disk", "disks"), r.disk(old.Each), now.Disks, r.disk(now.Each)))
+		}
+	}
+	return all
+}
+
+func (r *report) listOfEdits(edits []Part, separator string, most int) string {
+	list := r.Words().Join(separator, edits[:min(len(edits), most)]...)
+	if len(edits) > most {
+		return fmt.Sprintf("%s and %s", list, textfmt.Count(len(edits)-most, "more change", "more changes"))
+	}
+	return list.String()
+}
+
+// today describes the cluster before the change.
+func (r *report) today() string {
+	today := strings.TrimSuffix(r.input, ".") + "."
+	if cluster, hasLead := strings.CutPrefix(today, plain(format.SpellOut(r.Appendix.Lead))); hasLead {
+		today = fmt.Sprintf("Today: %s", cluster)
+	}
+	if d := r.Decision; d.First != nil && d.First.Within == 0 && d.With.Within == 0 && !r.UsesGrowth {
+		today = textfmt.Sentences(today, "No growth is assumed.")
+	}
+	return text(today)
+}
+
+func (r *report) costOfChange() string {
+	c := r.Cost()
+	if c.Cents == 0 || c.Before == 0 {
+		return r.costOfPlan()
+	}
+	var scaled string
+	if before, after := max(c.EnlargedBefore, c.Before), max(c.Enlarged, c.Cents); c.Enlarged+c.EnlargedBefore > 0 && before == after {
+		scaled = fmt.Sprintf("After autoscaling, it is %s with or without the change.", c.Money(after))
+	} else if c.Enlarged+c.EnlargedBefore > 0 {
+		scaled = fmt.Sprintf("After autoscaling, it is %s with the change, and %s without.", c.Money(after), c.Money(before))
+	}
+	total := fmt.Sprintf("The total stays at %s.", r.total(c))
+	if c.Cents > c.Before {
+		total = fmt.Sprintf("The total rises from %s to %s.", c.Money(c.Before), r.total(c))
+	} else if c.Cents < c.Before {
+		total = fmt.Sprintf("The total falls from %s to %s.", c.Money(c.Before), r.total(c))
+	}
+	extra := fmt.Sprintf("Cost: %s per month, or %s per year", c.difference(), c.YearlyDifference())
+	lead := strong(text(extra + "."))
+	switch bought := r.bought(c); {
+	case bought != "":
+		lead = fmt.Sprintf("%s for %s.", strong(text(extra+",")), text(bought))
+	case c.Cents != c.Before:
+	case c.Enlarged != c.EnlargedBefore || c.Apart != c.ApartBefore || c.WithoutRemote:
+		lead = strong("Cost: none for the disks at first.")
+	default:
+		lead = strong("Cost: none.")
+	}
+	return textfmt.Sentences(lead, text(total), text(scaled))
+}
+
+// bought returns the hardware that a change adds or gives up, or "".
+func (r *report) bought(c Cost) string {
+	var all []string
+	if more := c.Brokers - c.BrokersBefore; c.Servers > 0 && more > 0 {
+		all = append(all, textfmt.Count(more, "more broker", "more brokers"))
+	} else if c.Servers > 0 && more < 0 {
+		all = append(all, fmt.Sprintf("%s fewer", textfmt.Count(-more, "broker", "brokers")))
+	}
+	if more := c.Disks - c.DisksBefore; more > c.Disks/1000 {
+		all = append(all, fmt.Sprintf("%s more disk space", r.disk(more)))
+	} else if -more > c.Disks/1000 {
+		all = append(all, fmt.Sprintf("%s less disk space", r.disk(-more)))
+	}
+	return textfmt.And(all)
+}
+
+// order returns what must happen before the commands of the change, or "".
+func (r *report) order() string {
+	var sentences []string
+	old, now := r.Decision.Today, r.Hardware
+	if now.Each > old.Each || now.Disks > old.Disks {
+		sentences = append(sentences, "Enlarge the disks first.")
+	}
+	if now.Brokers > old.Brokers {
+		sentences = append(sentences, "Add the brokers first.")
+	}
+	if restore := r.Decision.Restore; restore != nil {
+		sentences = append(sentences, r.say(restore.TooEarly(), *restore))
+	}
+	return textfmt.Sentences(sentences...)
+}
+
+// lostBroker says if the other disks could not take over the data of a broker.
+func (r *report) lostBroker() string {
+	if r.Lost == nil || r.Lost.Size == 0 || r.Lost.Peak < r.Lost.Size {
+		return ""
+	}
+	return fmt.Sprintf("A failed broker does not fill the other disks. It must be replaced, because they have no room for its data (%s).", format.Share(r.Lost.Peak, r.Lost.Size))
+}
+
+// hasOptions reports whether the table of options would have a figure or a fix.
+func (r *report) hasOptions() bool { return r.Decision.With.Peak.Bytes > 0 || len(r.Options.Fixes) > 0 }
+
+func (r *report) optionsOfChange() {
+	if !r.hasOptions() {
+		return
+	}
+	d, w := r.Decision, r.Words()
+	within, header := d.With.Within, w.Say("peak")
+	if d.First != nil {
+		within = cmp.Or(within, d.First.Within)
+	}
+	if within > 0 {
+		header = w.Say("peak within %s", Horizon(within))
+	}
+	t := optionsTable(text(format.SpellOut(header.Capital())))
+	if d.First != nil {
+		label := "No change"
+		if d.Remedy != 0 {
+			label = d.Remedy.Phrase(w).Capital()
+		}
+		t.Add(optionRow(label, r.peak(*d.First), d.FirstCost.Since(r.Cost().Today()), r.outcome(*d.First, within)...)...)
+	}
+	own := optionRow("This change", r.peak(d.With), r.Cost(), slices.Concat(r.outcome(d.With, within), r.notesOfChange())...)
+	for i, cell := range own[:len(own)-1] {
+		if cell != "" {
+			own[i] = strong(cell)
+		}
+	}
+	t.Add(own...)
+	label := func(words string) string { return fmt.Sprintf("With this change: %s", words) }
+	if d.IsInstead {
+		label = textfmt.Capital
+	}
+	t.Rows = append(t.Rows, r.optionRows(label, d.With.Within)...)
+	r.m.Table(withoutEmptyColumns(t))
+}
+
+// Phrase returns words such as "without the new disks". For no remedy, they are about the whole change.
+func (all Remedies) Phrase(w Words) Phrase {
+	var parts []string
+	for i, words := range [...]string{"the new disks", "the new brokers", "the shorter retention"} {
+		if all&(1<<i) != 0 {
+			parts = append(parts, words)
+		}
+	}
+	if parts == nil {
+		return w.Say("without the change")
+	}
+	return w.Say("without %s", textfmt.And(parts))
+}
+
+func (r *report) peak(p Prospect) string {
+	if p.IsAtLeast && p.Peak.Bytes > 0 && r.Limit.Status(p.Peak.Bytes, p.Peak.Size) != Fails {
+		return fmt.Sprintf("at least %s", r.level(p.Peak))
+	}
+	return r.level(p.Peak)
+}
+
+// outcome returns the notes about the peak of one side. usual is the time in the header of the table.
+func (r *report) outcome(p Prospect, usual calc.Millis) (notes []string) {
+	w := r.Words()
+	var alarm Part
+	switch status := r.Limit.Status(p.Peak.Bytes, p.Peak.Size); {
+	case p.Full != nil && (p.Within == 0 || p.Full.At <= p.Within):
+		alarm = p.full()
+	case status == Fails:
+		alarm = w.Say("does not fit")
+	case status == Tight:
+		alarm = w.Say("above the limit")
+	}
+	if alarm != nil {
+		notes = append(notes, strong(text(format.SpellOut(alarm.Phrase(w).String()))))
+	}
+	if p.Within > 0 && p.Within != usual {
+		notes = append(notes, text(format.SpellOut(w.Say("peak within %s", Horizon(p.Within)).String())))
+	}
+	if p.Lost != usage.NoFailure {
+		notes = append(notes, w.Say("peak after %s", Lost(p.Lost)).String())
+	}
+	return notes
+}
+
+// notesOfChange returns what the change loses, and the levels that it has beside its peak.
+func (r *report) notesOfChange() (notes []string) {
+	w, peak := r.Words(), r.Decision.With.Peak
+	if r.Status == Fails && r.Decision.With.Full == nil && r.Limit.Status(peak.Bytes, peak.Size) != Fails {
+		notes = append(notes, strong("fails, as stated above"))
+	} else if r.Deciding > 0 && !r.figureLeads() {
+		notes = append(notes, strong("not certain, because input is missing"))
+	}
+	if freed, isKnown := r.Change.Frees.(FreesInTotal); r.DeletesRecords() && isKnown {
+		notes = append(notes, fmt.Sprintf("%s %s at once", strong("deletes records,"), text(r.Units.Size(calc.Bytes(freed)))))
+	} else if r.DeletesRecords() {
+		notes = append(notes, strong("deletes records"))
+	}
+	if restore := r.Decision.Restore; restore != nil && restore.Fits {
+		notes = append(notes, format.SpellOut(fmt.Sprintf("the old retention can return %s after the load starts", format.RoundedUp(restore.After))))
+	} else if restore != nil && restore.IsTooFull() {
+		notes = append(notes, "the old retention does not fit after the load either")
+	}
+	for _, bar := range r.ShownBars() {
+		switch share := format.Share(bar.Used, bar.SizeToday()); {
+		case bar.IsRow && !bar.Aside && bar.Used > 0 && bar.Size > 0 && share != r.level(peak):
+			notes = append(notes, fmt.Sprintf("%s at first", share))
+		case bar.Side == OnTheWay && bar.Size > 0:
+			notes = append(notes, text(format.SpellOut(w.Join(" ", w.Say("first rises to %s", format.Share(bar.Peak, bar.SizeAtPeak())), Text(bar.Note)).String())))
+		}
+	}
+	if r.Hardware.Brokers != r.Decision.Today.Brokers || r.Change.Copies != nil {
+		notes = append(notes, "data must be moved")
+	}
+	return notes
+}

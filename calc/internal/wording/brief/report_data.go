@@ -1,0 +1,130 @@
+package brief
+
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// This file has the data of a report. The writer only words it.
+
+// Appendix is what a draft knows for its report, beside the first screen.
+type Appendix struct {
+	Changes []Edit    // what a comparison changes
+	Lead    string    // the words of [Draft.Question] that precede today's cluster
+	Without *Prospect // the fullest disk without the change, and without its dates; may be nil
+
+	Subject    string // what the question is about, for a title without a change; may be ""
+	Service    string // the name of a managed service, or ""
+	Ceiling    usage.Ceiling
+	Assumed    []calc.Assumption
+	OfInstance bool // a service judges the storage of a whole instance, by its own limit
+
+	// Origin is for package answer, which calculates the [Handover] of whichever draft leads. No wording reads it.
+	Origin any
+}
+
+// Edit is one part of a change.
+type Edit struct {
+	Words              Part
+	Key, Before, After string // "" for a new topic and for a load; a value is "" if it is not set
+	IsLoad             bool
+	Starts             calc.Millis // when that load starts
+}
+
+// Handover is what a report has beside its [Brief]. All of it is optional.
+type Handover struct {
+	Above    []string // a headline and its causes that precede the answer's
+	Notices  []string // further findings
+	Warnings []string // about the input
+	Commands Commands
+	Details  func(layout.Writer)
+
+	Link   string      // an address that opens the same answer
+	NoLink string      // a clause that says why there is none
+	Inputs []calc.Pair // they are listed if there is no link
+
+	Version  string // of Kafka
+	Terms    Sum    // how the size of a disk adds up
+	Lost     *Bar   // the fullest disk after a lost broker, if that decides nothing
+	Hardware Hardware
+	Options  Options
+	Decision Decision // of a change
+}
+
+// Commands is an export of a change.
+type Commands struct {
+	Warnings     []string
+	Script       string
+	Undo         []Item
+	IsIncomplete bool // the warnings say what the script lacks
+	MovesData    bool // the change also needs a reassignment
+}
+
+// Hardware is the brokers of a cluster. The zero value is unknown.
+type Hardware struct {
+	Brokers int
+	Disks   int        // per broker
+	Each    calc.Bytes // the size of a disk; 0 if they differ
+	Storage string     // the total of a service as it was typed, or ""
+}
+
+// Options are the fixes of one cluster.
+type Options struct {
+	On     Hardware // what they start from
+	Fixes  []Option
+	Evened *Evened // may be nil
+	Cost   Cost    // of the cluster without any fix
+	// Deletes reports that they come with a change that deletes records.
+	Deletes bool
+}
+
+// Option is a fix with its cost, which is empty if it is unknown.
+type Option struct {
+	Fix
+	Cost Cost
+	Each calc.Bytes // the size of a disk, if the fix sets that
+}
+
+// Decision sets a change beside what happens without it.
+type Decision struct {
+	Today Hardware
+	With  Prospect
+	// First is the cluster without the change, or only without its remedy if the rest overfills today's disks. It may be nil.
+	First     *Prospect
+	Remedy    Remedies // what First leaves out; 0 for the whole change
+	FirstCost Cost
+	// IsInstead reports that the options are fixes of First, and not of the change.
+	IsInstead bool
+	Restore   *Restore // may be nil
+}
+
+// Remedies are the parts of a change that make room for the rest of it. They are combined with |.
+type Remedies uint8
+
+// The remedies.
+const (
+	LargerDisks Remedies = 1 << iota
+	MoreBrokers
+	ShorterRetention
+)
+
+// Prospect is the fullest disk on one side of a change.
+type Prospect struct {
+	Today     Amount // empty if it is unknown
+	Peak      Amount
+	Within    calc.Millis // the time for which Peak includes a rise, or 0
+	Lost      usage.Failure
+	IsAtLeast bool // some topics are not counted
+	IsSteady  bool // the disk reaches Peak again and again already
+	Dates
+}
+
+// Dates is when a cluster runs out of room, and how it grows until then.
+type Dates struct {
+	AboveAt calc.Millis // when a disk passes the limit; 0 if it never does, if it does so at once, or if the time is not known
+	Full    *FullAt     // may be nil
+
+	Daily        calc.Bytes // disk.growth
+	TrafficGrows bool
+}

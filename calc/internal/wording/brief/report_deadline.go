@@ -1,0 +1,141 @@
+package brief
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// This file says in the report of a change by when it must be made.
+
+// deadline returns today's level, and what happens without the change or its remedy. It leads with a date only if the change prevents
+// that. isDated reports that it says when today's disks are full.
+func (r *report) deadline() (markdown string, isDated bool) {
+	first, w := r.Decision.First, r.Words()
+	if first == nil || first.Peak.Size == 0 {
+		return "", false
+	}
+	sentences := r.say(r.levelToday(*first), r.prospect(*first))
+	if when := r.when(*first); when != nil && r.Decision.With.isBetterThan(*first) {
+		sentences = textfmt.Sentences(strong(r.say(w.Say("deadline: %s", when))), sentences)
+	}
+	return sentences, first.Full != nil && r.Decision.Remedy == 0
+}
+
+// isBetterThan reports whether a disk stays emptier than another, or lasts longer.
+func (p Prospect) isBetterThan(other Prospect) bool {
+	if other.Full != nil && (p.Full == nil || p.Full.At > other.Full.At) {
+		return true
+	}
+	return p.Peak.Size > 0 && p.Peak.Bytes+p.Peak.Size/200 < calc.Bytes(intmath.MulDiv(int64(other.Peak.Bytes), int64(p.Peak.Size), int64(other.Peak.Size)))
+}
+
+func (r *report) isAboveToday(p Prospect) bool {
+	return r.Limit.Status(p.Today.Bytes, p.Today.Size) != OK
+}
+
+// when returns the time by which the change is needed, or nil if it is not known.
+func (r *report) when(first Prospect) Part {
+	w, at, date := r.Words(), first.AboveAt, first.above()
+	if at == 0 && first.Full != nil {
+		at, date = first.Full.At, cmp.Or(first.full().distant, format.Date(first.Full.At))
+	}
+	load := slices.IndexFunc(r.Appendix.Changes, func(e Edit) bool { return e.IsLoad })
+	switch hasRemedy := r.Decision.Remedy != 0; {
+	case r.isAboveToday(first):
+	case hasRemedy && load >= 0 && (at == 0 || at >= r.Appendix.Changes[load].Starts):
+		return w.Say("before the load starts")
+	case hasRemedy && load < 0:
+		return w.Say("before the rest of the change")
+	case at > 0:
+		return w.Say("%s", date)
+	case first.Full == nil && (first.Within > 0 || !first.IsSteady && first.Lost == usage.NoFailure || r.Limit.Status(first.Peak.Bytes, first.Peak.Size) == OK):
+		return nil
+	}
+	return w.Say("now")
+}
+
+// above returns the date of the limit. As in an answer about today, a distant one of a growing throughput is in months.
+func (d Dates) above() string {
+	if d.TrafficGrows && d.Full != nil {
+		return Outgrown{At: d.AboveAt, Full: d.Full.At}.Text(d.AboveAt)
+	} else if d.TrafficGrows {
+		return Outgrown{At: d.AboveAt}.Text(d.AboveAt)
+	}
+	return format.Date(d.AboveAt)
+}
+
+// full is [Dates.above] for Full, which is not nil.
+func (d Dates) full() FullAt {
+	full := *d.Full
+	if d.TrafficGrows {
+		full.distant = DistantDate(full.At, d.AboveAt)
+	}
+	return full
+}
+
+// levelToday returns words such as "the fullest disk reaches 62 % today, and grows by 18 GB per day". It is nil without a level.
+func (r *report) levelToday(p Prospect) Part {
+	w := r.Words()
+	if p.Today.Bytes == 0 || p.Today.Size == 0 {
+		return nil
+	}
+	level := w.Say("%s reaches %s today", r.judged(w.Say("the fullest disk")), UsedShare(p.Today.Bytes, p.Today.Size))
+	if p.Today.Bytes > p.Today.Size {
+		level = w.Say("today's data needs %s of %s", r.level(p.Today), r.judged(w.Say("the fullest disk")))
+	} else if r.isAboveToday(p) {
+		level = w.Say("%s, which is above the %s limit", level, r.Limit)
+	}
+	switch {
+	case p.Daily > 0:
+		return w.Say("%s, and grows by %s per day", level, p.Daily)
+	case p.TrafficGrows:
+		return w.Say("%s, and the traffic is growing", level)
+	}
+	return level
+}
+
+// judged returns the words for a disk, unless the percentages are those of an instance.
+func (r *report) judged(disk Part) Part {
+	if r.isOfInstance() {
+		return r.Words().Say("the storage")
+	}
+	return disk
+}
+
+// prospect returns words such as "without the change, the disk passes the 80 % limit after 30 days, and is full after 63 days". It is nil
+// if today's level says it all.
+func (r *report) prospect(p Prospect) Part {
+	w := r.Words()
+	disk := r.judged(w.Say("the disk"))
+	if p.Today.Bytes == 0 {
+		disk = r.judged(w.Say("the fullest disk"))
+	}
+	var fact Part
+	if p.AboveAt > 0 && !r.isAboveToday(p) {
+		fact = w.Say("%s passes the %s limit after %s", disk, r.Limit, p.above())
+	}
+	switch {
+	case p.Full != nil && fact != nil && p.Full.isFull() && p.Full.Ceiling.Proviso == usage.Always:
+		fact = w.Say("%s, and is %s", fact, p.full())
+	case p.Full != nil:
+		fact = w.Join(", and ", fact, p.full().on(w, disk))
+	case fact != nil:
+	case r.level(p.Peak) == r.level(p.Today):
+		return nil
+	default:
+		fact = w.Say("%s needs %s", disk, r.peak(p))
+		if p.Within > 0 {
+			fact = w.Say("%s within %s", fact, Horizon(p.Within))
+		}
+		if p.Lost != usage.NoFailure {
+			fact = w.Say("%s after %s", fact, Lost(p.Lost))
+		}
+	}
+	return w.Say("%s, %s", r.Decision.Remedy, fact)
+}

@@ -1,0 +1,116 @@
+package brief
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/money"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/markup/quote"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+)
+
+// This file has the last section of a report, with what its figures rest on.
+
+// inputs writes that section. It starts with some items.
+func (r *report) inputs(items ...string) {
+	if r.Link == "" && len(r.Inputs) > 0 {
+		var typed []string
+		for _, p := range r.Inputs {
+			typed = append(typed, quote.MarkdownCode(p.Key+"="+textfmt.Clip(p.Value, 120)))
+		}
+		items = append(items, fmt.Sprintf("Specified: %s", strings.Join(textfmt.First(typed, 2*mostInList), ", ")))
+	}
+	_, minor := r.missing()
+	items = slices.Concat(items, []string{r.assumptions()}, quoteAll(minor))
+	for _, step := range r.Wants {
+		items = append(items, fmt.Sprintf("Not specified: %s %s.", quote.MarkdownCode(format.UsualNames(step.Type)), text(step.For)))
+	}
+	if len(r.Unused) > 0 {
+		items = append(items, text(fmt.Sprintf("No effect on this answer: %s.", strings.Join(textfmt.First(r.Unused, mostInList), ", "))))
+	}
+	for _, warning := range firstOf(r.Warnings) {
+		items = append(items, text(fmt.Sprintf("Warning: %s.", strings.TrimSuffix(warning, "."))))
+	}
+	if r.Source != "" {
+		items = append(items, text(fmt.Sprintf("Source: %s", r.Source)))
+	}
+	r.m.List("Inputs and assumptions", slices.DeleteFunc(append(items, r.prices()), func(item string) bool { return item == "" }))
+}
+
+// mostInList is the length of a list in a report.
+const mostInList = 20
+
+func firstOf(all []string) []string {
+	shown := slices.Clip(layout.FirstRows(all, mostInList))
+	if more := len(all) - len(shown); more > 0 {
+		return append(shown, fmt.Sprintf("%s more are in the JSON", textfmt.Number(more)))
+	}
+	return shown
+}
+
+// assumptions lists the assumed values, or returns "". It leaves out the age that only follows from a measured size and its retention.
+func (r *report) assumptions() string {
+	var values []string
+	for _, a := range slices.Concat(r.Assumed, r.Appendix.Assumed) {
+		if names.WithoutTopic(a.Key) != "oldest.record" {
+			values = appendNew(values, quote.MarkdownCode(format.UsualNames(strings.TrimSuffix(a.Key+"="+a.Value, "="))))
+		}
+	}
+	if values == nil {
+		return ""
+	}
+	return fmt.Sprintf("Assumed: %s.", textfmt.And(textfmt.First(values, mostInList)))
+}
+
+// prices says what the costs include.
+func (r *report) prices() string {
+	c := r.Cost()
+	if c.Cents == 0 {
+		return ""
+	}
+	prices := fmt.Sprintf("Prices per month: %s per GiB of disk.", money.Price(c.PerGiB, c.Currency))
+	if c.Servers > 0 {
+		prices = fmt.Sprintf("Prices per month: %s per GiB of disk, and %s per broker.", money.Price(c.PerGiB, c.Currency), money.Price(c.PerBroker, c.Currency))
+	}
+	if c.Remote > 0 {
+		prices = textfmt.Sentences(prices, fmt.Sprintf("The total includes %s for remote storage.", c.Money(c.Remote)))
+	}
+	return text(textfmt.Sentences(prices, "Nothing else is priced."))
+}
+
+// total returns a monthly total, and says what it leaves out.
+func (r *report) total(c Cost) string {
+	switch lacksBrokers := c.Servers == 0 && !r.isOfInstance(); {
+	case lacksBrokers && c.WithoutRemote:
+		return fmt.Sprintf("%s per month, without the brokers and remote storage", c.Money(c.Cents))
+	case lacksBrokers:
+		return fmt.Sprintf("%s per month, without the brokers", c.Money(c.Cents))
+	}
+	return c.Monthly()
+}
+
+// missing returns a sentence for each gap, with the step that closes it. A minor one cannot turn the verdict.
+// It leaves out those that the headline has as its condition.
+func (r *report) missing() (open, minor []string) {
+	for i, g := range r.Gaps {
+		sentence := fmt.Sprintf("Missing: %s.", g.Missing)
+		if g.Next.Kind == gap.Command || g.Next.Kind == gap.KafkaTool {
+			sentence = fmt.Sprintf("Missing: %s. Run: %s", g.Missing, g.Next.CommandLine())
+		} else if g.Next.Text != "" {
+			sentence = fmt.Sprintf("Missing: %s. Add: %s", g.Missing, format.UsualNames(g.Next.Text))
+		}
+		if g.If != "" && r.condition() != nil || g.IfSteady && r.IfSteady() {
+			continue
+		} else if i < r.Deciding {
+			open = appendNew(open, sentence)
+		} else {
+			minor = appendNew(minor, sentence)
+		}
+	}
+	return firstOf(open), firstOf(minor)
+}
