@@ -23,6 +23,8 @@ type visitor struct {
 	t      *testing.T
 	engine engine.Engine
 	main   *html.Node // of the last render
+
+	responses map[string]view.Response // the last of each panel
 }
 
 func visit(t *testing.T, fragment string) *visitor {
@@ -35,6 +37,10 @@ func visit(t *testing.T, fragment string) *visitor {
 func (v *visitor) Send(r view.Request) {
 	response := v.engine.Handle(r, func(int) bool { return true })
 	require.Empty(v.t, response.Error, r.Panel)
+	if v.responses == nil {
+		v.responses = map[string]view.Response{}
+	}
+	v.responses[r.Panel] = response
 	v.Receive(r, response)
 }
 

@@ -1,0 +1,215 @@
+package shell
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// This file enters random plans. Their keys come from the tables, so a new setting or option is drawn without a line here.
+
+// planner enters a plan through the store, and takes back each edit that leaves it without an answer.
+type planner struct {
+	*visitor
+	*rand.Rand
+}
+
+func pick[T any](r *rand.Rand, values ...T) T { return values[r.IntN(len(values))] }
+
+func shuffled[T any](r *rand.Rand, values []T) []T {
+	values = slices.Clone(values)
+	r.Shuffle(len(values), func(i, j int) { values[i], values[j] = values[j], values[i] })
+	return values
+}
+
+// linkKeys returns every setting and option that a link can hold.
+func linkKeys() []string {
+	keys := append(link.OptionKeys(), view.UsedKey, view.RemoveBrokerKey)
+	for _, row := range calc.Settings() {
+		keys = append(keys, row.Key)
+	}
+	return slices.Compact(slices.Sorted(slices.Values(keys)))
+}
+
+// valuesOfKinds are plausible values, which keep a simulation short.
+var valuesOfKinds = map[calc.Kind][]string{
+	calc.KindSize: {"200MB", "2 GiB", "900GB", "4TB"}, calc.KindDuration: {"2d", "6 h", "10min", "40d"}, calc.KindShift: {"-2h", "8h"},
+	calc.KindCount: {"2", "3", "6", "60", "150"}, calc.KindFlag: {"true", "false"}, calc.KindRate: {"300kB/s", "20 GB/day", "3MB/s"},
+	calc.KindRatio: {"2:1"}, calc.KindFraction: {"0.4"}, calc.KindVersion: {"3.9.1"}, calc.KindLength: {"200B"}, calc.KindHeaders: {"8:16"},
+	calc.KindWeights: {"50,150", "100,100,100,100,100,50,50"}, calc.KindPercent: {"3%"}, calc.KindSeries: {"0:20kB/s, 1d:40kB/s"},
+	calc.KindSteps: {"2d retention.ms=1d"}, calc.KindText: {"zipf", "orders", "3.0", "*", "AAAAAAAAAAAAAAAAAAAAAQ"},
+}
+
+// valuesOfOptions are tried for a key that has no kind, until the plan has an answer.
+var valuesOfOptions = []string{
+	"2", "3", "100000", "70%", "0.08", "$0.08", "120 EUR", "2d", "3months", "2x", "900GB", "12GB/day", "50%, 60%, 55%, 52%, 58%, 51%",
+	"broker", "balanced", "none", "steady-state", "fewest-logs", "orders",
+}
+
+// valuesOf returns the texts to try for a key.
+func valuesOf(key string) []string {
+	if row, _, ok := calc.SettingOf(key); ok {
+		return slices.Concat(row.Words, valuesOfKinds[row.Kind], slices.DeleteFunc([]string{row.Default}, func(s string) bool { return s == "" }))
+	}
+	if option, ok := provider.OptionOf(key); ok && key != link.Plan {
+		return slices.Concat(option.Words, valuesOfKinds[option.Kind])
+	}
+	return valuesOfOptions
+}
+
+// answer returns the verdict of the open plan, or nil if it has none.
+func (v *visitor) answer() *view.Plan {
+	if !store.WithMeasuredRetentions(*v.Plan).Equal(*v.Plan) || v.LacksUnit() { // the form asks for a value
+		return nil
+	}
+	plan := store.Use(v.Store, view.PlanPanel, v.PlanRequest()).Data
+	if plan.Problems != nil || plan.Incomplete {
+		return nil
+	}
+	return plan
+}
+
+// attempt makes an edit, and reports whether it has stayed.
+func (p *planner) attempt(edit func()) bool {
+	before := p.Plan
+	p.EndGesture()
+	if edit(); p.Plan != before && p.answer() != nil {
+		return true
+	}
+	for p.Plan != before {
+		p.Undo()
+	}
+	return false
+}
+
+// typeAll enters fields that are written as name=text, separated by spaces. Each # stands for a row.
+func (p *planner) typeAll(row int, fields string) {
+	for field := range strings.FieldsSeq(strings.ReplaceAll(fields, "#", view.RowField(row, ""))) {
+		name, text, _ := strings.Cut(field, "=")
+		p.Enter(name, text)
+	}
+}
+
+// enterKey enters some value of a key into one of the fields that it can have, and reports whether it has found one.
+func (p *planner) enterKey(key string) bool {
+	fields := []string{key}
+	if rows := len(view.TopicsOf(p.Plan)); rows > 0 && (link.IsTopicSetting(key) || strings.HasPrefix(key, "throughput.")) {
+		fields = append(fields, view.RowField(p.IntN(rows), key))
+	}
+	if view.IsChange(p.Plan) && !view.IsGoal(key) {
+		for _, field := range fields {
+			fields = append(fields, view.TodayField(field))
+		}
+	}
+	for _, field := range shuffled(p.Rand, fields) {
+		if key == view.NameKey && !strings.Contains(field, "topics.") || view.IsObserved(key) && !view.IsTodayField(field) { // the form has no such field
+			continue
+		}
+		for _, value := range shuffled(p.Rand, valuesOf(key)) {
+			if store.SettingProblem(key, value) == "" && p.attempt(func() { p.Enter(field, value) }) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// topicKinds are what a topic has beside its counts.
+var topicKinds = []string{
+	"#topic.produce=400kB/s #retention.ms=3d",
+	"#topic.produce=25GB/d #retention.ms=7d",
+	"#topic.produce=300kB/s #retention.ms=7d #remote.storage.enable=true #local.retention.ms=1d",
+	"#topic.size=300GB #retention.ms=3d",
+	"#topic.produce=20kB/s #cleanup.policy=compact #topic.keys=100000",
+}
+
+func (p *planner) addTopic(column, name, kind string) {
+	if view.IsChange(p.Plan) || p.Plan.Topics[0].Name != "" {
+		p.AddTopic()
+	}
+	row := len(p.Plan.Topics) - 1
+	p.typeAll(row, "#topic.name="+name)
+	if !view.IsChange(p.Plan) && strings.Contains(kind, "topic.size") {
+		kind += " #measured.retention.ms=2d"
+	}
+	p.typeAll(row, strings.ReplaceAll(fmt.Sprintf("#partitions=%d #replication.factor=3 %s", pick(p.Rand, 4, 6, 9), kind), "#", column+"#"))
+}
+
+const todaysDisks = "today:brokers=6 today:disk=500GB "
+
+// planShapes are the usual questions. Each starts from an empty plan.
+var planShapes = []func(*planner){
+	func(p *planner) { // a new topic on a running cluster
+		p.typeAll(0, todaysDisks+"today:disk.used="+pick(p.Rand, "70%", "300GB"))
+		p.addTopic("", "fraud", topicKinds[0])
+	},
+	func(p *planner) { // a sale on one topic
+		p.typeAll(0, todaysDisks)
+		p.addTopic("today:", "orders", topicKinds[0])
+		p.addTopic("today:", "clicks", topicKinds[1])
+		p.typeAll(p.IntN(2), "#topic.produce="+pick(p.Rand, "4MB/s", "8x")+" #throughput.for=1d")
+	},
+	func(p *planner) { // a sale on a dashboard's figures
+		p.typeAll(0, todaysDisks+"today:disk.used=45% today:retention.ms=7d throughput.factor=3x throughput.for=4d")
+	},
+	func(p *planner) { // growing disks
+		p.typeAll(0, todaysDisks+"today:disk.used=62% today:disk.growth=2GB/day disk=800GB")
+	},
+	func(p *planner) { // another retention, or fewer brokers
+		p.typeAll(0, todaysDisks+pick(p.Rand, "", "today:disk.used=90% today:retention.ms=7d"))
+		p.addTopic("today:", "orders", pick(p.Rand, topicKinds[:4]...))
+		p.addTopic("today:", "clicks", topicKinds[0])
+		p.typeAll(0, pick(p.Rand, "#retention.ms=14d", "retention.ms=2d", "brokers=5"))
+	},
+	func(p *planner) { // a new cluster
+		p.PlanNewCluster()
+		p.typeAll(0, "brokers=6 disk=500GB")
+		for _, name := range []string{"orders", "clicks", "audit"}[:1+p.IntN(3)] {
+			p.addTopic("", name, pick(p.Rand, topicKinds...))
+		}
+	},
+	func(p *planner) { // pasted topics, and a value under its usual name
+		p.Open("view=cluster&c-source=scenario&brokers=6&disk=500GB&topic.name=orders&topic.produce=400kB/s&partitions=6&replication.factor=3" +
+			"&retention.ms=3d&segment.ms=1d&unknown=segment.bytes&inherited=retention.ms&maybe.inherited=segment.ms&today=retention.ms:3d&disk.usage=70%25" +
+			"&more.topics=clicks,6,3,100kB/s,,retention.ms%3D2d unknown%3Dsegment.ms inherited%3Dretention.ms")
+	},
+}
+
+// otherEdits are those that enter no key of the tables.
+var otherEdits = []func(*planner){
+	func(p *planner) { p.SolveFor(pick(p.Rand, store.Questions(p.Plan.Cluster)...)) },
+	func(p *planner) {
+		if p.SolveFor("retention"); store.HasTopicChoice(p.Plan) {
+			p.ChooseTopic(p.IntN(len(p.Plan.Topics)))
+		}
+	},
+	func(p *planner) {
+		step := p.NewStep(pick(p.Rand, p.StepKinds()...).Name, "10")
+		p.SolveFor(view.Fit, view.Pair{Key: link.ClusterSteps, Value: link.FormatSteps([]link.Step{step})})
+	},
+	func(p *planner) { p.Enter("disk", "500GB, 500GB, 500GB, 800GB, 800GB, 800GB") },
+	func(p *planner) { p.SetFields("", view.Pair{Key: view.SteadyKey, Value: view.SteadyState}) },
+	func(p *planner) { p.RemoveTopic(p.IntN(len(p.Plan.Topics))) },
+	func(p *planner) { p.PlanChange() },
+	func(p *planner) { p.runOnServiceWith("") },
+}
+
+// runOnServiceWith selects a service and one of its plans that has an option. With "", any will do.
+func (p *planner) runOnServiceWith(option string) {
+	for _, service := range shuffled(p.Rand, provider.Services()) {
+		for _, plan := range shuffled(p.Rand, service.Plans) {
+			offered := view.ServiceOf(view.Pairs{{Key: link.Service, Value: service.ID}, {Key: link.Plan, Value: plan.ID}}).Options
+			if option == "" || slices.ContainsFunc(offered, func(f view.Field) bool { return f.Key == option }) {
+				p.RunOn(service.ID, plan.ID)
+				return
+			}
+		}
+	}
+}
