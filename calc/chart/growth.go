@@ -41,7 +41,10 @@ func (o Outlook) course(units format.Units) *usage.Course {
 	if levels := o.levels(units); levels != nil {
 		limit, full := levels[0], levels[1]
 		c.AboveAt, c.Above = limit.at, brief.Outgrown{At: limit.at, Full: full.at}.Text(limit.at)
-		c.FullAt, c.Full = full.at, full.reached
+		c.FullAt, c.Full, c.FullLevel = full.at, full.reached, full.reachedAt
+	}
+	if o.Outrun != nil {
+		c.Enlarged.Changed = o.Size
 	}
 	return c
 }

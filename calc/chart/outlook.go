@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -22,6 +23,8 @@ type Outlook struct {
 	Untimed     bool // the times at the limit and at the size are not marked
 	// Change is the field of that name in answer.PlanCase, or nil. With it, the chart starts today, and also has the usage without the change.
 	Change *usage.Change
+	// Outrun is the field of that name in answer.PlanCase, or nil. It replaces the time at which the usage reaches Size.
+	Outrun *usage.Outrun
 	// Width and Height are the room in pixels that the chart of a Change is laid out for. It may be shown wider. 0 suits a phone.
 	// With a Width, any other timed chart also has labels on its lines, in place of a legend and a size axis.
 	Width, Height float64
@@ -61,9 +64,10 @@ func (o Outlook) Chart() Chart {
 			continue
 		}
 		x := percent(100 * float64(l.at) / float64(horizon))
-		c.vertical("check", x, top+y(l.bytes), top+height)
-		c.element("circle."+l.dot, "cx", x, "cy", top+y(l.bytes), "r", 5.0)
-		c.label(l.reached, x, 0, top+y(l.bytes)+l.labelOffset, anchorOfMark(x))
+		mark := top + y(cmp.Or(l.reachedAt, l.bytes))
+		c.vertical("check", x, mark, top+height)
+		c.element("circle."+l.dot, "cx", x, "cy", mark, "r", 5.0)
+		c.label(l.reached, x, 0, mark+l.labelOffset, anchorOfMark(x))
 		summary += " " + l.reached + "."
 	}
 	return c.chart(top+height+timeAxisHeight, summary)
@@ -72,6 +76,7 @@ func (o Outlook) Chart() Chart {
 // level is a horizontal line of an outlook, and the time at which the usage reaches it.
 type level struct {
 	bytes         calc.Bytes
+	reachedAt     calc.Bytes // the usage at the time, if that is below the line; otherwise 0
 	at            calc.Millis
 	name, reached string
 	line, dot     string // classes
@@ -95,6 +100,10 @@ func (o Outlook) levels(units format.Units) []level {
 	}
 	if times.Full > 0 {
 		full.reached = fmt.Sprintf("Full after %s", times.Text(times.Full))
+	}
+	if o.Outrun != nil {
+		full.at, full.reachedAt, full.reached = o.Outrun.At, o.Outrun.Size, o.Outrun.Text
+		full.name, limit.at = fmt.Sprintf("Maximum: %s", o.SizeText), calc.Never
 	}
 	return []level{limit, full}
 }

@@ -70,7 +70,7 @@ func outlookOf(p *planned, c answer.PlanCase) chart.Outlook {
 		disk.Size, disk.SizeText = disk.Maximum, p.disks.Units().Size(disk.Maximum)
 	}
 	return chart.Outlook{
-		Usage: c.Course, Span: c.Span, Change: c.Change,
+		Usage: c.Course, Span: c.Span, Change: c.Change, Outrun: c.Outrun,
 		Size: disk.Size, SizeText: disk.SizeText, Limit: p.disks.UsageLimit(disk.Size), BinaryUnits: p.plan.BinaryUnits,
 	}
 }
@@ -82,7 +82,7 @@ func diskTable(p *planned, c answer.PlanCase, hasSizes bool) view.Table {
 	t := view.Table{ID: "peaks", Caption: fmt.Sprintf("Each disk: %s", caseLabels[c.Kind]), Columns: view.Columns(2, 6, "Disk", "Largest topic", "Replicas", "Size", "Peak", "Usage")}
 	isTimed := slices.ContainsFunc(c.Disks, func(d answer.PlanDisk) bool { return d.LimitAt != calc.Never })
 	// The disks of a change that does not fill them may be those of its settled state, whose times count from empty disks.
-	if isTimed = isTimed && (!p.isChange() || c.Change != nil && levels[c.Status] == view.Error); isTimed {
+	if isTimed = isTimed && c.Outrun == nil && (!p.isChange() || c.Change != nil && levels[c.Status] == view.Error); isTimed {
 		t.Columns = append(t.Columns, view.Columns(0, 2, "At the limit in", "Full in")...)
 	}
 	share := func(d answer.PlanDisk) float64 { return float64(d.Peak) / float64(max(d.Size, 1)) }

@@ -4,6 +4,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	retention "github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/outcome"
 )
 
 // OfRuns is [Of] for two simulations of a topic. It also follows the scheduled changes. The simulations can add a
@@ -65,10 +66,16 @@ func BoundedLife(a *calc.Answer) (life calc.Millis, isBound bool) {
 	life = simulatedLife(a)
 	bound, known := retention.LongestAge(a.Scenario)
 	latest := intmath.Add(intmath.Add(life, life/20), a.Scenario.Broker().RetentionCheckInterval)
-	if life > 0 && known && life <= bound && bound <= latest {
+	if life > 0 && known && life <= bound && bound <= latest && !rollsByIndex(a) {
 		return bound, true
 	}
 	return life, false
+}
+
+// rollsByIndex reports whether most segments roll before they reach segment.bytes or segment.ms, which the bound assumes.
+func rollsByIndex(a *calc.Answer) bool {
+	reason, _ := outcome.TopReason(a.Timeline.Counts().RollsBy)
+	return outcome.KeyOf(reason) == "segment.index.bytes"
 }
 
 func simulatedLife(a *calc.Answer) calc.Millis {

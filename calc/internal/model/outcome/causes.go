@@ -51,7 +51,17 @@ func FarBeyond(age, retention calc.Millis) bool {
 // Overstay is records that outlive a retention time by more than a quarter.
 type Overstay struct {
 	Age, Retention calc.Millis
-	Causes         []Cause // the largest first
+	Causes         []Cause     // the largest first; each has its share of the excess
+	Active         calc.Millis // the longest time for which a segment is active; a size limit or a cleaning can make its share smaller
+}
+
+// Main returns the largest cause, with its whole time.
+func (o *Overstay) Main() Cause {
+	main := o.Causes[0]
+	if main.Kind == WholeSegments {
+		main.Time = o.Active
+	}
+	return main
 }
 
 // Overstay returns how readable records outlive retention.ms, or nil if they do not.
@@ -111,8 +121,13 @@ func (o *Outcome) overstay(retention, age calc.Millis, intervalKey string, inter
 	}
 	// Uneven traffic keeps some segments active for longer than the average, up to segment.ms.
 	segment := min(max(active, excess-ahead-min(interval, excess)), o.Log.SegmentMs, excess)
+	active = min(active, o.longestRoll().active, age)
 	rest := Cause{Kind: o.blocker()}
-	if _, stats, cleaned := o.Cleaner(); cleaned && stats.Cleanings > 0 {
+	_, stats, cleaned := o.Cleaner()
+	if cleaned {
+		active = stats.LongestActive
+	}
+	if cleaned && stats.Cleanings > 0 {
 		segment = min(segment, stats.LongestActive)
 		rest = Cause{Kind: MergedSegments, Key: "segment.bytes"}
 	}
@@ -124,7 +139,7 @@ func (o *Outcome) overstay(retention, age calc.Millis, intervalKey string, inter
 		rest,
 	}
 	stable.Sort(causes, func(a, b Cause) int { return cmp.Compare(b.Time, a.Time) })
-	return &Overstay{Age: age, Retention: retention, Causes: causes}
+	return &Overstay{Age: age, Retention: retention, Causes: causes, Active: max(segment, active)}
 }
 
 // blocker returns the cause of an excess that no interval or segment size explains.
@@ -157,6 +172,9 @@ func schedules[A calc.Action](s calc.Scenario) bool {
 func (o *Outcome) SizeCauses() []Cause {
 	s, u := o.Simulated.Scenario, o.Simulated.Timeline.AtPeak()
 	segment, rollKey := o.LargestSegment()
+	if full, key := o.fullSegment(); full < segment {
+		segment, rollKey = full, key
+	}
 	interval, delay := s.Broker().RetentionCheckInterval, o.Log.FileDeleteDelayMs
 	causes := []Cause{
 		{Kind: WholeSegments, Key: rollKey, Bytes: min(segment, o.Peak.Log.Bytes)},

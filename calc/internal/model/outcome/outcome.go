@@ -30,7 +30,7 @@ type Outcome struct {
 	extended     *calc.Answer // see [Outcome.BeyondHorizon]
 	extendedOnce bool
 	fullAt       calc.Millis // see [Outcome.estimateFull]
-	longestRoll  string      // see [Outcome.LongestRollKey]
+	longest      *roll       // see [Outcome.longestRoll]
 }
 
 // Of returns the outcome of a simulation. run is for the further simulations that some facts need.

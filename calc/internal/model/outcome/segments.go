@@ -21,14 +21,33 @@ func (o *Outcome) LargestSegment() (calc.Bytes, string) {
 	return o.Log.SegmentBytes, "segment.bytes"
 }
 
+// indexKey is the setting that rolls a segment when one of its indexes is full.
+const indexKey = "segment.index.bytes"
+
 // IndexRolls returns the number of segments that rolled because an index was full.
 func (o *Outcome) IndexRolls() (n int64) {
 	for _, r := range o.Counts.RollsBy {
-		if KeyOf(r.Reason) == "segment.index.bytes" {
+		if KeyOf(r.Reason) == indexKey {
 			n += r.Count
 		}
 	}
 	return n
+}
+
+// IndexedSegment returns the average size of a segment if a full index has rolled every one, and otherwise 0.
+func (o *Outcome) IndexedSegment() calc.Bytes {
+	if o.Counts.Rolls == 0 || o.IndexRolls() < o.Counts.Rolls {
+		return 0
+	}
+	return o.Simulated.Scenario.MeanBytes(o.Simulated.Timeline.Until()) / calc.Bytes(o.Counts.Rolls)
+}
+
+// fullSegment returns the size at which a segment is full, and the setting that decides it.
+func (o *Outcome) fullSegment() (calc.Bytes, string) {
+	if indexed := o.IndexedSegment(); 0 < indexed && indexed < o.Log.SegmentBytes {
+		return indexed, indexKey
+	}
+	return o.Log.SegmentBytes, "segment.bytes"
 }
 
 // PreallocationKey returns the setting that preallocates the most space.
@@ -48,21 +67,32 @@ const maxRollSearch = 50_000
 // LongestRollKey returns the setting that ends the longest time for which a segment stays active. After a backlog or a
 // burst, that is not the setting behind most rolls.
 func (o *Outcome) LongestRollKey() string {
-	if o.longestRoll == "" {
-		o.longestRoll = RollKey(o.Log, o.longestRollReason())
-	}
-	return o.longestRoll
+	return RollKey(o.Log, o.longestRoll().reason)
 }
 
-func (o *Outcome) longestRollReason() (reason calc.Reason) {
+// roll is the end of the time for which a segment is active.
+type roll struct {
+	reason calc.Reason
+	active calc.Millis // [calc.Never] if the simulation has too many events to search
+}
+
+func (o *Outcome) longestRoll() roll {
+	if o.longest == nil {
+		o.longest = new(o.findLongestRoll())
+	}
+	return *o.longest
+}
+
+func (o *Outcome) findLongestRoll() roll {
 	t := o.Simulated.Timeline
 	if o.Counts.Events > maxRollSearch {
 		if o.Counts.RollsBy.Of(rolledByTime) > 0 {
-			return rolledByTime // it is the upper limit for every segment
+			return roll{rolledByTime, calc.Never} // it is the upper limit for every segment
 		}
-		reason, _ = TopReason(o.Counts.RollsBy)
-		return reason
+		reason, _ := TopReason(o.Counts.RollsBy)
+		return roll{reason, calc.Never}
 	}
+	var reason calc.Reason
 	var last, longest calc.Millis
 	for e := range t.Events(0, t.Until()) {
 		if e.Kind != calc.Roll {
@@ -81,17 +111,18 @@ func (o *Outcome) longestRollReason() (reason calc.Reason) {
 	if active, ok := sim.SegmentOf(LogEnd(sim) - 1); ok && active.Active && t.Until()-active.First > longest {
 		age := t.Until() - active.First
 		earlier, _ := t.At(t.Until() - age/2).LifeOf(active.Base)
-		if age+TimeFor(o.Log.SegmentBytes-active.Bytes, active.Bytes-earlier.Bytes, age/2) < o.Log.MaxSegmentMs() {
-			return "segment.bytes"
+		if size, key := o.fullSegment(); age+TimeFor(size-active.Bytes, active.Bytes-earlier.Bytes, age/2) < o.Log.MaxSegmentMs() {
+			return roll{calc.Reason(key), age}
 		}
-		return rolledByTime
+		return roll{rolledByTime, age}
 	}
-	return reason
+	return roll{reason, longest}
 }
 
 // ActiveTime estimates how long a segment stays active at the average throughput.
 func (o *Outcome) ActiveTime() calc.Millis {
-	return min(TimeFor(o.Log.SegmentBytes, o.Simulated.Scenario.MeanBytes(calc.Day), calc.Day), o.Log.SegmentMs)
+	size, _ := o.fullSegment()
+	return min(TimeFor(size, o.Simulated.Scenario.MeanBytes(calc.Day), calc.Day), o.Log.SegmentMs)
 }
 
 // MainRollKey returns the setting behind most rolls, or "".

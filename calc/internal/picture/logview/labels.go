@@ -3,6 +3,7 @@ package logview
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
@@ -164,6 +165,8 @@ func (d *drawing) rollCause() string {
 		return fmt.Sprintf(", when it is %s old (`segment.ms`)", report.Span(d.config.SegmentMs))
 	case key == "segment.bytes":
 		return ", when it is full (`segment.bytes`)"
+	case strings.HasPrefix(key, "segment.index.bytes"):
+		return ", when an index is full (`segment.index.bytes`)"
 	}
 	return ""
 }

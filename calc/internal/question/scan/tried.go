@@ -219,10 +219,34 @@ func (r *Result) shift() (s brief.Shift, ok bool) {
 	// A drop counts only if the two figures differ as they are printed: "drops from 80 % to 80 %" says nothing. A move can also make the
 	// fullest disk fuller, which is no drop.
 	if s.Shows(w) && m.fullness(to, after(to)) < m.fullness(from, before(from)) {
+		if !from.fillsUp() {
+			if from != to || s.Disk == (brief.EachBroker{}) { // the headline names no single disk
+				to = r.fullestBy((*LogDir).peak)
+			}
+			s.Again = r.riseAfter(s.To, to)
+		}
 		return s, true
 	}
 	return r.rise()
 }
+
+// riseAfter returns the peak of a disk if that is above the usage limit, or over a tenth above the level after a drop.
+func (r *Result) riseAfter(dropped brief.Level, d *LogDir) (none brief.Level) {
+	peak := d.levelOf(d.peak())
+	isAboveLimit := peak.Size > 0 && r.model.limit().Status(peak.Bytes, peak.Size) != brief.OK
+	level := dropped.Bytes
+	if dropped.Size > 0 && peak.Size > 0 { // they may be of different disks
+		level = scaled(dropped.Bytes, peak.Size, dropped.Size)
+	}
+	isHigher := peak.Bytes > level && (brief.Shift{From: dropped, To: peak}).Shows(brief.Words{Units: r.Units})
+	if len(d.dir.volume.guessed) > 0 || !isHigher || !isAboveLimit && peak.Bytes <= sum(level, level/10) {
+		return none
+	}
+	return peak
+}
+
+// peak returns the highest usage of the volume in the forecast, or 0 if there is none.
+func (d *LogDir) peak() calc.Bytes { return valueOf(cmp.Or(d.VolumePeak, d.Peak)) }
 
 // rise is [Result.shift] for what-ifs that let a disk grow by over a tenth, if the forecast gives no verdict.
 func (r *Result) rise() (s brief.Shift, ok bool) {
@@ -234,10 +258,9 @@ func (r *Result) rise() (s brief.Shift, ok bool) {
 	if slices.ContainsFunc(r.LogDirs, func(d LogDir) bool { return d.Peak == nil || len(d.dir.volume.guessed) > 0 }) {
 		return s, false
 	}
-	peak := func(d *LogDir) calc.Bytes { return valueOf(cmp.Or(d.VolumePeak, d.Peak)) }
-	d := r.fullestBy(peak)
-	s = brief.Shift{Disk: r.subject(d), From: d.levelOf(d.used()), To: d.levelOf(peak(d)), Within: r.Horizon}
-	return s, peak(d) > sum(d.used(), d.used()/10)
+	d := r.fullestBy((*LogDir).peak)
+	s = brief.Shift{Disk: r.subject(d), From: d.levelOf(d.used()), To: d.levelOf(d.peak()), Within: r.Horizon}
+	return s, d.peak() > sum(d.used(), d.used()/10)
 }
 
 // movedFrom returns the bytes that the moves among the what-ifs take from each volume. They are negative for a destination.

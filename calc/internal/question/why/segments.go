@@ -70,9 +70,7 @@ func (t *Topic) indexFull() *Finding {
 		return nil
 	}
 	fact := explain.IndexFull{Early: t.IndexRolls(), Rolls: t.Counts.Rolls, Limit: t.Log.SegmentBytes, Index: t.Log.SegmentIndexBytes}
-	if fact.Early == fact.Rolls {
-		fact.Average = t.scenario().MeanBytes(t.Simulated.Timeline.Until()) / calc.Bytes(fact.Rolls)
-	}
+	fact.Average = t.IndexedSegment()
 	return warning(fact)
 }
 

@@ -181,6 +181,7 @@ type Shift struct {
 	Exact    bool        // To is a sum of measured sizes, and no forecast
 	Within   calc.Millis // for a rise
 	Still    Outlook     // if the disk fills up anyway
+	Again    Level       // the peak, if the usage rises again after a drop; otherwise its Bytes are 0
 }
 
 // Shows reports whether the two figures differ once they are rounded.
@@ -194,6 +195,9 @@ func (s Shift) Phrase(w Words) Phrase {
 	drops := w.Say("%s drops from %s to about %s", s.Disk, s.From, s.To)
 	if s.Exact {
 		drops = w.Say("%s drops from %s to %s", s.Disk, s.From, s.To)
+	}
+	if s.Again.Bytes > 0 {
+		return w.Say("%s, but rises again to %s", drops, s.Again)
 	}
 	return Still{Fact: drops, Outlook: s.Still}.Phrase(w)
 }

@@ -161,7 +161,11 @@ func (d Delay) Phrase(w brief.Words) brief.Phrase {
 func (d Delay) explain(w brief.Words) []brief.Part {
 	switch d.Kind {
 	case outcome.WholeSegments:
-		return []brief.Part{w.Say("Kafka deletes only whole segments, and only once their newest record has expired"), w.Say("a segment rolls at segment.bytes or segment.ms")}
+		rolls := w.Say("a segment rolls at segment.bytes or segment.ms")
+		if d.Key == "segment.index.bytes" {
+			rolls = w.Say("a segment also rolls when one of its indexes is full")
+		}
+		return []brief.Part{w.Say("Kafka deletes only whole segments, and only once their newest record has expired"), rolls}
 	case outcome.RetentionCheck:
 		return []brief.Part{w.Say("an expired segment stays until the next check (%s)", cmp.Or(d.Key, outcome.CheckKey))}
 	case outcome.MergedSegments:
