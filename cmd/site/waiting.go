@@ -22,7 +22,8 @@ func disableUntilStart(n *html.Node) {
 	switch n.DataAtom {
 	case atom.Button:
 		isQuestion := attr(n, "aria-pressed") != "" && attr(n.Parent.Parent, "id") == "solve"
-		if isQuestion || attr(n, "popovertarget") != "" || attr(n, "data-act") == "go" {
+		hasPopover := attr(n, "popovertarget") != "" && attr(n, "id") != "export" // the program draws the items of that menu
+		if isQuestion || hasPopover || attr(n, "data-act") == "go" {
 			return
 		}
 	case atom.Input:

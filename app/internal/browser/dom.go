@@ -130,6 +130,16 @@ func Focus(id string) bool {
 	})
 }
 
+// FocusToReplace is [Focus], and selects the text of a field, so that typing replaces it.
+func FocusToReplace(id string) bool {
+	with(id, func(element app.Value) {
+		if element.Call("matches", "input[type=text]").Bool() {
+			element.Call("select")
+		}
+	})
+	return Focus(id)
+}
+
 // FocusEnd focuses a field, with the caret after its text.
 func FocusEnd(id string) {
 	Focus(id)

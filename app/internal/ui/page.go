@@ -206,7 +206,7 @@ func (p *Page) GoTo(key string) {
 	if slices.Contains(view.SizeKeys, key) || key == store.OldestRecord { // the age has a field only beside a size
 		candidates = append(candidates, view.FieldID(store.TopicSize), view.FieldID(store.PartitionSize))
 	}
-	focus := func() bool { return slices.ContainsFunc(candidates, browser.Focus) }
+	focus := func() bool { return slices.ContainsFunc(candidates, browser.FocusToReplace) }
 	p.AfterRender(func() {
 		if !focus() {
 			p.Dispatch(func() {

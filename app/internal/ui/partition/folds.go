@@ -34,6 +34,9 @@ func findings(p *ui.Page) ui.Node {
 	if found.Stale {
 		return ui.Working()
 	}
+	if len(*found.Data) == 0 {
+		return ui.El("p.small", "No findings for these settings.")
+	}
 	return ui.El("ul.finds", ui.Attrs{"data-focus-after", "answer"}, ui.Each(*found.Data, ui.Finding))
 }
 

@@ -278,7 +278,7 @@ func (v *View) goTo(name string) {
 	}
 	v.promptFor(row, key)
 	p.AfterRender(func() {
-		if !browser.Focus(fieldID(row, key)) && !browser.Focus(ui.ElementID(key)) {
+		if !browser.FocusToReplace(fieldID(row, key)) && !browser.Focus(ui.ElementID(key)) {
 			browser.FocusEnd(fieldID(row, ui.Overrides))
 		}
 	})
