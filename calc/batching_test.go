@@ -1,9 +1,11 @@
 package calc
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
 	"github.com/partsize/partsize/calc/units"
@@ -24,7 +26,7 @@ func TestMostRecords(t *testing.T) {
 		{batching{shape: RecordShape{Key: Null, Value: 1000}, batchSize: 16205}, 16, 16205},
 		{batching{shape: RecordShape{Key: Null, Value: 1000}, batchSize: 16204}, 15, 15196},
 		// (16384−61)/(1009·0.25·1.05) is 61.6: the last record needs room uncompressed.
-		{batching{shape: RecordShape{Key: Null, Value: 1000}, batchSize: 16384, ratio: units.RatioOf(1, 4)}, 58, 14692},
+		{batching{shape: RecordShape{Key: Null, Value: 1000}, batchSize: 16384, ratio: percentRatio(t, 25)}, 58, 14692},
 	} {
 		b := c.batching
 		b.fill()
@@ -61,7 +63,7 @@ func TestBatchingIsOrdered(t *testing.T) {
 			producers: rapid.Int64Range(1, 100).Draw(t, "producers"),
 		}
 		if rapid.Bool().Draw(t, "compressed") {
-			b.ratio = units.RatioOf(rapid.Int64Range(1, 100).Draw(t, "num"), 100)
+			b.ratio = percentRatio(t, rapid.Int64Range(1, 100).Draw(t, "num"))
 		}
 		b.fill()
 		slow := RateOf(Bytes(rapid.Int64Range(1, 1<<30).Draw(t, "amount")), Millis(rapid.Int64Range(1, 100_000).Draw(t, "per"))).Counting(rapid.Bool().Draw(t, "records"))
@@ -80,4 +82,11 @@ func TestBatchingIsOrdered(t *testing.T) {
 			t.Fatalf("%d records with a larger batch.size, %d with the smaller", larger.most, b.most)
 		}
 	})
+}
+
+// percentRatio returns the compression that leaves some percent of the bytes.
+func percentRatio(t require.TestingT, percent int64) units.Ratio {
+	ratio, err := units.ParseRatio(fmt.Sprintf("%d%%", percent))
+	require.NoError(t, err)
+	return ratio
 }

@@ -89,9 +89,9 @@ func TestExportsOfAChangeToMeasuredReplicas(t *testing.T) {
 		assert.Contains(t, o.Text, "--topic fraud --partitions 6 --replication-factor 3", form.name)
 
 		for brokers, removes := range map[string]bool{" brokers=3": true, " brokers=4": false} {
-			o, err = answer.ExportReassignment(t.Context(), answer.Load(answer.Input{Files: files, Settings: pairs(baseline + brokers)}))
+			moves, err := exportMoves(t, answer.Load(answer.Input{Files: files, Settings: pairs(baseline + brokers)}))
 			require.NoError(t, err, form.name)
-			assert.Equal(t, removes, strings.Contains(fmt.Sprint(o.Warnings), "The change removes broker"), form.name+brokers)
+			assert.Equal(t, removes, strings.Contains(fmt.Sprint(moves.Warnings), "The change removes broker"), form.name+brokers)
 		}
 	}
 }

@@ -8,7 +8,6 @@ import (
 
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/wording/rollout"
 )
@@ -32,7 +31,8 @@ func movesOf(r rollout.Reassignment) Moves {
 	return m
 }
 
-// ExportMoves is [ExportReassignment] with its steps apart. a is the scenario's answer to [Cluster], or nil.
+// ExportMoves returns the reassignment of a scenario. With placement=balanced, it belongs to the commands of [ExportTopics].
+// a is the scenario's answer to [Cluster], or nil. The error is an [*Invalid].
 func ExportMoves(ctx context.Context, s *Scenario, a *Answer) (Moves, error) {
 	r := &resolvedPlan{source: s, today: Change{After: s}.today()}
 	r.findNeeds()
@@ -120,18 +120,6 @@ func (m Moves) Instructions() string {
 		}
 	}
 	return strings.TrimPrefix(t.String(), "\n")
-}
-
-// ExportReassignment is [export.Reassignment] for a scenario. With placement=balanced, it belongs to the commands of
-// [ExportTopics]. The error is an [*Invalid].
-func ExportReassignment(ctx context.Context, s *Scenario) (export.Output, error) {
-	m, err := ExportMoves(ctx, s, nil)
-	r := rollout.Reassignment{Warnings: m.Warnings, Summary: m.Summary}
-	for _, step := range m.Steps {
-		r.Steps = append(r.Steps, advice.Step(step))
-	}
-	m.Warnings = r.Paragraphs()
-	return m.Output, err
 }
 
 // suggestedMoves returns the moves that even out the log directories of each broker.

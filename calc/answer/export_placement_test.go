@@ -178,7 +178,7 @@ func TestExportsLeadToTheBalancedFigure(t *testing.T) {
 			promised, _ := simulate("placement=balanced")
 			topics, err := answer.ExportTopics(t.Context(), scenario("placement=balanced"), nil, answer.KafkaTopics)
 			require.NoError(t, err)
-			moves, err := answer.ExportReassignment(t.Context(), scenario("placement=balanced"))
+			moves, err := exportMoves(t, scenario("placement=balanced"))
 			require.NoError(t, err)
 			require.False(t, moves.Incomplete, moves.Warnings)
 			copies += c.apply(t, topics.Text, moves.Text)
@@ -249,7 +249,7 @@ func TestGuardsMovesNeedProof(t *testing.T) {
 		"being reassigned": {"racks=1", twoListings("1,2,3", "1,2 1,2", "1,2 1,2", "1,2,3 1,2\tAdding Replicas: 3\tRemoving Replicas: 2"),
 			false, []int32{1, 2, 3}, `in progress: orders-2\..*--additional`},
 	} {
-		o, err := answer.ExportReassignment(t.Context(), load("placement=balanced "+c.settings, c.files...))
+		o, err := exportMoves(t, load("placement=balanced "+c.settings, c.files...))
 		require.NoError(t, err, name)
 		warnings := strings.Join(o.Warnings, " ")
 		var brokers []int32

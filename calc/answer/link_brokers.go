@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/placement"
@@ -51,6 +50,3 @@ func (s *Scenario) FitsInLink() bool {
 	}
 	return len(c.Changes) == 0
 }
-
-// DiskSizes reads a value of link.ClusterSize that has a size per broker, such as "2TB, 2TB, 4TB". It returns nil for any other.
-func DiskSizes(list string) []calc.Bytes { return planfile.DiskSizes(list) }

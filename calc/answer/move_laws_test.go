@@ -65,6 +65,16 @@ func crowdedCluster(random *rand.Rand) *movingCluster {
 	return c
 }
 
+// exportMoves returns the reassignment of a scenario, with its summary and its steps among the warnings.
+func exportMoves(t *testing.T, s *answer.Scenario) (answer.Moves, error) {
+	m, err := answer.ExportMoves(t.Context(), s, nil)
+	m.Warnings = append(slices.Clip(m.Warnings), m.Summary)
+	for _, step := range m.Steps {
+		m.Warnings = append(m.Warnings, step.Text, step.Note, step.Code)
+	}
+	return m, err
+}
+
 func TestNoCopyGoesAboveTheLimitWhileItsBrokerHasRoom(t *testing.T) {
 	t.Parallel()
 	copies := 0
@@ -73,7 +83,7 @@ func TestNoCopyGoesAboveTheLimitWhileItsBrokerHasRoom(t *testing.T) {
 		c := crowdedCluster(random)
 		settings := fmt.Sprintf("horizon=30d topic.produce=%dkB/s topic0:topic.produce=%dkB/s ", 1+random.IntN(100), 1+random.IntN(1000))
 		for _, more := range []string{"", "placement=balanced", "placement=balanced disk=40TB"} {
-			moves, err := answer.ExportReassignment(t.Context(), load(settings+more, string(c.JSON())))
+			moves, err := exportMoves(t, load(settings+more, string(c.JSON())))
 			require.NoError(t, err)
 			type arrival struct {
 				broker *snapshot.Broker
@@ -120,7 +130,7 @@ func TestGuardsARepairKeepsItsCordon(t *testing.T) {
 	}
 	fillTo(&c.broker(receiver).LogDirs[0], 90)
 	s := load("placement=balanced topic.produce=1kB/s", string(c.JSON()))
-	moves, err := answer.ExportReassignment(t.Context(), s)
+	moves, err := exportMoves(t, s)
 	require.NoError(t, err)
 	assert.Len(t, movesIn(t, moves.Text), 14, moves.Warnings)
 	assert.NotContains(t, moves.Text, "/kafka/0")

@@ -1,6 +1,6 @@
 // Package chart draws all of Partsize's charts as SVG.
 //
-// Each function takes geometry from package report or scene and returns a [Chart]. A chart has no
+// Each function takes geometry from package report and returns a [Chart]. A chart has no
 // fixed width: x positions are percentages and y positions are pixels, so text keeps its size.
 // [Chart.HTML] returns markup for a page that includes [CSS] and [Patterns]. [Chart.SVG] returns a
 // self-contained image.
@@ -129,18 +129,10 @@ func (l *legend) remark(present bool, text string) {
 // Patterns is the element with the fill patterns that [CSS] refers to.
 const Patterns = `<svg width="0" height="0" aria-hidden="true" class="defs">` + patternDefs + `</svg>` //text:no
 
-// No chart uses the stripes. They are part of the released value of [Patterns].
-//
 //text:no
 const patternDefs = `<defs>` +
 	`<pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect class="p-ground" width="6" height="6"></rect><line class="p-ink" y2="6"></line></pattern>` +
 	`<pattern id="dots" width="4" height="4" patternUnits="userSpaceOnUse"><rect class="q-ground" width="4" height="4"></rect><circle class="q-ink" cx="1" cy="1" r=".7"></circle></pattern>` +
 	`<pattern id="cross" width="6" height="6" patternUnits="userSpaceOnUse"><rect class="x-ground" width="6" height="6"></rect><path class="x-ink" d="M0 0 6 6M6 0 0 6"></path></pattern>` +
 	`<pattern id="slash" width="10" height="10" patternUnits="userSpaceOnUse" patternTransform="rotate(-45)"><line class="s-ink" y2="10"></line></pattern>` +
-	`<pattern id="stripes-1" width="100" height="260" patternUnits="userSpaceOnUse"><rect class="s-light" y="105" width="100" height="50"></rect></pattern>` +
-	`<pattern id="stripes-2" width="100" height="260" patternUnits="userSpaceOnUse"><rect class="s-dark" y="60" width="100" height="40"></rect><rect class="s-dark" y="160" width="100" height="40"></rect></pattern>` +
-	`<pattern id="stripes-3" width="100" height="260" patternUnits="userSpaceOnUse"><rect class="s-dark" y="40" width="100" height="20"></rect><rect class="s-dark" y="120" width="100" height="20"></rect><rect class="s-dark" y="200" width="100" height="20"></rect></pattern>` +
-	`<pattern id="stripes-small-1" width="12" height="12" patternUnits="userSpaceOnUse"><rect class="s-light" y="5" width="12" height="2"></rect></pattern>` +
-	`<pattern id="stripes-small-2" width="12" height="12" patternUnits="userSpaceOnUse"><rect class="s-dark" y="3" width="12" height="2"></rect><rect class="s-dark" y="7" width="12" height="2"></rect></pattern>` +
-	`<pattern id="stripes-small-3" width="12" height="12" patternUnits="userSpaceOnUse"><rect class="s-dark" y="2" width="12" height="1"></rect><rect class="s-dark" y="5.5" width="12" height="1"></rect><rect class="s-dark" y="9" width="12" height="1"></rect></pattern>` +
 	`</defs>`

@@ -192,9 +192,3 @@ func (r Rate) Counting(records bool) Rate {
 	r.records = records
 	return r
 }
-
-// RatioOf returns the compression ratio of two positive sizes.
-func RatioOf(compressed, uncompressed int64) Ratio {
-	g := intmath.GCD(compressed, uncompressed)
-	return Ratio{compressed / g, uncompressed / g}
-}

@@ -14,7 +14,7 @@ import (
 	output "github.com/partsize/partsize/calc/internal/markup/layout"
 )
 
-// Tables builds the tables that the text and package scene share. Their columns are released in package scene.
+// Tables builds the tables of a result.
 type Tables struct {
 	*Result
 	Units format.Units

@@ -3,7 +3,6 @@ package rollout
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -22,22 +21,6 @@ type Reassignment struct {
 	Summary    string
 	Steps      []advice.Step // nil unless the file may be run. The first has the file.
 	Incomplete bool          // the steps do not lead to the simulated result
-}
-
-// Paragraphs returns the warnings, the summary and the steps as one list. The commands end their paragraph.
-func (r Reassignment) Paragraphs() []string {
-	all := slices.Clone(r.Warnings)
-	if r.Summary != "" {
-		all = append(all, r.Summary)
-	}
-	for i, s := range r.Steps {
-		run := ""
-		if s.File == "" {
-			run = fmt.Sprintf("Run: %s", strings.ReplaceAll(s.Code, "\n", " && "))
-		}
-		all = append(all, textfmt.Sentences(strconv.Itoa(i+1)+".", s.Text, s.Note, run))
-	}
-	return all
 }
 
 func (r *Reassignment) fail(warnings ...string) {

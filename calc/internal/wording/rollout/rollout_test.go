@@ -3,12 +3,14 @@ package rollout
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/permit"
@@ -139,7 +141,7 @@ func TestEachRiskIsNamedOnlyWhereItApplies(t *testing.T) {
 	said := func(facts string) string {
 		g, c := guideWith(facts)
 		r := g.Reassignment(c)
-		return fmt.Sprintln("title:", g.Title(), "|", g.Summary(), g.Cluster(), g.Figures(), r.File, r.Paragraphs())
+		return fmt.Sprintln("title:", g.Title(), "|", g.Summary(), g.Cluster(), g.Figures(), r.File, paragraphs(r))
 	}
 	assert.Empty(t, oneMove().Reassignment(Configs{}).Warnings)
 	// Commas separate the situations in which it must not be said.
@@ -195,4 +197,20 @@ func TestEachRiskIsNamedOnlyWhereItApplies(t *testing.T) {
 			assert.NotRegexp(t, c.says, said(facts), facts)
 		}
 	}
+}
+
+// paragraphs returns the warnings, the summary and the steps as one list. The commands end their paragraph.
+func paragraphs(r Reassignment) []string {
+	all := slices.Clone(r.Warnings)
+	if r.Summary != "" {
+		all = append(all, r.Summary)
+	}
+	for i, s := range r.Steps {
+		run := ""
+		if s.File == "" {
+			run = fmt.Sprintf("Run: %s", strings.ReplaceAll(s.Code, "\n", " && "))
+		}
+		all = append(all, textfmt.Sentences(strconv.Itoa(i+1)+".", s.Text, s.Note, run))
+	}
+	return all
 }
