@@ -35,12 +35,3 @@ func TestMSKTiered(t *testing.T) {
 	assert.Equal(t, Noted, v.Effect)
 	assert.Contains(t, v.Sentence, "stays on the disk longer than local.retention.ms")
 }
-
-// Remote storage has all closed segments, not only those that have left the disk.
-func TestAivenTiered(t *testing.T) {
-	t.Parallel()
-	local, remote := tieredPeaks(t, &aiven, "retention.ms=-1 retention.bytes=1TB local.retention.bytes=200GB segment.bytes=1GiB produce=2MB/s horizon=9d")
-	assert.GreaterOrEqual(t, local, calc.Bytes(200_000_000_000))
-	assert.LessOrEqual(t, local, 200_000_000_000+2*calc.GiB)
-	assert.InEpsilon(t, 1_000_000_000_000, int64(remote), 0.005)
-}

@@ -265,11 +265,15 @@ func TestDiffAgreesWithCluster(t *testing.T) {
 func TestDiffIsNotDecidedByRandomPlacement(t *testing.T) {
 	t.Parallel()
 	topics := randomCluster()
-	all, args := strings.Join(topics, ""), []string{"brokers=7", "disk=10GiB", "topic.produce=3MB/s"}
+	// The disks are above their limit on both sides, but not full. So only a rise may fail the change.
+	all, args := strings.Join(topics, ""), []string{"brokers=7", "disk=1000GiB", "max.disk.usage=1%", "topic.produce=3MB/s"}
 	for i, topic := range topics {
 		others := strings.Replace(all, topic, "", 1)
-		assert.False(t, diffOf(t, all, others, args...).Disk.Exceeded, "topic %d deleted", i)
-		assert.True(t, diffOf(t, others, all, args...).Disk.Exceeded, "topic %d added", i)
+		deleted, added := diffOf(t, all, others, args...), diffOf(t, others, all, args...)
+		assert.False(t, deleted.Disk.Exceeded, "topic %d deleted", i)
+		assert.Equal(t, exitDone, deleted.exit, "topic %d deleted", i)
+		assert.True(t, added.Disk.Exceeded, "topic %d added", i)
+		assert.Equal(t, exitFinding, added.exit, "topic %d added", i)
 		moved := diffOf(t, all, others+topic, args...)
 		assert.Equal(t, moved.Disk.Before, moved.Disk.After, "topic %d moved", i)
 	}

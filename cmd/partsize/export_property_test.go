@@ -61,10 +61,12 @@ var (
 	exportedPair = regexp.MustCompile(`([a-z]+(?:\.[a-z]+)+)"? *(?:=|: ) *"?([\w-]+)`)
 	jsonSetting  = regexp.MustCompile(`"key": "([^"]+)"[^}]+"after": "([^"]*)"`)
 	reportScript = regexp.MustCompile("(?s)```sh.*?```")
+	reportInput  = regexp.MustCompile(`(?m)^- Specified: .*`)
 	reportLink   = regexp.MustCompile(`#v=1\S+`)
 )
 
-// exportedConfigs returns the topic configs in an export, in Kafka's units. Of a report, it returns those in the commands and the link.
+// exportedConfigs returns the topic configs in an export, in Kafka's units. Of a report, it returns those in the commands, the link and
+// the specified input.
 func exportedConfigs(t *testing.T, format, text string) (all []calc.Pair) {
 	pattern := exportedPair
 	if format == "json" {
@@ -73,7 +75,7 @@ func exportedConfigs(t *testing.T, format, text string) (all []calc.Pair) {
 	if format == "md" {
 		linked, err := url.QueryUnescape(reportLink.FindString(text))
 		require.NoError(t, err)
-		text = reportScript.FindString(text) + linked
+		text = reportScript.FindString(text) + linked + "\n" + reportInput.FindString(text)
 	}
 	for _, match := range pattern.FindAllStringSubmatch(text, -1) {
 		if row, _, known := calc.SettingOf(match[1]); known && !row.Own {
@@ -104,9 +106,7 @@ func TestExportHasOnlyValuesThatWereReadOrTyped(t *testing.T) {
 			command := fmt.Sprintf("export %s horizon=1d --topic %s --format %s %s %s=%s", file, log.topic, format, baseline, change.Key, change.Value)
 			_, text, _ := runWords(t, command)
 			exported := exportedConfigs(t, format, text)
-			if format != "md" || baseline != "--from-defaults" { // that report has no change, and no link can hold a snapshot
-				assert.Contains(t, exported, change, command)
-			}
+			assert.Contains(t, exported, change, command)
 			for _, p := range exported {
 				assert.True(t, p == change || p.Value == config[p.Key], "%s has %v", command, p)
 			}

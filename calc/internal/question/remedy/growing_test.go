@@ -14,14 +14,26 @@ import (
 
 const threeBrokers = "topic.produce=1MB/s partitions=3 replication.factor=1 brokers=3 disk=50GB horizon=3d "
 
+// lasting is how long the remedies for a full disk hold.
+type lasting int
+
+const (
+	forever      lasting = iota // each holds long after the horizon
+	untilHorizon                // some only postpone the full disk, and name the horizon
+	untilGrown                  // the throughput grows, so each names a time
+)
+
 // stillGrowing have a full disk, and logs that grow beyond the horizon.
-var stillGrowing = []string{
-	"horizon=1h partitions=400 replication.factor=3 brokers=4 disk=1GiB produce=20kB/s cleanup.policy=compact log.cleaner.enable=false " +
-		"log.retention.hours=24 retention.bytes=2GiB segment.index.bytes=16KiB timestamp.shift=40min",
-	threeBrokers + "retention.ms=-1",
-	threeBrokers + "retention.ms=7d",
-	threeBrokers + "retention.ms=2d produce.growth=30%",
-	threeBrokers + "cleanup.policy=compact record.keys.distribution=unique",
+var stillGrowing = []struct {
+	input    string
+	remedies lasting
+}{
+	{"horizon=1h partitions=400 replication.factor=3 brokers=4 disk=1GiB produce=20kB/s cleanup.policy=compact log.cleaner.enable=false " +
+		"log.retention.hours=24 retention.bytes=2GiB segment.index.bytes=16KiB timestamp.shift=40min", forever},
+	{threeBrokers + "retention.ms=-1", forever},
+	{threeBrokers + "retention.ms=7d", untilHorizon},
+	{threeBrokers + "retention.ms=2d produce.growth=30%", untilGrown},
+	{threeBrokers + "cleanup.policy=compact record.keys.distribution=unique", forever},
 }
 
 // holdsLater reports whether the disks of some settings are within their limit long after the horizon.
@@ -32,7 +44,11 @@ func holdsLater(t *testing.T, settings, fix []string) bool {
 func TestAFixHoldsAfterTheHorizonOrNamesIt(t *testing.T) {
 	testsize.Slow(t)
 	t.Parallel()
-	for _, input := range append([]string{threeBrokers + "retention.ms=2d horizon=6d"}, stillGrowing...) {
+	inputs := []string{threeBrokers + "retention.ms=2d horizon=6d"}
+	for _, c := range stillGrowing {
+		inputs = append(inputs, c.input)
+	}
+	for _, input := range inputs {
 		settings := strings.Fields(input)
 		for _, q := range []answer.Question{answer.Partition{}, answer.Cluster{}, answer.Service{ID: "apache-kafka"}} {
 			fixes := ask(t, q, "", settings...).Brief().Fixes
@@ -44,23 +60,28 @@ func TestAFixHoldsAfterTheHorizonOrNamesIt(t *testing.T) {
 	}
 }
 
-func TestNoRemedyOnlyPostponesAFullDisk(t *testing.T) {
+func TestARemedyThatOnlyPostponesAFullDiskSaysSo(t *testing.T) {
 	t.Parallel()
-	for _, input := range stillGrowing {
-		settings := strings.Fields(input)
+	for _, c := range stillGrowing {
+		settings := strings.Fields(c.input)
 		full := ask(t, answer.Partition{}, "", settings...).Findings(t.Context())[0]
-		require.Equal(t, "disk-full", full.ID, input)
+		require.Equal(t, "disk-full", full.ID, c.input)
+		postponing := 0
 		for _, r := range full.Remedies {
+			if c.remedies == untilGrown {
+				assert.Regexp(t, "for (the next 3|1 year)", r.Effect, c.input)
+				continue
+			}
 			var fix []string
 			for _, s := range r.Settings {
 				fix = append(fix, s.Key+"="+s.Value)
 			}
-			if strings.Contains(input, "produce.growth") {
-				assert.Regexp(t, "for (the next 3|1 year)", r.Effect, input)
-			} else {
-				isForHorizon := strings.Contains(input, "retention.ms=7d") && strings.Contains(r.Effect, "for the next 3") // as on the first screen
-				assert.NotEqual(t, isForHorizon, holdsLater(t, settings, fix), "%s with %v: %s", input, fix, r.Effect)
+			holds := holdsLater(t, settings, fix)
+			assert.Equal(t, !holds, strings.Contains(r.Effect, "for the next"), "%s with %v: %s", c.input, fix, r.Effect)
+			if !holds {
+				postponing++
 			}
 		}
+		assert.Equal(t, c.remedies == untilHorizon, postponing > 0, c.input)
 	}
 }
