@@ -35,7 +35,7 @@ func (s *Store) WhenWritten(then func()) {
 	}
 }
 
-// Keeping is what [Store.Keep] and [Store.Address] can change on screen, apart from the list of kept plans.
+// Keeping is what [Store.Keep] and [Store.RecordAddress] can change on screen, apart from the list of kept plans.
 type Keeping struct {
 	planID, newestID string
 	tooLong, notKept bool
