@@ -18,6 +18,7 @@ type resultJSON struct {
 	Format     string `json:"format"`
 	Headline   string `json:"headline"`
 	Fails      bool   `json:"fails"`
+	Deletes    bool   `json:"deletes_records"`
 	LimitBytes struct {
 		Before calc.Bytes `json:"before"`
 		After  calc.Bytes `json:"after"`
@@ -83,6 +84,7 @@ func (r *Result) JSON() ([]byte, error) {
 		IncreaseExceeded: r.ExceedsMaxIncrease(), Topics: []topicJSON{}, Unchanged: r.Unchanged,
 		Cluster: []Setting{}, Departures: []departureJSON{}, Assumed: list(r.Assumed), Warnings: list(r.Warnings),
 	}
+	out.Deletes = r.deletesRecords()
 	out.LimitBytes.Before, out.LimitBytes.After = r.Before, r.After
 	for _, b := range r.brokerChanges {
 		out.Cluster = append(out.Cluster, Setting{b.Key, fmt.Sprint(b.Before), fmt.Sprint(b.After)})

@@ -94,6 +94,12 @@ func (r *Result) defaultsLoss() string {
 	return r.defaults.loss()
 }
 
+// deletesRecords reports whether the change deletes a topic, or records that a topic keeps today.
+func (r *Result) deletesRecords() bool {
+	return r.some(func(t *Topic) bool { return t.after == nil || t.loss() != "" }) || r.defaultsLoss() != "" ||
+		slices.ContainsFunc(r.Departures, func(d pullrequest.Departure) bool { return d.Outcome.Destroys() })
+}
+
 // lostRecords says which records the change deletes, or returns "".
 func (r *Result) lostRecords(q quote) string {
 	var sentences, losses []string
