@@ -2,6 +2,7 @@ package link
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 )
@@ -15,6 +16,19 @@ func (p Pairs) Get(key string) string {
 		return p[i].Value
 	}
 	return ""
+}
+
+// Lists reports whether a key is in an option that lists keys, such as [Inherited].
+func (p Pairs) Lists(option, key string) bool {
+	return slices.Contains(strings.Split(p.Get(option), ","), key)
+}
+
+// Listing returns the options with a key added to such a list.
+func (p Pairs) Listing(option, key string) Pairs {
+	if p.Lists(option, key) {
+		return p
+	}
+	return p.With(option, strings.TrimPrefix(p.Get(option)+","+key, ","))
 }
 
 // With returns the list with key set to value. An empty value removes the key.

@@ -17,7 +17,7 @@ import (
 func init() { handle(view.MetadataPanel, (*job).metadata) }
 
 func (j *job) metadata() (v view.Metadata) {
-	input := view.Orphans{Settings: j.Settings, Options: j.Options.Only(link.MoreTopics, link.TieredTopics, link.Unknown)}
+	input := view.Orphans{Settings: j.Settings, Options: j.Options.Only(link.MoreTopics, link.TieredTopics, link.Unknown, link.Inherited)}
 	ctx, scenario := j.load(input.Settings, input.Options)
 	a, invalid := j.ask(ctx, scenario, answer.Metadata{})
 	if invalid != nil {

@@ -47,9 +47,13 @@ func sharedMetadataOf(files *inventory.Inventory, typed view.Pairs, known []stri
 	}
 	_, brokers := link.SplitSettings(link.Override(linked.Shared, typed))
 	shared.Configs = view.Pairs{}.With("retention.ms", brokers.Get(view.MetadataRetention)).With("retention.bytes", brokers.Get("log.retention.bytes"))
+	shared.OnlyProperty = shared.Configs.Get("retention.ms") != "" && typed.Get(view.MetadataRetention) == ""
 	i := slices.IndexFunc(files.Topics, func(t inventory.Topic) bool { return t.Name == calc.MetadataTopicName })
 	if i < 0 {
 		return shared
+	}
+	if _, hasOwn := files.Topics[i].Setting("retention.ms"); hasOwn || files.Topics[i].Live {
+		shared.OnlyProperty = false
 	}
 	if files.Topics[i].Live { // without an override, it has the brokers' default
 		shared.Configs = shared.Configs.With("retention.ms", link.Input(brokers).Get("retention.ms"))

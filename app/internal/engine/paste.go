@@ -73,8 +73,14 @@ func (j *job) paste() view.Paste {
 	}
 	read, _ := s.loaded.Inventory().Topic(main.Name)
 	v.Settings = slices.Concat(replacedBy(pairs, read), pairs)
+	origins := j.Options
 	if read != nil {
-		v.Settings = withOrigins(v.Settings, main.Origins)
+		v.Settings, origins = withOrigins(v.Settings, main.Origins), main.Origins
+	}
+	// The broker's property for the metadata stays marked as such until somebody replaces it, whichever topic is pasted.
+	const property = view.MetadataRetention
+	if main.Origins.Lists(link.Inherited, property) || pairs.Get(property) == "" && j.Options.Lists(link.Inherited, property) {
+		v.Settings = append(v.Settings, origins.Listing(link.Inherited, property).Only(link.Inherited)...)
 	}
 	return v
 }

@@ -14,6 +14,8 @@ var SharedMetadataPanel = Panel[SharedMetadata]{Name: "shared-metadata"}
 type SharedMetadata struct {
 	Configs Pairs
 	Topics  []link.FurtherTopic
+	// OnlyProperty reports that the retention time is from a broker's file, and not from the topic.
+	OnlyProperty bool
 }
 
 // AddTo adds it to the log of a topic. The retention time becomes [MetadataRetention], which has a field. Only a size limit or
@@ -21,6 +23,9 @@ type SharedMetadata struct {
 func (m SharedMetadata) AddTo(log link.State) link.State {
 	if retention := m.Configs.Get("retention.ms"); retention != "" {
 		_ = log.Settings.Set(MetadataRetention, retention) // the form reports an invalid one
+	}
+	if m.OnlyProperty {
+		log.Options = log.Options.Listing(link.Inherited, MetadataRetention)
 	}
 	var rows []link.Topic
 	for _, t := range m.Topics {

@@ -28,6 +28,8 @@ type MetadataCheck struct {
 	Hypothetical bool
 	// LacksTopics reports that neither the files nor the settings show how long the tiered topics keep their records.
 	LacksTopics bool
+	// OnlyProperty reports that only a broker's file has the retention of the metadata. An existing topic may have another one.
+	OnlyProperty bool
 	// Unmeasured names the further topics of a link that get the main topic's throughput per partition.
 	Unmeasured []string
 	// AssumedTiering has the settings that the check has added, because nothing turns tiered storage on.
@@ -92,6 +94,8 @@ func (s *Scenario) TieredTopics() *MetadataCheck {
 		c.Problems = append(c.Problems, s.withTypedPrefix(p))
 	}
 	c.explainOwn()
+	_, hasOwn := c.ownOf("retention.ms")
+	c.OnlyProperty = !hasOwn && s.hasMetadataProperty()
 	c.Topics = slices.DeleteFunc(c.Topics, func(t calc.TopicInput) bool { return !isTiered(t.Input) })
 	if slices.ContainsFunc(c.Topics, func(in calc.TopicInput) bool { return in.Input.IsSet("skew") }) {
 		c.Warnings = append(c.Warnings, "with skew, this check treats every partition as the hottest, so segment counts and costs are upper bounds")

@@ -5,6 +5,9 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -26,6 +29,15 @@ func (s *Scenario) MetadataSettings() (own link.Pairs) {
 		}
 	}
 	return own.Only("retention.ms", "retention.bytes", "cleanup.policy") // a row has further columns
+}
+
+// hasMetadataProperty reports whether [effect.MetadataRetention] is from a broker's file. A typed one stands for the topic's own value.
+func (s *Scenario) hasMetadataProperty() bool {
+	if s.link != nil && s.Document == nil {
+		return s.link.options.Lists(link.Inherited, effect.MetadataRetention)
+	}
+	isProperty := func(b inventory.Setting) bool { return b.Key == effect.MetadataRetention }
+	return !names.HasKey(s.Settings, effect.MetadataRetention) && slices.ContainsFunc(s.Inventory.Broker, isProperty)
 }
 
 // WithoutMetadataSettings removes the settings of __remote_log_metadata from an input.

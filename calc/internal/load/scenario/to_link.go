@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
@@ -61,6 +62,10 @@ func (s *Scenario) Link() (l Link, warnings []string, err error) {
 		c.Warnings = append(c.Warnings, end.Text())
 	}
 	l.addOrigins(s, c.Topics[selected].Name)
+	if s.hasMetadataProperty() {
+		main := &l.Topics[max(0, slices.IndexFunc(l.Topics, func(t link.FurtherTopic) bool { return t.Name == c.Topics[selected].Name }))]
+		main.Origins = main.Origins.Listing(link.Inherited, effect.MetadataRetention)
+	}
 	return l, c.Warnings, err
 }
 

@@ -18,8 +18,10 @@ type Metadata struct {
 	Assumed    []calc.Assumption
 	Warnings   []string
 
-	HasTopics     bool // otherwise one with the broker defaults stands in for them
-	HasThroughput bool // of every topic; otherwise the times are those of an example
+	HasTopics bool // otherwise one with the broker defaults stands in for them
+	// HasOwnRetention is false if only a broker's property has the retention of the metadata.
+	HasOwnRetention bool
+	HasThroughput   bool // of every topic; otherwise the times are those of an example
 }
 
 // Unsafe reports whether a finding is a violation.
@@ -33,6 +35,9 @@ func (m *Metadata) Sentence() string {
 	if m.isUnknown() {
 		return brief.Words{}.Sentences(brief.UnknownWithout(topicsGap))
 	}
+	if m.restsOnProperty() {
+		return brief.Words{}.Sentences(brief.SafeIfAsProperty(m.Finding.Retention), brief.PropertyOnlyCreates{})
+	}
 	return metadataSummary(m.Finding, m.Assumed)
 }
 
@@ -43,6 +48,14 @@ func (m *Metadata) dependsOnTopics() bool { return !m.HasTopics && m.Finding.Ret
 
 // isUnknown reports whether the metadata is safe only for the assumed topic.
 func (m *Metadata) isUnknown() bool { return m.dependsOnTopics() && !Unsafe(m.Finding) }
+
+var ownRetentionGap = gap.Gap{
+	Missing: "the retention of " + calc.MetadataTopicName, About: gap.Configs,
+	Next: gap.RunTool("kafka-topics.sh --describe --topic " + calc.MetadataTopicName),
+}
+
+// restsOnProperty reports whether the metadata is safe only if its topic has the retention of the broker's property.
+func (m *Metadata) restsOnProperty() bool { return !m.HasOwnRetention && !Unsafe(m.Finding) }
 
 // The values of "verdict" that are no [calc.Verdict].
 const (
@@ -58,7 +71,7 @@ func (m *Metadata) JSON() ([]byte, error) {
 	}
 	j := metadataJSONOf(m.Finding, m.Assumed, m.Warnings)
 	j.Sentence = m.Sentence()
-	if m.isUnknown() {
+	if m.isUnknown() || m.restsOnProperty() {
 		j.Verdict = unknownVerdict
 		j.Covered = false
 	}
@@ -98,6 +111,10 @@ func (m *Metadata) Draft() brief.Draft {
 	}
 	if m.dependsOnTopics() {
 		d.Gaps = []gap.Gap{topicsGap}
+	}
+	if m.restsOnProperty() && !m.isUnknown() {
+		own.Holds.Fact, own.Despite = brief.SafeIfAsProperty(f.Retention), []brief.Open{{Gap: ownRetentionGap}}
+		own.Causes = append(own.Causes, brief.PropertyOnlyCreates{})
 	}
 	d.Add(own)
 	for _, trap := range f.TrapGroups() {
