@@ -25,6 +25,7 @@ import (
 // words is what a scenario remembers of them.
 type words struct {
 	ignored     []IgnoredKey
+	ambiguous   []Ambiguity
 	averages    []string // "TOPIC:", or "" for all topics, if the throughput includes the daily peak
 	equalTopics int64    // topics=N, or 0
 	factors     []peakFactor
@@ -60,7 +61,9 @@ type IgnoredKey struct {
 func (in *Input) noteWords(p calc.Pair, topic string, r notation.Reading, service string) {
 	name := names.WithoutTopic(p.Key)
 	if r.Doubt != "" {
-		in.warn("%s=%s is %s", textfmt.Shown(p.Key), textfmt.Shown(p.Value), notation.Renamed(r.Doubt, r.Key, topic, name))
+		doubt := fmt.Sprintf("%s=%s is %s", textfmt.Shown(p.Key), textfmt.Shown(p.Value), notation.Renamed(r.Doubt, r.Key, topic, name))
+		in.warn("%s", doubt)
+		in.noteAmbiguity(p, topic, r, doubt)
 	}
 	if name != r.Key && r.Key == "topic.produce" && r.Figure.Scope == "" && strings.HasPrefix(names.Dotted(name)+".", "produce.") {
 		in.warn("%s is read as the throughput of the whole topic; the key produce is per partition", textfmt.Shown(p.Key))

@@ -159,7 +159,11 @@ func (r *reader) readTable(t *table) {
 		for _, v := range read.values {
 			if v.doubt != "" {
 				text := fmt.Sprintf("%s in the column %q is %s", textfmt.Shown(row.cells[v.column]), t.columns[v.column].header, v.doubt)
-				r.warn(kafkaconf.Notice{Line: int64(row.number), Text: text, Effect: kafkaconf.Harmless})
+				n := kafkaconf.Notice{Line: int64(row.number), Text: text, Effect: kafkaconf.Harmless}
+				if v.other.Key != "" { // a question tries that meaning too
+					n.Kind, n.Subject, n.Key = kafkaconf.TwoMeanings, read.name, v.other.Key+"="+v.other.Value
+				}
+				r.warn(n)
 			}
 		}
 	}
