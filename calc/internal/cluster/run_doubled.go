@@ -48,7 +48,7 @@ func BusiestRate(s calc.Scenario, settles calc.Millis) calc.Rate {
 	if ms, _ := s.Log().LocalRetention(); ms >= 0 {
 		window = max(calc.Minute, min(window, ms))
 	}
-	return calc.RateOf(calc.Bytes(intmath.MulDivUp(int64(s.MostBytes(window)), int64(calc.Hour), int64(window))), calc.Hour)
+	return calc.RateOf(calc.Bytes(intmath.MulDivUp(int64(MostBytes(s, window)), int64(calc.Hour), int64(window))), calc.Hour)
 }
 
 // DoubledInput returns the input of a topic whose throughput doubles in the steady state, and the time of that, which is 0 if

@@ -14,7 +14,8 @@ import (
 // measuredDir is the fullest log directory of a running cluster. Its sum starts from what it stores today.
 type measuredDir struct {
 	*cluster.Dir
-	used    calc.Bytes
+	used    calc.Bytes // without deleted
+	deleted calc.Bytes // by a change, at the first retention check
 	byTopic map[string]calc.Bytes
 	// isReassigned reports that a change has added or removed replicas, so used is not what was measured.
 	isReassigned bool
@@ -28,7 +29,7 @@ func measuredDirOf(d *cluster.Description, result *cluster.Result, growth usage.
 	fullest := cluster.FullestWith(result, growth)
 	for i, used := range cluster.MeasuredByDir(result) {
 		if &result.Dirs[i] == fullest && used > 0 {
-			return &measuredDir{fullest, used, cluster.MeasuredByTopic(result, i), cluster.ChangesReplication(d)}
+			return &measuredDir{fullest, used, cluster.MeasuredBeforeDeletion(result)[i] - used, cluster.MeasuredByTopic(result, i), cluster.ChangesReplication(d)}
 		}
 	}
 	return nil
@@ -43,7 +44,11 @@ func (s *solver) measuredLines(r *Solution, a *attempt, sum *format.Sum) []Line 
 		start = "After the moves"
 		name = fmt.Sprintf("the replicas that a reassignment leaves in %s", name)
 	}
-	lines := []Line{{"average", "", start, name, sum.Add(m.used), m.used}}
+	today := m.used + m.deleted
+	lines := []Line{{"average", "", start, name, sum.Add(today), today}}
+	if m.deleted > 0 {
+		lines = append(lines, termLine(sum, "Deleted by the change", "at the next retention check", -m.deleted))
+	}
 	var most cluster.Share // the topic that grows most between today and the peak
 	for _, share := range m.Filling {
 		if share.Bytes-m.byTopic[share.Topic] > most.Bytes-m.byTopic[most.Topic] {

@@ -21,7 +21,7 @@ func (s *solver) topicFormula(c *clusterSum, t topicSum, unit format.Unit) strin
 	p := &format.Product{Unit: unit, Bytes: t.product}
 	if used := cluster.DiskUsageOf(s.topics); used != nil && used.Name == t.Name && cluster.SizeOf(used).Applies() {
 		if s.topics.HasUnevenDisks() {
-			return "as if every disk were as full as the fullest"
+			return allAsFullest
 		}
 		return "from today's usage, with all replicas"
 	}

@@ -17,7 +17,9 @@ import (
 // tiersUnknownPart reports whether the service keeps an unknown part of some topic on the brokers.
 func (s *solver) tiersUnknownPart() bool {
 	// An AlwaysTiered service keeps only compacted topics entirely on the brokers.
-	isTiered := func(t cluster.Topic) bool { return !cleanup.Has(s.topics.TopicInput(&t).Get("cleanup.policy"), "compact") }
+	isTiered := func(t cluster.Topic) bool {
+		return !cleanup.Has(s.topics.TopicInput(&t).Get("cleanup.policy"), "compact")
+	}
 	return s.service.Offer != nil && s.service.Offer.AlwaysTiered && slices.ContainsFunc(s.topics.Topics, isTiered)
 }
 
