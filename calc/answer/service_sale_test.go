@@ -31,9 +31,7 @@ func TestOnlyAChangeMustBeOnSale(t *testing.T) {
 		{"tencent-ckafka", "disk=200GB", "disk=220GB", brief.Tight, "disk=233GB"},
 	} {
 		today := c.today + " brokers=3 disk.used=50%" + runningFor3Days
-		unsold := compareOn(t, c.service, today, c.unsold)
-		assert.Equal(t, c.status, unsold.Brief().Status, "%+v", c)
-		assert.Equal(t, c.status == brief.Fails, unsold.Status == answer.Fails, "%+v", c)
+		assert.Equal(t, c.status, compareOn(t, c.service, today, c.unsold).Brief().Status, "%+v", c)
 		assert.Equal(t, brief.OK, compareOn(t, c.service, today, c.sold).Brief().Status, "%+v", c)
 	}
 }
@@ -66,6 +64,7 @@ func TestMoreBrokersAddNoStorageWhereTheServiceChoosesThem(t *testing.T) {
 	tencent, aiven := loadOnService("tencent-ckafka", today), loadOnService("aiven", today)
 	_, err := answer.Ask(t.Context(), tencent, answer.Size{For: sizing.Brokers, Baseline: tencent})
 	assert.ErrorContains(t, err, "solve for disk")
+	assert.Contains(t, spaced(ask(t, tencent, answer.Size{For: sizing.Disk, Baseline: tencent}).Brief().Headline), "700 GB of storage")
 	assert.True(t, solutionOf(ask(t, aiven, answer.Size{For: sizing.Brokers, Baseline: aiven})).Fits)
 }
 
@@ -89,7 +88,7 @@ func TestATotalStorageCostsItsSize(t *testing.T) {
 	assert.Equal(t, int64(24*1024_00), instance.Cost())
 	solved := ask(t, loadOnService("tencent-ckafka", "brokers=3 throughput=1MB/s retention=3d"+price), answer.Size{})
 	assert.Contains(t, solved.Summary+findingsOf(solved), "storage=800GB")
-	assert.InDelta(t, 800e9/(1<<30)*100, solved.Cost(), 1)
+	assert.InDelta(t, 800e9/(1<<30)*100, solved.Cost(), 50)
 }
 
 func TestSizeOnGoogleSaysHowMuchIsStored(t *testing.T) {

@@ -75,7 +75,8 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 		s.target = SizeLimit
 	}
 	// A load alone is sized for the smallest cluster. The size limit for that is the cautious one, because more brokers each store less.
-	if s.onlyLoad || s.target == SizeLimit && s.brokers == 0 {
+	// A total storage is the same for any number.
+	if s.onlyLoad || s.brokers == 0 && (s.target == SizeLimit || s.target != Brokers && s.scenario.HasTotalStorage()) {
 		s.assumeBrokers()
 	}
 	// Nothing but the default retention time then decides how much the topics store.
