@@ -138,6 +138,8 @@ func clusterSettings() (infos []settingInfo) {
 			Doc: "Size of the fullest disk minus its available space, such as 60% or 1.2TB, or the percentage of each disk, such as 85%,60%,41%. It includes the topics that you describe, and needs brokers and disk."},
 		sizing.Option{Key: "for", Label: "Duration of a load",
 			Doc: "After --with, the time until the changed throughput returns to today's, such as 4d. NAME:for ends NAME:throughput."},
+		sizing.Option{Key: "in", Label: "Start of a load",
+			Doc: "After --with, the time until the throughputs start that have a for, such as 10months. Configs change today. 0 confirms a load that starts today."},
 		sizing.Option{Key: "add_dir", Label: "Added log directory",
 			Doc: "Adds an empty log directory to every broker, such as /data/c or /data/c:2TB. Existing replicas move only with placement=balanced."},
 		sizing.Option{Key: "remove_broker", Label: "Brokers to remove",

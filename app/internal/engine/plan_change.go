@@ -184,6 +184,16 @@ func (j *job) durationProblem(row int, text string) string {
 	return view.WithoutKey(text, view.DurationSetting)
 }
 
+// startProblem returns the page's text for a problem of the time until the loads start.
+func (j *job) startProblem(text string) string {
+	if change := view.ChangeOf(j.Plan); change != nil {
+		if _, ends := change.FirstDuration(); ends {
+			return view.WithoutKey(text, view.StartSetting)
+		}
+	}
+	return "Enter how long the load lasts, or clear this field. Other changes start today."
+}
+
 // fixInWords names one setting of a fix in the words of the form, or returns "".
 func (j *job) fixInWords(setting, value string) (label, figure string) {
 	topic, key := splitKey(setting)

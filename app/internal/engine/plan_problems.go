@@ -38,6 +38,8 @@ func (j *job) problemsOf(invalid *answer.Invalid) (problems []view.Problem) {
 		problem.Text = cmp.Or(j.factorProblem(row, key), problem.Text)
 		if key == view.DurationKey {
 			problem.Text = j.durationProblem(row, problem.Text)
+		} else if key == view.StartKey {
+			problem.Text = j.startProblem(problem.Text)
 		}
 		if !slices.ContainsFunc(problems, func(other view.Problem) bool { return other.Field == problem.Field && problem.Field != "" }) {
 			problems = append(problems, problem)
@@ -86,6 +88,9 @@ func splitKey(text string) (topic, key string) {
 func (j *job) fieldFor(topic, setting string) string {
 	scope, key := splitKey(setting)
 	topic, row := cmp.Or(topic, scope), view.ClusterRow
+	if key == view.StartSetting {
+		return view.StartKey
+	}
 	if key == view.DurationSetting {
 		return j.fieldsOf(view.Pairs{{Key: topic + ":" + key}})[0].Key
 	}

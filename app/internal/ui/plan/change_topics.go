@@ -84,11 +84,11 @@ func (v *View) allTopicsPairs() []pair {
 	return pairs
 }
 
-// durationPairs returns the line that ends the throughput of a topic or of all. It is nil until one is tried.
+// durationPairs returns the lines that end the throughput of a topic or of all, and that delay it. It is nil until one is tried.
 func (v *View) durationPairs(row int) []pair {
 	p := v.pair(row, view.DurationKey, "Load lasts for", "")
 	if p.Entry.Try == "" && (!v.change.TriesRate(row) || v.plan.Question == "throughput") {
-		return nil
+		return v.startPairs(row)
 	}
 	p.Today.IsOutput, p.Today.Placeholder, p.Try.Placeholder = true, "", "always" //text:yes
 	p.Try.Locked = p.Try.Locked || v.page.IsLocked(store.PerTopic)
@@ -96,6 +96,19 @@ func (v *View) durationPairs(row int) []pair {
 	if !v.change.Exists(row) {
 		p.Hint = "such as 2d, for a backfill"
 	}
+	return append([]pair{p}, v.startPairs(row)...)
+}
+
+// startPairs returns the line for the start of all loads, if a row has the first of them. Without a load, it stays while it has a value.
+func (v *View) startPairs(row int) []pair {
+	first, ends := v.change.FirstDuration()
+	if row != first || !ends && v.plan.Cluster.Get(view.StartKey) == "" {
+		return nil
+	}
+	p := v.pair(view.ClusterRow, view.StartKey, view.StartLabel, "")
+	p.Today.IsOutput, p.Today.Placeholder, p.Try.Placeholder = true, "", "today" //text:yes
+	p.Try.Locked = p.Try.Locked || v.page.IsLocked(store.PerTopic)
+	p.Hint = "such as 10 months"
 	return []pair{p}
 }
 
@@ -105,7 +118,7 @@ type changedRow struct {
 	Name            field
 	Facts, Changes  string // on the button that opens it, and what that hides
 	Rate, Retention pair
-	Duration        []pair // at most one
+	Duration        []pair // see [View.durationPairs]
 	Growth          pair   // only of all topics
 	Details         []pair
 	Menu            []view.Choice // see [settingChoices]; nil unless all details are shown
