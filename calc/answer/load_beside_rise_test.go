@@ -46,13 +46,15 @@ func TestALoadBesideAGrowthIsOneCalculation(t *testing.T) {
 		}
 		var keys []string
 		for _, fix := range b.Fixes {
-			if len(fix.Settings) == 2 && strings.HasPrefix(fix.Settings[1], "horizon=") {
+			assert.NotContains(t, strings.Join(fix.Settings, " "), "horizon", asked)
+			if strings.Contains(fix.Effect, "through the load") {
 				keys = append(keys, strings.Split(fix.Settings[0], "=")[0])
 				fixed := changed(t, today, sale+" "+strings.Join(fix.Settings, " "))
 				assert.InDelta(t, 78, 100*float64(fixed.Rows[1].Peak)/float64(fixed.Rows[1].Size), 2.01, "%s %v", asked, fix.Settings)
+				assert.Regexp(t, fullAfter, fixed.Rows[1].Note, "the date of the growth stays: %s %v", asked, fix.Settings)
 			}
 		}
-		assert.Equal(t, [][]string{nil, {"for", "throughput"}, {"for", "throughput", "disk"}}[seed%3], keys, asked)
+		assert.ElementsMatch(t, [][]string{nil, {"for", "throughput", "retention.ms"}, {"for", "throughput", "retention.ms", "disk"}}[seed%3], keys, asked)
 	}
 }
 

@@ -117,6 +117,8 @@ func TestALoadEndsOnlyWhatItNames(t *testing.T) {
 		{typedRate, "throughput=1.1x for=1d" + fraud, 75.6, 75.6, "for 1 day. Permanent: new topic fraud"},
 		{typedRate, "fraud:for=7d" + fraud, 60.5, 45.4, "written for 7 days. Baseline"},
 		{twoTopics, "a:throughput=2x a:for=1d", 49.7, 45.4, "2 times the throughput of a for 1 day"},
+		{twoTopics, "a:throughput=2x b:throughput=2x for=1d", 51.8, 45.4, "2 times the throughput of b for 1 day"},
+		{typedRate, "for=7d" + fraud, 60.5, 45.4, "written for 7 days. Baseline"},
 		{twoTopics, "throughput=2x for=1d b:throughput=2x", 64.8, 60.5, "Permanent: b:throughput 1x → 2x"},
 		{twoTopics, "throughput=2x for=1d b:throughput=10MB/s", 64.8, 60.5, "Permanent: b:"},
 		{typedRate, "throughput=2x produce.stop=2d", 58.3, 0, "produce.stop"},
@@ -142,7 +144,13 @@ func TestALoadThatCannotEndIsRefused(t *testing.T) {
 		{halfFull, "burst.rate=1MB/s", "number of partitions"},
 		{"brokers=6 disk=2TB disk.used=50% retention=forever", "throughput=5MB/s for=2d", "today's is not known"},
 		{typedRate + " peak=30MB/s", "throughput=20MB/s for=2d", "use a multiple"},
-		{typedRate, "throughput=2x for=2d in=2y", "horizon=732d"},
+		{typedRate + " horizon=30d", "throughput=2x for=2d in=45d", "set horizon to 47d"},
+		{typedRate, "throughput=2x in=45d", "only delays a load that ends"},
+		{typedRate, "throughput=2x for=2d in=soon", "such as 10months"},
+		{typedRate, "throughput=2x for=2d in=-3d", "such as 10months"},
+		{typedRate, "throughput=2x for=2d topic:in=3d", "use in=3d"},
+		{typedRate, "produce.load=0-60000:1/2:false", "unknown setting"},
+		{halfFull, "history:throughput=1MB/s fraud:throughput=1MB/s for=2d", "history:for=2d fraud:for=2d"},
 	} {
 		today := load(c.today)
 		_, err := answer.Ask(t.Context(), today, answer.Compare{With: today.With(nil, pairs(c.change)...)})

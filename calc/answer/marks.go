@@ -2,6 +2,7 @@ package answer
 
 import (
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -20,7 +21,7 @@ func Marks(sentence string) (spans []Span) {
 	isKey := func(key string) bool {
 		_, _, isSetting := calc.SettingOf(key)
 		_, isOption := provider.OptionOf(key)
-		return isSetting || isOption
+		return isSetting || isOption || key == cluster.InKey
 	}
 	for _, span := range layout.Marks(sentence, isKey) {
 		spans = append(spans, Span(span))

@@ -33,6 +33,7 @@ type crossed struct {
 	days    float64 // the retention, or 0 if it is unlimited or not specified
 	others  map[string]string
 	sale    string // the value of for, beside a higher throughput
+	saleIn  string // the value of in for that sale, or ""
 }
 
 func oneOfThese[T any](r *rand.Rand, values ...T) T { return values[r.IntN(len(values))] }
@@ -86,6 +87,7 @@ func drawCrossed(r *rand.Rand) crossed {
 		c.others["survive"] = "broker"
 	}
 	c.sale = oneOfThese(r, "", "6h", "2d", "10d")
+	c.saleIn = oneOfThese(r, "", "0", "20d", "10months")
 	return c
 }
 
@@ -316,17 +318,24 @@ func (c crossed) checkFasterGrowth(t *testing.T, size told) {
 	assert.True(t, !a.isAnswered() || isNoEarlier(size.date(), a.date()) && rank[a.Status] >= rank[size.Status], "%s\n%s", a, size)
 }
 
-// checkSale checks that a load that ends lies between no load and one that lasts.
+// checkSale checks that a load that ends, on any day, lies between no load and one that lasts.
 func (c crossed) checkSale(t *testing.T, size told) {
 	if c.sale == "" {
 		return
 	}
-	sale, lasting := c.ask(t, "compare", "--with", "throughput=2x", "for="+c.sale), c.ask(t, "compare", "--with", "throughput=2x")
+	change := []string{"--with", "throughput=2x", "for=" + c.sale}
+	if c.saleIn != "" {
+		change = append(change, "in="+c.saleIn)
+	}
+	sale, lasting := c.ask(t, "compare", change...), c.ask(t, "compare", "--with", "throughput=2x")
 	require.Equal(t, lasting.isAnswered(), sale.isAnswered(), "%s\n%s", sale, lasting)
 	if !sale.isAnswered() {
 		return
 	}
 	assert.LessOrEqual(t, len(conditions.FindAllString(sale.Headline, -1)), 1, "a headline has one condition: %s", sale)
+	for _, fix := range sale.Fixes {
+		assert.NotContains(t, strings.Join(fix.Settings, " "), "horizon=", sale.String())
+	}
 	assert.True(t, sale.Status != "fails" || lasting.Status == "fails", "an end is no worse: %s\n%s", sale, lasting)
 	assert.True(t, size.Status != "fails" || sale.Status == "fails", "a load is no better: %s\n%s", sale, size)
 	if c.most == 0 { // a step of autoscaling starts a pause, so a higher usage can give a later date

@@ -17,7 +17,7 @@ var places = map[string]string{
 	"--free":              "“Free space”",
 	"--format":            "the JSON under Export",
 	"disk":                "the disk size",
-	view.StartSetting: "“" + view.StartLabel + "”",
+	view.StartSetting:     "“" + view.StartLabel + "”",
 	"topic.produce":       "the write throughput",
 	"TOPIC:topic.produce": "the throughput in the table of topics",
 	"TOPIC:topic.keys":    "the number of keys in the table of topics",

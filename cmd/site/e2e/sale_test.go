@@ -38,3 +38,34 @@ func TestASaleIsTriedAndShared(t *testing.T) {
 	card := newTab(t).navigate(hostPage(t, p.value("#share-card"))).makeInteractive(0, "view=card")
 	card.wait(cardSays(headline), `$("#card-picture").alt`)
 }
+
+func TestASaleInTenMonthsOnAGrowingCluster(t *testing.T) {
+	detail(t)
+	const sale = "compare brokers=6 disk=2TB replicas=3 disk.used=50% retention=5d growth=2%/month --with throughput=2x for=2d in=10months"
+	p := startChange(t)
+	p.typeAll("today.disk=2TB today.replication.factor=3 today.disk.used=50% today.retention.ms=5d produce.growth=2%/month throughput.factor=2x")
+	assert.Zero(t, p.count(field("throughput.in")))
+	p.typeAll("throughput.for=2")
+	p.waitText("#sentence .title", "if it comes after the growth")
+	if os.Getenv("PARTSIZE_SHOTS") != "" {
+		p.saveScreenshots("sale-undated")
+	}
+	p.typeAll("throughput.in=10months")
+
+	headline := strings.Join(strings.Fields(askCLI(t, repo, sale).Headline), " ")
+	require.Contains(t, headline, "86 %", "half of the disk grows to 61 %, and the sale adds two fifths")
+	p.waitText("#sentence .title", headline)
+	p.waitText(curve, "Load starts in 10 months")
+	p.waitText(curve, "Load peaks at 86 %")
+	if os.Getenv("PARTSIZE_SHOTS") != "" {
+		p.saveScreenshots("sale-later")
+	}
+
+	p.click("#share")
+	p.wait(`$("#share-card")?.value`)
+	linked := newTab(t).load(p.value("#share-link"))
+	linked.waitText("#sentence .title", headline)
+	linked.waitValue(field("throughput.in"), "10months")
+	card := newTab(t).navigate(hostPage(t, p.value("#share-card"))).makeInteractive(0, "view=card")
+	card.wait(cardSays(headline), `$("#card-picture").alt`)
+}

@@ -57,3 +57,30 @@ func TestEachTopicEndsItsOwnLoad(t *testing.T) {
 	assertKept(t, v)
 	assert.Regexp(t, "^(79|80) %", v.click("End the load on history").usage())
 }
+
+func TestASaleStartsOnALaterDay(t *testing.T) {
+	t.Parallel()
+	v := sixBrokers(t).fill("today:disk.used=50 today:retention.ms=5 produce.growth=2 throughput.factor=2")
+	assert.False(t, v.hasField(view.StartKey), "only a load that ends has a day")
+	assert.Equal(t, "70 %", v.fill("throughput.for=2").usage())
+	assert.Contains(t, v.text("sentence"), "89 % if it comes after the growth")
+	assert.Contains(t, v.text("picture"), "Load peaks at 70 %")
+
+	assert.Equal(t, "86 %", v.fill("throughput.in=10months").usage())
+	assert.Contains(t, v.text("picture"), "Load starts in 10 months")
+	assert.Contains(t, v.text("picture"), "Load peaks at 86 %")
+	assertKept(t, v)
+	assert.Equal(t, "70 %", v.fill("throughput.in=0").usage())
+	assert.NotContains(t, v.text("sentence"), "after the growth")
+	assertKept(t, v)
+
+	assert.Contains(t, strings.Join(v.fill("throughput.in=soon").errors(), ""), "such as 10months")
+	v.fill("throughput.in=45 throughput.for=")
+	assert.Equal(t, "45d", v.shows(view.StartKey))
+	assert.Equal(t, "true", v.field(view.StartKey).attribute("aria-invalid"), "it delays nothing")
+	assert.False(t, v.fill("throughput.in=").hasField(view.StartKey))
+
+	v = withOrders(t).fill("topics.0.topic.produce=20MB/s topics.0.throughput.for=2 throughput.in=45")
+	assert.Contains(t, v.text("picture"), "Load starts in 45 days")
+	assertKept(t, v)
+}
