@@ -110,15 +110,15 @@ func TestALoadEndsOnlyWhatItNames(t *testing.T) {
 		highest, settled float64
 		says             string
 	}{
-		{typedRate, "throughput=3x for=2d", 71.3, 45.4, "3 times the throughput for 2 days. Baseline"},
-		{typedRate, "throughput=45MB/s for=48h", 71.3, 45.4, "A throughput of 45MB/s for 2 days. Baseline"},
+		{typedRate, "throughput=3x for=2d", 71.3, 45.4, "3 times the throughput for 2 days. Today"},
+		{typedRate, "throughput=45MB/s for=48h", 71.3, 45.4, "A throughput of 45MB/s for 2 days. Today"},
 		{typedRate, "throughput=1.5x for=10d", 68.1, 45.4, "for 10 days"},
 		{typedRate, "throughput=2x for=2d retention=9d", 71.3, 58.3, "for 2 days. Permanent: retention.ms 7d → 9d."},
 		{typedRate, "throughput=1.1x for=1d" + fraud, 75.6, 75.6, "for 1 day. Permanent: new topic fraud"},
-		{typedRate, "fraud:for=7d" + fraud, 60.5, 45.4, "written for 7 days. Baseline"},
+		{typedRate, "fraud:for=7d" + fraud, 60.5, 45.4, "written for 7 days. Today"},
 		{twoTopics, "a:throughput=2x a:for=1d", 49.7, 45.4, "2 times the throughput of a for 1 day"},
 		{twoTopics, "a:throughput=2x b:throughput=2x for=1d", 51.8, 45.4, "2 times the throughput of b for 1 day"},
-		{typedRate, "for=7d" + fraud, 60.5, 45.4, "written for 7 days. Baseline"},
+		{typedRate, "for=7d" + fraud, 60.5, 45.4, "written for 7 days. Today"},
 		{twoTopics, "throughput=2x for=1d b:throughput=2x", 64.8, 60.5, "Permanent: b:throughput 1x → 2x"},
 		{twoTopics, "throughput=2x for=1d b:throughput=10MB/s", 64.8, 60.5, "Permanent: b:"},
 		{typedRate, "throughput=2x produce.stop=2d", 58.3, 0, "produce.stop"},

@@ -37,7 +37,7 @@ var smallerUnits = map[string]struct {
 
 // readLike names the setting whose units another key has.
 var readLike = map[string]string{
-	view.EachDisk: "disk", "storage": "disk", "disk.max": "disk", "cluster.produce": PerTopic, view.DurationKey: "horizon",
+	view.EachDisk: "disk", "storage": "disk", "disk.max": "disk", "cluster.produce": PerTopic, view.DurationKey: "horizon", view.StartKey: "horizon",
 }
 
 // From these numbers on, a value is in Kafka's own unit: milliseconds or bytes.
