@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
@@ -14,11 +13,14 @@ func init() { handle(view.ReportPanel, (*job).report) }
 // report returns the CLI's report for the answer on screen.
 func (j *job) report() view.Export {
 	r := answer.Report{Link: j.Options.Get(view.ReportLink), NoLink: j.Options.Get(view.ReportNoLink)}
-	lead := j.Options.Get(view.ReportLead)
-	j.Options = j.Options.Without(view.ReportLink, view.ReportNoLink, view.ReportLead)
+	leader, lead := view.Leader(j.Options.Get(view.ReportLeader)), j.Options.Get(view.ReportLead)
+	if warning := j.Options.Get(view.ReportWarning); warning != "" {
+		r.Notices = []string{warning}
+	}
+	j.Options = j.Options.Without(view.ReportLink, view.ReportNoLink, view.ReportWarning, view.ReportLeader, view.ReportLead)
 	var a *answer.Answer
 	if j.Plan == nil {
-		a = j.reportTopic(&r, strings.Split(lead, "\n"))
+		a = j.reportTopic(&r, leader, lead)
 	} else if scan := j.reportOfScanForecast(); scan != "" {
 		return view.Export{Text: scan}
 	} else {
@@ -52,12 +54,14 @@ func (j *job) reportPlan(r *answer.Report) *answer.Answer {
 }
 
 // reportTopic is [job.reportPlan] for the Partition tab. lead is as in [view.ReportLead].
-func (j *job) reportTopic(r *answer.Report, lead []string) *answer.Answer {
+func (j *job) reportTopic(r *answer.Report, leader view.Leader, lead string) *answer.Answer {
 	ctx, today, tried := j.scenarios()
 	var q answer.Question = answer.Partition{}
 	isTried := len(view.Tried(j.Options)) > 0
 	if isTried {
 		q = answer.Compare{With: tried}
+	} else if leader == view.MetadataLeads { // the tab shows it in place of the topic's answer
+		q = answer.Metadata{}
 	}
 	a, _ := j.ask(ctx, today, q)
 	if a == nil {
@@ -67,13 +71,9 @@ func (j *job) reportTopic(r *answer.Report, lead []string) *answer.Answer {
 		ctx, change := j.changeFrom(answer.LoadLink(j.Settings, j.Options, nil), j.triedSettings())
 		r.Commands = answer.CommandsOf(change.Export(ctx, export.KafkaConfigs))
 	}
-	if lead[0] == "" || hasHeadline(a, lead[0]) {
-		return a
+	if lead != "" && (leader == "" || leader == view.MetadataLeads && isTried) {
+		r.Lead = strings.Split(lead, "\n")
 	}
-	if check, _ := j.ask(ctx, today, answer.Metadata{}); !isTried && check != nil && check.Status == answer.Fails && hasHeadline(check, lead[0]) {
-		return check // the tab shows it in place of the topic's answer
-	}
-	r.Lead = lead
 	return a
 }
 
@@ -87,10 +87,4 @@ func (j *job) reportOfScanForecast() string {
 	}
 	j.Settings, j.Options = j.settingsOfScan(), nil
 	return j.exportScan().Text
-}
-
-// hasHeadline reports whether a headline on screen is one of an answer's.
-func hasHeadline(a *answer.Answer, shown string) bool {
-	isShown := func(own string) bool { return slices.Equal(strings.Fields(own), strings.Fields(shown)) }
-	return isShown(a.Brief().Headline) || isShown(a.AgeHeadline())
 }

@@ -10,21 +10,21 @@ import (
 )
 
 // reportOf returns the report of a link. lead is as in [view.ReportLead].
-func reportOf(t *testing.T, fragment string, lead ...string) string {
+func reportOf(t *testing.T, fragment string, leader view.Leader, lead ...string) string {
 	p := open(t, fragment)
 	return get(p, view.ReportPanel, func(r *view.Request) {
 		if p.ShowsPlan() {
 			*r = p.PlanRequest()
 		}
-		r.Options = r.Options.With(view.ReportLead, strings.Join(lead, "\n"))
+		r.Options = r.Options.With(view.ReportLead, strings.Join(lead, "\n")).With(view.ReportLeader, string(leader))
 	}).Text
 }
 
 func TestGuardsThePagesReportNamesEachLoss(t *testing.T) {
 	t.Parallel()
 	const topic = "topic.produce=50MB/s&retention.ms=3d&partitions=24&replication.factor=3&brokers=6&disk=4TB"
-	assert.Regexp(t, `Keeping the records for .*\*\*deletes records\*\*`, reportOf(t, "view=cluster&c-source=scenario&"+topic))
-	assert.Regexp(t, `(?s)The change deletes records.*--add-config retention.ms=86400000`, reportOf(t, topic+"&try=v%3D1%26retention.ms%3D1d"))
+	assert.Regexp(t, `Keep the records for .*\*\*deletes records\*\*`, reportOf(t, "view=cluster&c-source=scenario&"+topic, ""))
+	assert.Regexp(t, `(?s)The change deletes records.*--add-config retention.ms=86400000`, reportOf(t, topic+"&try=v%3D1%26retention.ms%3D1d", view.TopicLeads))
 
 	solved := func(disk string) string {
 		p := open(t, "view=sizing&for=retention&topic.name=a&more.topics=b,24,3,5MB/s,,retention.ms%3D3d&"+topic)
@@ -39,6 +39,6 @@ func TestThePagesReportLeadsWithTheHeadlineOfTheTab(t *testing.T) {
 	t.Parallel()
 	const topic = "topic.produce=5MB/s&retention.ms=3d"
 	own := get(open(t, topic), view.BriefPanel).Headline.String()
-	assert.Equal(t, reportOf(t, topic), reportOf(t, topic, own, "A cause."))
-	assert.Contains(t, reportOf(t, topic, "A future timestamp blocks retention", "A cause."), "\n\n**A future timestamp blocks retention.** A cause.\n\n**")
+	assert.Equal(t, reportOf(t, topic, ""), reportOf(t, topic, view.TopicLeads, own, "A cause."))
+	assert.Contains(t, reportOf(t, topic, "", "A future timestamp blocks retention", "A cause."), "\n\n**A future timestamp blocks retention.** A cause.\n\n**")
 }

@@ -32,7 +32,13 @@ func (j *job) exportScan() (v view.ScanExport) {
 		a = cmp.Or(withFree, a)
 	}
 	var text strings.Builder
-	if err := a.Write(&text, answer.Format(cmp.Or(j.Item, string(answer.Markdown)))); err != nil {
+	var err error
+	if format := answer.Format(cmp.Or(j.Item, string(answer.Markdown))); format == answer.Markdown {
+		err = a.WriteReport(&text, s.report())
+	} else {
+		err = a.Write(&text, format)
+	}
+	if err != nil {
 		panic(err)
 	}
 	if v.Text = text.String(); j.Item == view.ExportJSON {
@@ -44,6 +50,20 @@ func (j *job) exportScan() (v view.ScanExport) {
 	c, theme := j.scanCard(s), cmp.Or(chart.Theme(j.Options.Get(link.Theme)), chart.Auto)
 	v.Card = view.Card{SVG: c.SVG(theme), Picture: c.DataURL(theme), Text: c.Text(), Alt: c.Alt()}
 	return v
+}
+
+// report returns what the page adds to the report of a scan: the commands of its what-ifs, and a warning about its age.
+func (s *scanned) report() (r answer.Report) {
+	if s.IsOld(s.now) {
+		r.Notices = []string{"This data is over a day old. Scan the cluster again before you run a command."}
+	}
+	if len(s.answer.Brief().WhatIf) > 0 {
+		script, moves := answer.ExportWhatIfs(s.answer, s.measured.answer)
+		if r.Commands = script; moves.Steps != nil {
+			r.Commands.Moves = &answer.Moves{}
+		}
+	}
+	return r
 }
 
 // exportWhatIfs returns the commands of the what-ifs, and the steps of their moves.

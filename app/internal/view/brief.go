@@ -54,6 +54,7 @@ type Result struct {
 	Figures     []Figure
 	Notices     []Notice
 	Assumptions []Assumption
+	Leader      Leader `json:"-"` // only of the Partition tab
 }
 
 // Assumed returns the value that the answer assumes for a key, or "".

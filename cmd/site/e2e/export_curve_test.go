@@ -82,6 +82,6 @@ func TestRunningClusterExportsItsWhatIfs(t *testing.T) {
 	p.waitFor("#export-kafka-configs:not([aria-disabled])")
 	p.click("#export-kafka-configs")
 	p.waitText("#export-notices", "Permanently lost")
-	assert.Regexp(t, `^# This script can delete records permanently\.\nkafka-configs\.sh .*orders --add-config retention\.ms=259200000\n$`, p.export("#export-save"))
+	assert.Regexp(t, `^# This script can delete records permanently\.\nkafka-configs\.sh .*orders --add-config retention\.ms=259200000\n\n# This undoes .*\n# kafka-configs\.sh .*--delete-config retention\.ms\n$`, p.export("#export-save"))
 	assert.Contains(t, p.text("#exporting"), "--delete-config")
 }

@@ -39,7 +39,7 @@ func (m *Menu) dialog(p *ui.Page) []any {
 	r.Item = m.format
 	result := store.Use(p.Store, c.config, r)
 	out := cmp.Or(result.Data, &view.Export{})
-	m.text = ui.If(!result.Stale && c.blocked == "", out.Text)
+	m.text, m.undo = ui.If(!result.Stale && c.blocked == "", out.Text), out.Undo
 	if m.format == view.ExportCommand && !result.Stale {
 		m.tool = out.Tool
 	}
@@ -88,7 +88,7 @@ func (m *Menu) whatIfDialog(p *ui.Page) []any {
 	if result.Stale { // the commands of other what-ifs must not be copied
 		out = &view.Export{}
 	}
-	m.text = out.Text
+	m.text, m.undo = out.Text, out.Undo
 	var script any = ui.El("div.export-notices", warningsOf(out))
 	if out.Text != "" || out.Steps == nil {
 		script = m.script(out.Text, warningsOf(out))
@@ -100,6 +100,21 @@ func (m *Menu) whatIfDialog(p *ui.Page) []any {
 		}))),
 		p.UndoCommands(out.Undo),
 	}
+}
+
+// file returns the text for a download. A script is run far from the dialog, so it ends with its undo, as a comment.
+func (m *Menu) file() string {
+	text := m.text
+	if m.format != view.ExportCommand {
+		return text
+	}
+	for _, undo := range m.undo {
+		text += "\n"
+		for line := range strings.Lines(strings.Join(append([]string{undo.Title}, undo.Commands...), "\n") + "\n") {
+			text += "# " + line
+		}
+	}
+	return text
 }
 
 func warningsOf(out *view.Export) []ui.Node {
@@ -200,7 +215,7 @@ func (m *Menu) handleDialog(p *ui.Page, e ui.Event) {
 		p.Focus("export-copy")
 	case m.text == "":
 	case e.Act == actSave:
-		m.download(p, fileSuffixes[m.format], m.text)
+		m.download(p, fileSuffixes[m.format], m.file())
 	case e.Act == actCopy:
 		browser.Copy(m.text, func(ok bool) {
 			if !ok {

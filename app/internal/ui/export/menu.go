@@ -27,10 +27,11 @@ const (
 
 // Menu is the Export menu and its dialog.
 type Menu struct {
-	content *content // nil while both are closed
-	format  string   // shown in the dialog
-	text    string   // shown in the dialog; empty unless it is up to date
-	tool    string   // [view.Export.Tool] of the commands that the dialog has shown
+	content *content    // nil while both are closed
+	format  string      // shown in the dialog
+	text    string      // shown in the dialog; empty unless it is up to date
+	undo    []view.Undo // of that text
+	tool    string      // [view.Export.Tool] of the commands that the dialog has shown
 	status  string
 
 	balancing balancing

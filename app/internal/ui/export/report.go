@@ -1,6 +1,7 @@
 package export
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -51,7 +52,9 @@ func (c *content) reportRequest(p *ui.Page) view.Request {
 			lead = append(lead, cause.String())
 		}
 		r = p.Request(slices.Concat([]string{link.Try, link.TieredTopics, view.RunningTopic}, view.AskedKeys)...)
-		r.Options = r.Options.With(view.ReportLead, strings.Join(lead, "\n"))
+		r.Options = r.Options.With(view.ReportLead, strings.Join(lead, "\n")).With(view.ReportLeader, string(c.result.Leader))
+	} else if len(p.ExampleFields()) > 0 {
+		r.Options = r.Options.With(view.ReportWarning, cmp.Or(p.ExampleFigures(), "Some values are still those of the example."))
 	}
 	switch {
 	case p.ShowsScannedTopic():

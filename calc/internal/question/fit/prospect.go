@@ -22,7 +22,7 @@ func (f FromToday) unchanged(sides Sides) *brief.Prospect {
 		return p
 	}
 	start := f.Delta.Start
-	if f.Way != nil && f.Way.Highest.Failure == usage.NoFailure { // otherwise it starts with the data of a lost broker
+	if f.Way != nil {
 		start = f.Way.Today
 	}
 	p.Today = brief.Amount{Bytes: start.Used, Size: cmp.Or(sides.Before.Enlarged.Today, start.Size)}

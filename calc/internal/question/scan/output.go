@@ -156,13 +156,19 @@ func (r *Result) DetailedText() []byte {
 	return t.Bytes()
 }
 
-// Markdown returns the report of a scan, whose details replace the table of its first screen.
-func Markdown(r *Result, top *brief.Brief) []byte {
+// Markdown is [Report] without anything from a screen.
+func Markdown(r *Result, top *brief.Brief) []byte { return Report(r, top, brief.Handover{}) }
+
+// Report returns the report of a scan, whose details replace the table of its first screen.
+func Report(r *Result, top *brief.Brief, h brief.Handover) []byte {
 	b := *top
 	if !b.Figures.Remarks { // otherwise it is the effect of the what-ifs
 		b.Figures = layout.Table{}
 	}
 	b.Assumed, b.Appendix.Subject = nil, "scan of a running cluster"
-	details := func(l layout.Writer) { WriteDetails(l, r, MarkdownRows) }
-	return b.Report(brief.Handover{Details: details, NoLink: "a link cannot hold a scan"})
+	h.Details, h.NoLink = func(l layout.Writer) { WriteDetails(l, r, MarkdownRows) }, "a link cannot hold a scan"
+	if r.TakenAt != nil {
+		h.ScannedAt = *r.TakenAt
+	}
+	return b.Report(h)
 }

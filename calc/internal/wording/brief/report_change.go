@@ -23,7 +23,7 @@ func (r *report) ofChange() {
 	}
 	r.headline(warning)
 	deadline, isDated := r.deadline()
-	r.list(r.costOfChange(), deadline)
+	r.list(r.costOfChange(), textfmt.Sentences(deadline, r.scanDate()))
 	r.optionsOfChange()
 	r.figures()
 	r.paragraph(r.glossary(r.Decision.With.Peak.Size > 0))

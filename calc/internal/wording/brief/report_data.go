@@ -35,7 +35,7 @@ type Edit struct {
 // Handover is what a report has beside its [Brief]. All of it is optional.
 type Handover struct {
 	Above    []string // a headline and its causes that precede the answer's
-	Notices  []string // further findings
+	Notices  []string // further warnings of a screen, which follow the headline
 	Warnings []string // about the input
 	Commands Commands
 	Details  func(layout.Writer)
@@ -44,12 +44,14 @@ type Handover struct {
 	NoLink string      // a clause that says why there is none
 	Inputs []calc.Pair // they are listed if there is no link
 
-	Version  string // of Kafka
-	Terms    Sum    // how the size of a disk adds up
-	Lost     *Bar   // the fullest disk after a lost broker, if that decides nothing
-	Hardware Hardware
-	Options  Options
-	Decision Decision // of a change
+	Version string // of Kafka
+	// ScannedAt is the Unix time at which the disks were measured, or 0.
+	ScannedAt calc.Millis
+	Terms     Sum  // how the size of a disk adds up
+	Lost      *Bar // the fullest disk after a lost broker, if that decides nothing
+	Hardware  Hardware
+	Options   Options
+	Decision  Decision // of a change
 }
 
 // Commands is an export of a change.
@@ -111,7 +113,7 @@ const (
 
 // Prospect is the fullest disk on one side of a change.
 type Prospect struct {
-	Today     Amount // empty if it is unknown
+	Today     Amount // empty if it is unknown; like Peak, it is after the failure Lost
 	Peak      Amount
 	Within    calc.Millis // the time for which Peak includes a rise, or 0
 	Lost      usage.Failure

@@ -54,7 +54,7 @@ func (r *report) when(first Prospect) Part {
 		return w.Say("before the rest of the change")
 	case at > 0:
 		return w.Say("%s", date)
-	case first.Full == nil && (first.Within > 0 || !first.IsSteady && first.Lost == usage.NoFailure || r.Limit.Status(first.Peak.Bytes, first.Peak.Size) == OK):
+	case first.Full == nil && (first.Within > 0 || !first.IsSteady || r.Limit.Status(first.Peak.Bytes, first.Peak.Size) == OK):
 		return nil
 	}
 	return w.Say("now")
@@ -86,7 +86,9 @@ func (r *report) levelToday(p Prospect) Part {
 		return nil
 	}
 	level := w.Say("%s reaches %s today", r.judged(w.Say("the fullest disk")), UsedShare(p.Today.Bytes, p.Today.Size))
-	if p.Today.Bytes > p.Today.Size {
+	if p.Lost != usage.NoFailure {
+		level = w.Say("after %s today, the fullest disk would need %s", Lost(p.Lost), r.level(p.Today))
+	} else if p.Today.Bytes > p.Today.Size {
 		level = w.Say("today's data needs %s of %s", r.level(p.Today), r.judged(w.Say("the fullest disk")))
 	} else if r.isAboveToday(p) {
 		level = w.Say("%s, which is above the %s limit", level, r.Limit)
@@ -126,7 +128,7 @@ func (r *report) prospect(p Prospect) Part {
 	case p.Full != nil:
 		fact = w.Join(", and ", fact, p.full().on(w, disk))
 	case fact != nil:
-	case r.level(p.Peak) == r.level(p.Today):
+	case r.level(p.Peak) == r.level(p.Today), p.IsSteady && p.Within == 0 && r.Limit.Status(p.Peak.Bytes, p.Peak.Size) == OK:
 		return nil
 	default:
 		fact = w.Say("%s needs %s", disk, r.peak(p))
