@@ -39,12 +39,12 @@ func (c *Cluster) Prospect() brief.Prospect {
 	level, from := c.level(), c.fromToday()
 	return brief.Prospect{
 		Peak: brief.Amount{Bytes: level.Peak, Size: level.ShownSize()}, Lost: level.Failure, IsAtLeast: cluster.UnknownRatesIn(c.result).Open != nil,
-		Within: cmp.Or(c.Growth().Time, c.risesUntil(), from.growth()), Dates: c.dates(from.hasDates() || from.hasRoughDates()),
+		Within: cmp.Or(c.Growth().Time, c.risesUntil(), from.growth()), Deadlines: c.dates(from.hasDates() || from.hasRoughDates()),
 	}
 }
 
 // DatesWithoutChange returns those of the [Cluster.Baseline].
-func (c *Cluster) DatesWithoutChange() brief.Dates {
+func (c *Cluster) DatesWithoutChange() brief.Deadlines {
 	before, from := c.Baseline, c.fromToday()
 	dates, deadline := before.dates(from.hasDates() || from.hasRoughDates()), c.Deadline()
 	// The baseline's own simulation starts its typed topics empty, so it dates nothing until they have replaced their records.
@@ -64,8 +64,8 @@ func (c *Cluster) DatesWithoutChange() brief.Dates {
 
 // dates returns when the first disk passes the limit, and when it reaches its ceiling. Unless the pace of the logs is known, only
 // disk.growth dates anything.
-func (c *Cluster) dates(knowsPace bool) brief.Dates {
-	d := brief.Dates{Daily: c.Goals.Growth, TrafficGrows: slices.ContainsFunc(c.input.Topics, c.throughputGrows)}
+func (c *Cluster) dates(knowsPace bool) brief.Deadlines {
+	d := brief.Deadlines{Daily: c.Goals.Growth, TrafficGrows: slices.ContainsFunc(c.input.Topics, c.throughputGrows)}
 	switch way := cluster.TransitionOf(c.result); {
 	case c.growth != nil:
 		grown := c.growthDates()
@@ -97,7 +97,7 @@ func (c *Cluster) firstAboveLimit() calc.Millis {
 }
 
 // inOrder returns some dates without that of the limit, unless it comes first.
-func inOrder(d brief.Dates) brief.Dates {
+func inOrder(d brief.Deadlines) brief.Deadlines {
 	if d.AboveAt == calc.Never || d.Full != nil && d.AboveAt >= d.Full.At {
 		d.AboveAt = 0
 	}

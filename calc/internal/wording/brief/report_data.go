@@ -119,11 +119,11 @@ type Prospect struct {
 	Lost      usage.Failure
 	IsAtLeast bool // some topics are not counted
 	IsSteady  bool // the disk reaches Peak again and again already
-	Dates
+	Deadlines
 }
 
-// Dates is when a cluster runs out of room, and how it grows until then.
-type Dates struct {
+// Deadlines are when a cluster runs out of room, and how it grows until then.
+type Deadlines struct {
 	AboveAt calc.Millis // when a disk passes the limit; 0 if it never does, if it does so at once, or if the time is not known
 	Full    *FullAt     // may be nil
 

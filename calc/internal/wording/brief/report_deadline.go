@@ -61,7 +61,7 @@ func (r *report) when(first Prospect) Part {
 }
 
 // above returns the date of the limit. As in an answer about today, a distant one of a growing throughput is in months.
-func (d Dates) above() string {
+func (d Deadlines) above() string {
 	if d.TrafficGrows && d.Full != nil {
 		return Outgrown{At: d.AboveAt, Full: d.Full.At}.Text(d.AboveAt)
 	} else if d.TrafficGrows {
@@ -70,8 +70,8 @@ func (d Dates) above() string {
 	return format.Date(d.AboveAt)
 }
 
-// full is [Dates.above] for Full, which is not nil.
-func (d Dates) full() FullAt {
+// full is [Deadlines.above] for Full, which is not nil.
+func (d Deadlines) full() FullAt {
 	full := *d.Full
 	if d.TrafficGrows {
 		full.distant = DistantDate(full.At, d.AboveAt)
