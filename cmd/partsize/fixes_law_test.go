@@ -189,6 +189,10 @@ var (
 
 // checkPromise runs a command line that has a fix, and compares the result with the effect of the fix.
 func checkPromise(t *testing.T, fix answer.Fix, line string) {
+	assert.NotContains(t, strings.Join(fix.Settings, " "), "horizon=", "it would stay set, and hide a later full disk")
+	if until := promisedTime.FindStringSubmatch(fix.Effect); until != nil && !strings.Contains(line, "horizon=") {
+		line += " horizon=" + until[1] + until[2]
+	}
 	_, out, _ := runWords(t, line+" --json")
 	var result struct {
 		Brief   answer.Brief
@@ -222,3 +226,5 @@ func checkPromise(t *testing.T, fix answer.Fix, line string) {
 		assert.InDelta(t, promised, highest, 1, about)
 	}
 }
+
+var promisedTime = regexp.MustCompile(`^for (?:the next )?(\d+)\s([yd])\w* only`)
