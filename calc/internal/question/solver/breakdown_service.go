@@ -24,7 +24,7 @@ func (s *solver) instanceLines(r *Solution, a *attempt, topics int) []Line {
 	lines := s.topicLines(c, sum, topics)
 	lines = append(lines, s.loadLines(c, sum)...)
 	if growth := c.additions["growth"]; growth != 0 {
-		lines = append(lines, termLine(sum, "Growth", s.growthNote(r, a), growth))
+		lines = append(lines, termLine(sum, "Growth", s.growthPeriod(r, a), growth))
 	}
 	if c.loadDecides() {
 		lines = append(lines, termLine(sum, loadLabel, loadNote, c.additions["traffic"]))
