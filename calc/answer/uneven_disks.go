@@ -28,27 +28,30 @@ func addUnevenDisks(d *brief.Draft, j *job) {
 	if !own.ExceedsLimit() {
 		return
 	}
-	if !slices.ContainsFunc(own.Next, func(s brief.Step) bool { return s.Type == "scan" }) {
+	if !own.AsksForScan() {
 		entry.Next = []brief.Step{{Type: "scan", For: "to find why the disks differ, and plan moves"}}
 	}
-	if best, ok := j.evened(); ok {
-		d.Evened = &brief.Evened{Best: best, Copies: j.in.AboveAverage()}
+	if d.Evened = j.evened(); d.Evened != nil {
 		entry.Says = *d.Evened
 	}
 	d.Add(entry)
 }
 
-// evened returns the fullest disk of the same question, if today's disks were equally full.
-func (j *job) evened() (best brief.Bar, ok bool) {
+// evened answers the same question for equally full disks. It returns nil if moves cannot make them so.
+func (j *job) evened() *brief.Evened {
 	even := j.in.Evened()
 	if even == nil || !canEvenOut(j.in.Described(scenario.Plan{})) {
-		return best, false
+		return nil
 	}
 	_, b := j.askWithReading(reading{apply: func(*scenario.Scenario) *scenario.Scenario { return even }}, Cluster{})
 	if b == nil {
-		return best, false
+		return nil
 	}
-	return b.DecidingBar()
+	best, found := b.DecidingBar()
+	if !found {
+		return nil
+	}
+	return &brief.Evened{Best: best, Full: b.LeadingDates().Full, Copies: j.in.AboveAverage()}
 }
 
 // canEvenOut reports whether the input leaves room for moves between today's brokers. A broker that is alone in its rack, or a cluster

@@ -2,7 +2,6 @@
 package money
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
@@ -20,11 +19,6 @@ type Prices struct {
 	PerGiB    int64 // of disk
 	PerBroker int64 // without its disks
 	Currency  figure.Currency
-}
-
-// Or returns the prices, with those of others in place of the missing ones.
-func (p Prices) Or(others Prices) Prices {
-	return Prices{cmp.Or(p.PerGiB, others.PerGiB), cmp.Or(p.PerBroker, others.PerBroker), cmp.Or(p.Currency, others.Currency)}
 }
 
 // OfSize returns the cents that a size costs at a price per GiB.

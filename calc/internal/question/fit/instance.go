@@ -30,6 +30,14 @@ func (c *Cluster) judgesInstance() bool {
 	return c.isInstance() && (c.CountsGrowth() || c.Goals.Growth == 0 && c.followsInstance() || c.ReachesCeiling())
 }
 
+// InstanceStorage returns the storage of an instance as one disk, if the answer judges it that way.
+func (c *Cluster) InstanceStorage() (_ usage.Fullest, ok bool) {
+	if !c.judgesInstance() {
+		return usage.Fullest{}, false
+	}
+	return c.outlook.disks[0], true
+}
+
 // fullestName is [Disks.Fullest] for the [outlook.disks].
 func (c *Cluster) fullestName() brief.Fullest {
 	if c.isInstance() {

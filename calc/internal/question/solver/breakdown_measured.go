@@ -64,7 +64,7 @@ func (s *solver) measuredLines(r *Solution, a *attempt, sum *format.Sum) []Line 
 	// topic in the log directory at the peak (Filling), there are no "other topics" to set it apart from, and one line has all growth.
 	if today := m.byTopic[most.Topic]; len(m.Filling) > 1 && most.Bytes > today && s.size(most.Bytes) != s.size(today) {
 		label, note = "Other topics", "their change at the peak"
-		growth := s.growthNote(a, most, today)
+		growth := s.topicGrowthNote(a, most, today)
 		lines = append(lines, termLine(sum, fmt.Sprintf("Topic %s", most.Topic), growth, most.Bytes-today))
 	}
 	// The rest leads to the peak in normal operation, and from there to the peak after a failure.
@@ -77,8 +77,8 @@ func (s *solver) measuredLines(r *Solution, a *attempt, sum *format.Sum) []Line 
 	return lines
 }
 
-// growthNote says how a topic grows on a log directory. It names the horizon only if the topic is still growing then.
-func (s *solver) growthNote(a *attempt, share cluster.Share, today calc.Bytes) string {
+// topicGrowthNote says how a topic grows on a log directory. It names the horizon only if the topic is still growing then.
+func (s *solver) topicGrowthNote(a *attempt, share cluster.Share, today calc.Bytes) string {
 	w := a.workload
 	for _, t := range w.sizes.Topics {
 		if t.Name != share.Topic || len(t.Profiles) == 0 || w.Profiles[t.Profiles[0]].Growing {

@@ -140,6 +140,7 @@ func (r *Solution) addNeeds(order, limits []calc.Pair) {
 	if r.Fits {
 		r.addNeeded(needed)
 		fix := brief.Fix{Settings: entered(needed), Effect: "the service then accepts the topics"}
+		fix.IsInHeadline = limits == nil && len(needed) <= mostListedSettings
 		if limits != nil {
 			fix.Effect = "keeps the retention time, up to this throughput"
 		}

@@ -5,11 +5,13 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 )
 
 // Evened is the most that moves between today's disks can gain.
 type Evened struct {
 	Best   Bar
+	Full   Date       // of the first disk
 	Copies calc.Bytes // at least
 }
 
@@ -21,10 +23,16 @@ func (e Evened) Phrase(w Words) Phrase {
 
 // result returns words such as "peaks at 62 %" or "is full after 76 d".
 func (e Evened) result(w Words) Phrase {
-	if e.Best.Status == Fails && e.Best.Note != "" {
-		return w.Say("is %s", e.Best.Note)
+	if full := e.Full.OnlyIfReached(); e.Best.Status == Fails && full.At > 0 {
+		return w.Say("is %s", FullAt{At: full.At})
 	}
 	return w.Say("peaks at %s", format.Share(e.Best.Peak, e.Best.SizeAtPeak()))
+}
+
+// AsksForScan reports whether a step or a gap of the answer is a scan.
+func (b *Brief) AsksForScan() bool {
+	return slices.ContainsFunc(b.Next, func(s Step) bool { return s.Type == "scan" }) ||
+		slices.ContainsFunc(b.Gaps[:b.Deciding], func(g gap.Gap) bool { return g.Next == gap.Run("partsize scan") })
 }
 
 // DecidingBar returns the most urgent bar of a disk with a size.
