@@ -51,7 +51,11 @@ func (q handedOver) cost(t *testing.T, changes ...map[string]string) float64 {
 	require.NoError(t, err)
 	brokers, _ := strconv.ParseFloat(s["brokers"], 64)
 	price, _ := strconv.ParseFloat(s["disk.price"], 64)
-	return brokers * float64(disk) / float64(calc.GiB) * price
+	total := brokers * float64(disk) / float64(calc.GiB) * price
+	if total >= 100 { // it has no cents
+		return math.Round(total)
+	}
+	return total
 }
 
 // handedOverForms are a command, its input and its change.
@@ -99,11 +103,12 @@ func drawHandedOver(t *testing.T, seed uint64) handedOver {
 }
 
 var (
-	linkOfReport  = regexp.MustCompile(`https://[^\s)]*#[^\s)]+`)
-	reportMarkup  = regexp.MustCompile("[*`\\\\]")
-	reportFigure  = regexp.MustCompile(`\d[\d,.]* (?:%|[kMGTP]i?B\b|days?|hours?|years?|brokers)|\d[\d,]*\.\d\d\b`)
-	reportAmount  = regexp.MustCompile(`\d[\d,]*\.\d\d\b`)
-	printedSolved = regexp.MustCompile(`needs ([\d,.]+) (\w+)`)
+	linkOfReport     = regexp.MustCompile(`https://[^\s)]*#[^\s)]+`)
+	reportMarkup     = regexp.MustCompile("[*`\\\\]")
+	reportFigure     = regexp.MustCompile(`\d[\d,.]* (?:%|[kMGTP]i?B\b|days?|hours?|years?|brokers)|\d[\d,]*\.\d\d\b`)
+	reportAmount     = regexp.MustCompile(`\d[\d,]*(?:\.\d\d)?\b`)
+	deadlineOfExport = regexp.MustCompile(`^Without the change, a disk (is full after \d+ days) at the observed growth\.\n`)
+	printedSolved    = regexp.MustCompile(`needs ([\d,.]+) (\w+)`)
 )
 
 // wordsOfReport returns Markdown without its links and its markup.
@@ -166,7 +171,7 @@ func assertLinkOpensTheAnswer(t *testing.T, report string, b answer.Brief) {
 
 func assertReportHasTheCosts(t *testing.T, report string, q handedOver, b answer.Brief) {
 	if q.today["disk.price"] == "" {
-		assert.NotContains(t, report, "per month:")
+		assert.NotContains(t, report, "Cost:")
 		return
 	}
 	if solved := printedSolved.FindStringSubmatch(b.Headline); q.today["disk"] == "" {
@@ -197,7 +202,11 @@ func assertReportHasTheExport(t *testing.T, report string, q handedOver) {
 	}
 	assert.Contains(t, report, "```sh\n"+script+"```")
 	for line := range strings.Lines(stderr) {
-		assert.Contains(t, wordsOfReport(report), wordsOfReport(strings.TrimPrefix(line, "partsize: warning: ")))
+		warning := strings.TrimPrefix(line, "partsize: warning: ")
+		if date := deadlineOfExport.FindStringSubmatch(warning); date != nil { // the report has it at its top
+			warning = date[1]
+		}
+		assert.Contains(t, wordsOfReport(report), wordsOfReport(warning))
 	}
 }
 
@@ -227,38 +236,39 @@ func TestGuardsAReportNamesALossWhereverItIsOffered(t *testing.T) {
 	t.Parallel()
 	const topic = "throughput=50MB/s retention=3d partitions=24 brokers=6 replicas=3 disk=4TB"
 	cut := outputIn(t, nil, "compare "+endlessCluster+" --with retention=45d --format md")
-	assert.Contains(t, rowWith(t, cut, "**This change"), "**deletes records**")
+	assert.Contains(t, rowWith(t, cut, "**This change"), "**deletes records,**")
 	assert.Contains(t, cut, "Never shorten an internal")
-	assert.NotContains(t, rowWith(t, cut, "Instead: 15 brokers"), "deletes")
-	assert.Contains(t, rowWith(t, outputIn(t, nil, "simulate "+topic+" --format md"), "Keeping the records"), "**deletes records**")
+	assert.NotContains(t, rowWith(t, cut, "15 brokers"), "deletes")
+	assert.Contains(t, rowWith(t, outputIn(t, nil, "simulate "+topic+" --format md"), "Keep the records"), "**deletes records**")
 
 	purchase := outputIn(t, nil, "compare "+topic+" --with disk=9TB --format md")
 	assert.NotContains(t, rowWith(t, purchase, "**This change"), "deletes")
-	assert.Contains(t, rowWith(t, purchase, "Instead: keeping the records"), "**deletes records**")
-	assert.NotContains(t, purchase, "Instead: disk size", "that is the change itself")
+	assert.Contains(t, rowWith(t, purchase, "Keep the records"), "**deletes records**")
+	assert.NotContains(t, purchase, "Disks of", "that is the change itself")
 }
 
 func TestAReportHasAlternativesOnlyIfTodaysDisksDoNotSuffice(t *testing.T) {
 	t.Parallel()
 	report := outputIn(t, nil, "compare "+endlessCluster+" --with disk=11TB --format md")
-	assert.Contains(t, report, "Without the change, a disk is full after 63 days")
-	assert.Regexp(t, `\+2,458\.69 .*servers not priced`, rowWith(t, report, "Instead: 15 brokers"))
+	assert.Contains(t, report, "and is full after 63 days")
+	assert.Regexp(t, `\+2,459 .*plus 11 brokers, not priced`, rowWith(t, report, "15 brokers"))
 	assert.NotContains(t, report, "remote.storage")
 
 	report = outputIn(t, nil, "compare brokers=4 disk=3TB replicas=3 disk.used=62% --with disk=4TB --format md")
-	assert.Contains(t, report, "Without the change, the fullest disk reaches 62 %")
-	assert.NotRegexp(t, `## (Options|Commands)`, report)
+	assert.Contains(t, report, "The fullest disk reaches 62 % today.")
+	assert.Len(t, tableOf(report, "Option"), 2)
+	assert.NotContains(t, report, "## Commands")
 }
 
 func TestAReportSaysWhyALoadNeedsNewDisks(t *testing.T) {
 	t.Parallel()
 	const sale = "compare brokers=6 disk=4TB disk.used=2TB replicas=3 retention=7d disk.price=0.08 --format md --with disk=5.5TB throughput=3x "
 	report := outputIn(t, nil, sale+"for=4d") // 2 TB + 2 × 4/7 × 2 TB on each disk
-	assert.Contains(t, report, "Today's disks are too small for the rest of the change: it needs 107 %")
-	assert.Regexp(t, `\| (11\.9\d|12\.0\d) TB`, rowWith(t, report, "from the disk usage"))
+	assert.Contains(t, rowWith(t, report, "Without the new disks"), "107 %")
+	assert.Regexp(t, `\| (11\.9\d|12\.0\d) TB`, rowWith(t, report, "Stored data"))
 	assert.Contains(t, rowWith(t, report, "Temporary load"), "+ 2.2")
-	assert.Contains(t, rowWith(t, report, "Instead of the new disks: 9 brokers"), "+894.07")
-	assert.NotContains(t, outputIn(t, nil, sale+"for=1d"), "too small")
+	assert.Contains(t, rowWith(t, report, "9 brokers"), "+894 ")
+	assert.NotContains(t, outputIn(t, nil, sale+"for=1d"), "Without the new disks")
 }
 
 func TestAReportHasALinkOrSaysWhyNot(t *testing.T) {

@@ -42,3 +42,12 @@ func TestThePagesReportLeadsWithTheHeadlineOfTheTab(t *testing.T) {
 	assert.Equal(t, reportOf(t, topic, ""), reportOf(t, topic, view.TopicLeads, own, "A cause."))
 	assert.Contains(t, reportOf(t, topic, "", "A future timestamp blocks retention", "A cause."), "\n\n**A future timestamp blocks retention.** A cause.\n\n**")
 }
+
+func TestGuardsTheReportOfAWhatIfHasItsCommandAndItsUndo(t *testing.T) {
+	t.Parallel()
+	p := openRunning(t, "../../../docs/examples/snapshot.json")
+	assert.NotContains(t, scanned(p, view.ScanExportPanel).Text, "## Commands")
+	p.whatIf("orders:retention.ms", "3d")
+	const want = `(?s)scanned on 13 Oct 2026.*## Commands.*Permanently lost.*--add-config retention\.ms=259200000.*This undoes.*--delete-config retention\.ms`
+	assert.Regexp(t, want, scanned(p, view.ScanExportPanel).Text)
+}

@@ -92,6 +92,10 @@ func TestTheExampleLeavesAKeptPlanAndShareNamesItsFigures(t *testing.T) {
 		p.waitText(place, "Still from the example: number of brokers, disk usage.")
 	}
 	p.press(kb.Escape)
+	p.run(recordExports)
+	p.pressOn("#export", kb.Enter)
+	assert.Contains(t, p.export("#export-copy-report"), "**Warning:** Still from the example: number of brokers, disk usage.")
+	p.press(kb.Escape)
 	p.click(".brand")
 	const keptLinks = `$$("main a[href*='document=']")`
 	p.wait(keptLinks + `.length === 2`)
