@@ -16,7 +16,7 @@ import (
 
 var (
 	dayOfLoad   = gap.Gap{Missing: "the day of the load", Next: gap.Set("", cluster.InKey+"=TIME"), About: gap.Usage}
-	startsToday = brief.Words{}.Say("the figures are for a load that starts today; set in=TIME, where 0 confirms today")
+	startsToday = brief.Words{}.Say("the figures are for a load that starts today; set in=TIME (0 for today)")
 )
 
 // weighDayOfLoad returns the entry for the last day. isOpen is false if the day is specified, or cannot matter.
