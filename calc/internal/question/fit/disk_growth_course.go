@@ -29,7 +29,7 @@ func (c *Cluster) CourseOfGrowth() *usage.Course {
 	_, today := cluster.FullestToday(c.result)
 	course.Today = usage.Start{Used: usage.OnDiskOf(disk.Size, []calc.Bytes{today.Used}, today.Size)[0], Size: disk.Size}
 	if delta := cluster.DeltaOf(c.input.Description); delta != nil {
-		course.Today = delta.Start
+		course.Today = delta.Start.AsMeasured()
 	}
 	if c.isInstance() {
 		_, course.Today.Used = c.instance()

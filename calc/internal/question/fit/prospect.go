@@ -25,6 +25,7 @@ func (f FromToday) unchanged(sides Sides) *brief.Prospect {
 	if f.Way != nil {
 		start = f.Way.Today
 	}
+	start = start.AsMeasured()
 	p.Today = brief.Amount{Bytes: start.Used, Size: cmp.Or(sides.Before.Enlarged.Today, start.Size)}
 	p.IsSteady = start.SwingsTo(p.Peak.Bytes)
 	wasMeasured := func(t cluster.TopicChange) bool { return t.Was != nil && t.Was.Present != nil }

@@ -16,7 +16,7 @@ import (
 // bothSums returns the sums for both placements side by side.
 func (s *solver) bothSums(both *placements) brief.Sum {
 	table := sync.OnceValue(func() layout.Table { return s.sideBySide(both) })
-	return func(int) layout.Table { return table() }
+	return func(int) brief.Breakdown { return brief.Breakdown{SideBySide: table()} }
 }
 
 // sideBySide returns a table with a row for each line of the sum, and a column for each placement.

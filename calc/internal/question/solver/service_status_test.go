@@ -110,6 +110,6 @@ func TestCompactedDataDecidesTheStorageWhateverIsSpecified(t *testing.T) {
 		assert.EqualValues(t, want.terabytes*1e12, *r.StorageBytes, settings)
 		d := r.Draft()
 		assert.Equal(t, want.status, d.Brief().Status, settings)
-		assert.Contains(t, fmt.Sprint(d.Sum(3).Rows), fmt.Sprintf("%d TB Storage needed", want.terabytes), settings)
+		assert.Contains(t, fmt.Sprint(d.Sum(3).Terms), fmt.Sprintf("%d TB Storage needed", want.terabytes), settings)
 	}
 }
