@@ -101,7 +101,9 @@ func TestAShareNamesTheDiskThatItIsOf(t *testing.T) {
 	assert.NotContains(t, headlineOfScaled(t, asked{settings: steady, with: "retention=121h"}), "enlarged")
 
 	const unexplained = "disk=1000GiB disk.max=8000GiB disk.used=72% retention=3d throughput=2.6MB/s partitions=12 "
-	assert.Contains(t, headlineOfScaled(t, asked{settings: unexplained, with: "throughput=1.5x"}), "72 % (720 GiB of 1,000 GiB) now")
+	assert.Contains(t, headlineOfScaled(t, asked{settings: unexplained, with: "throughput=1.5x"}), "56 %, on disks enlarged to 1,949 GiB") // 1.5 × 720 GiB
+	today := ask(t, answer.Load(answer.Input{Service: "msk", Settings: pairs("brokers=3 " + unexplained)}), answer.Cluster{})
+	assert.Contains(t, sentencesOfBrief(today.Brief()), "72 % (720 GiB of 1,000 GiB) now")
 }
 
 func TestAnAssumedReplicationIsAConditionOnlyIfItCounts(t *testing.T) {

@@ -54,11 +54,11 @@ func TestAFailureThatIsNotSimulatedWithholdsOK(t *testing.T) {
 
 func TestNoChangeExplainsWhatWasMeasuredBeforeIt(t *testing.T) {
 	t.Parallel()
-	for measured, want := range map[string]string{"topic.size=2TB": "unknown", "oldest.record=20h": "unknown", "topic.size=350GB": "ok"} {
+	for measured, want := range map[string]string{"topic.size=2TB": "fails", "oldest.record=20h": "unknown", "topic.size=350GB": "ok"} {
 		s := load("topic.produce=4MB/s retention.ms=12h partitions=8 replication.factor=2 brokers=4 disk=600GB " + measured)
 		b := ask(t, s, answer.Compare{With: s.With(nil, pairs("retention.ms=1d")...)}).Brief()
 		assert.Equal(t, want, b.Status, measured)
-		assert.Equal(t, measured == "topic.size=2TB", strings.Contains(b.Headline, "83 %"), b.Headline)
+		assert.Equal(t, measured == "topic.size=2TB", strings.Contains(b.Headline, "167 %"), b.Headline) // twice today's 83 %
 	}
 }
 

@@ -132,14 +132,14 @@ func TestTheFirstLinesNameWhatAFigureRestsOn(t *testing.T) {
 		question answer.Question
 		want     string
 	}{
-		{everyBroker + "topic.size=2TB disk=2TB", nil, answer.Size{}, "If today's retention differs"},
+		{everyBroker + "topic.size=2TB disk=2TB", nil, answer.Size{}, "if today's retention is Kafka's default"},
 		{everyBroker + "disk=1TB", nil, answer.Partition{}, "A topic with retention.ms=7d"},
 		{everyBroker + "disk=1TB", nil, answer.Cluster{}, "fill the disks, assuming retention.ms=7d"},
 		{everyBroker + "topic.size=1TB topic.produce=10MB/s retention.ms=3d", nil, answer.Size{}, "less than the throughput explains"},
 		{everyBroker + "topic.produce=1MB/s retention.ms=-1 disk=1TB", nil, answer.Cluster{}, "Disk usage is still growing after"},
 		{everyBroker + "remote.storage.enable=true local.retention.bytes=100GB", nil, answer.Size{}, "local.retention.bytes is a limit"},
 		{everyBroker + "topic.size=2TB retention.ms=-1 steps=1h:retention.ms=1d", nil, answer.Partition{}, "does not give the throughput"},
-		{"disk=1TB cluster.produce=100kB/s", files, answer.Cluster{}, "total of 100 kB/s, but the measured sizes imply 9"},
+		{"disk=1TB cluster.produce=100kB/s", files, answer.Cluster{}, "explains only 10 % of topic a"},
 		{"disk=1TB cluster.produce=3MB/s", measuredCluster("a retention.ms=86400000 43", "b retention.ms=-1 5"), answer.Cluster{},
 			"MB/s of the total throughput is written to topic b"},
 	} {

@@ -381,7 +381,7 @@ func MismatchText(d *Description, units format.Units) string {
 		switch {
 		case s.MaxAge > 0:
 			older = append(older, s.Topic)
-		case s.Rest() > 0: // the answer says how much
+		case s.Rest() > 0 && BrokersOf(d).Disk() > 0: // the verdict on the disks says how much
 		case s.Agreement == measured.Larger || s.Limit > 0:
 			larger = append(larger, s.Topic)
 		case s.Agreement == measured.Smaller:

@@ -105,6 +105,8 @@ type replicaRest struct {
 	bytes calc.Bytes
 	// explained is the share of the simulated log that the user's throughput has written. It is zero if the log is simulated without the rest.
 	explained Factor
+	// obeysLimit reports that a size limit deletes it. That of disk.used may be outside the logs.
+	obeysLimit bool
 }
 
 // divideRest gives the partitions of a topic their shares of its rest.
@@ -125,6 +127,7 @@ func (t *Topic) divideRest(partitions []partition) {
 		} else {
 			p.present, p.stored.Bytes = max(p.present-share, 0), max(p.stored.Bytes-share, 0)
 		}
+		p.rest.obeysLimit = t.size.ObeysLimit && !t.size.IsDiskUsage
 		// With another replication factor, the rest still has the same bytes in total.
 		p.rest.bytes = calc.Bytes(intmath.MulDiv(int64(share), t.size.Replicas, int64(max(t.Replication, 1))))
 	}
@@ -147,32 +150,43 @@ func (r *runner) keepRest() {
 
 // sizeWithRest returns the function that turns a simulated size of the class into the size under a reading.
 func (c *class) sizeWithRest(reading RestReading, horizon calc.Millis) func(calc.Bytes) calc.Bytes {
-	overhead, part := usage.OverheadOf(c.input.Given), c.rest.explained
-	rest := overhead.On(c.rest.bytes)
-	if part.Den == 0 {
-		return func(size calc.Bytes) calc.Bytes { return intmath.Add(size, rest) }
-	}
-	explained := func(size calc.Bytes) calc.Bytes { return calc.Bytes(intmath.MulDiv(int64(size), part.Num, part.Den)) }
-
-	// A size limit does not shrink with the throughput. The user's throughput fills such a log as far as it can.
-	log := c.scenario.Log()
-	retention, sizeLimit := log.LocalRetention()
-	var atLimit calc.Bytes
-	if allowed, isLimited := limit.OnDisk(c.scenario, log); isLimited {
-		if !limit.Expires(log) {
-			retention = horizon
-		}
-		atLimit = overhead.On(min(allowed, explained(MostBytes(c.scenario, retention))))
-	}
+	overhead, explained := usage.OverheadOf(c.input.Given), c.explainedSize(horizon)
+	allowed, isLimited := limit.OnDisk(c.scenario, c.scenario.Log())
 	return func(size calc.Bytes) calc.Bytes {
-		own := explained(size)
-		if size >= overhead.On(sizeLimit) {
-			own = max(own, min(size, atLimit))
+		withRest := intmath.Add(explained(size), overhead.On(c.rest.bytes))
+		if isLimited && c.rest.obeysLimit {
+			withRest = min(withRest, max(size, overhead.On(allowed)))
 		}
 		if reading == RestStays {
-			return intmath.Add(own, rest)
+			return withRest
 		}
-		return max(size, intmath.Add(own, rest))
+		return max(size, withRest)
+	}
+}
+
+// explainedSize returns the function that gives the part of a simulated size which the user's throughput has written.
+func (c *class) explainedSize(horizon calc.Millis) func(calc.Bytes) calc.Bytes {
+	part, log := c.rest.explained, c.scenario.Log()
+	if part.Den == 0 {
+		return func(size calc.Bytes) calc.Bytes { return size }
+	}
+	share := func(size calc.Bytes) calc.Bytes { return calc.Bytes(intmath.MulDiv(int64(size), part.Num, part.Den)) }
+	allowed, isLimited := limit.OnDisk(c.scenario, log)
+	if !isLimited {
+		return share
+	}
+	// A size limit does not shrink with the throughput. The user's throughput fills such a log as far as it can.
+	retention, sizeLimit := log.LocalRetention()
+	if !limit.Expires(log) {
+		retention = horizon
+	}
+	overhead := usage.OverheadOf(c.input.Given)
+	filled := overhead.On(min(allowed, share(MostBytes(c.scenario, retention))))
+	return func(size calc.Bytes) calc.Bytes {
+		if size < overhead.On(sizeLimit) {
+			return share(size)
+		}
+		return max(share(size), min(size, filled))
 	}
 }
 

@@ -132,6 +132,8 @@ type Size struct {
 	Raised PerDay
 	// Excess is the part of Bytes that no throughput explains with these settings.
 	Excess units.Bytes
+	// ObeysLimit reports that the logs are not clearly above a size limit, so one can be expected to delete what is unexplained.
+	ObeysLimit bool
 	// Settings identifies the settings that state the size and its age. It is "" if only a listing does.
 	Settings string
 	// Config has written the data. It is nil if it is unknown, or does not explain that much data.
