@@ -14,7 +14,7 @@ func TestGuardsABrokersPropertyDoesNotMakeRemoteDataSafe(t *testing.T) {
 	const (
 		key    = "rlmm.config.remote.log.metadata.topic.retention.ms="
 		broker = "remote.log.storage.system.enable=true\n" + key
-		orders = "orders:retention=30d orders:remote.storage.enable=true "
+		orders = "Topic: orders\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: remote.storage.enable=true,retention.ms=2592000000\n"
 		topic  = "Topic: __remote_log_metadata\tPartitionCount: 50\tReplicationFactor: 3\tConfigs: cleanup.policy=delete,retention.ms="
 	)
 	for name, c := range map[string]struct {
@@ -34,7 +34,7 @@ func TestGuardsABrokersPropertyDoesNotMakeRemoteDataSafe(t *testing.T) {
 			Verdict, Sentence string
 			Brief             answer.Brief
 		}
-		jsonOf(t, ask(t, loadAny(orders+c.settings, c.files...), answer.Metadata{}), &check)
+		jsonOf(t, ask(t, loadAny(c.settings, append(c.files, orders)...), answer.Metadata{}), &check)
 		assert.Equal(t, c.status, check.Brief.Status, name)
 		assert.Equal(t, c.status == "unknown", check.Verdict == "unknown", name)
 		if c.status == "unknown" {

@@ -49,6 +49,6 @@ func TestASolvedValueHasRoomForTheToleratedOutage(t *testing.T) {
 		assert.Contains(t, strings.ToLower(solved.Brief.Headline), strings.ToLower(plainSpaces(solved.Headline)))
 		assert.Empty(t, solved.Brief.Unused)
 	}
-	s := load(tieredWithOutage + "remote.outage.tolerated=3d disk=700GB")
+	s := load(strings.Replace(tieredWithOutage, "local.retention=1d", "remote.outage.tolerated=3d disk=700GB", 1))
 	assert.Equal(t, "fails", ask(t, s, answer.Size{For: sizing.Retention}).Brief().Status, "no local retention makes room for the outage")
 }

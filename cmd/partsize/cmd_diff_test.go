@@ -88,6 +88,7 @@ type diffDir struct {
 
 type diffResult struct {
 	Format, Headline string
+	Deletes          bool                          `json:"deletes_records"`
 	Limit            struct{ Before, After int64 } `json:"limit_bytes"`
 	Increase         int64                         `json:"increase_bytes"`
 	Disk             struct {
