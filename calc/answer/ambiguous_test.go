@@ -31,7 +31,9 @@ func TestGuardsAValueWithTwoMeaningsGivesNoAllClear(t *testing.T) {
 			assert.Equal(t, want, b.Status, "%T %s: %s", q, typed, b.Headline)
 		}
 		if isOpen {
-			assert.Equal(t, "unknown", ask(t, load(cluster+typed), answer.Size{}).Brief().Status, typed)
+			solved := ask(t, load(cluster+typed), answer.Size{}).Brief()
+			assert.Equal(t, "unknown", solved.Status, typed)
+			assert.Regexp(t, "^Each broker needs .* if you mean .* needs", solved.Headline, "the usual meaning leads")
 		}
 		if !strings.Contains(typed, "orders:") {
 			today := load(cluster + "disk=1TB throughput=1kB/s")
