@@ -32,7 +32,7 @@ func (o origin) decide(b *brief.Brief, h *brief.Handover) {
 	if a := o.cluster(); a != nil && a.disks.Baseline != nil {
 		d.Today = hardwareOf(a.disks.Baseline)
 		if d.First != nil {
-			d.First.Deadlines = a.disks.DatesWithoutChange()
+			*d.First = a.disks.Dated(*d.First)
 		}
 	}
 	first := o.withoutRemedy(b, d)

@@ -60,22 +60,33 @@ func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, jud
 	return gaps
 }
 
-// CompleteQuestion adds the growth, the usage limit, the overhead and the steps to the words that repeat an input. In a comparison,
-// those words are about the baseline.
-func CompleteQuestion(d *brief.Draft, s *scenario.Scenario, all *cluster.Description) {
-	var steps, fastest string
-	var overhead usage.Overhead
+// fastestGrowth returns the growth of the throughputs as it was typed, such as "up to 45 % per year", or "".
+func fastestGrowth(all *cluster.Description) (fastest string) {
 	var growths []int64 // in hundredths of a percent per month
 	for i := range all.Topics {
 		in := cluster.InputOf(all, &all.Topics[i])
-		overhead = max(overhead, usage.OverheadOf(in.Given))
-		text, _ := in.Given("steps")
-		steps = cmp.Or(steps, text)
 		growth := int64(cluster.GrowthOf(in))
 		if growth > 0 && (growths == nil || growth > slices.Max(growths)) {
 			fastest = typedGrowth(in)
 		}
 		growths = append(growths, growth)
+	}
+	if fastest != "" && slices.Min(growths) < slices.Max(growths) {
+		return fmt.Sprintf("up to %s", fastest)
+	}
+	return fastest
+}
+
+// CompleteQuestion adds the growth, the usage limit, the overhead and the steps to the words that repeat an input. In a comparison,
+// those words are about the baseline.
+func CompleteQuestion(d *brief.Draft, s *scenario.Scenario, all *cluster.Description) {
+	var steps string
+	var overhead usage.Overhead
+	for i := range all.Topics {
+		in := cluster.InputOf(all, &all.Topics[i])
+		overhead = max(overhead, usage.OverheadOf(in.Given))
+		text, _ := in.Given("steps")
+		steps = cmp.Or(steps, text)
 	}
 	if added := cluster.NewTopics(all); added != nil && s.AddDir == "" { // it may be a misspelling
 		d.Question += "; " + fmt.Sprintf("new %s", cluster.TopicList(added))
@@ -95,10 +106,7 @@ func CompleteQuestion(d *brief.Draft, s *scenario.Scenario, all *cluster.Descrip
 		}
 		d.Question += "; " + grows
 	}
-	if fastest != "" {
-		if slices.Min(growths) < slices.Max(growths) {
-			fastest = fmt.Sprintf("up to %s", fastest)
-		}
+	if fastest := fastestGrowth(all); fastest != "" {
 		d.Question += "; " + fmt.Sprintf("growing by %s for %s", fastest, format.Horizon(horizonOf(d, all.Horizon)))
 	}
 	if s.Goals.MaxUsage > 0 && !slices.Contains(d.Unused, "max.disk.usage") {

@@ -156,9 +156,6 @@ func (r *Result) DetailedText() []byte {
 	return t.Bytes()
 }
 
-// Markdown is [Report] without anything from a screen.
-func Markdown(r *Result, top *brief.Brief) []byte { return Report(r, top, brief.Handover{}) }
-
 // Report returns the report of a scan, whose details replace the table of its first screen.
 func Report(r *Result, top *brief.Brief, h brief.Handover) []byte {
 	b := *top

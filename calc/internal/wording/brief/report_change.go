@@ -30,7 +30,8 @@ func (r *report) ofChange() {
 	r.paragraph(r.lostBroker())
 	findings := r.AllFindings()
 	if isDated {
-		findings = r.withoutRepeatedBars(findings)
+		inDeadline := func(finding string) bool { return text(finding) == r.say(r.prospect(*r.Decision.First)) }
+		findings = slices.DeleteFunc(r.withoutRepeatedBars(findings), inDeadline)
 	}
 	r.remarks(findings, func(p Part) bool { return is[FreesInTotal](p) && r.DeletesRecords() && r.hasOptions() })
 	r.sum()
@@ -232,6 +233,9 @@ func (r *report) outcome(p Prospect, usual calc.Millis) (notes []string) {
 	}
 	if p.Within > 0 && p.Within != usual {
 		notes = append(notes, text(format.SpellOut(w.Say("peak within %s", Horizon(p.Within)).String())))
+	}
+	if p.IsUpperEnd {
+		notes = append(notes, "at the upper end of the measured throughput")
 	}
 	if p.Lost != usage.NoFailure {
 		notes = append(notes, w.Say("peak after %s", Lost(p.Lost)).String())

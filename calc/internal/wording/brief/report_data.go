@@ -118,7 +118,9 @@ type Prospect struct {
 	Within    calc.Millis // the time for which Peak includes a rise, or 0
 	Lost      usage.Failure
 	IsAtLeast bool // some topics are not counted
-	IsSteady  bool // the disk reaches Peak again and again already
+	// IsUpperEnd reports that it is for the upper end of the measured throughput, because only that fills a disk.
+	IsUpperEnd bool
+	IsSteady   bool // the disk reaches Peak again and again already
 	Deadlines
 }
 
@@ -127,6 +129,6 @@ type Deadlines struct {
 	AboveAt calc.Millis // when a disk passes the limit; 0 if it never does, if it does so at once, or if the time is not known
 	Full    *FullAt     // may be nil
 
-	Daily        calc.Bytes // disk.growth
-	TrafficGrows bool
+	Daily   calc.Bytes // disk.growth
+	Traffic string     // the growth of the throughput as it was typed, such as "45 % per year", or ""
 }

@@ -62,9 +62,9 @@ func (r *report) when(first Prospect) Part {
 
 // above returns the date of the limit. As in an answer about today, a distant one of a growing throughput is in months.
 func (d Deadlines) above() string {
-	if d.TrafficGrows && d.Full != nil {
+	if d.Traffic != "" && d.Full != nil {
 		return Outgrown{At: d.AboveAt, Full: d.Full.At}.Text(d.AboveAt)
-	} else if d.TrafficGrows {
+	} else if d.Traffic != "" {
 		return Outgrown{At: d.AboveAt}.Text(d.AboveAt)
 	}
 	return format.Date(d.AboveAt)
@@ -73,7 +73,7 @@ func (d Deadlines) above() string {
 // full is [Deadlines.above] for Full, which is not nil.
 func (d Deadlines) full() FullAt {
 	full := *d.Full
-	if d.TrafficGrows {
+	if d.Traffic != "" {
 		full.distant = DistantDate(full.At, d.AboveAt)
 	}
 	return full
@@ -96,8 +96,8 @@ func (r *report) levelToday(p Prospect) Part {
 	switch {
 	case p.Daily > 0:
 		return w.Say("%s, and grows by %s per day", level, p.Daily)
-	case p.TrafficGrows:
-		return w.Say("%s, and the traffic is growing", level)
+	case p.Traffic != "":
+		return w.Say("%s, and the traffic grows by %s", level, p.Traffic)
 	}
 	return level
 }
@@ -138,6 +138,9 @@ func (r *report) prospect(p Prospect) Part {
 		if p.Lost != usage.NoFailure {
 			fact = w.Say("%s after %s", fact, Lost(p.Lost))
 		}
+	}
+	if p.IsUpperEnd {
+		return Deadline{FullAt: *p.Full, IsUpperEnd: true}
 	}
 	return w.Say("%s, %s", r.Decision.Remedy, fact)
 }
