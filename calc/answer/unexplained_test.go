@@ -181,7 +181,7 @@ func TestGuardsAFixHoldsIfTheUnexplainedDataStays(t *testing.T) {
 func TestTheSumHasTheTypedThroughputAndTheRest(t *testing.T) {
 	t.Parallel()
 	screen := firstScreenOf(t, ask(t, dashboardOf("brokers=6 disk=4TB disk.used=70% replicas=3 retention=2d throughput=5MB/s"), answer.Cluster{}))
-	assert.InDelta(t, 2.59, figureIn(t, screen, `([\d.]+) TB 5 MB/s × 2 d × 3 replicas`), 0.01)
+	assert.InDelta(t, 2.59, figureIn(t, screen, `([\d.]+) TB Stored data: 5 MB/s × 2 d × 3 replicas`), 0.01)
 	assert.InDelta(t, 16.8-2.59, figureIn(t, screen, `([\d.]+) TB Unexplained data`), 0.1)
 }
 

@@ -87,14 +87,15 @@ func (t *Topic) simulatedRate(rate calc.Rate) calc.Rate {
 	if !t.size.IsScaled() {
 		return rate
 	}
-	return rate.Scaled(int64(t.size.Sustains), int64(t.size.Explains))
+	return rate.Scaled(t.size.Scale())
 }
 
 // simulatedLoads is [Topic.simulatedRate] for the daily peak and the series among some settings. Bursts stay as they are.
 func (t *Topic) simulatedLoads(settings []calc.Pair) (loads []calc.Pair) {
 	for _, key := range []string{"topic.peak", "produce.series"} {
 		if value, given := lastValue(settings, key); given && t.size.IsScaled() {
-			loads = append(loads, scaledRate(calc.Pair{Key: key, Value: value}, int64(t.size.Sustains), int64(t.size.Explains)))
+			num, den := t.size.Scale()
+			loads = append(loads, scaledRate(calc.Pair{Key: key, Value: value}, num, den))
 		}
 	}
 	return loads

@@ -179,6 +179,15 @@ func (s *Size) Applies() bool { return s != nil && !s.Specified && s.Known() }
 // IsScaled reports whether the logs are simulated with a higher throughput than the specified one. s may be nil.
 func (s *Size) IsScaled() bool { return s != nil && s.Sustains > 0 }
 
+// Scale returns that factor, or zeros. Its denominator is small, so that a scaled rate can still be written as a setting.
+func (s *Size) Scale() (num, den int64) {
+	const precision = 1024
+	if !s.IsScaled() {
+		return 0, 0
+	}
+	return intmath.MulDiv(int64(s.Sustains), precision, int64(s.Explains)), precision
+}
+
 // Rest returns the part of Bytes that the throughput and the settings do not explain, or 0 if that is within a tenth. s may be nil.
 func (s *Size) Rest() units.Bytes {
 	if s == nil {

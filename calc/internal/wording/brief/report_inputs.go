@@ -28,6 +28,9 @@ func (r *report) inputs(items ...string) {
 	_, minor := r.missing()
 	items = slices.Concat(items, []string{r.assumptions()}, quoteAll(minor))
 	for _, step := range r.Wants {
+		if slices.ContainsFunc(r.Gaps, func(g gap.Gap) bool { return g.Next.Text == step.Type }) { // it is among the missing inputs
+			continue
+		}
 		items = append(items, fmt.Sprintf("Not specified: %s %s.", quote.MarkdownCode(format.UsualNames(step.Type)), text(step.For)))
 	}
 	if len(r.Unused) > 0 {
