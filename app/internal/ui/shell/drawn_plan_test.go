@@ -97,8 +97,30 @@ func (p *planner) typeAll(row int, fields string) {
 	}
 }
 
-// enterKey enters some value of a key into one of the fields that it can have, and reports whether it has found one.
-func (p *planner) enterKey(key string) bool {
+// enterKeys enters some value of each key. Those that have no answer alone are tried in pairs.
+func (p *planner) enterKeys(keys []string) {
+	var refused []string
+	for _, key := range keys {
+		if row, _, _ := calc.SettingOf(key); row.Until != 0 {
+			p.enterKey("kafka.version", "")
+		}
+		if !p.enterKey(key, "") && isServiceOption(key) {
+			refused = append(refused, key)
+		}
+	}
+	for i := 1; i < len(refused); i++ {
+		p.enterKey(refused[i], refused[i-1])
+	}
+}
+
+func isServiceOption(key string) bool {
+	_, isOption := provider.OptionOf(key)
+	return isOption && !store.IsSetting(key)
+}
+
+// enterKey enters some value of a key into one of the fields that it can have, and reports whether it has found one. partner is a further
+// key for the same edit, or "".
+func (p *planner) enterKey(key, partner string) bool {
 	fields := []string{key}
 	if rows := len(view.TopicsOf(p.Plan)); rows > 0 && (link.IsTopicSetting(key) || strings.HasPrefix(key, "throughput.")) {
 		fields = append(fields, view.RowField(p.IntN(rows), key))
@@ -113,7 +135,12 @@ func (p *planner) enterKey(key string) bool {
 			continue
 		}
 		for _, value := range shuffled(p.Rand, valuesOf(key)) {
-			if store.SettingProblem(key, value) == "" && p.attempt(func() { p.Enter(field, value) }) {
+			edit := func() {
+				if p.Enter(field, value); partner != "" {
+					p.Enter(strings.TrimSuffix(field, key)+partner, pick(p.Rand, valuesOf(partner)...))
+				}
+			}
+			if store.SettingProblem(key, value) == "" && p.attempt(edit) {
 				return true
 			}
 		}

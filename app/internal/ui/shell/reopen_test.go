@@ -20,7 +20,6 @@ import (
 	"github.com/partsize/partsize/app/internal/ui/share"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/provider"
 )
 
 // releasedOptions are those that the page reads from released links, but never writes. app/testdata/links pins them.
@@ -148,33 +147,29 @@ func keysIn(plan *view.Document, fragment string) (keys []string) {
 	return keys
 }
 
+// Each plan gets some of the keys that no earlier one has had, until none is left.
 func TestEveryWayOutOfThePageReopensItsAnswer(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(testsize.Draws(1, 12)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
-			const mostPlans, keysPerPlan = 150, 8
-			r := rand.New(rand.NewPCG(seed, 190))
-			undrawn := slices.DeleteFunc(shuffled(r, linkKeys()), func(key string) bool { return slices.Contains(releasedOptions, key) })
+			const mostPlans, keysPerPlan = 24, 14
+			r := rand.New(rand.NewPCG(seed, 0))
+			undrawn := slices.DeleteFunc(linkKeys(), func(key string) bool { return slices.Contains(releasedOptions, key) })
 			for n := 0; n < mostPlans && (n < len(planShapes) || len(undrawn) > 0); n++ {
 				local := memory{}
 				p := &planner{browse(t, local, store.EmptyChangeLink()), r}
 				planShapes[n%len(planShapes)](p)
 				require.NotNil(t, p.answer(), p.Link())
-				typed := slices.DeleteFunc(slices.Clone(undrawn), func(key string) bool { return !store.IsClusterKey(key) && !view.IsObserved(key) && key != view.NameKey })
-				typed = shuffled(r, typed)[:min(len(typed), keysPerPlan)]
-				if n >= len(planShapes) { // the first of each shape keeps its question
-					p.attempt(func() { pick(r, otherEdits...)(p) })
-					if i := slices.IndexFunc(typed, isServiceOption); i >= 0 {
-						p.attempt(func() { p.runOnServiceWith(typed[i]) })
-					}
+				keys := slices.DeleteFunc(shuffled(r, undrawn), func(key string) bool { return !hasField(key) || n < len(planShapes) && isServiceOption(key) })
+				keys = keys[:min(len(keys), keysPerPlan)]
+				if n >= len(planShapes) { // the first plan of each shape keeps its question
+					p.attempt(func() { otherEdits[(n+int(seed))%len(otherEdits)](p) })
 				}
-				for _, key := range typed {
-					if n < len(planShapes) && isServiceOption(key) || key == link.Service || key == link.Plan {
-						continue
-					}
-					p.enterKey(key)
+				if i := slices.IndexFunc(keys, isServiceOption); i >= 0 {
+					p.attempt(func() { p.runOnServiceWith(keys[i]) })
 				}
+				p.enterKeys(keys)
 				drawn := keysIn(p.Plan, p.checkWaysOut(local))
 				if rows := len(view.TopicsOf(p.Plan)); rows > 0 {
 					drawn = append(drawn, keysIn(p.Plan, p.checkLog(r.IntN(rows)))...)
@@ -187,7 +182,7 @@ func TestEveryWayOutOfThePageReopensItsAnswer(t *testing.T) {
 	}
 }
 
-func isServiceOption(key string) bool {
-	_, isOption := provider.OptionOf(key)
-	return isOption && !store.IsSetting(key)
+// hasField reports whether a user types the value of a key.
+func hasField(key string) bool {
+	return key != link.Service && key != link.Plan && (store.IsClusterKey(key) || view.IsObserved(key) || key == view.NameKey)
 }
