@@ -254,7 +254,7 @@ func (c *changeChart) drawCurves() {
 
 func (c *changeChart) drawTimes() {
 	ticks := monthTicks(c.end())
-	if c.Undated || c.SettlesAt == 0 {
+	if c.Undated || c.SettlesAt == 0 && !c.Rises { // the curve without the change may have dates
 		ticks = ticks[:1]
 	}
 	if c.Undated && c.end()/2 < c.SettlesAt && c.SettlesAt < c.end() {

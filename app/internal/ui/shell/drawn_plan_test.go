@@ -1,8 +1,10 @@
 package shell
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
+	"path"
 	"slices"
 	"strings"
 
@@ -10,6 +12,7 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/provider"
 )
 
@@ -31,7 +34,7 @@ func shuffled[T any](r *rand.Rand, values []T) []T {
 
 // linkKeys returns every setting and option that a link can hold.
 func linkKeys() []string {
-	keys := append(link.OptionKeys(), view.UsedKey, view.RemoveBrokerKey)
+	keys := append(link.OptionKeys(), view.UsedKey)
 	for _, row := range calc.Settings() {
 		keys = append(keys, row.Key)
 	}
@@ -50,7 +53,7 @@ var valuesOfKinds = map[calc.Kind][]string{
 // valuesOfOptions are tried for a key that has no kind, until the plan has an answer.
 var valuesOfOptions = []string{
 	"2", "3", "100000", "70%", "0.08", "$0.08", "120 EUR", "2d", "3months", "2x", "900GB", "12GB/day", "50%, 60%, 55%, 52%, 58%, 51%",
-	"broker", "balanced", "none", "steady-state", "fewest-logs", "orders",
+	"broker", "balanced", "none", "steady-state", placement.LeastBytes.String(), "orders",
 }
 
 // valuesOf returns the texts to try for a key.
@@ -97,19 +100,21 @@ func (p *planner) typeAll(row int, fields string) {
 	}
 }
 
-// enterKeys enters some value of each key. Those that have no answer alone are tried in pairs.
+// enterKeys enters some value of each key. An option that has no answer alone is tried together with others.
 func (p *planner) enterKeys(keys []string) {
-	var refused []string
+	previous := ""
 	for _, key := range keys {
 		if row, _, _ := calc.SettingOf(key); row.Until != 0 {
 			p.enterKey("kafka.version", "")
 		}
-		if !p.enterKey(key, "") && isServiceOption(key) {
-			refused = append(refused, key)
+		if p.enterKey(key, "") || store.IsSetting(key) {
+			continue
 		}
-	}
-	for i := 1; i < len(refused); i++ {
-		p.enterKey(refused[i], refused[i-1])
+		partners := slices.DeleteFunc(link.OptionKeys(), func(other string) bool {
+			return other == key || other != previous && (path.Ext(key) == "" || path.Ext(other) != path.Ext(key))
+		})
+		_ = slices.ContainsFunc(partners, func(partner string) bool { return p.enterKey(key, partner) })
+		previous = key
 	}
 }
 
@@ -137,7 +142,7 @@ func (p *planner) enterKey(key, partner string) bool {
 		for _, value := range shuffled(p.Rand, valuesOf(key)) {
 			edit := func() {
 				if p.Enter(field, value); partner != "" {
-					p.Enter(strings.TrimSuffix(field, key)+partner, pick(p.Rand, valuesOf(partner)...))
+					p.Enter(strings.TrimSuffix(field, key)+partner, cmp.Or(partnerValue(partner), value))
 				}
 			}
 			if store.SettingProblem(key, value) == "" && p.attempt(edit) {
@@ -146,6 +151,14 @@ func (p *planner) enterKey(key, partner string) bool {
 		}
 	}
 	return false
+}
+
+// partnerValue returns a value of a service's option, or "" for any other key.
+func partnerValue(key string) string {
+	if !isServiceOption(key) || key == link.Plan {
+		return ""
+	}
+	return valuesOf(key)[0]
 }
 
 // topicKinds are what a topic has beside its counts.
@@ -202,6 +215,14 @@ var planShapes = []func(*planner){
 			p.addTopic("", name, pick(p.Rand, topicKinds...))
 		}
 	},
+	func(p *planner) { // the retention of one topic
+		p.PlanNewCluster()
+		p.typeAll(0, "brokers=6 disk=500GB")
+		p.addTopic("", "orders", topicKinds[0])
+		p.addTopic("", "clicks", topicKinds[1])
+		p.SolveFor("retention")
+		p.ChooseTopic(1)
+	},
 	func(p *planner) { // pasted topics, and a value under its usual name
 		p.Open("view=cluster&c-source=scenario&brokers=6&disk=500GB&topic.name=orders&topic.produce=400kB/s&partitions=6&replication.factor=3" +
 			"&retention.ms=3d&segment.ms=1d&unknown=segment.bytes&inherited=retention.ms&maybe.inherited=segment.ms&today=retention.ms:3d&disk.usage=70%25" +
@@ -212,11 +233,6 @@ var planShapes = []func(*planner){
 // otherEdits are those that enter no key of the tables.
 var otherEdits = []func(*planner){
 	func(p *planner) { p.SolveFor(pick(p.Rand, store.Questions(p.Plan.Cluster)...)) },
-	func(p *planner) {
-		if p.SolveFor("retention"); store.HasTopicChoice(p.Plan) {
-			p.ChooseTopic(p.IntN(len(p.Plan.Topics)))
-		}
-	},
 	func(p *planner) {
 		step := p.NewStep(pick(p.Rand, p.StepKinds()...).Name, "10")
 		p.SolveFor(view.Fit, view.Pair{Key: link.ClusterSteps, Value: link.FormatSteps([]link.Step{step})})

@@ -12,11 +12,11 @@ func TestThePictureOfANewClusterHasTheDateOfItsHeadline(t *testing.T) {
 		"&partitions=24&replication.factor=3&disk="
 	v := visit(t, cluster+"1000GiB")
 	assert.Contains(t, v.text("sentence"), "full after 1 day 8 hours")
-	assert.Contains(t, v.text("picture"), "Full after 1 d 8 h")
+	assert.Contains(t, v.text("picture"), "full after 1 d 8 h")
 	assert.NotContains(t, v.text("picture"), "216")
 
 	v = visit(t, cluster+"7000GiB") // the steps keep up
-	assert.NotContains(t, v.text("picture"), "Full after 1 d")
+	assert.NotContains(t, v.text("picture"), "after 1 d")
 	assert.Contains(t, v.text("picture"), "Full after")
 }
 
@@ -24,5 +24,4 @@ func TestTheChartOfAFirstRetentionHasTimes(t *testing.T) {
 	t.Parallel()
 	v := sixBrokers(t).fill("today:disk.used=60 today:disk.growth=10GB/day today:retention.ms=-1 retention.ms=30")
 	assert.Regexp(t, `Today.* \d+ (d|mo) `, v.text("picture"))
-	t.Log(v.text("picture"))
 }

@@ -172,7 +172,7 @@ func TestEveryWayOutOfThePageReopensItsAnswer(t *testing.T) {
 				p.enterKeys(keys)
 				drawn := keysIn(p.Plan, p.checkWaysOut(local))
 				if rows := len(view.TopicsOf(p.Plan)); rows > 0 {
-					drawn = append(drawn, keysIn(p.Plan, p.checkLog(r.IntN(rows)))...)
+					drawn = append(drawn, keysIn(p.Plan, p.checkLog(rows-1))...)
 				}
 				undrawn = slices.DeleteFunc(undrawn, func(key string) bool { return slices.Contains(drawn, key) })
 				t.Logf("%d: %d left, %v", n, len(undrawn), undrawn[:min(len(undrawn), 9)])

@@ -36,7 +36,9 @@ func visit(t *testing.T, fragment string) *visitor {
 
 func (v *visitor) Send(r view.Request) {
 	response := v.engine.Handle(r, func(int) bool { return true })
-	require.Empty(v.t, response.Error, r.Panel)
+	if response.Error != "" {
+		require.Fail(v.t, response.Error, "%s of %s", r.Panel, v.Link())
+	}
 	if v.responses == nil {
 		v.responses = map[string]view.Response{}
 	}

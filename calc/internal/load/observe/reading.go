@@ -3,6 +3,7 @@ package observe
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 
@@ -141,6 +142,9 @@ func (r *reading) countContents(inv *inventory.Inventory) {
 			row.Detail = textfmt.Count(len(brokers[i]), "broker", "brokers")
 		case topics[i] > 0:
 			row.Detail = textfmt.Count(topics[i], "topic", "topics")
+			if row.pasted != nil && row.pasted.Joined != shell.Text {
+				row.Detail = fmt.Sprintf("%s, with the output of %s", row.Detail, row.pasted.Joined)
+			}
 		}
 	}
 }
