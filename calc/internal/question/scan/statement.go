@@ -194,7 +194,8 @@ func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st stat
 			st.next = []brief.Part{brief.NoneFullWithin(r.Horizon)}
 		}
 	case shifts: // an old snapshot: the outlook counts from that day, so it moves to the next line, which has dates
-		st.Fact = brief.Shift{Disk: shift.Disk, From: shift.From, To: shift.To, Exact: shift.Exact, Within: shift.Within}
+		shift.Still = brief.Outlook{}
+		st.Fact = shift
 		st.next = []brief.Part{s.fact()}
 	case r.model.overfillOf(worst) > 0:
 		st = r.aboutOverfill(worst, s, r.IsOld(now))
