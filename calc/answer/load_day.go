@@ -35,7 +35,9 @@ func (j *job) weighDayOfLoad(q Question, a *Answer, s *scenario.Scenario, draft 
 	}}, q)
 	var w brief.Words
 	today, last := changedBar(own), changedBar(other)
-	isWithin := func(bar brief.Bar) bool { return own.Limit.Status(bar.Peak, bar.Size) == brief.OK }
+	fits := func(b *brief.Brief, bar brief.Bar) bool { // a service may have a lower limit
+		return b.Status != brief.Tight && b.Status != brief.Fails && own.Limit.Status(bar.Peak, bar.Size) == brief.OK
+	}
 	_, solves := q.(Size)
 	switch {
 	case other == nil: // nothing shows that the last day fits
@@ -45,10 +47,10 @@ func (j *job) weighDayOfLoad(q Question, a *Answer, s *scenario.Scenario, draft 
 		}
 		entry.Holds = own.Leading()
 		entry.Holds.Fact = w.Say("%s if the load starts today. After the growth, %s", entry.Holds.Fact, other.Leading().Fact)
-	case today.Size == 0 || last.Size == 0 || isWithin(last):
+	case today.Size == 0 || last.Size == 0 || fits(other, last):
 		return entry, true
-	case !isWithin(today):
-		if level := format.Share(last.Peak, last.Size); level != format.Share(today.Peak, today.Size) {
+	case !fits(own, today):
+		if level := format.Share(last.Peak, last.SizeAtPeak()); level != format.Share(today.Peak, today.SizeAtPeak()) {
 			entry.Clause = w.Say("after the growth, the load would reach %s", level)
 		}
 		return entry, true

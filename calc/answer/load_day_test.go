@@ -102,6 +102,9 @@ func TestGuardsALoadWithoutADayIsNotClearedByToday(t *testing.T) {
 		assert.Equal(t, c.status, b.Status, c)
 		assert.Contains(t, oneLine(b.Headline), c.says, c)
 	}
+	instance := answer.Input{Service: "apsaramq", Settings: pairs("disk=14TB brokers=3 throughput=4.6MB/s partitions=24 retention=5d growth=2%/month")}
+	assert.Equal(t, "unknown", comparedWith(t, instance, "throughput=2x for=2d").Brief().Status, "its own limit is 70 %")
+	assert.Equal(t, "ok", comparedWith(t, instance, "throughput=2x for=2d in=0").Brief().Status)
 }
 
 func TestASolvedValueIsForALoadThatStartsToday(t *testing.T) {

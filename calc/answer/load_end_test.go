@@ -147,6 +147,7 @@ func TestALoadThatCannotEndIsRefused(t *testing.T) {
 		{typedRate + " horizon=30d", "throughput=2x for=2d in=45d", "set horizon to 47d"},
 		{typedRate, "throughput=2x in=45d", "only delays a load that ends"},
 		{typedRate, "throughput=2x for=2d in=soon", "such as 10months"},
+		{typedRate, "throughput=2x for=2d in=10m", "use 10months or 10min"},
 		{typedRate, "throughput=2x for=2d in=-3d", "such as 10months"},
 		{typedRate, "throughput=2x for=2d topic:in=3d", "use in=3d"},
 		{typedRate, "produce.load=0-60000:1/2:false", "unknown setting"},

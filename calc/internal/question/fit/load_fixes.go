@@ -5,9 +5,11 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -70,7 +72,7 @@ func (c changeSearch) sparesForLoad(name string) bool {
 
 // shorterRetention returns the longest retention time of a topic with which a load fits, or nil. The topic may be nil.
 func (c changeSearch) shorterRetention(t *cluster.TopicChange) []brief.Fix {
-	if t == nil || c.Again == nil || c.keepsRetentionOf(t.Name) || c.limit().Status(c.worst.Peak, c.worst.Size) == brief.OK {
+	if t == nil || c.Again == nil || c.keepsRetentionOf(t.Name) {
 		return nil
 	}
 	key, _ := t.Log.LocalRetentionKeys()
@@ -79,30 +81,36 @@ func (c changeSearch) shorterRetention(t *cluster.TopicChange) []brief.Fix {
 	if isUnnamed || t.Log.Compact || !limit.Expires(t.Log) || !effect.MayCut(t.Name, t.Input()) {
 		return nil
 	}
-	// The peak bends where the retention equals the time of the load, so interpolation would miss it.
-	const deepestCut, steps = 8, 6
-	var fixes []brief.Fix
-	low, high := int64(kept/deepestCut), int64(kept)
-	for range steps {
-		middle, text := roundTime((low + high) / 2)
-		if middle <= low {
-			break
-		}
-		settings := []calc.Pair{{Key: c.prefixOf(t.Topic) + key, Value: text}}
-		retry := c.Again(settings)
-		if worst, fits := c.fits(retry); !fits {
-			high = middle
-		} else if low = middle; !c.isRefused(settings) {
-			fixes = []brief.Fix{c.describeMost(settings, worst).OnlyUntil(retry.GrowsAfter)}
-		}
-	}
+	const deepestCut = 8
+	w := loadWeight(t.Load())
+	least, most := w.of(int64(kept/deepestCut)), w.of(int64(kept))
+	c.before, c.today = c.Disks, c.worst // the search starts from a guess: that the topic has all data
+	c.today.Peak = calc.Bytes(intmath.MulDiv(int64(c.worst.Peak), least, max(most, 1)))
+	fixes := c.mostOf(lever{{c.prefixOf(t.Topic) + key, least, most, w.round}})
 	if fixes == nil {
 		return nil
 	}
 	today := effect.Config{"cleanup.policy": "delete", key: strconv.FormatInt(int64(kept), 10)}
-	fixes[0].Change = effect.Of(today, effect.Config{key: strconv.FormatInt(low, 10)})
+	shorter, _ := calc.ParseMillis(pairsOf(fixes[0].Settings)[0].Value) // it has just been written
+	fixes[0].Change = effect.Of(today, effect.Config{key: strconv.FormatInt(int64(shorter), 10)})
 	if cluster.IsDiskUsage(t.Topic) {
 		fixes[0] = fixes[0].WithRemark(" ", brief.IfAllFollows{}.Phrase(brief.Words{}).String())
 	}
 	return fixes
+}
+
+// loadWeight converts a retention time into the time in which today's throughput writes as much as it keeps of a load. The peak bends where
+// the retention equals the time of the load, but it is linear in that weight, so a search can interpolate.
+type loadWeight usage.TimedLoad
+
+func (w loadWeight) of(retention int64) int64 {
+	during := min(retention, int64(w.To-w.From))
+	return retention - during + intmath.MulDiv(during, w.Den, max(w.Num, 1))
+}
+
+// round is [roundTime] for a weight. The text is that of its retention time.
+func (w loadWeight) round(weight int64) (int64, string) {
+	during := min(weight, w.of(int64(w.To-w.From)))
+	retention, text := roundTime(weight - during + intmath.MulDivUp(during, max(w.Num, 1), w.Den))
+	return w.of(retention), text
 }
