@@ -35,9 +35,7 @@ func (j *job) weighDayOfLoad(q Question, a *Answer, s *scenario.Scenario, draft 
 	}}, q)
 	var w brief.Words
 	today, last := changedBar(own), changedBar(other)
-	fits := func(b *brief.Brief, bar brief.Bar) bool { // a service may have a lower limit
-		return b.Status != brief.Tight && b.Status != brief.Fails && own.Limit.Status(bar.Peak, bar.Size) == brief.OK
-	}
+	isAbove := func(bar brief.Bar) bool { return bar.Size > 0 && own.Limit.Status(bar.Peak, bar.Size) != brief.OK }
 	_, solves := q.(Size)
 	switch {
 	case other == nil: // nothing shows that the last day fits
@@ -47,16 +45,18 @@ func (j *job) weighDayOfLoad(q Question, a *Answer, s *scenario.Scenario, draft 
 		}
 		entry.Holds = own.Leading()
 		entry.Holds.Fact = w.Say("%s if the load starts today. After the growth, %s", entry.Holds.Fact, other.Leading().Fact)
-	case today.Size == 0 || last.Size == 0 || fits(other, last):
-		return entry, true
-	case !fits(own, today):
-		if level := format.Share(last.Peak, last.SizeAtPeak()); level != format.Share(today.Peak, today.SizeAtPeak()) {
+	case isAbove(today) || own.Status == brief.Tight:
+		if level := format.Share(last.Peak, last.SizeAtPeak()); isAbove(last) && level != format.Share(today.Peak, today.SizeAtPeak()) {
 			entry.Clause = w.Say("after the growth, the load would reach %s", level)
 		}
 		return entry, true
-	default:
+	case isAbove(last):
 		entry.Holds.Fact = w.Say("a disk reaches %s if the load starts today, and %s if it comes after the growth",
 			format.Share(today.Peak, today.SizeAtPeak()), format.Share(last.Peak, last.SizeAtPeak()))
+	case other.Status == brief.Tight || other.Status == brief.Fails: // by a rule of a service
+		entry.Holds.Fact = w.Say("if the load comes after the growth, %s", other.Leading().Fact)
+	default:
+		return entry, true
 	}
 	entry.Despite, entry.Causes = []brief.Open{{Gap: dayOfLoad}}, []brief.Part{startsToday}
 	return entry, true
