@@ -230,7 +230,7 @@ var settings = []Setting{
 	{Key: "restart.all", Label: "All brokers restart at", Group: Tiering, Kind: KindDuration, Default: "never", Max: maxLong, Names: []Named{{"never", maxLong}}, Own: true, Followed: true,
 		Doc: "Time of a rolling or full restart, for the metadata check. With never, the worst time is assumed.", Source: "model"},
 	{Key: "remote.price", Label: "Remote storage price", Group: Tiering, Kind: KindFraction, Default: "0.023", Min: 1, Max: 1_000_000_000_000, Own: true, Followed: true,
-		Doc: "Price per GiB for 30 days, in any currency, up to 1000. The default is in US dollars.", Source: "model"},
+		Doc: "Price per GiB for 30 days, up to 1000, in the currency of disk.price. The default is in US dollars.", Source: "model"},
 	{Key: "remote.outage.tolerated", Label: "Tolerated outage", Group: Tiering, Kind: KindDuration, Default: "0", Max: maxLong, Names: []Named{{"never", maxLong}, {"forever", maxLong}}, Own: true, Followed: true,
 		Doc: "Longest remote storage outage that must not orphan any segment.", Source: "model"},
 	{Key: "clock.skew", Label: "Maximum clock skew", Group: Tiering, Kind: KindDuration, Default: "1s", Max: century, Own: true, Followed: true,

@@ -1,0 +1,15 @@
+package store
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/partsize/partsize/app/internal/view"
+)
+
+func TestANumberTypedOverAListOfDisksIsOnePercentage(t *testing.T) {
+	const list = "85%,62%,60%,41%"
+	assert.Equal(t, "70%", new(Store).TypedUsage("today.disk.used", "70", "2TB", list))
+	assert.Equal(t, list, new(Store).Typed("today.disk.used", view.UsedKey, list, "1.2 TB"))
+}
