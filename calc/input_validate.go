@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -272,6 +273,9 @@ func (s slot) number(text string) (int64, *FieldError) {
 		}
 		return parsed(ParseBytes(text))
 	case KindFraction:
+		if row.Key == "remote.price" {
+			text, _ = figure.CutCurrency(text)
+		}
 		return parseScaled(text, WholeRatio, false) // billionths
 	case KindPercent:
 		if row.Key == "produce.growth" {

@@ -40,7 +40,7 @@ func addUnevenDisks(d *brief.Draft, j *job) {
 // evened answers the same question for equally full disks. It returns nil if moves cannot make them so.
 func (j *job) evened() *brief.Evened {
 	even := j.in.Evened()
-	if even == nil || !canEvenOut(j.in.Described(scenario.Plan{})) {
+	if even == nil || j.in.Autoscales() || !canEvenOut(j.in.Described(scenario.Plan{})) {
 		return nil
 	}
 	_, b := j.askWithReading(reading{apply: func(*scenario.Scenario) *scenario.Scenario { return even }}, Cluster{})
@@ -62,6 +62,6 @@ func canEvenOut(d *cluster.Description) bool {
 	fillsAll := func(t cluster.Topic) bool {
 		return t.Replication >= len(on.Brokers) || t.Replication == 1 && len(on.Brokers) <= usualReplicas
 	}
-	isPlain := on.Used != nil && on.Used.IsOn(on) && on.DirCount() == len(on.Brokers) && on.Autoscaling == nil
+	isPlain := on.Used != nil && on.Used.IsOn(on) && on.DirCount() == len(on.Brokers)
 	return isPlain && !on.HasUnequalRacks() && len(on.Racks()) < len(on.Brokers) && !slices.ContainsFunc(d.Topics, fillsAll)
 }

@@ -23,22 +23,23 @@ var (
 	codeOfSymbol     = map[string]string{"$": "USD", "US$": "USD", "€": "EUR", "£": "GBP"}
 )
 
-// CutCurrency splits a price such as 400USD, €0.08 or "0,08 €". A unit of three letters, such as GiB, is no currency.
-func CutCurrency(text string) (number string, _ Currency) {
-	text = strings.TrimSpace(text)
+// CutCurrency splits a price such as 400USD, €0.08 or "0,08 €". A unit of three letters, such as GiB, is no currency. A text without one
+// stays as it is.
+func CutCurrency(typed string) (number string, _ Currency) {
+	text, _ := CutRemark(TrimMarkup(strings.Map(toASCII, typed)))
+	text = strings.TrimSpace(TrimEstimate(strings.TrimSpace(text)))
 	if m := leadingCurrency.FindStringSubmatch(text); m != nil && Lookup(m[1]).Class == 0 {
 		return m[2], Currency{Name: m[1], Leads: true}
 	}
 	if m := trailingCurrency.FindStringSubmatch(text); m != nil && Lookup(m[2]).Class == 0 {
 		return m[1], Currency{Name: m[2]}
 	}
-	return text, Currency{}
+	return typed, Currency{}
 }
 
-// CurrencyOf returns the currency of a price as [Parse] accepts it, also with markup or a remark.
+// CurrencyOf returns the currency of a price.
 func CurrencyOf(text string) Currency {
-	text, _ = CutRemark(TrimMarkup(strings.Map(toASCII, text)))
-	_, currency := CutCurrency(TrimEstimate(text))
+	_, currency := CutCurrency(text)
 	return currency
 }
 

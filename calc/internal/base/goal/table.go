@@ -96,3 +96,6 @@ func Options(traits Trait) (options []string) {
 	}
 	return options
 }
+
+// IsPrice reports whether a key takes a price, which may name its currency. That of remote storage is a setting of the topics.
+func IsPrice(key string) bool { return key == Price || key == BrokerPrice || key == "remote.price" }

@@ -21,12 +21,13 @@ func (g *Goals) setPrice(p calc.Pair) *calc.FieldError {
 	if p.Key == goal.BrokerPrice {
 		field, most, hint = &g.Prices.PerBroker, 1_000_000_000, "use the monthly price of one broker, such as 400 or 400USD"
 	}
-	price, err := units.ParseScaled(p.Value, money.Scale, false)
+	number, currency := figure.CutCurrency(p.Value)
+	price, err := units.ParseScaled(number, money.Scale, false)
 	if err != nil || price == 0 || price > most*money.Scale {
 		return invalid(p, "is not a valid price", hint)
 	}
 	*field = price
-	g.Prices.Currency = cmp.Or(g.Prices.Currency, figure.CurrencyOf(p.Value))
+	g.Prices.Currency = cmp.Or(g.Prices.Currency, currency)
 	return nil
 }
 
@@ -75,5 +76,5 @@ func firstCurrency(settings []calc.Pair) calc.Pair {
 }
 
 func isPrice(p calc.Pair) bool {
-	return p.Key == goal.Price || p.Key == goal.BrokerPrice || names.WithoutTopic(p.Key) == "remote.price"
+	return goal.IsPrice(names.WithoutTopic(p.Key))
 }
