@@ -11,7 +11,7 @@ import (
 
 var (
 	mskStorage    = Source{Title: "AWS: managing Amazon MSK, storage (agent-toolkit-for-aws)", URL: "https://github.com/aws/agent-toolkit-for-aws", Edition: "managing-amazon-msk/references/manage-storage.md", Read: ReadOn, Confidence: PageRead}
-	mskIncrease   = Source{Title: "Terraform provider issue with the error of Amazon MSK", URL: "https://github.com/hashicorp/terraform-provider-aws/issues/20327", Edition: "2021", Read: "2027-01-05", Confidence: ExcerptRead}
+	mskIncrease   = Source{Title: "CloudFormation issue with the error of Amazon MSK", URL: "https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/1129", Edition: "2022", Read: "2027-01-05", Confidence: ExcerptRead}
 	mskManual     = Source{Title: "AWS: manual scaling of an MSK cluster's storage", URL: "https://docs.aws.amazon.com/msk/latest/developerguide/manually-expand-storage.html", Edition: "amazon-msk-developer-guide 4342322a", Read: "2027-01-05", Confidence: Unverified}
 	mskExpand     = Source{Title: "AWS: automatic scaling of an MSK cluster's storage", URL: "https://docs.aws.amazon.com/msk/latest/developerguide/msk-autoexpand-details.html", Read: ReadOn, Confidence: ExcerptRead}
 	mskTiered     = Source{Title: "AWS: tiered storage, topic-level configuration", URL: "https://docs.aws.amazon.com/msk/latest/developerguide/msk-guidelines-tiered-storage-topic-level-config.html", Read: ReadOn, Confidence: ExcerptRead}
