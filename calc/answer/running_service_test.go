@@ -272,7 +272,8 @@ func TestAChangeOfAnInstanceStartsFromItsUsedSpace(t *testing.T) {
 	assert.Contains(t, brief("80%").Headline, "can delete unexpired records")
 	roomy := brief("30%")
 	assert.NotEqual(t, "fails", roomy.Status)
-	assert.InDelta(t, 460e9, float64(roomy.Bars[0].Peak), 60e9)
+	// Before the daily cleanup, the existing data has half a day more than today (43 GB), and the new topic a whole day (104 GB).
+	assert.InDelta(t, 300e9+43e9+2*104e9+10e9, float64(roomy.Bars[0].Peak), 15e9)
 }
 
 func TestAddedBrokersInAPullRequestLeaveTodaysDate(t *testing.T) {

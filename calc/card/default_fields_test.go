@@ -93,7 +93,7 @@ func TestAChangeOfAnInstanceKeepsItsThroughput(t *testing.T) {
 		wants map[string]string // by retention
 	}{
 		{measured + "disk=3TB", answer.Service{ID: "apsaramq"}, map[string]string{"7d": "deletes records early.*5 days 22 hours", "80h": `grows by 143.GB`}},
-		{measured, answer.Size{}, map[string]string{"7d": `4\.9.TB`}},
+		{measured, answer.Size{}, map[string]string{"7d": `4\.91.TB`}},
 	} {
 		state := linkOfCommand(t, "apsaramq", c.line, c.q).With(fields.Option, "retention")
 		for retention, want := range c.wants {

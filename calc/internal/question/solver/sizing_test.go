@@ -334,6 +334,9 @@ func TestServiceThatTiersEveryTopic(t *testing.T) {
 	t.Parallel()
 	req := ask(Disk, orders+"brokers=6 retention.ms=3d")
 	req.Service = "google-managed-kafka"
+	assert.Contains(t, solve(t, req).Headline, "stores")
+	req = ask(Retention, orders+"brokers=6 disk=4TB")
+	req.Service = "google-managed-kafka"
 	_, err := Solve(req, nil)
 	assert.ErrorContains(t, err, "only compacted topics can be sized")
 }
