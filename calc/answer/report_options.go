@@ -131,6 +131,9 @@ func optionsOf(b *brief.Brief, fixes []brief.Fix) brief.Options {
 		options.On = hardwareOf(a.disks)
 	}
 	for _, fix := range fixes {
+		if b.Appendix.IsUpperEnd {
+			fix.Remarks = append(slices.Clip(fix.Remarks), brief.AtUpperEnd)
+		}
 		option, settings := brief.Option{Fix: fix}, link.Pairs(settingsOf(fix))
 		if size, err := calc.ParseBytes(settings.Get("disk")); err == nil && options.On.Disks > 0 && !b.JudgesInstance {
 			option.Each = size

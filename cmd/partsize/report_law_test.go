@@ -144,7 +144,7 @@ func assertSumAddsUp(t *testing.T, report string) {
 	require.NotEmpty(t, rows, report)
 	var sum, slack float64
 	for i, row := range rows {
-		cell, isNegative := strings.CutPrefix(row["Size"], "− ")
+		cell, isNegative := strings.CutPrefix(row["Size"], "- ")
 		size, digit := sizeIn(t, cell)
 		switch isTerm := i == 0 || strings.HasPrefix(cell, "+"); {
 		case isNegative:
@@ -244,7 +244,11 @@ func (q reported) assertOptionsAreTrue(t *testing.T, report string) (fixes int) 
 			command, fixes = q.with(overriding(base, q.settingsOf(t, row))), fixes+1
 		}
 		shown := numberIn(t, row["Peak"])
-		assert.InDelta(t, peakPercent(t, command), shown, max(1, shown/100), "%s: %s", row["Option"], command)
+		if own := peakPercent(t, command); own < 100 && strings.Contains(row["Note"], "at the upper end") { // an answer that fits is for the mean
+			assert.GreaterOrEqual(t, shown+1, own, "%s: %s", row["Option"], command)
+		} else {
+			assert.InDelta(t, own, shown, max(1, shown/100), "%s: %s", row["Option"], command)
+		}
 		assert.InDelta(t, 12*numberIn(t, row["Extra per month"]), numberIn(t, row["Extra per year"]), 0.001, row["Option"])
 	}
 	return fixes

@@ -235,7 +235,7 @@ func (r *report) outcome(p Prospect, usual calc.Millis) (notes []string) {
 		notes = append(notes, text(format.SpellOut(w.Say("peak within %s", Horizon(p.Within)).String())))
 	}
 	if p.IsUpperEnd {
-		notes = append(notes, "at the upper end of the measured throughput")
+		notes = append(notes, AtUpperEnd)
 	}
 	if p.Lost != usage.NoFailure {
 		notes = append(notes, w.Say("peak after %s", Lost(p.Lost)).String())

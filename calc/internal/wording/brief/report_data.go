@@ -19,10 +19,14 @@ type Appendix struct {
 	Ceiling    usage.Ceiling
 	Assumed    []calc.Assumption
 	OfInstance bool // a service judges the storage of a whole instance, by its own limit
+	IsUpperEnd bool // the figures are [AtUpperEnd]
 
 	// Origin is for package answer, which calculates the [Handover] of whichever draft leads. No wording reads it.
 	Origin any
 }
+
+// AtUpperEnd is the note of a figure for the highest throughput that the measurements allow.
+const AtUpperEnd = "at the upper end of the measured throughput" //text:yes
 
 // Edit is one part of a change.
 type Edit struct {
