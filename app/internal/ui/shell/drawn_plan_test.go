@@ -103,7 +103,7 @@ func (p *planner) typeAll(row int, fields string) {
 // enterKeys enters some value of each key. An option that has no answer alone is tried together with others.
 func (p *planner) enterKeys(keys []string) {
 	previous := ""
-	for _, key := range keys {
+	for _, key := range p.enterTogether(keys) {
 		if row, _, _ := calc.SettingOf(key); row.Until != 0 {
 			p.enterKey("kafka.version", "")
 		}
@@ -118,6 +118,38 @@ func (p *planner) enterKeys(keys []string) {
 	}
 }
 
+// enterTogether saves simulations. It enters the settings among some keys in one edit, without those that have a problem, and returns
+// the keys that are left.
+func (p *planner) enterTogether(keys []string) (left []string) {
+	var fields view.Pairs
+	for _, key := range keys {
+		if value := pick(p.Rand, valuesOf(key)...); store.IsSetting(key) && store.SettingProblem(key, value) == "" && p.fieldsOf(key) != nil {
+			fields = fields.With(pick(p.Rand, p.fieldsOf(key)...), value)
+		}
+	}
+	hasKey := func(field, key string) bool { _, own := view.ParseField(field); return own == key }
+	for len(fields) > 0 {
+		var problems []view.Problem
+		if p.attempt(func() {
+			p.SetFields("", fields...)
+			problems = store.Use(p.Store, view.PlanPanel, p.PlanRequest()).Data.Problems
+		}) {
+			break
+		}
+		count := len(fields)
+		fields = slices.DeleteFunc(fields, func(f view.Pair) bool {
+			_, key := view.ParseField(f.Key)
+			return slices.ContainsFunc(problems, func(problem view.Problem) bool { return hasKey(problem.Field, key) })
+		})
+		if len(fields) == count {
+			fields = fields[:count/2]
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool {
+		return slices.ContainsFunc(fields, func(f view.Pair) bool { return hasKey(f.Key, key) })
+	})
+}
+
 func isServiceOption(key string) bool {
 	_, isOption := provider.OptionOf(key)
 	return isOption && !store.IsSetting(key)
@@ -126,19 +158,7 @@ func isServiceOption(key string) bool {
 // enterKey enters some value of a key into one of the fields that it can have, and reports whether it has found one. partner is a further
 // key for the same edit, or "".
 func (p *planner) enterKey(key, partner string) bool {
-	fields := []string{key}
-	if rows := len(view.TopicsOf(p.Plan)); rows > 0 && (link.IsTopicSetting(key) || strings.HasPrefix(key, "throughput.")) {
-		fields = append(fields, view.RowField(p.IntN(rows), key))
-	}
-	if view.IsChange(p.Plan) && !view.IsGoal(key) {
-		for _, field := range fields {
-			fields = append(fields, view.TodayField(field))
-		}
-	}
-	for _, field := range shuffled(p.Rand, fields) {
-		if key == view.NameKey && !strings.Contains(field, "topics.") || view.IsObserved(key) && !view.IsTodayField(field) { // the form has no such field
-			continue
-		}
+	for _, field := range shuffled(p.Rand, p.fieldsOf(key)) {
 		for _, value := range shuffled(p.Rand, valuesOf(key)) {
 			edit := func() {
 				if p.Enter(field, value); partner != "" {
@@ -151,6 +171,25 @@ func (p *planner) enterKey(key, partner string) bool {
 		}
 	}
 	return false
+}
+
+// fieldsOf returns fields of the form that a key can have.
+func (p *planner) fieldsOf(key string) (fields []string) {
+	if key != view.NameKey {
+		fields = []string{key}
+	}
+	if rows := len(view.TopicsOf(p.Plan)); rows > 0 && (link.IsTopicSetting(key) || strings.HasPrefix(key, "throughput.")) {
+		fields = append(fields, view.RowField(rows-1, key))
+	}
+	if view.IsChange(p.Plan) && !view.IsGoal(key) {
+		for _, field := range fields {
+			fields = append(fields, view.TodayField(field))
+		}
+	}
+	if view.IsObserved(key) { // it has no Try
+		return fields[1:]
+	}
+	return fields
 }
 
 // partnerValue returns a value of a service's option, or "" for any other key.

@@ -153,7 +153,7 @@ func TestEveryWayOutOfThePageReopensItsAnswer(t *testing.T) {
 	for seed := range uint64(testsize.Draws(1, 12)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
-			const mostPlans, keysPerPlan = 24, 14
+			const mostPlans, keysPerPlan = 48, 16
 			r := rand.New(rand.NewPCG(seed, 0))
 			undrawn := slices.DeleteFunc(linkKeys(), func(key string) bool { return slices.Contains(releasedOptions, key) })
 			for n := 0; n < mostPlans && (n < len(planShapes) || len(undrawn) > 0); n++ {
@@ -175,7 +175,7 @@ func TestEveryWayOutOfThePageReopensItsAnswer(t *testing.T) {
 					drawn = append(drawn, keysIn(p.Plan, p.checkLog(rows-1))...)
 				}
 				undrawn = slices.DeleteFunc(undrawn, func(key string) bool { return slices.Contains(drawn, key) })
-				t.Logf("%d: %d left, %v", n, len(undrawn), undrawn[:min(len(undrawn), 9)])
+				t.Logf("%d keys are left after plan %d, such as %v", len(undrawn), n, undrawn[:min(len(undrawn), 5)])
 			}
 			assert.Empty(t, undrawn, "no plan with these keys has an answer; add a value or a shape that suits them")
 		})
