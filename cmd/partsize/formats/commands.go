@@ -31,6 +31,8 @@ type script struct {
 	declared  []declaredTopic
 	index     map[string]int                 // in declared, by name
 	entities  map[string][]kafkaconf.Setting // the dynamic configs of each broker by its ID, and those of all under ""
+	// topicsOnly reports that the file has static configs of brokers, which must not be merged with dynamic ones.
+	topicsOnly bool
 
 	branches int      // the depth of if and case
 	chained  bool     // the command follows && or ||
@@ -49,14 +51,17 @@ type declaredTopic struct {
 // readCommands reads calls of kafka-topics.sh, kafka-configs.sh and rpk topic in a shell script or a paste.
 func (f *file) readCommands() {
 	f.Warnings = nil // they say that the commands were skipped
-	f.readScript(f.Full, 1)
+	f.newScript().read(f.Full, 1)
 }
 
-// readScript reads the commands in a text that starts at a line of the file.
-func (f *file) readScript(commands string, line int) {
-	s := script{file: f, variables: map[string]string{}, index: map[string]int{}, entities: map[string][]kafkaconf.Setting{}}
+func (f *file) newScript() *script {
+	return &script{file: f, variables: map[string]string{}, index: map[string]int{}, entities: map[string][]kafkaconf.Setting{}}
+}
+
+// read reads the commands in a text that starts at a line of the file.
+func (s *script) read(commands string, line int) {
 	var words []keyAt
-	for rest := commands + "\n"; f.err == nil; {
+	for rest := commands + "\n"; s.err == nil; {
 		at := shellToken.FindStringIndex(rest)
 		if at == nil {
 			break
@@ -77,8 +82,8 @@ func (f *file) readScript(commands string, line int) {
 	}
 	for _, t := range s.declared {
 		t.Settings = lastOfEach(t.Settings)
-		f.addTopic(t.TopicSettings, t.line)
-		f.describeCreated(t)
+		s.addTopic(t.TopicSettings, t.line)
+		s.describeCreated(t)
 	}
 	for _, id := range slices.Sorted(maps.Keys(s.entities)) {
 		name := "broker " + id
@@ -86,7 +91,7 @@ func (f *file) readScript(commands string, line int) {
 			name = "the default of the brokers"
 		}
 		if s.entities[id] != nil {
-			f.addServiceBroker(name, slices.Concat(s.entities[""], s.entities[id]))
+			s.addServiceBroker(name, slices.Concat(s.entities[""], s.entities[id]))
 		}
 	}
 }
@@ -214,6 +219,10 @@ func (s *script) command(words []keyAt) {
 		topic := last("--topic")
 		topic.key = strings.ReplaceAll(topic.key, `\.`, ".") // kafka-topics.sh --alter takes a regular expression
 		s.alterTopic(cmp.Or(topic, last("--entity-name")), options)
+	case s.topicsOnly:
+		for _, o := range options["--add-config"] {
+			s.unapplied = append(s.unapplied, storageKeysIn(o.key, o.line)...)
+		}
 	case entity == "brokers", options["--broker"] != nil, options["--broker-defaults"] != nil:
 		id, level := cmp.Or(last("--entity-name").key, last("--broker").key), inventory.DynamicDefault
 		if id != "" {

@@ -32,7 +32,7 @@ func isComposeV1(root *yaml.Node) bool {
 	return false
 }
 
-// compose reads the services of a compose file that run brokers.
+// compose reads the services of a compose file that run brokers or create topics.
 func (f *file) compose(services *yaml.Node) {
 	byName := map[string]*yaml.Node{}
 	for name, service := range pairs(services) {
@@ -50,6 +50,9 @@ func (f *file) compose(services *yaml.Node) {
 			missing = append(missing, f.addService(&c, l, layers[i+1:])...)
 		}
 		c.image, _, _ = interpolate(c.image, c.interpolate)
+		if f.composeScript(c) {
+			useCommands(layers)
+		}
 		if c.isBroker(true) || len(missing) > 0 && len(c.variables) == 0 && c.image == "" && isKafkaChart(name.Value) {
 			for _, m := range missing {
 				f.missingSource(m.line, m.key)

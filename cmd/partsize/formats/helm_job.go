@@ -23,7 +23,7 @@ func (f *file) provisioningJob(pod *yaml.Node) {
 			}
 			before, commands, after := script[:at[2]], script[at[2]:at[3]], script[at[3]:]
 			line := firstLine(f.use(argument))
-			f.readScript(strings.NewReplacer(`\"`, `"`, `"`, "").Replace(commands), line+strings.Count(before, "\n"))
+			f.newScript().read(strings.NewReplacer(`\"`, `"`, `"`, "").Replace(commands), line+strings.Count(before, "\n"))
 			rest := before + strings.Repeat("\n", strings.Count(commands, "\n")) + after
 			f.unapplied = append(f.unapplied, storageKeysIn(rest, line)...)
 		}
