@@ -88,6 +88,52 @@ func TestRealBrokersShowAFloodInEveryOutput(t *testing.T) {
 	}
 }
 
+// The topic had a batch 30 hours ago, which was larger than the flood is at the time of the scan.
+func TestRealBrokersShowAFloodAfterABatchInALiveScan(t *testing.T) {
+	const (
+		partitions, record = 4, 10_000
+		flood              = partitions * record * int(time.Second/writeInterval) // bytes per second
+		batchRecords       = 1500                                                 // per partition
+		age, pause         = 30 * time.Hour, 30 * time.Minute
+	)
+	dir := kafkatest.MountVolume(t, 600).LogDir()
+	brokers := kafkatest.Start(t, kafkatest.Options{Brokers: 1, Defaults: true, LogDirs: map[int][]string{1: {dir}}, Properties: []string{
+		"log.cleaner.dedupe.buffer.size=8388608", "log.segment.bytes=4194304", "log.index.size.max.bytes=65536",
+		"broker.session.timeout.ms=60000", "initial.broker.registration.timeout.ms=180000",
+	}})
+	c := &loadedCluster{balancedCluster: balancedCluster{plannedCluster: plannedCluster{brokers}}}
+	defer c.stopWriters()
+	kafkatest.CreateTopic(t, c.Client, "sync", slices.Repeat([][]int32{{1}}, partitions), "retention.ms=259200000")
+	began := time.Now().Add(-age)
+	for partition := range int32(partitions) {
+		kafkatest.Produce(t, c.Client, "sync", partition, batchRecords, record, began, writeInterval)
+		kafkatest.Produce(t, c.Client, "sync", partition, int(age/pause), record, began.Add(pause), pause)
+	}
+	scan := func() (exit int, screen string, worst answer.ScanLogDir) {
+		saved := filepath.Join(t.TempDir(), "cluster.json")
+		exit, screen, stderr := runIn(t, "scan", "--bootstrap-server", c.Address(1, kafkatest.Plaintext), "--save", saved)
+		t.Log(screen, stderr)
+		_, text, _ := runIn(t, "scan", saved, "--json")
+		var result answer.ScanResult
+		require.NoError(t, json.NewDecoder(strings.NewReader(text)).Decode(&result))
+		return exit, screen, result.LogDirs[0]
+	}
+
+	exit, _, worst := scan()
+	assert.Zero(t, exit, "the batch has ended")
+	assert.EqualValues(t, "fits", worst.Verdict)
+
+	before := logBytes(dir, []string{"sync"})
+	c.startWriters(t, "sync", partitions, record)
+	require.Eventually(t, func() bool { return logBytes(dir, c.topics) > before+8<<20 }, 5*time.Minute, time.Second)
+	exit, screen, worst := scan()
+	require.Equal(t, 1, exit)
+	assert.Regexp(t, `^At risk: (?s:.*)sync`, screen)
+	stated, left := float64(*worst.FullIn.Earliest)/1000, float64(*worst.Capacity-*worst.VolumeUsed)/float64(flood)
+	t.Logf("full in %.0f s at the earliest; %.0f s are left", stated, left)
+	assert.InEpsilon(t, left, stated, 0.5)
+}
+
 // spreadDates dates the files of a replica as if it had been written evenly over a period.
 func spreadDates(t *testing.T, dir string, period time.Duration) {
 	segments, err := filepath.Glob(filepath.Join(dir, "*.log"))

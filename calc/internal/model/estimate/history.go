@@ -40,12 +40,13 @@ type history struct {
 	inBytes bool
 	now     units.Millis
 	span    units.Millis
+	kept    units.Millis // see [traffic.History]
 }
 
 // historyOf returns the history of a topic, or nil if too much of its traffic has none. It reaches as far back as the logs
 // that have nine tenths of the traffic. A log that has lost no record shows that nothing was written before it began.
-func historyOf(all []measurement, inBytes bool) *history {
-	h := &history{all: all, inBytes: inBytes}
+func historyOf(all []measurement, inBytes bool, retention units.Millis) *history {
+	h := &history{all: all, inBytes: inBytes, kept: units.Never}
 	var covered, other PerDay
 	var cut []*measurement
 	from := units.Never
@@ -64,7 +65,7 @@ func historyOf(all []measurement, inBytes bool) *history {
 	var shorter PerDay
 	for _, m := range cut {
 		if shorter = intmath.Add(shorter, m.mean(inBytes)); shorter > covered/10 {
-			from = m.curve[0].at
+			from, h.kept = m.curve[0].at, retention
 			break
 		}
 	}
@@ -113,7 +114,7 @@ func (h *history) traffic(live PerDay) traffic.History {
 			longest = m
 		}
 	}
-	t := traffic.History{Span: h.span, Since: h.total, Live: int64(live), Step: h.span, Blind: h.span, Listed: longest.listed != nil}
+	t := traffic.History{Span: h.span, Since: h.total, Live: int64(live), Step: h.span, Blind: h.span, Listed: longest.listed != nil, Kept: h.kept}
 	var steps []units.Millis
 	for i, at := range longest.sampled {
 		if t.Blind = h.now - at; i > 0 && t.Blind < averagingPeriod {

@@ -28,7 +28,8 @@ type newestWrites struct {
 	pace   PerDay      // by the dates; 0 if those may be of a copy
 	growth units.Bytes // as of [laterGrowth]
 	// These are parts of pace. No earlier burst was about as fast as novel, and a young replica shows alone as its own throughput.
-	novel, alone PerDay
+	// unchecked is that of the replicas whose second size fell.
+	novel, alone, unchecked PerDay
 }
 
 func (w newestWrites) plus(other newestWrites) newestWrites {
@@ -38,7 +39,7 @@ func (w newestWrites) plus(other newestWrites) newestWrites {
 	}
 	return newestWrites{
 		usual: intmath.Add(w.usual, other.usual), pace: intmath.Add(w.pace, other.pace), growth: growth,
-		novel: intmath.Add(w.novel, other.novel), alone: intmath.Add(w.alone, other.alone),
+		novel: intmath.Add(w.novel, other.novel), alone: intmath.Add(w.alone, other.alone), unchecked: intmath.Add(w.unchecked, other.unchecked),
 	}
 }
 
@@ -76,10 +77,11 @@ func (w newestWrites) surgeOf(own newestWrites, script units.Millis) (s surge) {
 	goesOn := w.isSurge(w.pace) && !hasStopped(w.growth, w.pace)
 	isNovel, showsAlone := w.novel > w.pace/2, w.alone > w.pace/2
 	isConfirmed := goesOn && (showsAlone || w.isSurge(perDay(w.growth, longestScript)))
-	if !isConfirmed && !(goesOn && isNovel && w.growth >= 0) && !w.isSurge(perDay(w.growth, script)) {
+	mayGoOn := goesOn && isNovel && w.growth >= 0 || w.isSurge(w.pace) && w.unchecked > w.pace/2
+	if !isConfirmed && !mayGoOn && !w.isSurge(perDay(w.growth, script)) {
 		return s
 	}
-	s.likely, s.bound = own.pace, perDay(own.growth, shortestScript)
+	s.likely, s.bound = own.pace, max(perDay(own.growth, shortestScript), own.unchecked)
 	if own.growth >= 0 { // the dates understate a surge that began in the active segment, and overstate one that has slowed
 		s.likely = min(max(own.pace, perDay(own.growth, script/2)), s.bound)
 	}
@@ -115,7 +117,9 @@ func (m *measurement) newestWrites(log *snapshot.Log, c *config) newestWrites {
 		return w
 	}
 	points := writtenOverTime(log, max(m.CopyOf(log).Segments, firstDirty(log, c), loadedAtOnce(log)), firstWrite(log, c))
-	w.pace = newestPace(points)
+	if w.pace = newestPace(points); hasShrunk(log) {
+		w.unchecked = w.pace
+	}
 	if !points.hadBurst(max(w.pace, perDay(w.growth, longestScript)) / 2) {
 		w.novel = w.pace
 	}

@@ -87,7 +87,12 @@ func newPast(h History) *past {
 	isQuiet := func(c cell) bool { return c.weight < times(share(wholeDay, c.to-c.from, day), batchShare) }
 	today, days := p.cells[:cellsPerDay], p.days()
 	quiet := slices.IndexFunc(today[1:], isQuiet)
-	if quiet >= 0 && !(isQuiet(today[0]) && isQuiet(today[cellsPerDay-1])) && days[0] < times(slices.Max(days[1:]), overrun) {
+	// A day has two batches if the running one is early, or the previous one was late.
+	largest := slices.Max(days[1:])
+	isUsual := func() bool {
+		return days[0] < times(largest, overrun) || !h.Listed && IsSurge(h.Live, largest) && h.hasPrecedent()
+	}
+	if quiet >= 0 && !(isQuiet(today[0]) && isQuiet(today[cellsPerDay-1])) && isUsual() {
 		p.offset = today[1+quiet].to
 		p.divide()
 	}

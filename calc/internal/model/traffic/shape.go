@@ -58,10 +58,13 @@ func (s *Shape) Growth() int64 {
 // Rises reports whether a constant rate would miss or overstate a rise or a growth on the upper side.
 func (s *Shape) Rises() bool { return s.projection(High).extra > 0 || s.projection(High).slope > 0 }
 
+// RiseEnds returns when the upper side expects a rise to end, or 0 if it has none that ends.
+func (s *Shape) RiseEnds() units.Millis { return s.projection(High).extraFor }
+
 // Exceeds reports whether one side is clearly above another at some time.
 func (s *Shape) Exceeds(side, other Side) bool {
 	return slices.ContainsFunc([]units.Millis{0, week, lastingTrend}, func(t units.Millis) bool {
-		return s.projection(side).at(t) > times(s.projection(other).at(t), 1000+leastMargin)
+		return s.projection(side).withRiseAt(t) > times(s.projection(other).withRiseAt(t), 1000+leastMargin)
 	})
 }
 
@@ -80,6 +83,14 @@ func (c *projection) at(t units.Millis) int64 {
 		return times(level, 1000+c.lead)
 	}
 	return times(level, 1000+c.margin)
+}
+
+// withRiseAt is [projection.at] with the rise.
+func (c *projection) withRiseAt(t units.Millis) int64 {
+	if t < c.extraFor {
+		return c.at(t) + c.extra
+	}
+	return c.at(t)
 }
 
 // Steps yields the times until which the throughput is constant, and its ratio before each: to the low rate of the forecast

@@ -37,7 +37,8 @@ const (
 	goesOnAtMost = 2 * day  // waves of some days cause most needless pages; with less, steps are found too late
 	liveSurge    = 2000     // seconds vary more than hours, so the scan's own rate must be this far above the level
 	livePeak     = 3000     // the same if the daily cycle is unknown, whose peak can reach it
-	NovelSurge   = day      // a listed surge without a precedent lasts this long, because no second scan may come in time
+	liveFlood    = 100_000  // in measured series, the hours of a spike that ends by itself stay below this multiple of the mean
+	NovelSurge   = day      // such a flood, or a listed surge without a precedent, lasts this long: no second scan may come in time
 	longWeekend  = 3 * day  // includes a working day; a rise needs that much before it, or Monday would be one
 	manyDays     = 5        // can spare their most extreme one, so that a backfill does not hide a later rise
 	shortestFall = 9 * hour // outlasts a restart or a late batch, and still shows a stop on the same day

@@ -169,10 +169,10 @@ func (a *adviser) withFallback(step *FirstStep) *FirstStep {
 	return step
 }
 
-// fallBackOn makes another step the fallback. The message has the condition, and %s for that step.
-func (s *FirstStep) fallBackOn(room *FirstStep, message string) {
+// fallBackOn makes another step the fallback. The message has the condition with its arguments, and then %s for that step.
+func (s *FirstStep) fallBackOn(room *FirstStep, message string, args ...any) {
 	if w := (brief.Words{}); room.Text != "" {
-		s.fallback = brief.Step{Type: room.typed, For: w.Sentences(w.Say(message, brief.Title(room.Text)))}
+		s.fallback = brief.Step{Type: room.typed, For: w.Sentences(w.Say(message, append(args, brief.Title(room.Text))...))}
 	}
 }
 

@@ -112,6 +112,9 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 	if v.sharingDecides { // its log directories may be separate disks, which would have a better verdict
 		all = append(all, volumeGap{"sharing", m.sharingGap()})
 	}
+	if v.batch != nil {
+		all = append(all, volumeGap{"batch", v.batch.gap()})
+	}
 	if v.doubtful != nil { // topics that may write faster than their measured throughput shows
 		all = append(all, volumeGap{"hidden", hiddenGap(v.doubtful)})
 	}

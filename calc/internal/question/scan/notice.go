@@ -45,7 +45,7 @@ func (m *model) reach(limit calc.Bytes, at func(int) calc.Bytes) *calc.Millis {
 func (v *volume) room() calc.Bytes { return sum(v.replicas, v.usable) }
 
 // lookFurther adds the risks that have too little evidence for an alarm: the usage if a rise lasts (v.lasting), the early notice for that,
-// and the topics whose unseen traffic could fill the volume (v.doubtful).
+// the topics whose unseen traffic could fill the volume (v.doubtful), and a batch that could fill it if it did not end (v.batch).
 func (f *forecaster) lookFurther(v *volume) {
 	// A time needs the capacity, and the throughput of every topic on the volume.
 	if v.total == 0 || v.unmeasured != nil {
@@ -53,11 +53,14 @@ func (f *forecaster) lookFurther(v *volume) {
 	}
 	// The volume already has an alarm if its upper end fills it without any guess. The worst case then gives only the earliest time.
 	if full := f.reach(v.room(), func(i int) calc.Bytes { return v.usage[i].highest() - v.usage[i].guess }); full != nil {
+		if b := f.batchOn(v); b != nil && b.fullIn < *full/2 {
+			v.batch = b
+		}
 		v.doubtful = f.suddenTopics(v, *full)
 		v.lasting, _ = f.ifLasting(v, traffic.Worst, traffic.High, (*level).highest)
 		return
 	}
-	v.doubtful = f.doubtfulTopics(v)
+	v.doubtful, v.batch = f.doubtfulTopics(v), f.batchOn(v)
 	lasting, added := f.ifLasting(v, traffic.Lasting, traffic.Mean, (*level).likely)
 	// lasting is nil if no topic has risen. If the likely usage fills the volume too, that is due to a guessed retention or key count, and
 	// a notice would wrongly blame the rise.

@@ -181,3 +181,33 @@ func TestGuardsAMoveThatDoesNotFitIsFoundWhicheverReplicaLeads(t *testing.T) {
 		}
 	}
 }
+
+// Retention or a purge can delete a segment between the two sizes.
+func TestGuardsASecondSizeThatFellHidesNoFlood(t *testing.T) {
+	t.Parallel()
+	for seed := range uint64(testsize.Pick(4, 40)) {
+		random := rand.New(rand.NewPCG(seed, 190))
+		usual, flood := restless(random, 1e5), 1e7+1e7*random.Float64()
+		if seed%2 == 1 {
+			usual = usual.during(minutes(random, 26*60, 40*60), 20*calc.Minute, flood)
+		}
+		partitions := slices.Repeat([]writes{usual}, 1+random.IntN(3))
+		shrunk := func() *cluster {
+			c := listedCluster(1).addListed("orders", 7*calc.Second, partitions...).addListed("audit", 7*calc.Second, evenly(3e5))
+			log := &c.Topics[0].Partitions[0].Logs[0]
+			*log.LaterBytes -= log.Segments[0].Bytes
+			return c
+		}
+		_, screen, r := shrunk().lead(t)
+		assert.Equal(t, scan.Fits, r.LogDirs[0].Verdict, "seed %d, without a flood: %s", seed, screen)
+
+		partitions[0] = usual.since(minutes(random, 1, 10), flood)
+		_, screen, r = shrunk().lead(t)
+		if d := r.LogDirs[0]; r.AtRisk {
+			assert.Less(t, float64(*d.FullIn.Earliest)/1000*flood, 1.5*float64(*d.Capacity-*d.VolumeUsed), "seed %d: %s", seed, screen)
+		} else {
+			assert.Equal(t, scan.Unknown, d.Verdict, "seed %d: %s", seed, screen)
+			assert.Regexp(t, `orders .*may be a flood.* partsize scan --bootstrap-server`, oneLine(screen), "seed %d", seed)
+		}
+	}
+}
