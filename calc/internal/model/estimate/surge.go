@@ -20,12 +20,20 @@ type surge struct {
 	lasts units.Millis // for how long the alarm at least assumes that rate
 	// likely and bound are set even if only one of the two shows a surge. bound is the most that it may be.
 	likely, bound PerDay
+	recent        PerDay // as of [recentPace], if that is a surge
+}
+
+func (s surge) orHigher(other surge) surge {
+	return surge{
+		max(s.rate, other.rate), max(s.lasts, other.lasts), max(s.likely, other.likely), max(s.bound, other.bound), max(s.recent, other.recent),
+	}
 }
 
 // newestWrites is what the listing of one replica, or of several, shows of the present.
 type newestWrites struct {
 	usual  PerDay      // the mean, or the throughput a day earlier if that is higher
 	pace   PerDay      // by the dates; 0 if those may be of a copy
+	recent PerDay      // as of [recentPace]
 	growth units.Bytes // as of [laterGrowth]
 	// These are parts of pace. No earlier burst was about as fast as novel, and a young replica shows alone as its own throughput.
 	// unchecked is that of the replicas whose second size fell.
@@ -38,7 +46,7 @@ func (w newestWrites) plus(other newestWrites) newestWrites {
 		growth = intmath.Add(w.growth, other.growth)
 	}
 	return newestWrites{
-		usual: intmath.Add(w.usual, other.usual), pace: intmath.Add(w.pace, other.pace), growth: growth,
+		usual: intmath.Add(w.usual, other.usual), pace: intmath.Add(w.pace, other.pace), recent: intmath.Add(w.recent, other.recent), growth: growth,
 		novel: intmath.Add(w.novel, other.novel), alone: intmath.Add(w.alone, other.alone), unchecked: intmath.Add(w.unchecked, other.unchecked),
 	}
 }
@@ -67,13 +75,16 @@ func findSurges(all []measurement, c *config, script func(broker int32) units.Mi
 		}
 		for _, r := range replicas {
 			s := whole.surgeOf(r.newestWrites, script(broker))
-			r.surge = surge{max(r.surge.rate, s.rate), max(r.surge.lasts, s.lasts), max(r.surge.likely, s.likely), max(r.surge.bound, s.bound)}
+			r.surge = r.surge.orHigher(s)
 		}
 	}
 }
 
 // surgeOf judges the replicas of a topic on one broker, and returns the result for one of them. Batches make a single one too uneven.
 func (w newestWrites) surgeOf(own newestWrites, script units.Millis) (s surge) {
+	if w.isSurge(w.recent) {
+		s.recent = own.recent
+	}
 	goesOn := w.isSurge(w.pace) && !hasStopped(w.growth, w.pace)
 	isNovel, showsAlone := w.novel > w.pace/2, w.alone > w.pace/2
 	isConfirmed := goesOn && (showsAlone || w.isSurge(perDay(w.growth, longestScript)))
@@ -117,7 +128,7 @@ func (m *measurement) newestWrites(log *snapshot.Log, c *config) newestWrites {
 		return w
 	}
 	points := writtenOverTime(log, max(m.CopyOf(log).Segments, firstDirty(log, c), loadedAtOnce(log)), firstWrite(log, c))
-	if w.pace = newestPace(points); hasShrunk(log) {
+	if w.pace, w.recent = newestPace(points), recentPace(points); hasShrunk(log) {
 		w.unchecked = w.pace
 	}
 	if !points.hadBurst(max(w.pace, perDay(w.growth, longestScript)) / 2) {
@@ -166,6 +177,7 @@ func listedSurge(all []measurement) (whole surge) {
 		return sum
 	}
 	whole.rate, whole.likely = total(func(s surge) PerDay { return s.rate }), total(func(s surge) PerDay { return s.likely })
+	whole.recent = total(func(s surge) PerDay { return s.recent })
 	for i := range all {
 		whole.lasts = max(whole.lasts, all[i].surge.lasts)
 	}

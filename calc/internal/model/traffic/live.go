@@ -21,7 +21,7 @@ func (f Forecast) withLive(h History) Forecast {
 	}
 	if f.Change.isRise() { // its level is a mean, which can be far below the present rate
 		f.Shape.sustain(h.Live, Present, Worst)
-		f.Shape.sustain(h.Unconfirmed, lastingTrend, Worst)
+		f.Shape.sustain(max(h.Unconfirmed, h.Recent), lastingTrend, Worst)
 	}
 	if lasts == 0 {
 		return f

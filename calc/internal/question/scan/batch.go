@@ -32,10 +32,11 @@ func (m *model) batchOn(v *volume) *runningBatch {
 			byTopic[p.topic], total = sum(byTopic[p.topic], added), sum(total, added)
 		}
 	}
-	if total <= v.usable {
+	free := max(v.usable, 0)
+	if total <= free {
 		return nil
 	}
-	return &runningBatch{mainCauses(byTopic)[0], scaled(period, v.usable, total)}
+	return &runningBatch{mainCauses(byTopic)[0], scaled(period, free, total)}
 }
 
 func (b *runningBatch) gap() gap.Gap {

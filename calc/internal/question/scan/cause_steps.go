@@ -102,7 +102,7 @@ func (a *adviser) endGrowth(c *cause) *FirstStep {
 func (a *adviser) checkProducers(t *topic, room *FirstStep) *FirstStep {
 	step := &FirstStep{Kind: FirstCheck, Text: fmt.Sprintf("Check why the producers of %s write more, and stop or throttle them if that is not intended.", t.Name), within: byHand}
 	if ends := t.shape().RiseEnds(); 0 < ends && ends < a.Horizon { // room is for that forecast
-		step.fallBackOn(room, "if the rise ends within %s, %s", format.RoundedDown(ends)) //text:yes
+		step.fallBackOn(room, "if the rise ends within %s, %s", format.SpellOut(format.RoundedDown(ends))) //text:yes
 		return step
 	}
 	step.fallBackOn(room, "if the traffic stays, %s") //text:yes

@@ -211,3 +211,25 @@ func TestGuardsASecondSizeThatFellHidesNoFlood(t *testing.T) {
 		}
 	}
 }
+
+func TestGuardsAFloodInBurstsIsDatedInAPause(t *testing.T) {
+	t.Parallel()
+	for seed := range uint64(testsize.Pick(3, 30)) {
+		random := rand.New(rand.NewPCG(seed, 191))
+		const lasts, rate = 10 * calc.Second, 2.5e7 // a burst nearly fills a segment
+		period := calc.Millis(4+random.IntN(5)) * 10 * calc.Second
+		flood, began := rate*float64(lasts)/float64(period), minutes(random, 20, 40)
+		usual := restless(random, 1e4)
+		bursts := usual.every(period, 2*lasts, lasts, rate)
+		c := listedCluster(1).addListed("orders", 7*calc.Second, func(age calc.Millis) float64 {
+			if age < began {
+				return bursts(age)
+			}
+			return usual(age)
+		})
+		c.capacity = c.Topics[0].Partitions[0].Logs[0].Bytes + calc.Bytes(flood*600)
+		_, screen, r := c.lead(t)
+		require.True(t, r.AtRisk, "seed %d: %s", seed, screen)
+		assert.InEpsilon(t, int64(10*calc.Minute), int64(*r.LogDirs[0].FullIn.Earliest), 0.4, "seed %d: %s", seed, screen)
+	}
+}
