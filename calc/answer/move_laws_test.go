@@ -70,7 +70,10 @@ func exportMoves(t *testing.T, s *answer.Scenario) (answer.Moves, error) {
 	m, err := answer.ExportMoves(t.Context(), s, nil)
 	m.Warnings = append(slices.Clip(m.Warnings), m.Summary)
 	for _, step := range m.Steps {
-		m.Warnings = append(m.Warnings, step.Text, step.Note, step.Code)
+		m.Warnings = append(m.Warnings, step.Text, step.Note)
+		if step.File == "" {
+			m.Warnings = append(m.Warnings, "Run: "+step.Code)
+		}
 	}
 	return m, err
 }

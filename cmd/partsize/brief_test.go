@@ -20,7 +20,7 @@ func TestBriefIsAsDocumented(t *testing.T) {
 	require.NoError(t, err)
 	for _, part := range []any{answer.Brief{}, answer.Bar{}, answer.Fix{}, answer.Gap{}, answer.Transition{}} {
 		for field := range reflect.TypeOf(part).Fields() {
-			if name := strings.TrimSuffix(field.Tag.Get("json"), ",omitempty"); name != "-" {
+			if name, _, _ := strings.Cut(field.Tag.Get("json"), ","); name != "-" {
 				assert.Regexp(t, "`"+name+`(\[\])?`+"`", string(manual))
 			}
 		}
