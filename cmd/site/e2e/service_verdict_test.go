@@ -28,5 +28,5 @@ func TestPartitionHasTheVerdictOfItsService(t *testing.T) {
 func TestPartitionOffersNoMorePartitionsThanThePlanAllows(t *testing.T) {
 	detail(t)
 	p := visit(t, "#v=1&service=ibm-event-streams&plan=gen2&storage=2TB&partitions=10&topic.produce=1MB/s&retention.bytes=100MiB&segment.bytes=100MiB")
-	p.waitText("#admitted", "3,000")
+	p.waitText("#admitted", "3000")
 }
