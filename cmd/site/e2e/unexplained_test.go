@@ -11,7 +11,7 @@ func TestTodaysThroughputLeavesTheUsedSpaceInTheAnswer(t *testing.T) {
 	journey(t)
 	p := startChange(t)
 	p.typeAll("today.disk.used=70% today.replication.factor=3 today.retention.ms=2d today.disk.growth=0 today.topic.produce=15MB/s")
-	p.waitText("#sentence", "more than its settings explain")
+	p.waitText("#sentence", "explains only 46 %")
 
 	p.typeAll("disk=2TB retention.ms=1d")
 	p.waitText("#sentence .title", "108 % if the unexplained data stays, or 70 %")
@@ -30,7 +30,7 @@ func TestTheAgeOfTheOldestRecordSettlesAFastGrowth(t *testing.T) {
 	const step = `.gap [data-key$="oldest.record"]`
 	p := startChange(t)
 	p.typeAll("today.brokers=3 today.disk=500GB today.disk.used=90% today.disk.growth=25GB/day today.retention.ms=30d")
-	p.waitText(".causes", "disks of 1.5 TB are enough")
+	p.waitText("#findings", "disks of 1.5 TB are enough")
 	assert.Zero(t, p.count(field("today.oldest.record")))
 
 	p.click(step)
