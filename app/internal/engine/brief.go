@@ -103,6 +103,9 @@ func (j *job) fixAction(fix answer.Fix) (action view.Action, ok bool) {
 	}
 	pairs = j.settingsFor(pairs...)
 	action = view.Action{Label: strings.Join(fix.Settings, " "), Act: view.ActFix, Effect: fix.Effect}
+	if j.Options.Get(link.MoreTopics) == "" && link.MainTopicName(j.Settings) == link.MainTopicName(nil) { // the only topic has no name of its own
+		action.Label = strings.TrimPrefix(action.Label, link.MainTopicName(nil)+":")
+	}
 	if len(fix.Unset) > 0 {
 		for _, key := range fix.Unset {
 			pairs = append(pairs, view.Pair{Key: key})

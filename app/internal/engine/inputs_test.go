@@ -146,9 +146,18 @@ func TestAnAppliedFixKeepsTheThroughputOfAMeasuredSize(t *testing.T) {
 
 func TestPartitionHasTheLimitsOfItsService(t *testing.T) {
 	t.Parallel()
-	p := open(t, "v=1&service=yandex&partitions=12&brokers=3&replication.factor=3&disk=3.2TB&produce=1MB/s&retention.ms=72h")
+	const full = "v=1&service=yandex&partitions=12&brokers=3&replication.factor=3&disk=3.2TB&produce=1MB/s&retention.ms=72h"
+	p := open(t, full)
 	assert.Contains(t, p.top(), "blocks writes")
 	assert.Contains(t, p.finding("disk-nearly-full").Title, "threshold")
+	fixes := get(p, view.BriefPanel).Fixes
+	require.Len(t, fixes, 3)
+	for _, fix := range fixes {
+		assert.NotContains(t, fix.Label, ":", "the only topic needs no name")
+		fixed := open(t, full)
+		fixed.press(fix)
+		assert.Contains(t, fixed.top(), "fits", fix.Label)
+	}
 
 	p = open(t, "v=1&service=ibm-event-streams&plan=gen2&storage=2TB&partitions=10&topic.produce=1MB/s&retention.bytes=100MiB&segment.bytes=100MiB")
 	assert.Equal(t, "3000", strings.ReplaceAll(strings.TrimSpace(figureText(get(p, view.LogPanel).Today, "admitted")), ",", ""))
