@@ -33,7 +33,7 @@ func (j *job) weighDayOfLoad(q Question, a *Answer, s *scenario.Scenario, draft 
 	later, other := j.askWithReading(reading{apply: func(s *scenario.Scenario) *scenario.Scenario {
 		return s.With(nil, []calc.Pair{{Key: cluster.InKey, Value: starts.Text()}})
 	}}, q)
-	var w brief.Words
+	w := own.Words()
 	today, last := changedBar(own), changedBar(other)
 	isAbove := func(bar brief.Bar) bool { return bar.Size > 0 && own.Limit.Status(bar.Peak, bar.Size) != brief.OK }
 	_, solves := q.(Size)
