@@ -81,6 +81,7 @@ func (o Outlook) drawChange(units format.Units) *changeChart {
 
 	c.drawCurves()
 	c.drawTimes()
+	c.drawLoadStart()
 	if c.Size > 0 {
 		c.drawLimits(o)
 	} else {
@@ -480,6 +481,9 @@ func (c *changeChart) outcome() (level, words string) {
 		if isFull {
 			return level, fmt.Sprintf("would reach %s", level)
 		}
+		if c.LoadPeak > last {
+			return level, fmt.Sprintf("ends at %s", level)
+		}
 		return level, fmt.Sprintf("reaches %s", level)
 	case isFull && c.Overshoots && c.PeakAt > c.end(): // the curve still rises where the axis ends
 		level = c.levelText(c.Peak)
@@ -519,7 +523,7 @@ func (c *changeChart) nameCurves() {
 	isHigher := !hasOther || end <= c.unchanged.at(c.right)
 	if c.right == c.width || !c.reachesEnd(c.changed) {
 		switch {
-		case c.Overshoots && words != "": // the level alone would pass for the peak
+		case (c.Overshoots || c.LoadPeak > 0) && words != "": // the level alone would pass for the peak
 			name = textfmt.Capital(words)
 		case level != "":
 			name += ": " + level

@@ -60,7 +60,7 @@ func TestEachTopicEndsItsOwnLoad(t *testing.T) {
 
 func TestASaleStartsOnALaterDay(t *testing.T) {
 	t.Parallel()
-	v := sixBrokers(t).fill("today:disk.used=50 today:retention.ms=5 produce.growth=2 throughput.factor=2")
+	v := sixBrokers(t).fill("today:disk.used=50 today:retention.ms=5 today:produce.growth=2 throughput.factor=2")
 	assert.False(t, v.hasField(view.StartKey), "only a load that ends has a day")
 	assert.Equal(t, "70 %", v.fill("throughput.for=2").usage())
 	assert.Contains(t, v.text("sentence"), "89 % if it comes after the growth")
@@ -69,6 +69,7 @@ func TestASaleStartsOnALaterDay(t *testing.T) {
 	assert.Equal(t, "86 %", v.fill("throughput.in=10months").usage())
 	assert.Contains(t, v.text("picture"), "Load starts in 10 months")
 	assert.Contains(t, v.text("picture"), "Load peaks at 86 %")
+	assert.Contains(t, v.text("picture"), "ends at 64 %")
 	assertKept(t, v)
 	assert.Equal(t, "70 %", v.fill("throughput.in=0").usage())
 	assert.NotContains(t, v.text("sentence"), "after the growth")
