@@ -73,7 +73,7 @@ func TestAllQuestionsGiveOneVerdict(t *testing.T) {
 func TestASettingIsAppliedOrNamed(t *testing.T) {
 	t.Parallel()
 	text, _ := screenOf(t, "cluster topic.produce=1MB/s retention.ms=1d brokers=2 disk=1000GiB disk.price=0.1")
-	assert.Contains(t, text, "200.00 per month")
+	assert.Contains(t, text, "200 per month")
 	text, b := screenOf(t, "check retention.ms=30d __remote_log_metadata:retention.ms=7d survive=broker disk=1TB")
 	assert.Equal(t, []string{"survive", "disk"}, b.Unused)
 	assert.Contains(t, text, "Unused   survive disk")

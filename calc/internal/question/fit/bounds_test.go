@@ -33,7 +33,7 @@ func TestBoundsFollowTheOverheadAndTheSteps(t *testing.T) {
 	for _, c := range []struct{ line, says, never string }{
 		{line: "cluster" + open + "overhead=50%", says: "needs 519 GB"},
 		{line: "simulate" + open + "overhead=50%", says: "484 GiB for each 1 MB/s"},
-		{line: "compare topic.produce=1MB/s segment.bytes=1GiB disk.price=1 --with overhead=100%", says: "costs 655.58 per month, not 327.79"},
+		{line: "compare topic.produce=1MB/s segment.bytes=1GiB disk.price=1 --with overhead=100%", says: "costs 656 per month, not 328"},
 		{line: "simulate" + held, never: "Writes above"},
 		{line: "cluster" + held, says: "any throughput fills the disks"},
 		{line: "cluster" + held + ";~60d~follow-high-watermark disk=", never: "1 MB/s"},
