@@ -20,6 +20,7 @@ func TestAReportHasADeadlineOnlyIfTheChangeMeetsIt(t *testing.T) {
 		"disk.used=68% disk.growth=3GB/day --with disk=6TB":    `Deadline: 160 days\..*68 % today.*limit after 160 days, and is full after 426 days`,
 		"disk.used=85% --with disk=6TB":                        `Deadline: now\..*85 % today`,
 		sale + "retention=4d":                                  `Deadline: before the load starts\..*Without the shorter retention.* after 2 days 1\d hours`,
+		sale + "in=10months disk=6TB":                          `Deadline: before the load starts in 10 months\.`,
 		sale + "disk=6TB":                                      `Deadline: before the load starts\..*Without the new disks`,
 		"disk.used=70% --with retention=9d disk=6TB":           `Deadline: before the rest of the change\.`,
 		"disk.used=50% racks=3 survive=broker --with disk=6TB": `Deadline: now\..*After a lost broker today, the fullest disk would need 10\d %`,

@@ -49,6 +49,9 @@ func (r *report) when(first Prospect) Part {
 	switch hasRemedy := r.Decision.Remedy != 0; {
 	case r.isAboveToday(first):
 	case hasRemedy && load >= 0 && (at == 0 || at >= r.Appendix.Changes[load].Starts):
+		if starts := r.Appendix.Changes[load].Starts; starts > 0 {
+			return w.Say("before the load starts in %s", Later(starts))
+		}
 		return w.Say("before the load starts")
 	case hasRemedy && load < 0:
 		return w.Say("before the rest of the change")
