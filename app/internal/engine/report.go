@@ -48,7 +48,7 @@ func (j *job) reportPlan(r *answer.Report) *answer.Answer {
 	}
 	if p.IsChange() {
 		ctx, scenario := j.loadPlan(*j.Plan)
-		r.Commands = answer.CommandsOf(answer.ExportTopics(ctx, scenario, p.Answer, export.KafkaConfigs))
+		r.Commands = answer.CommandsOfPlan(ctx, scenario, p.Answer)
 	}
 	return p.Answer
 }

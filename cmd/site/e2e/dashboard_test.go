@@ -92,15 +92,23 @@ func TestTheExampleLeavesAKeptPlanAndShareNamesItsFigures(t *testing.T) {
 		p.waitText(place, "Still from the example: number of brokers, disk usage.")
 	}
 	p.press(kb.Escape)
-	p.run(recordExports)
-	p.pressOn("#export", kb.Enter)
-	assert.Contains(t, p.export("#export-copy-report"), "**Warning:** Still from the example: number of brokers, disk usage.")
-	p.press(kb.Escape)
 	p.click(".brand")
 	const keptLinks = `$$("main a[href*='document=']")`
 	p.wait(keptLinks + `.length === 2`)
 	p.run(keptLinks + `[1].click()`)
 	p.waitText("#sentence", "93 days")
+}
+
+func TestTheReportNamesTheFiguresOfTheExample(t *testing.T) {
+	detail(t)
+	p := visit(t, "")
+	p.click("#running a")
+	p.waitText("#sentence", "75 days")
+	p.typeAll("today.disk=5TB today.disk.growth=30")
+	p.waitText("#sentence", "50 days")
+	p.run(recordExports)
+	p.pressOn("#export", kb.Enter)
+	assert.Contains(t, p.export("#export-copy-report"), "**Warning:** Still from the example: number of brokers, disk usage.")
 }
 
 func TestTheGrowthFitsItsFieldOnAPhone(t *testing.T) {

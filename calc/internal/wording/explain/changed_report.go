@@ -17,10 +17,16 @@ func (c Changed) AddTo(d *brief.Draft) {
 	for _, load := range c.Loads {
 		edits = append(edits, brief.Edit{Words: load, IsLoad: true, Starts: load.Starts})
 	}
+	var hardware []brief.Edit // it comes last, because a link does not keep the order of its settings
 	for _, s := range c.Settings {
 		key := s[0]
 		words := w.Say("%s %s → %s", brief.SettingInWords(key), brief.ValueInWords(key, s[1]), brief.ValueInWords(key, s[2]))
-		edits = append(edits, brief.Edit{Words: words, Key: key, Before: s[1], After: s[2]})
+		if edit := (brief.Edit{Words: words, Key: key, Before: s[1], After: s[2]}); key == "disk" || key == "storage" || key == "brokers" {
+			hardware = append(hardware, edit)
+		} else {
+			edits = append(edits, edit)
+		}
 	}
+	edits = append(edits, hardware...)
 	d.Appendix.Changes, d.Appendix.Lead = edits, strings.TrimSuffix(d.Question, c.Baseline.Phrase(w).String())
 }
