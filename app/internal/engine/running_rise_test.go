@@ -26,9 +26,12 @@ func TestAWhatIfNamesTheRiseAfterItsDrop(t *testing.T) {
 	require.NoError(t, err)
 	assert.Contains(t, plain(runningOf(t, text, "orders:retention.ms=2d").Headline), "to about 75 %, but rises again to 86 %")
 
-	staysLow := plain(runningOf(t, text, "retention.ms=2d segment.ms=1h").Headline)
-	assert.Contains(t, staysLow, "drops from 83 %")
-	assert.NotContains(t, staysLow, "rises")
+	// The usage before the next retention check is no rise.
+	for _, whatIfs := range []string{"retention.ms=2d segment.ms=1h", "retention.ms=1h segment.ms=10min"} {
+		staysLow := plain(runningOf(t, text, whatIfs).Headline)
+		assert.Contains(t, staysLow, "drops from 83 %")
+		assert.NotContains(t, staysLow, "rises")
+	}
 }
 
 func TestARowNamesBothToolsOfItsOutput(t *testing.T) {

@@ -221,7 +221,7 @@ func (r *Result) shift() (s brief.Shift, ok bool) {
 	if s.Shows(w) && m.fullness(to, after(to)) < m.fullness(from, before(from)) {
 		if !from.fillsUp() {
 			if from != to || s.Disk == (brief.EachBroker{}) { // the headline names no single disk
-				to = r.fullestBy((*LogDir).peak)
+				to = r.fullestBy(m.peakAfterDrop)
 			}
 			s.Again = r.riseAfter(s.To, to)
 		}
@@ -232,7 +232,7 @@ func (r *Result) shift() (s brief.Shift, ok bool) {
 
 // riseAfter returns the peak of a disk if that is above the usage limit, or over a tenth above the level after a drop.
 func (r *Result) riseAfter(dropped brief.Level, d *LogDir) (none brief.Level) {
-	peak := d.levelOf(d.peak())
+	peak := d.levelOf(r.model.peakAfterDrop(d))
 	isAboveLimit := peak.Size > 0 && r.model.limit().Status(peak.Bytes, peak.Size) != brief.OK
 	level := dropped.Bytes
 	if dropped.Size > 0 && peak.Size > 0 { // they may be of different disks
@@ -243,6 +243,24 @@ func (r *Result) riseAfter(dropped brief.Level, d *LogDir) (none brief.Level) {
 		return none
 	}
 	return peak
+}
+
+// peakAfterDrop returns the highest usage of a volume once the what-ifs have freed their space, or 0 without a forecast. The forecast
+// itself starts with today's usage.
+func (m *model) peakAfterDrop(d *LogDir) calc.Bytes {
+	if d.Peak == nil {
+		return 0
+	}
+	v := d.dir.volume
+	later, halfway := v.usage, v.replicas-m.tried.freedOn(v)/2
+	for len(later) > 1 && halfway < v.replicas && later[0].likely() > halfway {
+		later = later[1:]
+	}
+	for len(later) > 1 && later[1].likely() < later[0].likely() { // the topics are checked one after another
+		later = later[1:]
+	}
+	peak, _ := later.peak()
+	return sum(v.used()-v.replicas, peak)
 }
 
 // peak returns the highest usage of the volume in the forecast, or 0 if there is none.
