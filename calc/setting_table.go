@@ -232,7 +232,7 @@ var settings = []Setting{
 	{Key: "remote.price", Label: "Remote storage price", Group: Tiering, Kind: KindFraction, Default: "0.023", Min: 1, Max: 1_000_000_000_000, Own: true, Followed: true,
 		Doc: "Price per GiB for 30 days, up to 1000, in the currency of disk.price. The default is in US dollars.", Source: "model"},
 	{Key: "remote.outage.tolerated", Label: "Tolerated outage", Group: Tiering, Kind: KindDuration, Default: "0", Max: maxLong, Names: []Named{{"never", maxLong}, {"forever", maxLong}}, Own: true, Followed: true,
-		Doc: "Longest remote storage outage that must not orphan any segment.", Source: "model"},
+		Doc: "Longest remote storage outage that must not orphan any segment. The disks of a plan must also have room for it.", Source: "model"},
 	{Key: "clock.skew", Label: "Maximum clock skew", Group: Tiering, Kind: KindDuration, Default: "1s", Max: century, Own: true, Followed: true,
 		Doc: "Maximum difference between the clocks of two brokers.", Source: "model"},
 	{Key: "remote.log.storage.system.enable", Label: "Tiered storage on the broker", Group: Tiering, Kind: KindFlag, Default: "false", Since: 30600, Broker: true, Followed: true,

@@ -99,7 +99,7 @@ func TestScanLeadsWithItsVerdict(t *testing.T) {
 	text, b = screenOf(t, scan+" audit:retention.bytes=27GiB disk.price=0.08 max.disk.usage=50%")
 	assert.Equal(t, "tight", b.Status)
 	assert.Regexp(t, `^With audit:retention.bytes=27GiB`, text)
-	assert.Contains(t, text, "983.04")
+	assert.Regexp(t, `costs\s983\sper\smonth`, text)
 	assert.Regexp(t, `^# Kafka storage: scan of a running cluster\n\n\*\*With audit`, outputIn(t, nil, scan+" audit:retention.bytes=27GiB --format md"))
 	text, _ = screenOf(t, "scan "+caseFile(t, "scan/offline-directory-no-next-step", "offline-directory-no-next-step-a.json"))
 	assert.Regexp(t, `^.* is offline.*\n.*\n\nRecovery steps\n1\. `, text)

@@ -91,9 +91,7 @@ func CompleteQuestion(d *brief.Draft, s *scenario.Scenario, all *cluster.Descrip
 	if added := cluster.NewTopics(all); added != nil && s.AddDir == "" { // it may be a misspelling
 		d.Question += "; " + fmt.Sprintf("new %s", cluster.TopicList(added))
 	}
-	if s.DiskUsed() != "" && (s.IsCompared() || s.IsBaseline) { // the words are about today anyway
-		d.Question += "; " + fmt.Sprintf("%s used", s.UsedText(d.Units))
-	} else if s.DiskUsed() != "" {
+	if s.DiskUsed() != "" {
 		d.Question += "; " + fmt.Sprintf("%s used today", s.UsedText(d.Units))
 	}
 	if s.UsedLevels() != nil {
