@@ -136,7 +136,7 @@ func TestGuardsAnExportNamesWhatItLeavesOut(t *testing.T) {
 		"an assignment beside broker lines":     {"--format=all-properties assigned", "", "assignment"},
 		"a scheduled change":                    {asPlan + "scheduled", "^1 .*scheduled changes are not included", "assignment"},
 		"a new topic inherits today's configs":  {"orders segment.ms=1h --with" + added, "--topic new .*--config segment.ms=3600000", ""},
-		"the topics behind a disk usage":        {asPlan + "brokers=3 disk=1TB disk.used=50% retention=3d --with retention=4d" + added, "^1 .*only their disk usage", ""},
+		"the topics behind a disk usage":        {asPlan + "brokers=3 disk=1TB disk.used=50% retention=3d --with retention=4d" + added, "^1 .*my-topic --add-config retention.ms=345600000 .*only the disk usage", ""},
 		"the moves of typed topics":             {"table measured brokers=3 --with brokers=2", "^1 .*needs a reassignment", ""},
 		"a broker setting beside a new topic":   {"broker brokers=3 disk=1TB disk.used=50% --with log.cleaner.threads=2" + added, "^1 .*log.cleaner.threads=2", ""},
 		"a name that a running topic rules out": {asPlan + "dotted colliding", "^2 .*collide", ""},

@@ -135,6 +135,9 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 		return p.Exported, nil
 	}
 	p.addMetadata()
+	if format == KafkaTopics && s.in.Selected == "" && s.in.AddedTopics() != nil {
+		p.addUndescribed()
+	}
 	for _, t := range topics {
 		if !cluster.IsCreatedByKafka(t.Name) || (t.Runs || r.describesToday) && t.Name != calc.MetadataTopicName {
 			p.add(t)
@@ -237,6 +240,8 @@ type planExport struct {
 	stated     statedLimits
 	losses     exportLosses
 	current    func(topic string) effect.Config // see [TopicChange.startFrom]
+	// hasTemplate reports that [planExport.addUndescribed] has written a command.
+	hasTemplate bool
 
 	// Names of topics, for the warnings.
 	created, existing, losing, assumedPartitions, assumedReplicas, defaultRetention, unread []string
@@ -283,6 +288,28 @@ func (p *planExport) addMetadata() {
 		if retention, _ := t.After.KafkaValue("retention.ms"); t.After.IsSet("retention.ms") {
 			p.warn(fmt.Sprintf("On a new cluster, set %s=%s before the brokers first start.", effect.MetadataRetention, retention))
 		}
+	}
+}
+
+// addUndescribed adds the change of the topics that only disk.used stands for, with a placeholder for the name.
+func (p *planExport) addUndescribed() {
+	before, after := p.source.in.UndescribedConfigs()
+	change := &TopicChange{Name: advice.PlaceholderTopic}
+	for _, key := range slices.Sorted(maps.Keys(after)) {
+		if slices.Contains(countKeys, key) {
+			continue
+		}
+		if old, isStated := before[key]; isStated {
+			change.today.Add(key, old)
+			_ = change.Before.Set(key, old) // both sides have been simulated
+		}
+		_ = change.After.Set(key, after[key])
+	}
+	if p.hasTemplate = change.settings() != nil; p.hasTemplate {
+		p.noteLoss(change, effect.SetIn)
+		change.Name = ""
+		p.alter(change)
+		p.existing = append(p.existing, advice.PlaceholderTopic)
 	}
 }
 
@@ -515,7 +542,11 @@ func (p *planExport) review() {
 	}
 	about(assigned, "The replica assignment of %s is not included, so Kafka chooses the brokers.")
 	p.Incomplete = p.Incomplete || p.unread != nil || assigned != nil || scheduled
-	if p.source.in.ChangesUndescribed() {
+	if p.hasTemplate {
+		first = append(first, "The plan has only the disk usage of the existing topics, so repeat the --alter command for each of them. "+
+			"Never shorten an internal or a repartition topic.")
+		p.Incomplete = true
+	} else if p.source.in.ChangesUndescribed() {
 		first = append(first, "Changes to the existing topics are not included, because the plan has only their disk usage.")
 		p.Incomplete = true
 	}

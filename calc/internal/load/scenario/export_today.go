@@ -48,11 +48,19 @@ func (s *Scenario) ExistingTopics() map[string]TypedToday {
 
 // ChangesUndescribed reports whether a change alters the topics that only [UsedKey] stands for.
 func (s *Scenario) ChangesUndescribed() bool {
+	return !maps.Equal(s.UndescribedConfigs())
+}
+
+// UndescribedConfigs returns the configs that are set for those topics on both sides of a change. Without either, they are nil.
+func (s *Scenario) UndescribedConfigs() (before, after effect.Config) {
 	if s.used.Topic == "" {
-		return false
+		return nil, nil
 	}
-	before := s.BeforeChange()
-	return before != nil && !maps.Equal(before.configOfRemainder(), s.configOfRemainder())
+	today := s.BeforeChange()
+	if today == nil {
+		return nil, nil
+	}
+	return today.configOfRemainder(), s.configOfRemainder()
 }
 
 func (s *Scenario) configOfRemainder() effect.Config {

@@ -154,7 +154,8 @@ func (r *report) lostBroker() string {
 	if r.Lost == nil || r.Lost.Size == 0 || r.Lost.Peak < r.Lost.Size {
 		return ""
 	}
-	return fmt.Sprintf("A failed broker does not fill the other disks. It must be replaced, because they have no room for its data (%s).", format.Share(r.Lost.Peak, r.Lost.Size))
+	return fmt.Sprintf("Kafka does not move the data of a failed broker. That broker must be replaced, because the other disks have no room for its data (%s).",
+		format.Share(r.Lost.Peak, r.Lost.Size))
 }
 
 // hasOptions reports whether the table of options would have a figure or a fix.
