@@ -1,6 +1,8 @@
 package brief
 
 import (
+	"slices"
+
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -116,6 +118,20 @@ func (t AtThreshold) Phrase(w Words) Phrase {
 		otherwise = w.Say("without that option, %s", FillsUp{Disk: t.Disk, FullAt: FullAt{At: t.Full}})
 	}
 	return Several{level, otherwise}.Phrase(w)
+}
+
+// ActsFirst is what a service does before a disk is full.
+type ActsFirst usage.Ceiling
+
+// Phrase returns the sentences.
+func (a ActsFirst) Phrase(w Words) Phrase {
+	acts := FillsUp{FullAt: FullAt{Ceiling: usage.Ceiling(a)}}
+	return Several{w.Say("before a disk is full, %s", acts), AtThreshold{Ceiling: acts.Ceiling}}.Phrase(w)
+}
+
+// Reaches reports whether a bar that decides the status is at the threshold of a service.
+func (d *Draft) Reaches(c usage.Ceiling) bool {
+	return slices.ContainsFunc(d.Bars, func(bar Bar) bool { return !bar.Aside && c.IsReached(bar.Peak, bar.Size) })
 }
 
 // Several is sentences that follow each other. Each may be nil.

@@ -52,9 +52,7 @@ func (c *Service) addDoubtfulOrder(d *brief.Draft, v provider.Verdict) {
 
 // onlyRulesSee reports whether a question's own figure reaches a threshold without a date, as at the size limits or after a failure.
 func (c *Service) onlyRulesSee(v provider.Verdict, d *brief.Draft) bool {
-	ceiling := c.Request.Limits().Ceiling
-	reaches := func(bar brief.Bar) bool { return !bar.Aside && ceiling.IsReached(bar.Peak, bar.Size) }
-	return v.Breach() && c.Usage.Used < c.Usage.Size && !d.ReachesCeiling && slices.ContainsFunc(d.Bars, reaches)
+	return v.Breach() && c.Usage.Used < c.Usage.Size && !d.ReachesCeiling && d.Reaches(c.Request.Limits().Ceiling)
 }
 
 // advice returns the entry for a verdict that does not lead. In a comparison, it has the status of the check, and the headline names it.
