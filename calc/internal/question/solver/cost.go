@@ -42,7 +42,7 @@ func (s *solver) addCost(r *Solution, a *attempt) {
 	} else if total, err := calc.ParseBytes(s.total); err == nil {
 		storage.Disks = total
 	} else if s.target == Disk { // the placement has no disk sizes, because they are solved for
-		storage.Disks = a.placement.WithDisk(s.printedDisk(a.disk)).Capacity()
+		storage.Disks = a.placement.WithDisk(s.printedDisk(a)).Capacity()
 	} else if policy := a.placement.Autoscaling; policy != nil {
 		storage.Disks = a.placement.WithDisk(policy.Start).Capacity()
 		storage.Enlarged = a.placement.WithDisk(cmp.Or(r.deciding().Fullest.SizeAtPeak, policy.Holding(r.diskCases[0].level()))).Capacity()
@@ -98,12 +98,13 @@ func itemize(c brief.Cost) string {
 	return textfmt.Sentences(sentences...)
 }
 
-// printedDisk returns the size of a solved disk as [solver.diskText] rounds it, which is the one that is bought.
-func (s *solver) printedDisk(disk calc.Bytes) calc.Bytes {
+// printedDisk returns the size of a solved disk as it is printed and bought, with each log directory rounded up.
+func (s *solver) printedDisk(a *attempt) calc.Bytes {
 	if s.service.Limits.DiskStep == calc.GiB {
-		return calc.Bytes(intmath.MulDivUp(int64(disk), 1, int64(calc.GiB))) * calc.GiB
+		return calc.Bytes(intmath.MulDivUp(int64(a.disk), 1, int64(calc.GiB))) * calc.GiB
 	}
-	return s.units.Up(disk)
+	dirs := int64(max(a.placement.FewestDirs(), 1))
+	return calc.Bytes(intmath.Mul(int64(s.units.Up(calc.Bytes(intmath.MulDivUp(int64(a.disk), 1, dirs)))), dirs))
 }
 
 func remoteSize(w *workload) usage.RemoteSize { return fit.StorageOf(0, w.Workload).Remote }

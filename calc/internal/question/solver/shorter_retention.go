@@ -33,7 +33,7 @@ func (s *solver) mayCut(t *cluster.Topic) bool {
 
 // cuttableTopics returns the topics of an attempt that a shorter retention time would shrink, the largest first. An unlimited time is
 // a decision to keep everything, and stays. So does that of a topic with a replica that is moving between log directories, because Kafka
-// does not apply retention to that replica.
+// does not apply retention to that replica. If today's time is only assumed, nobody knows what a shorter one would delete.
 func (s *solver) cuttableTopics(a *attempt) (all []cuttable) {
 	w, paused := a.workload, cluster.PausedTopics(s.scenario.Inventory)
 	next := 0 // index in w.Topics, where a described topic with a Count has that many entries
@@ -43,7 +43,7 @@ func (s *solver) cuttableTopics(a *attempt) (all []cuttable) {
 		in := a.topics.TopicInput(t)
 		c := cuttable{Topic: t, key: retentionKey(in)}
 		c.retention, _ = cluster.LogOf(a.topics, t).LocalRetention()
-		if c.key == "" || limit.IsForever(c.retention) || !s.written(t) || !s.mayCut(t) || slices.Contains(paused, t.Name) {
+		if c.key == "" || limit.IsForever(c.retention) || !s.written(t) || !s.mayCut(t) || cluster.RetentionAssumed(t) || slices.Contains(paused, t.Name) {
 			continue
 		}
 		c.isGiven = in.IsSet(c.key) && !s.service.IsDefault(t, c.key)
