@@ -26,6 +26,9 @@ func restGap(d *cluster.Description, topics []*cluster.Topic) gap.Gap {
 	g := UnexplainedGap(topics[0].Name)
 	g.Missing, g.Small, g.If = "the source of the unexplained data", true, "if the retention works"
 	g.Says = fmt.Sprintf("The throughput explains only %s of %s. The figures include the rest.", share, subject)
+	if d.RestReading() == cluster.RestFollows {
+		g.Says = fmt.Sprintf("The throughput explains only %s of %s. The figures apply the change to the rest too.", share, subject)
+	}
 	if slices.ContainsFunc(topics, lacksName) {
 		g.Next = throughputOfTopic
 	} else if !slices.ContainsFunc(topics, hasTwoReadings) {

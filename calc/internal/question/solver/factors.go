@@ -23,6 +23,10 @@ func (s *solver) topicFormula(c *clusterSum, t topicSum, unit format.Unit) strin
 		if s.topics.HasUnevenDisks() {
 			return allAsFullest
 		}
+		isChanged := func(c cluster.TopicChange) bool { return c.Name == t.Name && c.IsTouched }
+		if delta := cluster.DeltaOf(s.topics); delta != nil && slices.ContainsFunc(delta.Topics(), isChanged) {
+			return "today's data at the new settings, with all replicas"
+		}
 		return "from today's usage, with all replicas"
 	}
 	if t.basis == byMeasuredSize && slices.Contains(cluster.InUsedSpace(s.topics), t.Name) {
