@@ -19,7 +19,7 @@ func TestTheListOfChangesComparesValues(t *testing.T) {
 		{"log.dirs=/a,/b,/c disk=3TB", "volumes=2 disk=2TB", "^each disk 1TB → 2TB, volumes"},
 		{"log.dirs=/a,/b,/c disk=3TB", "log.dirs=/a,/b", `^log.dirs \S+ → /a,/b\.`},
 		{"log.dirs=/a:2TB,/b:3TB", "log.dirs=/a,/b disk=6TB", "^disk /a 2TB → 3TB, log.dirs"},
-		{"log.dirs=/a:2TB,/b:3TB", "log.dirs=/a:3TB,/b:3TB", `^log.dirs \S+ → \S+ Baseline`},
+		{"log.dirs=/a:2TB,/b:3TB", "log.dirs=/a:3TB,/b:3TB", `^log.dirs \S+ → \S+ Today`},
 	} {
 		today := load(onThreeBrokers + c.disks)
 		whole, err := answer.CompareClusters(t.Context(), today, today.With(nil, pairs(c.changes)...))
