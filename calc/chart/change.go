@@ -459,6 +459,9 @@ func (c *changeChart) markPeak() {
 	if !c.Overshoots || c.PeakAt == 0 || c.PeakAt > c.end() || text == c.levelText(c.Today.Used) {
 		return
 	}
+	if c.LoadPeak > 0 && text == c.levelText(c.LoadPeak) { // [changeChart.markLoad] labels it
+		return
+	}
 	if c.returnsToToday() {
 		text = fmt.Sprintf("%s after %s", text, format.About(c.PeakAt))
 	}

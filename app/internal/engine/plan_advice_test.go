@@ -38,6 +38,8 @@ func TestUnlimitedRetentionAsksForTheTimeToPlan(t *testing.T) {
 	assert.Equal(t, "horizon", plan.Gaps[0].Actions[0].Key)
 
 	p.SetFields("", link.Decode(plan.Fixes[0].Value)...)
+	assert.Regexp(t, `full after 456.days.*grows without limit`, p.headline(), "the fix sets no horizon, so the date stays")
+	p.Enter("horizon", "1y")
 	assert.Regexp(t, `fits for 1.year.*grows without limit`, p.headline())
 }
 

@@ -33,7 +33,8 @@ func (j *job) addCourse(v *view.Plan, p *planned, c answer.PlanCase) {
 	if j.Plan.Grows() || view.HasDiskGrowth(j.Plan) || j.Plan.Cluster.Get("horizon") != "" {
 		v.Course.Period = plannedTime(c)
 	}
-	if used, size := c.Change.After(); size > 0 && p.target == "" { // a solved value is for the whole time
+	// A solved value is for the whole time, and a load on a later day meets the growth until then.
+	if used, size := c.Change.After(); size > 0 && p.target == "" && !c.Change.HasLaterLoad() {
 		v.Course.After = answer.Percent(used, size)
 	}
 	drawing := outlookOf(p, c)

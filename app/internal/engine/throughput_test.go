@@ -102,7 +102,7 @@ func TestMeasuredSizeInTheForm(t *testing.T) {
 	f := p.VolumeField(store.PerTopic)
 	assert.Equal(t, []string{"", "444kB/s"}, []string{f.Text, f.Placeholder})
 	a := get(p, view.AnswerPanel)
-	assert.Contains(t, plain(get(p, view.BriefPanel).Question), "Now 39 GB")
+	assert.Contains(t, plain(get(p, view.BriefPanel).Question), "A size of 39 GB")
 	assert.Empty(t, a.Example)
 	assert.Equal(t, "39.8 GB", a.Figures[0].Value[0].Text+" "+a.Figures[0].Unit, "the units are those of the headline")
 	assert.NotContains(t, allText(t, a.Figures), "minimum", "measured data has no known minimum age")

@@ -85,3 +85,12 @@ func TestASaleStartsOnALaterDay(t *testing.T) {
 	assert.Contains(t, v.text("picture"), "Load starts in 45 days")
 	assertKept(t, v)
 }
+
+// The disk has 60 % on the day of the sale, and the sale adds 69 %. Five brokers would then need 155 %.
+func TestALostBrokerHasTheGrowthUntilALaterSale(t *testing.T) {
+	t.Parallel()
+	v := sixBrokers(t).fill("today:disk.used=45 today:disk.growth=2 today:retention.ms=7 throughput.factor=3 throughput.for=4 throughput.in=10months")
+	assert.Equal(t, "129 %", v.usage())
+	assert.Contains(t, v.text("picture"), "Load peaks at 129 %")
+	assert.Regexp(t, `Broker lost\s*15[45].%`, v.text("case-broker"))
+}

@@ -179,7 +179,10 @@ func TestLogAgreesWithItsPlan(t *testing.T) {
 			v := planOf(t, cluster, topics...)
 			plan := store.Use(v.Store, view.PlanPanel, v.PlanRequest()).Data.Brief
 			require.NotEmpty(t, plan.Headline, v.allText())
+			address := v.Address()
 			for row, topic := range topics {
+				v.Open(address) // from another log, a metadata retention that was applied there would stay
+				v.render()
 				v.openLog(row)
 				require.Empty(t, v.errors())
 				switch {
