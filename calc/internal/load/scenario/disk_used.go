@@ -48,6 +48,8 @@ type diskUsage struct {
 	addsName    bool
 	// isPending reports that the input is a side of a plan, and does not have that setting yet.
 	isPending bool
+	// advice is the warning that recommends a comparison, or "". A comparison omits it.
+	advice string
 
 	// mayBeNew is the problem of topics without a measured size, unless the input is today's cluster. excess is that of topics that store
 	// more than is in use. Both may be nil.
@@ -189,7 +191,8 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 		return invalid(typed, "cannot be combined with one throughput for several topics", "use NAME:throughput for each topic, or remove disk.used")
 	}
 	if hasSharedLoad && s.changes == nil {
-		s.warn(throughputOfToday)
+		read.advice = fmt.Sprintf("beside %s, the throughput is that of the existing data; add new traffic with: partsize compare … --with NAME:throughput=RATE", UsedKey)
+		s.warn("%s", read.advice)
 	}
 
 	s.used = read
@@ -326,18 +329,15 @@ func (in *Input) addRemainder(size string, isAlone bool) {
 	in.Settings = append(slices.Clip(in.Settings), in.used.size)
 }
 
-// throughputOfToday is a warning for a question that is no comparison.
-const throughputOfToday = "beside disk.used, the throughput is that of the existing data; add new traffic with: partsize compare … --with NAME:throughput=RATE" //text:yes
-
 // AsToday returns the scenario as a side of a comparison. Its disks then keep their sizes. Its topics exist, so [UsedKey] includes them.
 func (s *Scenario) AsToday() *Scenario {
 	s = s.KeepingDisks()
-	if s.used.mayBeNew == nil && !s.used.StartsSteady && !slices.Contains(s.Warnings, throughputOfToday) {
+	if s.used.mayBeNew == nil && !s.used.StartsSteady && s.used.advice == "" {
 		return s
 	}
 	return s.Edited(func(in *Input) {
-		in.used.mayBeNew, in.used.StartsSteady = nil, false
-		in.Warnings = without(in.Warnings, func(warning string) bool { return warning == throughputOfToday })
+		in.Warnings = without(in.Warnings, func(warning string) bool { return warning == s.used.advice })
+		in.used.mayBeNew, in.used.StartsSteady, in.used.advice = nil, false, ""
 	})
 }
 
