@@ -165,7 +165,7 @@ func Report(r *Result, top *brief.Brief, h brief.Handover) []byte {
 	b.Assumed, b.Appendix.Subject = nil, "scan of a running cluster"
 	h.Details, h.NoLink = func(l layout.Writer) { WriteDetails(l, r, MarkdownRows) }, "a link cannot hold a scan"
 	if r.TakenAt != nil {
-		h.ScannedAt = *r.TakenAt
+		h.ScannedOn = DayOf(*r.TakenAt)
 	}
 	return b.Report(h)
 }

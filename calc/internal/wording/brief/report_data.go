@@ -49,8 +49,8 @@ type Handover struct {
 	Inputs []calc.Pair // they are listed if there is no link
 
 	Version string // of Kafka
-	// ScannedAt is the Unix time at which the disks were measured, or 0.
-	ScannedAt calc.Millis
+	// ScannedOn is the day on which the disks were measured, or "".
+	ScannedOn string
 	Terms     Sum  // how the size of a disk adds up
 	Lost      *Bar // the fullest disk after a lost broker, if that decides nothing
 	Hardware  Hardware
