@@ -94,3 +94,22 @@ func BenchmarkMeasuredPanel(b *testing.B) {
 		edit(n)
 	}
 }
+
+// BenchmarkServicePanel is the worker's part of an edited throughput, for one of 600 topics on IBM Event Streams.
+func BenchmarkServicePanel(b *testing.B) {
+	d := view.Document{Question: view.Fit, Cluster: view.Pairs{}.With("service", "ibm-event-streams").With("storage", "12TB")}
+	for i := range 600 {
+		settings := view.Pairs{}.With("partitions", "3").With("topic.produce", fmt.Sprintf("%dkB/s", 5+i)).With("retention.ms", fmt.Sprintf("%dd", 1+i%7))
+		d.Topics = append(d.Topics, view.Row{Name: fmt.Sprint("topic-", i), Settings: settings})
+	}
+	var e engine.Engine
+	edit := func(n int) {
+		d.Topics[0].Settings = d.Topics[0].Settings.With("topic.produce", fmt.Sprintf("%dkB/s", 1000+n))
+		r := e.Handle(view.Request{Panel: view.PlanPanel.Name, Plan: &d}, func(int) bool { return true })
+		require.Contains(b, string(r.Data), "IBM Event Streams")
+	}
+	edit(0)
+	for n := 1; b.Loop(); n++ {
+		edit(n)
+	}
+}

@@ -60,9 +60,11 @@ func BenchmarkWorker(b *testing.B) {
 	b.Run("20-topics-with-growth", benchmarkGrowth)
 	b.Run("disk-growth", benchmarkDiskGrowth)
 	b.Run("1000-measured-topics", benchmarkMeasuredTopics)
+	b.Run("600-topics-on-a-service", benchmarkServiceTopics)
 }
 
-// benchmarkMeasuredTopics reports the time for a change of the largest topic's retention, and for each further edit of it.
+// benchmarkMeasuredTopics reports the time for a change of the largest topic's retention, and for each further edit of it. It
+// also reports the time for the verdict on a retention that does not fit, and then for its fixes.
 func benchmarkMeasuredTopics(b *testing.B) {
 	table, err := os.ReadFile(filepath.Join(repo, "app/internal/engine/testdata/measured-1000-topics.csv"))
 	require.NoError(b, err)
@@ -74,12 +76,40 @@ func benchmarkMeasuredTopics(b *testing.B) {
 		p.run(`window.measured = await partsize.worker()`)
 		cluster := []workerPair{{"brokers", "6"}, {"disk", "6TB"}}
 		today := workerObject{"Question": "fit", "Cluster": cluster, "Topics": workerTopics(rows)}
-		milliseconds := func(days int) float64 {
+		milliseconds := func(panel string, days int) float64 {
 			rows[1][slices.Index(rows[0], "retention.ms")] = fmt.Sprintf("%dd", days)
-			return workerMilliseconds(b, p, "plan", workerObject{"Question": "fit", "Cluster": cluster, "Topics": workerTopics(rows), "Baseline": today})
+			return workerMilliseconds(b, p, panel, workerObject{"Question": "fit", "Cluster": cluster, "Topics": workerTopics(rows), "Baseline": today})
 		}
-		first := milliseconds(2)
-		return map[string]float64{"first-ms": first, "edit-ms": percentile([]float64{milliseconds(3), milliseconds(4), milliseconds(5)}, 50)}
+		return map[string]float64{
+			"first-ms":     milliseconds("plan", 2),
+			"edit-ms":      percentile([]float64{milliseconds("plan", 3), milliseconds("plan", 4), milliseconds("plan", 5)}, 50),
+			"too-large-ms": milliseconds("plan", 40),
+			"fixes-ms":     milliseconds("plan-fixes", 40),
+		}
+	})
+}
+
+// benchmarkServiceTopics reports the time for the first verdict of IBM Event Streams on 600 topics, and for an edited throughput of one.
+func benchmarkServiceTopics(b *testing.B) {
+	rows := [][]string{{"topic", "partitions", "topic.produce", "retention.ms"}}
+	for i := range 600 {
+		rows = append(rows, []string{fmt.Sprint("topic-", i), "3", fmt.Sprintf("%dkB/s", 5+i), fmt.Sprintf("%dd", 1+i%7)})
+	}
+	reportMedians(b, 1, func(s *site, p *tab) map[string]float64 {
+		p.load(s.url + planLink)
+		p.waitFor(disks)
+		p.run(`window.measured = await partsize.worker()`)
+		cluster := []workerPair{{"service", "ibm-event-streams"}, {"storage", "12TB"}}
+		milliseconds := func(panel, rate string) float64 {
+			rows[1][2] = rate
+			plan := workerObject{"Question": "fit", "Cluster": cluster, "Topics": workerTopics(rows)}
+			return requestMilliseconds(b, p, workerObject{"Panel": panel, "Plan": plan}, "IBM Event Streams")
+		}
+		return map[string]float64{
+			"first-ms": milliseconds("plan", "1MB/s"),
+			"edit-ms":  milliseconds("plan", "2MB/s"),
+			"fixes-ms": milliseconds("plan-fixes", "2MB/s"),
+		}
 	})
 }
 
