@@ -13,6 +13,7 @@ import (
 )
 
 // This file starts every merge. Both sides of a change, and all its fixes, have the same files, so they start from copies of one result.
+// That does not apply to cluster descriptions, or to an inventory that a Go program can edit.
 
 // Filed is the topics and brokers of an inventory, before any setting. It is merged on demand, and safe for concurrent use.
 type Filed struct {

@@ -6,6 +6,9 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
+// This file follows a doubled throughput, which is the same plan at factor 2. That does not hold for scheduled changes, existing data, or
+// uploads that fall behind.
+
 // DailyWrites returns the disk space that a day's writes use. batches is their size without indexes, and peak the usage of
 // their log.
 func DailyWrites(batches units.Bytes, peak sim.Usage) units.Bytes {

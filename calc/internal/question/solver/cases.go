@@ -18,6 +18,8 @@ import (
 	"github.com/partsize/partsize/calc/provider"
 )
 
+// With [Question.AnswerOnly], the cases that decide nothing are left out. The page asks for them afterwards, and the CLI asks for all at once.
+
 // DiskCase is a [Case] with its log directories.
 type DiskCase struct {
 	Case
