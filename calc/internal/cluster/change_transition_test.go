@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 	"math/rand/v2"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -35,5 +36,30 @@ func TestALoadThatEndsNeedsNoEmptyLog(t *testing.T) {
 		fast.simulateAll()
 		assert.Equal(t, want.simulated, got.simulated, topic)
 		assert.Equal(t, want.settled, got.settled, topic)
+	}
+}
+
+func TestTheCurveOfATransitionNeedsNoFurtherPlacements(t *testing.T) {
+	t.Parallel()
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 4 {
+		var topics []string
+		for i := range 5 {
+			topics = append(topics, fmt.Sprintf(`{"name":"t%d","partitions":%d,"produce":"%dkB/s","settings":{"retention.ms":"%dd"}}`,
+				i, 1+random.IntN(7), 1+random.IntN(300), 1+random.IntN(3)))
+		}
+		text := describe(strings.Join(topics, ","), "")
+		baseline, err := NewBaseline(decode(t, text), usage.Goals{}, usage.Goals{}, nil)
+		require.NoError(t, err)
+		curve := func(seeds int) []calc.Bytes {
+			d := decode(t, text)
+			baseline.HandOver(d)
+			r, err := RunWorst(d, seeds, nil)
+			require.NoError(t, err)
+			return TransitionOf(r).Fullest(0)
+		}
+		first := curve(-1)
+		assert.Equal(t, curve(0), first, text)
+		assert.Equal(t, curve(3), first, text)
 	}
 }
