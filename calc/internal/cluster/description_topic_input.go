@@ -17,18 +17,8 @@ import (
 // InputOf returns everything that a description says about a topic: [Description.TopicInput], its throughput and skew, the
 // horizon, and the steps that change its settings or its throughput.
 func InputOf(d *Description, t *Topic) calc.Input {
-	in := d.TopicInput(t)
+	in := loadedInputs.Get(d.loadKey(t), func() calc.Input { return d.newLoadedInput(t) })
 	set := func(key, value string) { _ = in.Set(key, value) } // calc.NewScenario reports invalid values
-	if d.Horizon > 0 {
-		set("horizon", d.Horizon.Text())
-	}
-	if text := SkewText(t.typableSkew()); text != "" {
-		set("skew", text)
-	}
-	if !t.unset.produce || !t.Produce.Zero() {
-		set("topic.produce", t.Produce.ShortText())
-	}
-	SetSize(&in, t)
 	markDiskUsage(&in, t)
 	if len(d.Changes) == 0 {
 		return in
@@ -50,6 +40,23 @@ func InputOf(d *Description, t *Topic) calc.Input {
 	if steps, changes := lastValue(own, "steps"); changes {
 		set("steps", steps)
 	}
+	return in
+}
+
+// newLoadedInput is [InputOf] without the steps and disk.used. It may read only what [Description.loadKey] identifies.
+func (d *Description) newLoadedInput(t *Topic) calc.Input {
+	in := d.TopicInput(t)
+	set := func(key, value string) { _ = in.Set(key, value) } // calc.NewScenario reports invalid values
+	if d.Horizon > 0 {
+		set("horizon", d.Horizon.Text())
+	}
+	if text := SkewText(t.typableSkew()); text != "" {
+		set("skew", text)
+	}
+	if !t.unset.produce || !t.Produce.Zero() {
+		set("topic.produce", t.Produce.ShortText())
+	}
+	SetSize(&in, t)
 	return in
 }
 

@@ -67,6 +67,9 @@ func (r *runner) mixesTopics() bool {
 func (r *runner) create(c *placement.Cluster, first, last int) error {
 	var specs []placement.TopicSpec
 	var added []placement.AddPartitions
+	if first == 0 { // most topics are initial ones
+		specs, added = slices.Grow(specs, len(r.topics)), slices.Grow(added, len(r.topics))
+	}
 	for i, spec := range r.specs {
 		if t := r.topics[i]; first <= t.born && t.born <= last && !t.partial {
 			initial, request := usage.SplitAdded(spec, cmp.Or(r.addedLater(t), t.drawnAdded(spec.Assignment)))

@@ -248,7 +248,9 @@ func (p *layout) addPartitions(i int, add AddPartitions) placement.Change {
 
 // note starts a new period with the current placement.
 func (p *layout) note(at calc.Millis) {
+	replicas := 0
 	for i, d := range p.cluster.Dirs() {
+		replicas += d.Replicas
 		if i == len(p.joined) {
 			p.joined, p.gone = append(p.joined, at), append(p.gone, calc.Never)
 		}
@@ -265,9 +267,7 @@ func (p *layout) note(at calc.Millis) {
 		}
 	}
 	now := period{from: at, dirs: len(p.cluster.Dirs())}
-	if n := len(p.snapshot); n > 0 {
-		now.refs = make([]ref, 0, len(p.snapshot[n-1].refs))
-	}
+	now.refs = make([]ref, 0, replicas)
 	i, name := int32(-1), ""
 	for c := range p.cluster.Replicas {
 		if i < 0 || c.Partition.Topic != name {
@@ -302,7 +302,7 @@ func byDir(refs []ref, dirs int) []ref {
 
 // sortRefs puts the replicas of a directory in order.
 func sortRefs(refs []ref) {
-	stable.Sort(refs, func(a, b ref) int {
+	slices.SortStableFunc(refs, func(a, b ref) int {
 		if a.class != b.class {
 			return int(a.class - b.class)
 		}

@@ -134,7 +134,7 @@ func staysLimited(d *Description, t *Topic) bool {
 
 // LogOf returns a topic's log configuration, or the zero one if its settings are invalid.
 func LogOf(d *Description, t *Topic) calc.LogConfig {
-	return cmp.Or(d.cache, new(infer.Cache)).Log(d.TopicInput(t))
+	return topicLogs.Get(d.inputKey(t), func() calc.LogConfig { return cmp.Or(d.cache, new(infer.Cache)).Log(d.TopicInput(t)) })
 }
 
 // CheckInterval returns the time between the retention checks of a topic.
